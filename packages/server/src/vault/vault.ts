@@ -182,10 +182,7 @@ export interface Vault extends Labels, Cases, Disposal {
   /** @throws POLICY_TOO_LARGE */
   begin(options: BeginOptions): Promise<Upload>;
 
-  /**
-   * Who started an upload.
-   * @throws NOT_FOUND, also when the upload has become an object
-   */
+  /** Who started an upload. @throws NOT_FOUND, also when the upload has become an object */
   uploader(uploadId: string): Promise<string>;
 
   /** The state of an upload. @throws NOT_FOUND, also when it has become an object */
