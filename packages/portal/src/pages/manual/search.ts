@@ -28,9 +28,14 @@ interface Index {
   readonly spell: Speller;
 }
 
-/** Pages that few questions are about, or that have nearly every word: the contents, references and specifications. */
-const rarelyMeant =
-  /^$|^(commands|errors|format|decisions|project\/(?!SECURITY|examples$)|library-reference|corda|fabric|network|evidence|tested|guard-reference)/;
+/** What few questions are about, or has nearly every word: the contents, references, specifications and SQL. */
+const rarelyMeant = [
+  /^\/manual(#|$)/,
+  /^\/manual\/(commands|errors|format|decisions|\w+-reference|corda|fabric|network|evidence|tested|databases#roles)/,
+  /^\/manual\/project\/(?!SECURITY|examples(#|$))/,
+];
+/** Names for Attestry as a whole, as in "update the software". */
+const vague = new Set(termsOf(wordsOf("attestry software system product tool app")));
 
 /** How often a word of a heading counts. */
 const headingRepeats = 3;
@@ -39,6 +44,7 @@ const bm25 = { k: 2, b: 0.5, d: 0 };
 /** Factors of a section's score. */
 const weights = {
   synonym: 0.8,
+  vague: 0.3,
   /** If the query has all words of the heading; less for a part. */
   wholeHeading: 1.3,
   /** For each two words that follow each other as in the query. */
@@ -83,7 +89,7 @@ function rank(index: Index, terms: readonly string[]): Entry[] {
       scores.length ** 0.2 * // several words found count for a little more than their sum
       weights.wholeHeading ** inHeading *
       weights.pair ** pairs.filter((pair) => entry.terms.includes(pair)).length *
-      weightOf(entry.page);
+      weightOf(entry);
     return { entry, score };
   });
   const bestFirst = (a: { score: number }, b: { score: number }): number => b.score - a.score;
@@ -92,9 +98,9 @@ function rank(index: Index, terms: readonly string[]): Entry[] {
   return scored.sort(bestFirst).map(({ entry }) => entry);
 }
 
-function weightOf({ name }: ManualPage): number {
-  if (name === "questions") return weights.commonQuestion;
-  return rarelyMeant.test(name) ? weights.rarelyMeant : 1;
+function weightOf({ href, page }: Entry): number {
+  if (page.name === "questions") return weights.commonQuestion;
+  return rarelyMeant.some((pattern) => pattern.test(href)) ? weights.rarelyMeant : 1;
 }
 
 /** Each section's score for a term, or for its best synonym. A synonym gains nothing by being the rarer word. */
@@ -107,7 +113,7 @@ function scoresOf({ entries, sections }: Index, term: string): Map<number, numbe
     const weight = weights.synonym * Math.min(1, ownRarity / rarity(results.length));
     for (const { id, score } of results) scores.set(id, Math.max(scores.get(id) ?? 0, score * weight));
   }
-  return scores;
+  return vague.has(term) ? new Map([...scores].map(([id, score]) => [id, score * weights.vague])) : scores;
 }
 
 function indexOf(pages: readonly ManualPage[]): Index {

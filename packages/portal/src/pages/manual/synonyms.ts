@@ -4,19 +4,19 @@
  */
 export const synonyms = `
 user staff employee person: colleague coworker worker personnel account teammate
-add invite: create onboard hire new
+add invite: create onboard hire new define
 enter: add create input
 leave: quit fired terminate retire resign offboard deactivate disable departed take-away former
 sign-in: log-in login logon log-on signin log-into sign-into get-in authenticate
 sign-out: log-out logout log-off sign-off kicked-out log-me-out
-session: time-out timeout idle inactivity
+session idle: time-out timeout inactivity
 passkey password: credentials yubikey biometric
 two-factor second-factor: 2fa mfa multi-factor authenticator
 single-sign-on active-directory entra openid: sso saml ldap oidc oauth okta azure-ad ad 365
 compatible: you-support it-support
 role permission access: rights privilege rbac denied forbidden scope read-only restrict
 administrator: admin superuser sysadmin
-officer: supervisor manager boss approver
+officer approve: supervisor manager boss
 citizen: resident constituent
 anybody public: anyone everyone
 lost: forget misplace
@@ -27,8 +27,8 @@ verify check genuine: validate authentic fake forged real legit prove confirm
 tamper altered: modify manipulate insider integrity
 notarize register: submit upload
 revoke: cancel void invalidate undo rescind annul
-replace supersede: update amend rotate reissue
-correct mistake wrong: fix typo misspell edit amend accidentally incorrect spelling
+replace supersede: amend rotate reissue
+correct mistake wrong: update fix typo misspell edit amend accidentally incorrect spelling
 erase delete remove dispose: expunge purge destroy wipe shred get-rid gdpr ccpa right-to-be-forgotten
 find search: look-up lookup look-for locate retrieve query pull-up
 approve: sign-off
@@ -60,6 +60,10 @@ macos: mac apple
 nfs smb: nas san network-drive
 dependencies: sbom third-party
 bug: defect
+vendor: company supplier
+gone: go-away goes-away bankrupt shut-down disappear
+start port: already-in-use eaddrinuse
+json: machine-readable
 kind format: type
 phone device: mobile tablet iphone ipad android smartphone
 browser: chrome edge firefox safari
@@ -117,7 +121,7 @@ time-stamp: timestamp
 time-zone: timezone utc
 clock: ntp
 hash fingerprint: checksum digest
-token api-key: apikey bearer credentials
+token api-key: authenticate apikey bearer credentials
 api: rest endpoint
 connect: integrate integration interface hook-up
 library client: sdk package
@@ -133,4 +137,5 @@ document: attachment
 c#: dotnet net
 renew: expire
 manual tutorial: docs documentation guide user-guide
-retry: idempotent duplicate twice resend`;
+retry: idempotent duplicate twice resend
+twice: duplicate double`;

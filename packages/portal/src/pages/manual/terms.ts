@@ -5,12 +5,12 @@ import { synonyms } from "./synonyms.ts";
 /** Words that questions have, and that say nothing of their subject. */
 const fillers = new Set(
   `a about actually after again all already also am an and any anything are as at be because been before being but by
-  can cannot cant could d did didnt do does doesn doesnt doing don dont each else for from get getting go goes going got
-  had happen happens has have he her here his how i if im in into is isn isnt it its just know ll m may me mean means
-  much must my need needed needs no not now of on one or other our out please possible re s say says she should so some
-  somebody someone someones something still such supported supports t tell than that the their them then there these they this those to too
-  up us use used using ve want wants was way we were what whats when where whether which while who why will with won
-  wont work works would you your`.split(/\s+/),
+  can cannot cant could d did didnt do does doesn doesnt doing don dont each else for from get getting go goes going
+  got had happen happens has have he her here his how i if im in into is isn isnt it its just know ll m may me mean
+  means much must my need needed needs no not now of on one or other our out please possible re s say says she
+  should so some somebody someone someones something still such supported supports t tell than that the their them
+  then there these they this those to too up us use used using ve want wants was way we were what whats when where
+  whether which while who why will with won wont work works would you your`.split(/\s+/),
 );
 
 /** Irregular forms, which the stemmer does not know. */
