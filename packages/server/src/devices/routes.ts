@@ -8,14 +8,12 @@ import { Type } from "typebox";
 import { principalOf } from "../access/hook.ts";
 import { forbidCaching } from "../http/no-store.ts";
 import { resource } from "../http/resource.ts";
-import { failures } from "../http/schemas.ts";
 import { isoTime } from "../system/iso-time.ts";
 import { readDeviceClass, stateDeviceClass } from "../vault/device-class.ts";
 import { retainUntil } from "../vault/retention.ts";
 import type { VaultRouteContext } from "../vault/routes/context.ts";
 import { createDevices, type Device } from "./devices.ts";
 
-const common = { tags: ["devices"], security: [{ administrator: [] }] };
 const strict = { additionalProperties: false } as const;
 const name = Type.String({ pattern: tokenName.pattern, description: tokenName.description });
 const time = Type.String({ maxLength: 40, description: "ISO 8601, e.g. 2026-11-22T10:00:00Z" });
@@ -88,9 +86,8 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
   app.get("/v1/devices", {
     config: { permission: "device:read" },
     schema: {
-      ...common,
       summary: "List recording devices and their status",
-      response: { 200: Type.Object({ devices: Type.Array(deviceSchema) }), ...failures },
+      response: { 200: Type.Object({ devices: Type.Array(deviceSchema) }) },
     },
     handler: async () => ({ devices: await Array.fromAsync(await devices.list(), show) }),
   });
@@ -98,10 +95,9 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
   app.post<{ Body: { readonly name: string; readonly recordClass?: string } }>("/v1/devices/codes", {
     config: { permission: "access:manage" },
     schema: {
-      ...common,
       summary: "Create a one-time enrollment code for a device, valid for a day",
       body: Type.Object({ name, recordClass: Type.Optional(recordClass) }, strict),
-      response: { 200: codeSchema, ...failures },
+      response: { 200: codeSchema },
     },
     async handler(request) {
       const { code, expiresAt } = await devices.invite(principalOf(request), request.body.name);
@@ -113,11 +109,10 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
   app.post<{ Body: { readonly name: string; readonly recordClass: string } }>("/v1/devices/class", {
     config: { permission: "vault:manage" },
     schema: {
-      ...common,
       operationId: "setDeviceClass",
       summary: "Give a device the record class of what it stores from now on",
       body: Type.Object({ name, recordClass }, strict),
-      response: { 200: deviceSchema, ...failures },
+      response: { 200: deviceSchema },
     },
     async handler(request) {
       const { name, recordClass } = request.body;
@@ -130,7 +125,6 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
 
   app.post<{ Body: { readonly code: string; readonly key: string } }>("/v1/devices", {
     schema: {
-      tags: common.tags,
       summary: "Enroll a device's key with a code",
       description: "The response contains the device's token, which is not shown again.",
       body: Type.Object(
@@ -140,7 +134,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
         },
         strict,
       ),
-      response: { 200: enrolledSchema, ...failures },
+      response: { 200: enrolledSchema },
     },
     handler: (request) => devices.enrol(request.body.code, parseCoseKey(decodeBase64Url(request.body.key))),
   });
@@ -148,10 +142,9 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
   app.post<{ Body: DeviceReport }>("/v1/devices/report", {
     config: { permission: "device:report" },
     schema: {
-      ...common,
       summary: "Report this device's status",
       body: reportSchema,
-      response: { 200: Type.Object({}), ...failures },
+      response: { 200: Type.Object({}) },
     },
     async handler(request) {
       await devices.report(principalOf(request), request.body);

@@ -35,9 +35,3 @@ export const problemSchema: TSchema = Type.Object(
 
 /** The `security` of a route that needs no permission, but answers differently to a token. */
 export const optionalToken: Record<string, string[]>[] = [{ token: [] }, {}];
-
-/** The errors that every route of our own API may have. */
-export const failures: { readonly "4xx": TSchema; readonly "5xx": TSchema } = {
-  "4xx": problemSchema,
-  "5xx": problemSchema,
-};

@@ -7,12 +7,11 @@ import { createLock } from "@attestry/core/lock";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { forbidCaching } from "../http/no-store.ts";
-import { failures } from "../http/schemas.ts";
 import { asSigned } from "../render/render.ts";
 import type { VaultRouteContext } from "../vault/routes/context.ts";
 import { limitToCases } from "../vault/routes/in-case.ts";
 import { actorOf } from "../vault/routes/objects.ts";
-import { common, type RefParams, refParams, strict } from "../vault/routes/schemas.ts";
+import { type RefParams, refParams, strict } from "../vault/routes/schemas.ts";
 import { makeRelease } from "./releases.ts";
 
 /** One rendering runs at a time. */
@@ -58,7 +57,6 @@ export async function redactionRoutes(app: FastifyInstance, context: Context): P
     config: { permission: "object:export", inCase: true },
     bodyLimit: 512 * 1024,
     schema: {
-      ...common,
       operationId: "redactObject",
       produces: ["application/x-ndjson"],
       summary: "Render a redacted copy of an object, and file it beside the object",
@@ -67,7 +65,6 @@ export async function redactionRoutes(app: FastifyInstance, context: Context): P
         "the new object's id, or `{error: {code, message, problem}}`. Closing the connection cancels the rendering.",
       params: refParams,
       body: Type.Object({ purpose: Type.String({ minLength: 1, maxLength: 512 }), recipe }, strict),
-      response: failures,
     },
     async handler(request, reply) {
       const actor = actorOf(request, request.body.purpose);

@@ -8,7 +8,6 @@ import { principalOf } from "../../access/hook.ts";
 import { pageFor, passkeyAddressOf } from "../../access/people/address.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import { limitOf } from "../../vault/routes/in-case.ts";
@@ -17,7 +16,6 @@ import { linkOf } from "../letters.ts";
 import type { DisclosureWish, ExportWish } from "../open.ts";
 import { type DisclosureRouteContext, type IdParams, idParams, sendArchive } from "./context.ts";
 
-const common = { tags: ["disclosure"], security: [{ administrator: [] }] };
 const strict = { additionalProperties: false } as const;
 const config = { permission: "object:export", inCase: true } as const;
 const exhibitId = Type.String({ pattern: "^[a-z2-7]{26}$", description: "An id of 26 letters and digits" });
@@ -91,11 +89,10 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   app.post<{ Body: Body<ExportWish> }>("/v1/packages", {
     config,
     schema: {
-      ...common,
       summary: "Export exhibits as one package for a court",
       description: repeat,
       body: Type.Object(wish, strict),
-      response: { 200: Type.Object({ progress, package: Type.Optional(packageSchema) }), ...failures },
+      response: { 200: Type.Object({ progress, package: Type.Optional(packageSchema) }) },
     },
     async handler(request) {
       await permit(request, request.body.exhibits);
@@ -113,7 +110,6 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   app.get<{ Params: IdParams }>("/v1/packages/:id", {
     config,
     schema: {
-      ...common,
       operationId: "getPackage",
       produces: ["application/zip"],
       manual: { statuses: [200, 206], headers: { type: "object", properties: { Range: { type: "string" } } } },
@@ -136,7 +132,6 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   app.post<{ Body: Body<DisclosureWish> }>("/v1/disclosures", {
     config,
     schema: {
-      ...common,
       summary: "Disclose exhibits to a person outside the agency",
       description: repeat,
       body: Type.Object(
@@ -148,7 +143,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
         },
         strict,
       ),
-      response: { 200: Type.Object({ progress, disclosure: Type.Optional(disclosureSchema), link }), ...failures },
+      response: { 200: Type.Object({ progress, disclosure: Type.Optional(disclosureSchema), link }) },
     },
     async handler(request) {
       const { body } = request;
@@ -164,7 +159,6 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   app.get<{ Querystring: { readonly case?: string; readonly exhibit?: string } }>("/v1/disclosures", {
     config,
     schema: {
-      ...common,
       summary: "The disclosures of a case or of an exhibit, newest first",
       description: "Nothing tells whether the recipient has opened one.",
       querystring: Type.Object(
@@ -176,7 +170,6 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
           disclosures: Type.Array(disclosureSchema),
           hasMail: Type.Boolean({ description: "Whether the notary can send links and codes" }),
         }),
-        ...failures,
       },
     },
     async handler(request) {
@@ -196,11 +189,10 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   app.post<{ Params: IdParams }>("/v1/disclosures/:id/withdrawal", {
     config,
     schema: {
-      ...common,
       summary: "Withdraw a disclosure",
       description: "Its link stops working, and running downloads are broken off.",
       params: idParams,
-      response: { 200: disclosureSchema, ...failures },
+      response: { 200: disclosureSchema },
     },
     async handler(request) {
       const found = await disclosures.read(request.params.id);

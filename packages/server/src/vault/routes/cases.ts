@@ -6,14 +6,13 @@ import { type Static, Type } from "typebox";
 import { foldCase } from "../../access/case-number.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import { hasWords } from "../search.ts";
 import type { Case } from "../vault.ts";
 import type { VaultRouteContext } from "./context.ts";
 import { showObject, visibleCases } from "./in-case.ts";
 import { actorOf } from "./objects.ts";
-import { common, notesSchema, objectSchema, type RefParams, refParams, strict, text } from "./schemas.ts";
+import { notesSchema, objectSchema, type RefParams, refParams, strict, text } from "./schemas.ts";
 
 const caseSchema = resource("Case", "A case. While it is open, its exhibits cannot be erased", {
   number: text,
@@ -45,13 +44,11 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
   app.get<{ Querystring: Static<typeof caseQuery> }>("/v1/cases", {
     config: { permission: "object:read", inCase: true },
     schema: {
-      ...common,
       operationId: "listCases",
       summary: "Find cases, newest first",
       querystring: caseQuery,
       response: {
         200: Type.Object({ cases: Type.Array(caseSchema), next: Type.Optional(Type.String()) }),
-        ...failures,
       },
     },
     async handler(request) {
@@ -75,7 +72,6 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
   app.post<{ Body: { number: string; isOpen?: boolean; notes?: Notes; purpose?: string } }>("/v1/cases", {
     config: { permission: "object:classify" },
     schema: {
-      ...common,
       operationId: "setCase",
       summary: "Make a case, describe it, close it or reopen it",
       description: "Reopening a case stops the disposal of its exhibits.",
@@ -88,7 +84,7 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
         },
         strict,
       ),
-      response: { 200: caseSchema, ...failures },
+      response: { 200: caseSchema },
     },
     async handler(request) {
       const { number, isOpen, notes, purpose = "casework" } = request.body;
@@ -104,13 +100,12 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
   app.post<{ Params: RefParams; Body: { purpose: string; takeBack?: boolean } }>("/v1/objects/:ref/disposal", {
     config: { permission: "object:erase" },
     schema: {
-      ...common,
       operationId: "decideDisposal",
       summary: "Approve an exhibit's disposal, or take that back",
       description: "The notary erases it seven days later, unless a hold, an open case or another class comes first.",
       params: refParams,
       body: Type.Object({ purpose: text, takeBack: Type.Optional(Type.Boolean()) }, strict),
-      response: { 200: objectSchema, ...failures },
+      response: { 200: objectSchema },
     },
     async handler(request) {
       const decide = request.body.takeBack ? vault.stopDisposal : vault.approveDisposal;

@@ -7,20 +7,10 @@ import { Type } from "typebox";
 import { foldCase } from "../../access/case-number.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import type { VaultRouteContext } from "./context.ts";
 import { limitOf, limitToCases, visibleCases } from "./in-case.ts";
 import { actorOf } from "./objects.ts";
-import {
-  common,
-  notesSchema,
-  type RefParams,
-  refParams,
-  strict,
-  text,
-  type UploadParams,
-  uploadParams,
-} from "./schemas.ts";
+import { notesSchema, type RefParams, refParams, strict, text, type UploadParams, uploadParams } from "./schemas.ts";
 import { checkOwn } from "./uploads.ts";
 
 const file = Type.Object(
@@ -48,7 +38,7 @@ const label = resource(
   { ...parts, notes: Type.Optional(notesSchema), cases: Type.Optional(Type.Array(text)) },
   strict,
 );
-const labelling = { ...common, response: { 200: label, ...failures } };
+const labelling = { response: { 200: label } };
 
 export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteContext): Promise<void> {
   if (vault === undefined) return;

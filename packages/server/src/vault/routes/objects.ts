@@ -12,7 +12,6 @@ import { principalOf } from "../../access/hook.ts";
 import { streamBody } from "../../http/body.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { parseRange } from "../../http/range.ts";
-import { failures } from "../../http/schemas.ts";
 import { findNewest } from "../../log/search.ts";
 import type { Notary } from "../../notary/notary.ts";
 import type { Actor, Reading, Vault, VaultObject } from "../vault.ts";
@@ -20,7 +19,6 @@ import type { VaultRouteContext } from "./context.ts";
 import { limitOf, limitToCases, showObject } from "./in-case.ts";
 import {
   classList,
-  common,
   custodyList,
   hash,
   objectSchema,
@@ -91,9 +89,8 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   app.get("/v1/record-classes", {
     config: { permission: "class:read", inCase: true },
     schema: {
-      ...common,
       summary: "The record classes and their retention periods",
-      response: { 200: classList, ...failures },
+      response: { 200: classList },
     },
     handler: async () => toClassList(vault.recordClasses()),
   });
@@ -101,10 +98,9 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   app.get<{ Querystring: Static<typeof objectQuery> }>("/v1/objects", {
     config: { permission: "object:read", inCase: true },
     schema: {
-      ...common,
       summary: "Find objects, newest first",
       querystring: objectQuery,
-      response: { 200: objectPage, ...failures },
+      response: { 200: objectPage },
     },
     async handler(request) {
       const { hash: hex, cursor, ...terms } = request.query;
@@ -123,14 +119,13 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
 
   app.get<{ Params: RefParams }>("/v1/objects/:ref", {
     config: { permission: "object:read", inCase: true },
-    schema: { ...common, summary: "One object", params: refParams, response: { 200: objectSchema, ...failures } },
+    schema: { summary: "One object", params: refParams, response: { 200: objectSchema } },
     handler: async (request) => showObject(vault, request, await vault.object(request.params.ref)),
   });
 
   app.get<{ Params: RefParams; Querystring: PurposeQuery }>("/v1/objects/:ref/content", {
     config: { permission: "object:read", inCase: true, unlimited: true },
     schema: {
-      ...common,
       operationId: "getContent",
       produces: ["application/octet-stream"],
       manual: { statuses: [200, 206], headers: { type: "object", properties: { Range: { type: "string" } } } },
@@ -159,7 +154,6 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   app.post<{ Params: RefParams; Body: { purpose: string } }>("/v1/objects/:ref/export", {
     config: { permission: "object:export", inCase: true },
     schema: {
-      ...common,
       produces: ["application/octet-stream"],
       summary: "Export an object's content from the agency",
       params: refParams,
@@ -172,11 +166,10 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   app.get<{ Params: RefParams }>("/v1/objects/:ref/custody", {
     config: { permission: "custody:read", inCase: true },
     schema: {
-      ...common,
       summary: "Who did what to an object, when, and for what purpose",
       description: "Each event's SHA-256 is in the log, so changed or missing events are detected.",
       params: refParams,
-      response: { 200: custodyList, ...failures },
+      response: { 200: custodyList },
     },
     handler: async ({ params }) => ({
       issuer: vault.custodyIssuer,
@@ -192,11 +185,10 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   app.post<{ Params: RefParams; Body: Static<typeof classBody> }>("/v1/objects/:ref/reclassify", {
     config: { permission: "object:classify", inCase: true },
     schema: {
-      ...common,
       summary: "Move an object to another record class",
       params: refParams,
       body: classBody,
-      response: { 200: objectSchema, ...failures },
+      response: { 200: objectSchema },
     },
     async handler(request) {
       const { recordClass, purpose } = request.body;
@@ -210,11 +202,10 @@ function orderRoute(app: FastifyInstance, vault: Vault, act: "hold" | "release" 
   app.post<{ Params: RefParams; Body: { order: string; purpose: string } }>(`/v1/objects/:ref/${act}`, {
     config: act === "erase" ? { permission: "object:erase" } : { permission: "object:hold", inCase: true },
     schema: {
-      ...common,
       summary,
       params: refParams,
       body: orderBody,
-      response: { 200: objectSchema, ...failures },
+      response: { 200: objectSchema },
     },
     async handler(request) {
       const { order, purpose } = request.body;
@@ -231,7 +222,6 @@ async function storingRoute(app: FastifyInstance, { vault, notary }: { vault: Va
     config: { permission: "object:store", unlimited: true, longBody: true },
     bodyLimit: Number.MAX_SAFE_INTEGER,
     schema: {
-      ...common,
       operationId: "storeObject",
       consumes: ["application/octet-stream"],
       summary: "Store content whose statement is in the log",
@@ -239,7 +229,7 @@ async function storingRoute(app: FastifyInstance, { vault, notary }: { vault: Va
         "Body: the content, whose SHA-256 is in the path. For large content or unreliable connections, use an upload (`/v1/uploads`).",
       params: Type.Object({ hash }, strict),
       querystring: storeQuery,
-      response: { 200: objectSchema, ...failures },
+      response: { 200: objectSchema },
     },
     async handler(request) {
       const { query, params, headers } = request;

@@ -1,7 +1,6 @@
 /** JSON schemas of the vault: objects, custody, and requests. */
 
 import { encodeBase64, encodeHex } from "@attestry/core";
-import type { FastifySchema } from "fastify";
 import { type TSchema, type TString, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import { isoTime } from "../../system/iso-time.ts";
@@ -15,8 +14,6 @@ export const text: TString = Type.String({ minLength: 1, maxLength: 512 });
 const id = Type.String({ pattern: "^[a-z2-7]{26}$", description: "An id of 26 letters and digits" });
 const time = Type.String({ description: "ISO 8601" });
 export const strict = { additionalProperties: false } as const;
-/** What the schemas of all the vault's routes have. */
-export const common: FastifySchema = { tags: ["vault"], security: [{ administrator: [] }] };
 
 export interface RefParams {
   readonly ref: string;

@@ -9,12 +9,10 @@ import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { principalOf } from "../../access/hook.ts";
 import { statementTypes, streamBody, takeBytes } from "../../http/body.ts";
-import { failures } from "../../http/schemas.ts";
 import type { Upload, Vault } from "../vault.ts";
 import type { VaultRouteContext } from "./context.ts";
 import { actorOf } from "./objects.ts";
 import {
-  common,
   objectSchema,
   type PurposeQuery,
   purposeQuery,
@@ -40,11 +38,10 @@ export async function uploadRoutes(app: FastifyInstance, context: VaultRouteCont
     config,
     exposeHeadRoute: false, // tus defines its own HEAD
     schema: {
-      ...common,
       operationId: "getUpload",
       summary: "An upload's offset and state",
       params: uploadParams,
-      response: { 200: uploadSchema, ...failures },
+      response: { 200: uploadSchema },
     },
     handler: async (request) => toUploadJson(await ownUpload(vault, request)),
   });
@@ -74,7 +71,6 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
   app.post("/v1/uploads", {
     config,
     schema: {
-      ...common,
       operationId: "createUpload",
       manual: tusHeaders.create,
       summary: "Start an upload (tus)",
@@ -97,7 +93,7 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
 
   app.head<{ Params: UploadParams }>("/v1/uploads/:id", {
     config: { ...config, swagger: { exposeHeadRoute: true } },
-    schema: { ...common, manual: tusHeaders.offset, summary: "An upload's offset (tus)", params: uploadParams },
+    schema: { manual: tusHeaders.offset, summary: "An upload's offset (tus)", params: uploadParams },
     handler: async (request, reply) =>
       state(reply, await ownUpload(vault, request))
         .code(200)
@@ -108,7 +104,6 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
     config: { ...config, longBody: true },
     bodyLimit: Number.MAX_SAFE_INTEGER,
     schema: {
-      ...common,
       operationId: "appendToUpload",
       manual: tusHeaders.append,
       summary: "Add content at an offset (tus)",
@@ -136,7 +131,6 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
   app.delete<{ Params: UploadParams }>("/v1/uploads/:id", {
     config,
     schema: {
-      ...common,
       operationId: "cancelUpload",
       manual: tusHeaders.cancel,
       summary: "Cancel an upload (tus)",
@@ -158,7 +152,6 @@ async function commitRoute(app: FastifyInstance, context: VaultRouteContext & { 
     bodyLimit: 256 * 1024,
     config,
     schema: {
-      ...common,
       operationId: "commitUpload",
       summary: "Turn a complete upload into an object, with a signed statement about its content",
       description:
@@ -166,7 +159,7 @@ async function commitRoute(app: FastifyInstance, context: VaultRouteContext & { 
       consumes: ["application/cose"],
       params: uploadParams,
       querystring: purposeQuery,
-      response: { 200: objectSchema, ...failures },
+      response: { 200: objectSchema },
     },
     async handler(request) {
       if (!(request.body instanceof Uint8Array))

@@ -10,10 +10,9 @@ import type { ActionName, Facts } from "../../access/action-event.ts";
 import { principalOf } from "../../access/hook.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import { maxRetentionDays } from "../retention.ts";
 import type { VaultRouteContext } from "./context.ts";
-import { classList, common, strict, toClassList } from "./schemas.ts";
+import { classList, strict, toClassList } from "./schemas.ts";
 
 const config = { permission: "vault:manage" } as const;
 const uint = Type.Integer({ minimum: 0 });
@@ -57,11 +56,10 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
   app.post<{ Body: Static<typeof classSetting> }>("/v1/record-classes", {
     config,
     schema: {
-      ...common,
       summary: "Add a record class, or change its retention",
       description: "Stored records keep the retention that they were stored or moved with.",
       body: classSetting,
-      response: { 200: classList, ...failures },
+      response: { 200: classList },
     },
     async handler(request) {
       const { name, retention } = request.body;
@@ -79,9 +77,8 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
   app.get("/v1/vault/keys", {
     config,
     schema: {
-      ...common,
       summary: "The vault's keys, and the state of a rotation",
-      response: { 200: keyState, ...failures },
+      response: { 200: keyState },
     },
     handler: () => vault.keyState(),
   });
@@ -89,12 +86,11 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
   app.post<{ Body: { forget?: boolean } }>("/v1/vault/keys/rotate", {
     config,
     schema: {
-      ...common,
       summary: "Create a new key-encryption key, and wrap every data key with it",
       description:
         "Content is not re-encrypted. The rotation runs in the background; started again after an interruption, it resumes.",
       body: rotateBody,
-      response: { 200: keyState, ...failures },
+      response: { 200: keyState },
     },
     async handler(request) {
       const forget = request.body.forget === true;
@@ -114,10 +110,9 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
   app.post("/v1/vault/sweep", {
     config,
     schema: {
-      ...common,
       summary: "Remove abandoned uploads and data left by crashes",
       description: "The notary also does this once a day.",
-      response: { 200: Type.Object({ uploads: uint, orphans: uint }), ...failures },
+      response: { 200: Type.Object({ uploads: uint, orphans: uint }) },
     },
     async handler(request) {
       await access?.actions.record(principalOf(request), "vault-swept", {});
