@@ -1,8 +1,9 @@
 /** Performs the moves of a walk (see `walks.ts`) with the command line. Each person has only their own key. */
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Json, runJson } from "../../../cli/test-kit/program.ts";
+import { officeAt } from "../../../server/test-kit/registers/counter.ts";
 import type { Office } from "./office.ts";
 import type { Task, Way } from "./walker.ts";
 
@@ -57,6 +58,14 @@ export function byCommand({ home, server, people }: Office): Way {
       const { application } = await register("apply", ...about, ...optionsOf(task), "--key", `${applicant}.pem`);
       for (const who of others) await register("approve", task.register, String(application), "--key", `${who}.pem`);
       return application;
+    },
+    // A counter has no command: a program uses its routes.
+    async serve(name, scan) {
+      const { clerk, record } = officeAt(server.url, readFileSync(join(home, "registrar.token"), "utf8"), name);
+      const { number } = await record(scan, "deed", "OAK, BEN", "QUILL, INEZ");
+      await clerk.correct(number, { version: 1, values: { kind: "lease" }, note: "Misread" });
+      await clerk.shield(number, { version: 2, names: ["QUILL, INEZ"] });
+      await clerk.reject({ reason: "It is not signed", request: number });
     },
   };
 }

@@ -5,7 +5,7 @@ import type { Profile, Rules, StepRule } from "@attestry/core/register";
 import { holderOf, type Move, type Walk, type Who } from "./moves.ts";
 
 /** Whether the notary takes the step itself, as for an import or at the recorder's counter. No form or command does. */
-export const isKeepers = ({ needs }: StepRule): boolean => needs.flat().every((need) => need === "keeper");
+const isKeepers = ({ needs }: StepRule): boolean => needs.flat().every((need) => need === "keeper");
 
 /** What the moves so far have made of a record. */
 interface Played {

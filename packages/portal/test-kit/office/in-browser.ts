@@ -6,6 +6,7 @@
 import type { Page } from "playwright-core";
 import { passOf } from "../../../server/test-kit/register.ts";
 import { words } from "../../src/words/en/register-application.ts";
+import { words as counter } from "../../src/words/en/register-counter.ts";
 import { words as importing } from "../../src/words/en/register-import.ts";
 import { testFile } from "../records.ts";
 import { applicationOn, type Device } from "./device.ts";
@@ -154,6 +155,29 @@ export function inBrowser(
         task.rule.notice > 0 ? { on: ".next", text: words.terms.waits.NOTICE } : { on: ".verdict--good" },
       ]);
       return applicationOn(page);
+    },
+    async serve(register, scan) {
+      const press = (text: string, on = "button"): Action => ({ on, text, does: "click" });
+      await desk.open(people.officer, `/registers/${register}/counter`);
+      await operate(desk.page, [
+        { on: "#reason", value: "It is not signed" },
+        press(counter.rejectGo),
+        { on: ".counter__done" },
+      ]);
+      await desk.page.locator("input[type=file]").setInputFiles(testFile("scan.pdf", scan));
+      await operate(desk.page, [
+        { on: "#field-kind", value: "deed" },
+        { on: "#role-0", value: "QUILL, INEZ" },
+        press(counter.record, ".counter__work button"),
+        press("", ".counter__done a"),
+        { on: "#note", value: "Misread" },
+        { on: "#field-kind", value: "lease" },
+        press(counter.correctGo),
+        { on: "[role=status]", text: counter.corrected },
+        { on: "details:not(:has(#note)) .counter__tick input", value: true },
+        press(counter.shieldGo),
+        { on: "[role=status]", text: counter.shielded },
+      ]);
     },
     rest: () => draw(true),
   };

@@ -1,12 +1,12 @@
 /** Performs the moves of `walks.ts` by command or in the browser, and checks after each that the register shows it. */
 import assert from "node:assert/strict";
 import type { RegisterRecord } from "@attestry/core/client";
-import { type Party, parseRules, type StepRule } from "@attestry/core/register";
+import { hasCounter } from "@attestry/core/internal/register";
+import { type Party, parseProfile, parseRules, type StepRule } from "@attestry/core/register";
 import { templates } from "../../../server/src/registers/state/templates.ts";
-import { isKeepers } from "./derived-walk.ts";
-import type { Move } from "./moves.ts";
+import { paper } from "../../../server/test-kit/registers/counter.ts";
+import type { Move, Walk } from "./moves.ts";
 import type { Office } from "./office.ts";
-import { walks } from "./walks.ts";
 
 /** A move, with its record and people looked up. */
 export interface Task extends Move {
@@ -26,6 +26,8 @@ export interface Way {
   importTable(register: string, csv: string): Promise<void>;
   /** Submits the application, and has everybody approve it. Resolves to its number. */
   take(task: Task): Promise<number>;
+  /** Records a paper, corrects its index, shields a name in it, and rejects another paper. */
+  serve(register: string, scan: Uint8Array): Promise<void>;
   /** Called after a series of moves. */
   rest?(): Promise<void>;
 }
@@ -34,13 +36,14 @@ export interface Way {
  * Performs the moves that are possible before any notice period ends. The returned function performs the rest, and
  * checks that every step of the rules was taken.
  */
-export async function walk(office: Office, way: Way): Promise<() => Promise<void>> {
+export async function walk(office: Office, way: Way, walks: readonly Walk[]): Promise<() => Promise<void>> {
   const { registrar, people } = office;
   const assigned = new Map<string, string>();
   const numberIn = (register: string) => (number: string) =>
     assigned.get(`${register} ${number}`) ?? way.prefix + number;
   const noticed: (readonly [register: string, application: number, move: Move])[] = [];
   const done = new Set<string>();
+  const since = { from: "2020-01-01" };
   const rulesOf = (register: string) => parseRules(templates().get(register)?.rules ?? "");
 
   async function take(register: string, move: Move): Promise<void> {
@@ -65,6 +68,11 @@ export async function walk(office: Office, way: Way): Promise<() => Promise<void
     await way.importTable(register, table.replaceAll("#", way.prefix));
     done.add(`${register} ${(await registrar.record(register, `${way.prefix}1`)).steps[0]?.name}`);
     for (const move of moves) await take(register, move);
+    if (!hasCounter(parseProfile(templates().get(register)?.profile ?? ""))) continue;
+    const before = (await registrar.dayBook(register, since)).lines.length;
+    await way.serve(register, await paper(way.prefix));
+    for (const { name } of (await registrar.dayBook(register, since)).lines.slice(before))
+      done.add(`${register} ${name}`);
   }
   await way.rest?.();
   return async () => {
@@ -75,10 +83,8 @@ export async function walk(office: Office, way: Way): Promise<() => Promise<void
     }
     for (const { register, later } of walks) for (const move of later) await take(register, move);
     await way.rest?.();
-    const all = [...templates().keys()].flatMap((register) =>
-      Object.entries(rulesOf(register).steps).flatMap(([step, rule]) =>
-        isKeepers(rule) && step !== "take-over" ? [] : `${register} ${step}`,
-      ),
+    const all = walks.flatMap(({ register }) =>
+      Object.keys(rulesOf(register).steps).map((step) => `${register} ${step}`),
     );
     assert.deepEqual(
       all.filter((step) => !done.has(step)),
