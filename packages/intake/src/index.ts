@@ -6,7 +6,6 @@ export { openTable } from "./files/open.ts";
 export { fieldNameOf } from "./register/field-name.ts";
 export type { Mapping } from "./register/mapping.ts";
 export { mappingJson, parseMapping } from "./register/mapping-file.ts";
-export { moneyProblems } from "./register/money.ts";
 export type { DecimalMark } from "./register/numbers.ts";
 export {
   askAboutIndex,
@@ -25,3 +24,5 @@ export { acceptedOf, type Outcome, sampleOf, sendRecords } from "./register/send
 export { parseShare, type Share } from "./register/share.ts";
 export type { Header } from "./table/layout.ts";
 export { isSameName, readTable, type Table } from "./table/table.ts";
+export { reasonWords } from "./words/en.ts";
+export { isReason, type Reason, type ReasonWords, sayReason } from "./words/reason.ts";

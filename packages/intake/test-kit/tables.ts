@@ -4,7 +4,7 @@ import type { OldRecord } from "@attestry/core/client";
 import { parseMapping } from "../src/register/mapping-file.ts";
 import { chooseMapping, type Plan, readFiles } from "../src/register/plan.ts";
 import type { Table } from "../src/table/table.ts";
-import { wholePlan } from "./whole.ts";
+import { type Worded, wholePlan } from "./whole.ts";
 import { type SampleSheet, workbookOf } from "./workbook.ts";
 
 interface Given {
@@ -14,7 +14,7 @@ interface Given {
   readonly hasHolders?: boolean;
 }
 
-interface Planned extends Omit<Plan, "records">, Pick<Table, "columns"> {
+interface Planned extends Omit<Worded<Plan>, "records">, Pick<Table, "columns"> {
   readonly header: Table["header"];
   readonly records: readonly OldRecord[];
 }
@@ -42,7 +42,7 @@ export const both = (text: string, merged?: string): (string | Uint8Array)[] => 
 ];
 
 /** Why a row is refused, followed by what each answer adds to the mapping. */
-export function withAnswers(refused: Plan["refused"][number] | undefined): string {
+export function withAnswers(refused: Planned["refused"][number] | undefined): string {
   const answers = refused?.question?.answers.map(({ mapping }) => JSON.stringify(mapping)) ?? [];
   return [refused?.why ?? "imported", ...answers].join(" ");
 }

@@ -17,7 +17,7 @@ import {
   type Successor,
   succeed,
 } from "@attestry/core/register";
-import { moneyProblems, parseShare, type Share } from "@attestry/intake";
+import { isReason, parseShare, type Reason, type Share, sayReason } from "@attestry/intake";
 import { wholeNumber } from "../settings/settings.ts";
 import { findHolder } from "./holder.ts";
 import { partyFrom } from "./party.ts";
@@ -212,9 +212,9 @@ function readMove(
   const giver = findHolder(record, from);
   if (and.length > 0 && share === undefined)
     throw new AttestryError("USAGE", "With --and, give the share that --to receives: --share 1/2.");
-  const give = (option: string, key: string, part: Share | string, called: string | undefined): Change[] => {
-    if (typeof part === "string")
-      throw new AttestryError("USAGE", `${option === "--to" ? "--share" : option}: ${part}.`);
+  const give = (option: string, key: string, part: Share | Reason, called: string | undefined): Change[] => {
+    if (isReason(part))
+      throw new AttestryError("USAGE", `${option === "--to" ? "--share" : option}: ${sayReason(part)}.`);
     return draft.move(giver.holding, partyFrom(key, option), part, called);
   };
   const others = and.flatMap((text) => {
@@ -257,5 +257,5 @@ function readAmount(text: string): Money {
   if (/^\d+$/.test(text)) return { amount: wholeNumber(text, "--amount", 0, 999_999_999_999_999) };
   const money = parseMoney(text);
   if (typeof money === "object") return money;
-  throw new AttestryError("USAGE", `--amount: "${text}" ${moneyProblems[money]}.`);
+  throw new AttestryError("USAGE", `--amount: "${text}" ${sayReason([`amount-${money}`])}.`);
 }

@@ -14,6 +14,7 @@ import {
   planImport,
   planOptionsOf,
   readFiles,
+  sayReason,
   sendRecords,
   type Table,
 } from "@attestry/intake";
@@ -75,12 +76,14 @@ export async function importTable(
   };
   const sending = sendRecords(client, register, planning, { source, dryRun, onSent });
   const { plan, outcome: done } = await sending.finally(progress.end);
-  const { leftOut, warnings, notes } = plan;
+  const { leftOut, warnings } = plan;
+  const notes = plan.notes.map((note) => sayReason(note));
   const accepted = dryRun ? acceptedOf(plan, done) : [];
   const seen = dryRun && { dryRun, table: describeTable(table), mapping: mappingJson(mapping), records: accepted };
   const skipped = table.header?.skipped ?? [];
   const remarks = Object.entries({ skipped, leftOut, warnings, notes }).filter(([, { length }]) => length > 0);
-  output.value({ ...done, ...Object.fromEntries(remarks), ...seen });
+  const refused = done.refused.map((one) => ({ ...one, why: sayReason(one.why) }));
+  output.value({ ...done, refused, ...Object.fromEntries(remarks), ...seen });
   // The mapping is not shown for a table with the usual columns, unless an answer must be added to it.
   const needsMapping = named === undefined && done.refused.some(({ question }) => question !== undefined);
   if (dryRun || skipped.length > 0 || table.header?.mayBeData) printHeader(table, output);
@@ -157,11 +160,11 @@ const maxShown = 50;
 
 function print({ imported, unchanged, refused }: Outcome, table: Table, isDry: boolean, output: Output): void {
   // Show at most ten rows for each cause, so that a frequent cause does not hide the others.
-  const causes = Map.groupBy(refused, ({ why }) => why.replace(/"[^"]*"|\S*\d\S*/g, ""));
+  const causes = Map.groupBy(refused, ({ why: [code, , byNotary] }) => (code === "notary" ? byNotary : code));
   const shown = [...causes.values()].flatMap((rows) => rows.slice(0, 10)).slice(0, maxShown);
   for (const { row, number, why } of shown.sort((a, b) => a.row - b.row))
     output.line(
-      `${output.style("red", "✗")} row ${row}${number === undefined ? "" : plain(`, ${number}`)}: ${plain(why)}`,
+      `${output.style("red", "✗")} row ${row}${number === undefined ? "" : plain(`, ${number}`)}: ${plain(sayReason(why))}`,
     );
   if (refused.length > shown.length)
     output.line(`  … and ${count(refused.length - shown.length)} more rows; --json lists all.`);

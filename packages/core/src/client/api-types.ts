@@ -801,6 +801,10 @@ export interface ImportAnswer {
     readonly number: string;
     readonly reason: string;
     readonly why: string;
+    /** The field whose value breaks its rule */
+    readonly field?: string;
+    /** date, time, future, number, choice or empty */
+    readonly problem?: string;
   }[];
 }
 

@@ -1,6 +1,8 @@
 /** Reads ZIP archives (PKWARE's APPNOTE), with limits on their unpacked size. */
-import { AttestryError, isAttestryError } from "@attestry/core";
+
+import { isAttestryError } from "@attestry/core";
 import { type UnzipFileInfo, unzipSync, ZipPassThrough } from "fflate";
+import { badFile } from "../words/reason.ts";
 import { damaged } from "./kinds.ts";
 
 const mostFiles = 10_000;
@@ -18,11 +20,12 @@ export interface Archive {
 export function openArchive(bytes: Uint8Array): Archive {
   const files: UnzipFileInfo[] = [];
   unzip(bytes, (file) => {
-    if (files.push(file) > mostFiles) throw tooLarge(`has more than ${mostFiles.toLocaleString("en")} files`);
+    if (files.push(file) > mostFiles)
+      throw badFile(["too-large", `archive has more than ${mostFiles.toLocaleString("en")} files`]);
     return false;
   });
   const { checksums, isEncrypted } = readDirectory(bytes, files.length);
-  if (isEncrypted) throw new AttestryError("USAGE_FILE", "The archive has a password. Pack it again without one.");
+  if (isEncrypted) throw badFile(["password"]);
   return {
     names: files.map(({ name }) => name).filter((name) => !/\/$|(^|\/)(__MACOSX\/|\._)/.test(name)),
     unpack(names) {
@@ -30,9 +33,8 @@ export function openArchive(bytes: Uint8Array): Archive {
       // its checksum.
       const wanted = files.filter(({ name }) => names.includes(name));
       const total = wanted.reduce((sum, { size, originalSize }) => sum + Math.max(size, originalSize), 0);
-      if (total > mostUnpacked) throw tooLarge(`unpacks to more than ${mostUnpacked / 1e6} MB`);
-      if (wanted.some(({ compression }) => compression !== 0 && compression !== 8))
-        throw new AttestryError("USAGE_FILE", "The archive has an unusual compression. Pack it again with Deflate.");
+      if (total > mostUnpacked) throw badFile(["too-large", `archive unpacks to more than ${mostUnpacked / 1e6} MB`]);
+      if (wanted.some(({ compression }) => compression !== 0 && compression !== 8)) throw badFile(["compression"]);
       const unpacked = unzip(bytes, ({ name }) => names.includes(name));
       if (!Object.values(unpacked).every((file) => checksums.has(checksumOf(file)))) throw damaged("archive");
       return unpacked;
@@ -46,10 +48,6 @@ function unzip(bytes: Uint8Array, filter: (file: UnzipFileInfo) => boolean): Rec
   } catch (error) {
     throw isAttestryError(error) ? error : damaged("archive", error);
   }
-}
-
-function tooLarge(how: string): AttestryError {
-  return new AttestryError("USAGE_FILE", `The archive ${how}. Split it, and import the parts one at a time.`);
 }
 
 /** Reads the fields that fflate does not report from the central directory (§4.3.12), at the end of the archive. */

@@ -2,8 +2,9 @@
  * The attributes of a shapefile: a dBASE III table. The usual libraries round long parcel numbers, return deleted rows,
  * and move dates by the time zone; here every cell stays text.
  */
-import { AttestryError } from "@attestry/core";
+
 import { decodeAs, decoder, type Table } from "../table/table.ts";
+import { badFile, type Reason } from "../words/reason.ts";
 import { damaged } from "./kinds.ts";
 
 interface Field {
@@ -42,9 +43,9 @@ export function readDbase(bytes: Uint8Array, codePage: CodePage): Table & { read
       : { row: at + 1, cells: fields.map(({ type, from, to }) => textOf(type, read(line.subarray(from, to)))) },
   );
   const broken = rows.find(({ cells }) => cells.some((cell) => cell.includes("\ufffd")));
-  if (broken) notes.push(`Row ${broken.row} is the first with a character that is cut off or not in ${encoding}.`);
+  if (broken) notes.push(["cut-character", broken.row, encoding]);
   const skipped = all.filter((field) => !fields.includes(field)).map(({ name }) => read(name));
-  if (skipped.length > 0) notes.push(`Columns of memos or binary values are not read: ${skipped.join(", ")}.`);
+  if (skipped.length > 0) notes.push(["memos", skipped.join(", ")]);
   const columns = fields.map(({ name }) => read(name));
   const numeric = columns.filter((_, at) => "NF".includes(fields[at]?.type ?? "C"));
   return { columns, rows, numeric, notes, encoding, count, format: `a dBASE table (${encoding})` };
@@ -76,7 +77,7 @@ function chooseEncoding(
   fields: readonly Field[],
   driver: number,
   { encoding, declared }: CodePage,
-): { encoding: string; notes: string[] } {
+): { encoding: string; notes: Reason[] } {
   const stated = declared === undefined ? undefined : labelOf(declared);
   if (encoding === undefined && stated !== undefined) return { encoding: stated, notes: [] };
   const other = [...fields.map(({ name }) => name), ...lines].find((line) => !isUtf8(line));
@@ -84,10 +85,8 @@ function chooseEncoding(
   if (encoding !== undefined) return { encoding, notes: [] };
   const named = labelOf(drivers[driver] ?? "");
   const sample = decodeAs(named ?? "windows-1252", other).match(/[^\s\0]*[^\0-\x7f][^\s\0]*/)?.[0];
-  const advice = `a word reads "${sample}". If that is wrong, name the right encoding with --encoding.`;
-  if (named !== undefined) return { encoding: named, notes: [`The .dbf file says that it is in ${named}: ${advice}`] };
-  const message = `The .dbf file is not in UTF-8, and no .cpg file names its encoding. With --encoding windows-1252 ${advice}`;
-  throw new AttestryError("USAGE_FILE", message);
+  if (named !== undefined) return { encoding: named, notes: [["dbf-encoding", named, sample]] };
+  throw badFile(["dbf-not-unicode", sample]);
 }
 
 /** The `TextDecoder` encoding for a code page's name or number; undefined if it is unknown here. */

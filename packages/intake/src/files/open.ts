@@ -34,7 +34,7 @@ const endings = [/\.(shp|gpkg|geojson)$/i, /\.(xlsx|csv|tsv|dbf)$/i, /\.(json|tx
 async function openArchived(bytes: Uint8Array, options: OpenOptions, isUnpacked: boolean): Promise<Table> {
   const archive = (await import("./archive.ts")).openArchive(bytes);
   if (archive.names.includes("xl/workbook.xml")) return (await import("./workbook.ts")).readWorkbook(archive, options);
-  if (isUnpacked) throw unreadKind("an archive within an archive", "Unpack the outer one.");
+  if (isUnpacked) throw unreadKind("an archive within an archive", "unpack-outer");
   const paths = endings.map((ending) => archive.names.filter((name) => ending.test(name))).find(({ length }) => length);
   if (paths === undefined) throw unreadArchive(archive.names);
   const short = paths.map((path) => path.replace(/^.*\/|\.\w+$/g, ""));

@@ -1,7 +1,8 @@
 /** Zipped shapefiles (Esri's technical description of 1998): the attributes are columns, and the shape is "geometry". */
-import { AttestryError } from "@attestry/core";
+
 import { parseShp } from "shpjs";
 import type { Table } from "../table/table.ts";
+import { badFile } from "../words/reason.ts";
 import type { Archive } from "./archive.ts";
 import { readDbase } from "./dbase.ts";
 import { damaged } from "./kinds.ts";
@@ -13,16 +14,12 @@ export function readShapefile(archive: Archive, path: string, encoding: string |
   const names = ["shp", "dbf", "prj", "cpg"].map(nameOf);
   const files = archive.unpack(names.filter((name) => name !== undefined));
   const [shp, dbf, prj, cpg] = names.map((name) => (name === undefined ? undefined : files[name]));
-  if (shp === undefined || dbf === undefined)
-    throw new AttestryError("USAGE_FILE", `The archive has ${path}, but not its .dbf file. Add that, and its .prj.`);
+  if (shp === undefined || dbf === undefined) throw badFile(["no-dbf", path]);
   const text = (bytes: Uint8Array | undefined): string | undefined =>
     new TextDecoder().decode(bytes).trim() || undefined;
   const { count, ...table } = readDbase(dbf, { encoding, declared: text(cpg) });
   const shapes = readShapes(shp);
-  if (shapes.length !== count) {
-    const message = `${path} has ${shapes.length} shapes, and its .dbf file ${count} rows. Save the layer again.`;
-    throw new AttestryError("USAGE_FILE", message);
-  }
+  if (shapes.length !== count) throw badFile(["uneven-shapes", path, shapes.length, count]);
   return {
     ...table,
     columns: [...table.columns, "geometry"],

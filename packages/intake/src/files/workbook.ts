@@ -1,11 +1,12 @@
 /** Workbooks (.xlsx, ECMA-376): one sheet is the table, and its rows keep their numbers. */
-import { AttestryError } from "@attestry/core";
+
 import { strFromU8, strToU8, zipSync } from "fflate";
 import readSheets from "read-excel-file/universal";
 import type { Row } from "../table/csv.ts";
 import { rangeName } from "../table/heads.ts";
 import { hasColumns, hasHead, type LayoutOptions, layoutOf } from "../table/layout.ts";
 import type { Table } from "../table/table.ts";
+import { badFile, type Reason, type ReasonCode } from "../words/reason.ts";
 import type { Archive } from "./archive.ts";
 import { chooseOne, damaged } from "./kinds.ts";
 import { mendDates, shownDate, storedDate } from "./sheet-dates.ts";
@@ -42,18 +43,14 @@ export async function readWorkbook(archive: Archive, options: WorkbookOptions): 
   );
   const names = sheets.map(({ name }) => name);
   const hidden = new Set(sheet.hiddenRows);
+  const others = names.filter((name) => name !== sheet.name);
+  const hiddenRows = rows.flatMap(({ row }) => (hidden.has(row) ? row : []));
   const notes = [
-    ...listed(
-      `Only the sheet "${sheet.name}" is read, and not`,
-      names.filter((name) => name !== sheet.name),
-    ),
-    ...(sheet.isHidden ? [`The sheet "${sheet.name}" is hidden. Check that it is not an old copy.`] : []),
-    ...listed(
-      "Hidden rows are read too",
-      rows.flatMap(({ row }) => (hidden.has(row) ? row : [])),
-    ),
-    ...listed("Cells that are merged over several rows count for each of them", ranges.map(rangeName)),
-    ...listed("The comments on these cells are not read", sheet.comments),
+    ...listed("one-sheet", others, sheet.name),
+    ...listed("hidden-sheet", sheet.isHidden ? [sheet.name] : []),
+    ...listed("hidden-rows", hiddenRows),
+    ...listed("merged-cells", ranges.map(rangeName)),
+    ...listed("comments", sheet.comments),
   ];
   const format = `the sheet "${sheet.name}"`;
   return {
@@ -69,9 +66,9 @@ export async function readWorkbook(archive: Archive, options: WorkbookOptions): 
   };
 }
 
-function listed(what: string, all: readonly (string | number)[]): string[] {
-  const more = all.length > 20 ? ` and ${all.length - 20} more` : "";
-  return all.length === 0 ? [] : [`${what}: ${all.slice(0, 20).join(", ")}${more}.`];
+function listed(code: ReasonCode, all: readonly (string | number)[], more?: string): Reason[] {
+  const first = all.slice(0, 20).join(", ");
+  return all.length === 0 ? [] : [[code, all.length > 20 ? ["and-more", first, all.length - 20] : first, more]];
 }
 
 /** The sheets that are not empty. */
@@ -91,7 +88,7 @@ async function readAll(archive: Archive, isExact: boolean): Promise<Sheet[]> {
       return { name, data, lines, ...(looks?.get(name) ?? plainLooks) };
     })
     .filter(({ lines }) => lines.length > 0);
-  if (sheets.length === 0) throw new AttestryError("USAGE_FILE", "The workbook is empty.");
+  if (sheets.length === 0) throw badFile(["empty-workbook"]);
   return sheets;
 }
 
@@ -136,15 +133,10 @@ function prepare(parts: Record<string, Uint8Array>): Record<string, Uint8Array> 
     if (!/worksheets\/[^/]+\.xml$/.test(name)) continue;
     const xml = strFromU8(bytes);
     cells += countCells(xml);
-    if (cells > mostCells)
-      throw new AttestryError("USAGE_FILE", "The workbook spans more than 50 million cells. Save the sheet as CSV.");
+    if (cells > mostCells) throw badFile(["many-cells"]);
     const [, formula] =
       /<c (?![^<>]*t="str")[^<>]*?\br="(\w+)"[^<>]*><f\b[^<>]*>[^<]*<\/f>(?:<v ?\/>|<v><\/v>|<\/c>)/.exec(xml) ?? [];
-    if (formula !== undefined)
-      throw new AttestryError(
-        "USAGE_FILE",
-        `The formula in ${formula} has no result yet. Open the workbook, and save it.`,
-      );
+    if (formula !== undefined) throw badFile(["formula", formula]);
     if (!patterns.some(Boolean) && !xml.includes(' t="e"')) continue;
     const shown = xml.replace(
       /<c ([^<>]*)>(<f\b[^<>]*(?:\/>|>[^<]*<\/f>))?<v>([^<]*)<\/v>/g,

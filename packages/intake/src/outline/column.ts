@@ -2,11 +2,12 @@
  * Converts a table's column of outlines to the form that a register stores: one GeoJSON geometry for each record, in
  * degrees.
  */
-import { AttestryError } from "@attestry/core";
+
 import type { Row } from "../table/csv.ts";
 import type { Table } from "../table/table.ts";
+import { badSetting } from "../words/reason.ts";
 import type { Conversion } from "./coordinates.ts";
-import { isInDegrees, namedSystemOf, type Polygon, readShape, writePolygons } from "./polygons.ts";
+import { isInDegrees, namedSystemOf, readShape, writePolygons } from "./polygons.ts";
 
 /** The `crs` value for coordinates in meters on an office's own grid. Such coordinates are not converted. */
 const localGrid = "local";
@@ -39,7 +40,7 @@ export async function convertOutlines(table: Table, options: OutlineColumn): Pro
     if (conversion === undefined)
       return /^\{\s*"(?!type":"GeometryCollection)/.test(cell) ? cell : writePolygons(shape.polygons);
     const polygons = shape.polygons.map((rings) => rings.map((ring) => ring.map(conversion.convert)));
-    if (!isInDegrees(polygons)) faults.set(row, "its outline lies outside the coordinate system; check --crs");
+    if (!isInDegrees(polygons)) faults.set(row, ["outside"]);
     return writePolygons(polygons);
   }
 
@@ -60,7 +61,15 @@ export async function convertOutlines(table: Table, options: OutlineColumn): Pro
   }
 
   const lacksShift = [...conversions.values()].some((conversion) => conversion.lacksShift);
-  return { ...table, converted, faults, notes: [...new Set(table.notes), ...(lacksShift ? [noShift] : [])] };
+  return {
+    ...table,
+    converted,
+    faults,
+    notes: [
+      ...new Map(table.notes?.map((note) => [String(note), note])).values(),
+      ...(lacksShift ? [["old-datum"] as const] : []),
+    ],
+  };
 }
 
 /**
@@ -81,7 +90,8 @@ async function loadConversions(
     const system = crs ?? shape.crs ?? table.crs;
     if (system !== undefined && !degrees.test(system))
       conversions.set(system, await (await import("./coordinates.ts")).conversionFrom(system));
-    else if (!isInDegrees(shape.polygons)) throw notInDegrees(row, shape.polygons);
+    else if (!isInDegrees(shape.polygons))
+      throw badSetting(["not-degrees", row, shape.polygons[0]?.[0]?.[0]?.join(", ")]);
   }
   return conversions;
 }
@@ -97,12 +107,4 @@ export function joinOutlines(cells: readonly string[]): string {
   if (crs === undefined) return writePolygons(polygons);
   const text = JSON.stringify(polygons.map((rings) => rings.map((ring) => ring.map((point) => point.join(" ")))));
   return `${crs}MULTIPOLYGON${text.replaceAll('"', "").replaceAll("[", "(").replaceAll("]", ")")}`;
-}
-
-const noShift =
-  "The coordinate system has an older datum whose shift is not known here. Shapes are right, but may lie some hundred meters off. For their true place, convert the file to WGS 84 in QGIS first.";
-
-function notInDegrees(row: number, polygons: readonly Polygon[]): AttestryError {
-  const message = `The outline in row ${row} begins at ${polygons[0]?.[0]?.[0]?.join(", ")}, which is not longitude and latitude, and the file names no other coordinate system. Name it, as in --crs EPSG:2272. For meters of your own grid, use --crs ${localGrid}.`;
-  return new AttestryError("USAGE", message);
 }

@@ -1,6 +1,7 @@
 /** Converts a survey's coordinates to longitude and latitude on WGS 84, as GeoJSON requires (RFC 7946 §4). */
-import { AttestryError } from "@attestry/core";
+
 import proj4 from "proj4";
+import { badSetting } from "../words/reason.ts";
 import type { Point } from "./polygons.ts";
 
 export interface Conversion {
@@ -26,7 +27,6 @@ export async function conversionFrom(crs: string): Promise<Conversion> {
     };
     return { convert, lacksShift: Math.abs(a - 6_378_137) > 3 && !datum.datum_params?.some(Boolean) };
   } catch (cause) {
-    const message = `The coordinate system "${crs.slice(0, 60)}" is not known. Name it with --crs: an EPSG code such as EPSG:2272, or its definition from a .prj file.`;
-    throw new AttestryError("USAGE", message, { cause });
+    throw badSetting(["unknown-system", crs.slice(0, 60)], cause);
   }
 }

@@ -1,4 +1,5 @@
 /** Reads outlines of land from table cells: GeoJSON geometries (RFC 7946), or well-known text (OGC 06-103r4 §7). */
+import type { Reason } from "../words/reason.ts";
 
 export type Point = readonly [x: number, y: number];
 /** The outer ring, then its holes. Each ring ends with its first point. */
@@ -8,7 +9,7 @@ export type Shape =
   | { readonly kind: "area"; readonly polygons: readonly Polygon[]; readonly crs?: string | undefined }
   /** A point, a line, or a description in words. */
   | { readonly kind: "other" }
-  | { readonly kind: "unreadable"; readonly why: string };
+  | { readonly kind: "unreadable"; readonly why: Reason };
 
 const wellKnown = /^(?:SRID=\d+;)?\s*(MULTI)?POLYGON\s*(?:ZM?|M)?\s*(\(.*|EMPTY)$/is;
 const curved = /^(SRID=\d+;|\{"type":")?\s*(CurvePolygon|MultiSurface)/i;
@@ -24,11 +25,7 @@ export function namedSystemOf(cell: string): string | undefined {
 }
 
 export function readShape(cell: string): Shape {
-  if (curved.test(cell))
-    return {
-      kind: "unreadable",
-      why: "its outline has arcs; convert them to lines, as ogr2ogr -nlt CONVERT_TO_LINEAR does",
-    };
+  if (curved.test(cell)) return { kind: "unreadable", why: ["arcs"] };
   const [, multi, body] = wellKnown.exec(cell) ?? [];
   if (body === undefined && !/^\{\s*"/.test(cell)) return { kind: "other" };
   try {
@@ -37,7 +34,7 @@ export function readShape(cell: string): Shape {
     return { kind: "area", polygons: polygons.map(checkPolygon), crs: namedSystemOf(cell) };
   } catch {
     // harmless: reported
-    return { kind: "unreadable", why: "its outline is cut off, or is not made of closed rings of points" };
+    return { kind: "unreadable", why: ["no-rings"] };
   }
 }
 

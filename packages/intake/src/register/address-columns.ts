@@ -1,6 +1,8 @@
 /** Finds the land's address in a table of titles. That field is public, so it must not be an owner's postal address. */
+
 import type { OldRecord } from "@attestry/core/client";
 import type { Table } from "../table/table.ts";
+import type { Reason } from "../words/reason.ts";
 import type { Mapping } from "./mapping.ts";
 import { plainName } from "./named-columns.ts";
 
@@ -19,21 +21,16 @@ export function addressColumns(columns: readonly string[]): string[] {
 }
 
 /** A warning if the table seems to have an address that no search will find. */
-export function addressNotes({ columns }: Table, { fields = {}, isOwn }: Mapping): string[] {
+export function addressNotes({ columns }: Table, { fields = {}, isOwn }: Mapping): Reason[] {
   const like = columns.findLast((column) => [ofLand, ofAnybody].some((names) => names.test(nameOf(column))));
   if (isOwn || like === undefined || "address" in fields || "place" in fields) return [];
-  return [
-    `A search will not look in ${like}. If it is the land's address, which is public, map it to the field "address".`,
-  ];
+  return [["unsearched", like]];
 }
 
 /** A warning if records have an address but no parcel: a notary publishes an address only as that of a parcel. */
-export function hiddenAddressNotes(records: readonly OldRecord[]): string[] {
+export function hiddenAddressNotes(records: readonly OldRecord[]): Reason[] {
   const hidden = records.find(
     ({ parcels = [], fields = {} }) => parcels.length === 0 && (fields["address"] ?? fields["place"]),
   );
-  if (hidden === undefined) return [];
-  return [
-    `Records without a parcel, such as ${hidden.number}, keep their address private, so the public cannot find them by it. To publish it, map a column to the parcel; the record's number will do.`,
-  ];
+  return hidden === undefined ? [] : [["private-address", hidden.number]];
 }

@@ -59,8 +59,7 @@ export function partsReader(table: Table, { area }: Mapping): ((cells: readonly 
   return (cells) => {
     const parts = partsIn(cells, positions);
     const bad = findBadPart(parts, sizes);
-    if (bad !== undefined)
-      throw new Unreadable(`"${bad}" is not a part of an area in ${columnsIn(area).join(", ")}; correct the cell`);
+    if (bad !== undefined) throw new Unreadable(["area-part", bad, columnsIn(area).join(", ")]);
     return `${Math.round(parts.reduce((sum, part, at) => sum + amountOf(part) * (sizes[at] ?? 0), 0))} m2`;
   };
 }
@@ -74,7 +73,7 @@ export function partsQuestion(
   const [all, mapped] = [positionsOf(table, parts), positionsOf(table, area)];
   const known = [...mapped, ...positionsOf(table, ignore)];
   const lost = all.some((at) => mapped.includes(at)) ? all.filter((at) => !known.includes(at)) : [];
-  const question = new Unreadable("its area seems to have several parts", {
+  const question = new Unreadable(["area-parts"], {
     code: "area-parts",
     about: parts.join(", "),
     answers: [answer("yes", { area: parts }), ignoring(...lost.flatMap((at) => table.columns[at] ?? []))],

@@ -1,6 +1,8 @@
 /** Reads a row's parcel and its area. A bare number is taken as square meters only if nothing suggests another unit. */
+
 import { isInDegrees, type Polygon, readShape } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
+import type { Reason } from "../words/reason.ts";
 import { partsQuestion, partsReader } from "./area-parts.ts";
 import { areaUnitOf, isBareNumber, wordsOf } from "./column-units.ts";
 import { columnsOf, headOf, type Mapping, type Read, type TextOf, unanswered } from "./mapping.ts";
@@ -11,7 +13,7 @@ import { answer, type Question, Unreadable } from "./question.ts";
 export interface ParcelReader {
   /** @throws Unreadable */
   read(cells: readonly string[], record: string): ReadRow["parcel"];
-  readonly notes: readonly string[];
+  readonly notes: readonly Reason[];
 }
 
 /** How many rows are sampled to infer a column's unit. */
@@ -38,7 +40,7 @@ export function parcelReader(table: Table, text: TextOf, mapping: Mapping, decim
     if (!/[1-9]/.test(cell)) return "";
     if ("why" in inferred) throw new Unreadable(inferred.why, inferred.question);
     const unit = (isStated && stated(cells)) || inferred.unit;
-    if (isStated && unit === "") throw new Unreadable(`its area ${cell} has no unit; write one beside it`);
+    if (isStated && unit === "") throw new Unreadable(["no-unit", cell]);
     return `${cell} ${unit}`.trim();
   };
   return {
@@ -65,8 +67,8 @@ interface AreaColumn {
 
 type Inferred =
   | { readonly unit: string }
-  | { readonly unit: string; readonly note: string }
-  | { readonly why: string; readonly question: Question };
+  | { readonly unit: string; readonly note: Reason }
+  | { readonly why: Reason; readonly question: Question };
 
 const units = ["m2", "sq ft", "acres", "ha", "ares"];
 
@@ -81,12 +83,12 @@ function inferUnit(
   { column, area, mark, isAsked }: AreaColumn,
 ): Inferred {
   const unitColumn = findUnitColumn(table, columnsOf(mapping));
-  const ask = (why: string): Inferred => {
+  const ask = (why: Reason): Inferred => {
     const answers = units.map((one) => answer("unit", { areaUnit: { text: one } }, one));
     if (unitColumn !== undefined) answers.unshift(answer("column", { areaUnit: unitColumn }, unitColumn));
     return { why, question: { code: "unit", about: column, answers } };
   };
-  if (unitColumn !== undefined) return ask(`its area may have its unit in "${unitColumn}"`);
+  if (unitColumn !== undefined) return ask(["unit-column", unitColumn]);
   const outline = text(mapping.fields?.["outline"] ?? mapping.fields?.["geometry"]);
   const step = Math.ceil(table.rows.length / sampleLength);
   const sample = table.rows.flatMap((row, at) => {
@@ -100,15 +102,15 @@ function inferUnit(
     measured.length;
   const unit = units.find(fits);
   if (unit === "m2") return { unit };
-  if (unit !== undefined && isAsked) return { unit, note: `${column} is read in ${unit}, which fits the outlines.` };
-  if (unit !== undefined) return ask(`by the outlines, "${column}" is in ${unit}`);
+  if (unit !== undefined && isAsked) return { unit, note: ["unit-fits", column, unit] };
+  if (unit !== undefined) return ask(["unit-drawn", column, unit]);
   // A column that a GIS computed, such as Shape_Area, is in the unit of the map's coordinate system. Values that are
   // mostly below 10 suggest acres or hectares: few parcels are smaller than 10 m².
   const isDoubtful =
     /^(shape|st) ?(st ?)?are/.test(wordsOf(column)) ||
     /[([].*\p{L}.*[)\]]| (in|en) \p{L}/u.test(column) ||
     sample.filter(({ value }) => value < 10).length * 2 > sample.length;
-  return isAsked || isDoubtful ? ask(`"${column}" does not say its unit`) : { unit: "" };
+  return isAsked || isDoubtful ? ask(["unit-unsaid", column]) : { unit: "" };
 }
 
 /**

@@ -1,6 +1,8 @@
 /** The marks by which a ledger repeats or continues what stands above. */
+
 import type { Row } from "../table/csv.ts";
 import type { Table } from "../table/table.ts";
+import type { Reason } from "../words/reason.ts";
 import type { Mapping } from "./mapping.ts";
 import { mappedPositions } from "./row-cells.ts";
 
@@ -19,13 +21,13 @@ export function continuedNumber(number: string): string | undefined {
 }
 
 /** Returns a function that says why a row with a ditto mark in a mapped cell is refused. */
-export function dittoFinder(table: Table, mapping: Mapping): (row: Row) => string | undefined {
+export function dittoFinder(table: Table, mapping: Mapping): (row: Row) => Reason | undefined {
   const positions = mappedPositions(table, mapping);
   return ({ cells }) => {
     for (const at of positions) {
       const cell = cells[at]?.trim() ?? "";
       if (ditto.test(cell) || ((cell.endsWith('"') || cell.endsWith("〃")) && endsInMark.test(cell)))
-        return `its ${table.columns[at]} "${cell}" refers to another row; write it out`;
+        return ["ditto", table.columns[at], cell];
     }
     return undefined;
   };

@@ -33,10 +33,7 @@ export function endedFinder(table: Table, mapping: Mapping): (row: Row) => Doubt
   const mapped = mappedPositions(table, mapping);
   return ({ row, cells }) => {
     const struck = table.struck?.get(row)?.find((at) => mapped.includes(at) && cells[at]?.trim());
-    if (struck !== undefined)
-      return [
-        `its ${table.columns[struck]} is struck through; remove what has ended from the table, or else the line through it`,
-      ];
+    if (struck !== undefined) return [["struck", table.columns[struck]]];
     const at = inName(cells) ?? inRemark(cells) ?? (hasLender(textAt(cells, lender)) ? inEntry(cells) : undefined);
     return at === undefined ? undefined : mayHaveEnded(table.columns[at] ?? "", cells[at]?.trim() ?? "");
   };

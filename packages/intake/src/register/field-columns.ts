@@ -1,5 +1,7 @@
 /** Reads the cells of a row that become a record's fields. */
+
 import type { Table } from "../table/table.ts";
+import type { Reason } from "../words/reason.ts";
 import { fieldNameOf } from "./field-name.ts";
 import { asDays, columnsIn, type DaySource, type Mapping, NotADay, type TextOf } from "./mapping.ts";
 import { isNoValue } from "./no-value.ts";
@@ -43,16 +45,12 @@ function dayFieldReader(name: string, source: DaySource, text: TextOf, fields: o
       if (!(error instanceof NotADay)) throw error;
       if (isNoValue(written(cells))) return [name, ""];
       if (source.otherwise !== undefined) return [source.otherwise, written(cells)];
-      throw new Unreadable(error.message, question);
+      throw new Unreadable(error.why, question);
     }
   };
 }
 
 /** A warning for a register of births in which no search would find a child. */
-export function childNotes({ fields = {} }: Mapping): string[] {
-  return "name" in fields
-    ? []
-    : [
-        `No column is mapped to the field "name", so a search will not find these children, nor a certificate name them.`,
-      ];
+export function childNotes({ fields = {} }: Mapping): Reason[] {
+  return "name" in fields ? [] : [["no-names"]];
 }

@@ -1,6 +1,8 @@
 /** Reads the holders of a table's row. */
+
 import type { OldHolder } from "@attestry/core/client";
 import type { Table } from "../table/table.ts";
+import { isReason, type Reason } from "../words/reason.ts";
 import { isPercentHead, withOwnUnit } from "./column-units.ts";
 import {
   areWholeNames,
@@ -64,11 +66,10 @@ export function holdersReader(
     const thumbprint = key(cells);
     if (written[0]?.name === "" && thumbprint === "") {
       if (mapping.isOwn || !hasHolders) return { holders: [], careOf: "", wasInDoubt: false };
-      if (mapping.holder !== undefined) throw new Unreadable("it has no holder");
-      throw new Unreadable("no column is mapped to the holder", which);
+      if (mapping.holder !== undefined) throw new Unreadable(["no-holder"]);
+      throw new Unreadable(["no-holder-column"], which);
     }
-    if (thumbprint !== "" && !/^[0-9a-f]{64}$/.test(thumbprint))
-      throw new Unreadable(`"${thumbprint}" is not a key thumbprint: 64 hexadecimal digits`);
+    if (thumbprint !== "" && !/^[0-9a-f]{64}$/.test(thumbprint)) throw new Unreadable(["not-a-key", thumbprint]);
     const { named, ...remarks } =
       isLiteral || thumbprint !== ""
         ? { named: written.filter(({ name }, at) => at === 0 || name !== ""), careOf: "", wasInDoubt: false }
@@ -81,7 +82,7 @@ export function holdersReader(
     const rowGroup = sharing > 1 ? numberOf(rowGroups, first.name || thumbprint, firstGroup) : undefined;
     const group = label === "" ? rowGroup : /^\d{1,9}$/.test(label) ? Number(label) : numberOf(groups, label, 1);
     const holders = named.map(({ name, share }, at): OldHolder => {
-      if (name.length > longestName) throw new Unreadable(`its holder is longer than ${longestName} characters`);
+      if (name.length > longestName) throw new Unreadable(["long-holder", longestName]);
       const isApart = at > 0 && share !== undefined;
       return {
         ...(name !== "" && { name: name.replace(/\s+/g, " ") }),
@@ -101,7 +102,7 @@ function numberOf(groups: Map<string, number>, label: string, first: number): nu
 
 function readShare(text: string): Share {
   const share = parseShare(text);
-  if (typeof share === "string") throw new Unreadable(share);
+  if (isReason(share)) throw new Unreadable(share);
   return share;
 }
 
@@ -128,9 +129,9 @@ function readNames(
 ): { named: readonly Named[]; careOf: string; wasInDoubt: boolean } {
   const lines = written.map(({ name, share }) => ({ ...withoutCareOf(name), share }));
   const careOf = lines.flatMap((line) => line.careOf || []).join(", ");
-  if (lines[0]?.name === "") throw new Unreadable(`"${careOf}" is a line for the mail, not a holder; write the holder`);
+  if (lines[0]?.name === "") throw new Unreadable(["care-of", careOf]);
   const orphan = lines.find(({ name, share = "" }) => name === "" && /[1-9]/.test(share));
-  if (orphan !== undefined) throw new Unreadable(`the share ${orphan.share} has no holder; write the holder`);
+  if (orphan !== undefined) throw new Unreadable(["lone-share", orphan.share]);
   const filled = lines.filter(({ name }) => name !== "");
   const key = keyOf(filled);
   if (Object.hasOwn(answered, key))
@@ -140,17 +141,15 @@ function readNames(
   const names = named.map(({ name }) => name);
   for (const name of names) {
     const why = whyNoName(name);
-    if (why !== undefined) throw new Unreadable(`its holder "${name}" ${why}`);
+    if (why !== undefined) throw new Unreadable(["holder", name, why]);
   }
   const afterMail = lines.slice(lines.findIndex((line) => line.careOf !== "") + 1).find(({ name }) => name !== "");
-  const usual =
-    careOf !== "" && afterMail !== undefined
-      ? `"${afterMail.name}" may be a further holder, or continue "${careOf}"`
-      : findDoubt(names);
+  const usual: Reason | undefined =
+    careOf !== "" && afterMail !== undefined ? ["after-care-of", afterMail.name, careOf] : findDoubt(names);
   // A list's separator stands between whole names, but a word such as "and" also between two given names.
   const isCouple = (some: readonly Named[]): boolean => some.length > 1 && !areWholeNames(some.map(({ name }) => name));
   const mayShare = !listSeparator.test(holderSeparator ?? "") && parts.some(isCouple);
-  const doubt = usual ?? (mayShare ? `the holders in "${key}" may share a family name` : undefined);
+  const doubt: Reason | undefined = usual ?? (mayShare ? ["family-name", key] : undefined);
   const isAnswered = doubtfulNames === "a holder in each cell" || (doubtfulNames !== undefined && usual !== undefined);
   if (doubt !== undefined && !isAnswered) throw new Unreadable(doubt, askOfNames(filled, holderSeparator, mayShare));
   if (names.length === 1 || (doubt !== undefined && doubtfulNames === "one holder" && !hasOwnShares(named)))
@@ -182,7 +181,7 @@ const hasOwnShares = (cells: readonly Named[]): boolean => cells.slice(1).some((
 
 function asAnswered(cells: readonly Named[], names: readonly string[]): Named[] {
   if (hasOwnShares(cells) && names.length !== cells.length)
-    throw new Unreadable(`it has ${cells.length} shares for ${names.length} holders; give each holder a row`);
+    throw new Unreadable(["uneven-shares", cells.length, names.length]);
   return names.map((name, at) => ({ name, share: at === 0 || hasOwnShares(cells) ? cells[at]?.share : undefined }));
 }
 

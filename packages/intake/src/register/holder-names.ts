@@ -2,6 +2,7 @@
  * Tells whether a cell is plainly one holder's name. Tax assessors put more than names there: a "care of" line, "ET AL",
  * two people, a trust after its trustee, or the rest of a long name. Nothing here decides such a cell: it is asked about.
  */
+import type { Reason } from "../words/reason.ts";
 
 const anyOf = (words: string): RegExp => new RegExp(`(?<![\\p{L}\\p{N}])(${words})(?![\\p{L}\\p{N}])`, "iu");
 
@@ -38,10 +39,10 @@ const successor = anyOf("estate|est|executors?|executrix|administrat(ors?|rix)|r
 const lifeTenant = anyOf("(life|lf) (est|estate|tenant|use)|l/e|(?<=\\()life(?=\\))");
 const ditto = /^((the )?same( as .*)?|as above|see .*above|ditto|do\.|dito|idem|desgl\.|dto\.|["〃]+)$/i;
 
-/** Why the text cannot be a name, worded as the end of an error message; undefined if it can be one. */
-export function whyNoName(text: string): string | undefined {
-  if (ditto.test(text)) return "refers to another row; write the name out";
-  return /\p{L}/u.test(text) ? undefined : "is not a name; correct the cell";
+/** Why the text cannot be a name; undefined if it can be one. */
+export function whyNoName(text: string): Reason | undefined {
+  if (ditto.test(text)) return ["is-ditto"];
+  return /\p{L}/u.test(text) ? undefined : ["is-no-name"];
 }
 
 export function isPlaceholder(text: string): boolean {
@@ -71,29 +72,28 @@ export function withoutLink(text: string): string {
  * Returns the reason to doubt that each cell is exactly one holder; undefined if there is none.
  * @param cells a row's non-empty cells, in order
  */
-export function findDoubt(cells: readonly string[]): string | undefined {
+export function findDoubt(cells: readonly string[]): Reason | undefined {
   if (cells.length === 1) return doubtOfName(cells[0] as string);
   const names = cells.map(withoutLink);
   const own = names.map(doubtOfName).find((doubt) => doubt !== undefined);
   if (own !== undefined) return own;
-  if (names.at(-1) !== cells.at(-1) && cells.at(-1)?.startsWith(names.at(-1) ?? ""))
-    return `"${cells.at(-1)}" is followed by a holder whom the row does not name`;
+  if (names.at(-1) !== cells.at(-1) && cells.at(-1)?.startsWith(names.at(-1) ?? "")) return ["open-end", cells.at(-1)];
   const at = names.findIndex((name, at) => {
     const [before = "", cell = ""] = [cells[at - 1], cells[at]];
     const isLinked = !before.endsWith(names[at - 1] ?? "") || !cell.startsWith(name);
     return at > 0 && !areTwo(names[at - 1] ?? "", name, isLinked);
   });
-  return at < 0 ? undefined : `"${names[at]}" may be a further holder, or belong to the name "${names[at - 1]}"`;
+  return at < 0 ? undefined : ["one-or-two", names[at], names[at - 1]];
 }
 
-function doubtOfName(name: string): string | undefined {
-  if (placeholder.test(name)) return `"${name}" names nobody`;
-  if (unnamed.test(name)) return `"${name}" stands for holders whom it does not name`;
-  if (/\d\s*%|(^|\s)\d+\/\d+(\s|$)/.test(name) && !legalForm.test(name)) return `"${name}" seems to include a share`;
-  if (postal.test(name)) return `"${name}" seems to be an address`;
-  if (isAddition(name)) return `"${name}" is not a whole name`;
-  if (lifeTenant.test(name)) return `"${name}" holds only for life, and the row does not say who holds afterwards`;
-  return mayBeSeveral(name) ? `"${name.replaceAll("\n", " / ")}" seems to name several holders` : undefined;
+function doubtOfName(name: string): Reason | undefined {
+  if (placeholder.test(name)) return ["nobody", name];
+  if (unnamed.test(name)) return ["unnamed", name];
+  if (/\d\s*%|(^|\s)\d+\/\d+(\s|$)/.test(name) && !legalForm.test(name)) return ["with-share", name];
+  if (postal.test(name)) return ["address", name];
+  if (isAddition(name)) return ["part-of-name", name];
+  if (lifeTenant.test(name)) return ["for-life", name];
+  return mayBeSeveral(name) ? ["several", name.replaceAll("\n", " / ")] : undefined;
 }
 
 const suffixes = anyOf(`${forms}|jr|sr|ii|iii|iv|esq|m\\.d|ph\\.?d|d\\.?d\\.?s|p\\.[ac]|n\\.a`);

@@ -1,9 +1,10 @@
 /** Joins a table of owners to a file of parcels: each owner's row gains the columns of its parcel. */
-import { AttestryError } from "@attestry/core";
+
 import { joinOutlines } from "../outline/column.ts";
 import { isWellKnownText } from "../outline/polygons.ts";
 import type { Row } from "../table/csv.ts";
 import { isSameName, type Table } from "../table/table.ts";
+import { badSetting, type Reason } from "../words/reason.ts";
 
 export interface Joined {
   /** The joined table. Its rows keep their numbers from the owners' table; `faults` lists those without a parcel. */
@@ -19,9 +20,8 @@ export function joinParcels(owners: Table, parcels: Table, on: string | undefine
   const byKey = Map.groupBy(parcels.rows, (row) => keyOf(row, right));
   const named = new Set(owners.rows.map((row) => keyOf(row, left)).filter((key) => key !== "" && byKey.has(key)));
   if (named.size === 0) {
-    const like = (table: Table, at: number): string => `${table.columns[at]} has "${table.rows[0]?.cells[at] ?? ""}"`;
-    const message = `No row names a parcel of the other file: ${like(owners, left)}, and the parcels' ${like(parcels, right)}. Write both alike, or choose other columns with --on.`;
-    throw new AttestryError("USAGE", message);
+    const like = ({ columns, rows }: Table, at: number) => [columns[at], rows[0]?.cells[at]];
+    throw badSetting(["no-match", ...like(owners, left), ...like(parcels, right)]);
   }
   const isTaken = (name: string): boolean => owners.columns.some((column) => isSameName(column, name));
   const renamed = (name: string): string => (isTaken(name) ? `parcels: ${name}` : name);
@@ -30,9 +30,9 @@ export function joinParcels(owners: Table, parcels: Table, on: string | undefine
   const rows = owners.rows.map((row) => {
     const key = keyOf(row, left);
     const parts = (key !== "" && byKey.get(key)) || [];
-    if (parts.length === 0) faults.set(row.row, `the file of parcels has no ${parcels.columns[right]} "${key}"`);
+    if (parts.length === 0) faults.set(row.row, ["no-parcel", parcels.columns[right], key]);
     const long = parts.find(({ cells }) => cells.slice(parcels.columns.length).some((cell) => cell.trim() !== ""));
-    if (long) faults.set(row.row, `row ${long.row} of the file of parcels has more cells than its header`);
+    if (long) faults.set(row.row, ["parcel-surplus", long.row]);
     const own = owners.columns.map((_, at) => row.cells[at] ?? "");
     const surplus = row.cells.slice(own.length);
     return { ...row, cells: [...own, ...added.map(([at, name]) => cellOf(parts, at, name)), ...surplus] };
@@ -50,11 +50,9 @@ export function joinParcels(owners: Table, parcels: Table, on: string | undefine
   return { table, unowned: rest.map((row) => ({ row: row.row, number: keyOf(row, right) })) };
 }
 
-function skippedIn({ header }: Table): string[] {
+function skippedIn({ header }: Table): Reason[] {
   const rows = header?.skipped ?? [];
-  return rows.length === 0
-    ? []
-    : [`In the file of parcels, the rows above the header are skipped: ${rows.join(", ")}.`];
+  return rows.length === 0 ? [] : [["parcels-skipped", rows.join(", ")]];
 }
 
 /**
@@ -73,6 +71,5 @@ function findKeys(owners: Table, parcels: Table, on: string | undefined): [left:
   const [first, second = first] = on?.split("=") ?? (shared.length === 1 ? shared : []);
   const keys: [number, number] = [position(owners, first ?? "\0"), position(parcels, second ?? "\0")];
   if (!keys.includes(-1)) return keys;
-  const message = `Say which column names the parcel in both files: --on COLUMN, or --on COLUMN=COLUMN. The table has ${owners.columns.join(", ")}. The parcels have ${parcels.columns.join(", ")}.`;
-  throw new AttestryError("USAGE", message);
+  throw badSetting(["which-key", owners.columns.join(", "), parcels.columns.join(", ")]);
 }

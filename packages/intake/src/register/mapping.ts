@@ -1,8 +1,9 @@
 /** Column mappings, and the functions that read a row's values according to a mapping. */
-import { AttestryError } from "@attestry/core";
+
 import { decodeCell } from "@attestry/core/internal/cell";
 import { hasNoHead } from "../table/heads.ts";
 import { isSameName, type Table } from "../table/table.ts";
+import { badSetting, type Reason } from "../words/reason.ts";
 import { areDays, type DayOrder, dayOrderOf, dayOrders, isZeroDay, parseDay, withoutTime } from "./dates.ts";
 import type { DecimalMark } from "./numbers.ts";
 import { answer, type MappingJson, type Question, Unreadable } from "./question.ts";
@@ -171,12 +172,10 @@ export function asDays(table: Table, source: Source, isDate = false): Source {
 function columnIndex({ columns, header, rows }: Table, name: string): number {
   const at = columns.findIndex((column) => isSameName(column, name));
   const last = columns.findLastIndex((column) => isSameName(column, name));
-  if (last !== at && rows.some(({ cells }) => cells[at] !== cells[last]))
-    throw new AttestryError("USAGE", `The table has two columns "${name}". Rename one.`);
+  if (last !== at && rows.some(({ cells }) => cells[at] !== cells[last])) throw badSetting(["two-columns", name]);
   if (at >= 0) return at;
   const mayLackHeader = header?.mayBeData || (hasNoHead(name) && header?.rows[0] !== undefined);
-  const cure = mayLackHeader ? " If the table has no header, set --header-rows to none." : "";
-  throw new AttestryError("USAGE", `The table has no column "${name}". It has ${columns.join(", ")}.${cure}`);
+  throw badSetting(["no-column", name, columns.join(", "), mayLackHeader ? ["maybe-no-header"] : ""]);
 }
 
 /** Thrown for a cell that should be a date. */
@@ -192,11 +191,11 @@ function dayReader(table: Table, { date, order, ...rest }: DaySource, place?: Pl
   const known = order ?? dayOrderOf(texts);
   if (known === undefined) {
     const like = texts.find((text) => areDays([text]));
-    const why = `"${date}" does not tell whether the day or the month comes first in ${like}`;
+    const why: Reason = ["day-order", String(date), like];
     const answers = dayOrders.flatMap((one) =>
       place ? answer("order", place({ ...rest, date, order: one }), one) : [],
     );
-    if (answers.length === 0) throw new AttestryError("USAGE", `The column ${why}. Set its order in the mapping.`);
+    if (answers.length === 0) throw badSetting(["set-order", why]);
     return () => {
       throw new Unreadable(why, { code: "order", about: [date].flat().join(", "), answers });
     };
@@ -209,10 +208,9 @@ function dayReader(table: Table, { date, order, ...rest }: DaySource, place?: Pl
       text === "" ? "" : parseDay(withoutTime(text).replace(/^(1[6-9]\d\d|2[01]\d\d)(\d\d)(\d\d)$/, "$1-$2-$3"), known);
     if (day === undefined && positions.length > 1) {
       const written = positions.map((at) => `${table.columns[at]} "${cells[at]?.trim() ?? ""}"`).join(", ");
-      throw new NotADay(`its date (${written}) is not a whole date; correct it, with four digits for the year`);
+      throw new NotADay(["part-of-day", written]);
     }
-    if (day === undefined)
-      throw new NotADay(`its ${date} "${text}" is not a date; write it like 2008-11-10 or 10.11.2008`);
+    if (day === undefined) throw new NotADay(["not-a-day", String(date), text]);
     return isZeroDay(day) ? "" : day;
   };
 }

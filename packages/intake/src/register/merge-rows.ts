@@ -1,5 +1,8 @@
 /** Merges the rows with the same record number. Repeated values count once, and contradictory rows are refused. */
+
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
+import type { Reason } from "../words/reason.ts";
+import { Unreadable } from "./question.ts";
 
 type Parcel = NonNullable<OldRecord["parcels"]>[number];
 
@@ -17,22 +20,19 @@ export interface ReadRow {
   readonly fields: Readonly<Record<string, string>>;
 }
 
-class Contradiction extends Error {}
-
 /**
  * Merges the rows into one record, or returns why they cannot be merged.
  * @param isOwn whether Attestry's own `export` wrote the table; such a table has no repeated values
  */
-export function mergeRows(rows: readonly ReadRow[], isOwn: boolean, hasHolders: boolean): OldRecord | string {
+export function mergeRows(rows: readonly ReadRow[], isOwn: boolean, hasHolders: boolean): OldRecord | Reason {
   const number = rows[0]?.number ?? "";
-  if (!hasHolders && !isOwn && rows.length > 1) return `${rows.length} rows have the number ${number}`;
+  if (!hasHolders && !isOwn && rows.length > 1) return ["same-number", rows.length, number];
   const all = rows.filter(({ holders }) => holders.length > 0);
   const held = isOwn || all.length === 1 ? all : withoutRepeats(all);
-  if (held.length === 0 && hasHolders) return "it has no holder";
-  if (held.length > 1 && held.some(({ hasShare }) => !hasShare))
-    return `${held.length} rows have the number ${number}, and no column is mapped to their shares`;
+  if (held.length === 0 && hasHolders) return ["no-holder"];
+  if (held.length > 1 && held.some(({ hasShare }) => !hasShare)) return ["no-shares", held.length, number];
   try {
-    const state = agreed(rows, "its state", (row) => row.state || undefined);
+    const state = agreed(rows, ["its-state"], (row) => row.state || undefined);
     const [parcels, fields] = [parcelsOf(rows), fieldsOf(rows)];
     const entries = isOwn || rows.length === 1 ? rows.flatMap(({ entry }) => entry ?? []) : entriesOf(rows);
     return {
@@ -44,25 +44,28 @@ export function mergeRows(rows: readonly ReadRow[], isOwn: boolean, hasHolders: 
       ...(Object.keys(fields).length > 0 && { fields }),
     };
   } catch (error) {
-    if (error instanceof Contradiction) return error.message;
+    if (error instanceof Unreadable) return error.why;
     throw error;
   }
 }
 
-/** The value that the rows agree on, ignoring rows without one. @throws Contradiction if two rows differ */
-function agreed<T>(rows: readonly ReadRow[], what: string, read: (row: ReadRow) => T | undefined): T | undefined {
+/** The value that the rows agree on, ignoring rows without one. @throws Unreadable if two rows differ */
+function agreed<T>(rows: readonly ReadRow[], what: Reason, read: (row: ReadRow) => T | undefined): T | undefined {
   const [first, ...others] = rows.filter((row) => read(row) !== undefined);
   if (first === undefined) return undefined;
   const other = others.find((row) => read(row) !== read(first));
   if (other === undefined) return read(first);
-  const [a, b] = [first, other].map((row) => `"${String(read(row)).slice(0, 60)}" in row ${row.row}`);
-  throw new Contradiction(`${what} is ${a}, and ${b}; correct one, or leave the column out of the mapping`);
+  throw new Unreadable([
+    "differs",
+    what,
+    ...[first, other].flatMap((one) => [String(read(one)).slice(0, 60), one.row]),
+  ]);
 }
 
 function parcelsOf(rows: readonly ReadRow[]): Parcel[] {
   return [...Map.groupBy(rows, ({ parcel }) => parcel?.number)].flatMap(([number, own]) => {
     if (number === undefined) return [];
-    const area = agreed(own, `the area of parcel ${number} in m²`, ({ parcel }) => parcel?.area);
+    const area = agreed(own, ["its-area", number], ({ parcel }) => parcel?.area);
     return { number, ...(area !== undefined && { area }) };
   });
 }
@@ -70,7 +73,7 @@ function parcelsOf(rows: readonly ReadRow[]): Parcel[] {
 function fieldsOf(rows: readonly ReadRow[]): Readonly<Record<string, string>> {
   if (rows.length === 1) return rows[0]?.fields ?? {};
   const names = new Set(rows.flatMap(({ fields }) => Object.keys(fields)));
-  const merged = (name: string): string | undefined => agreed(rows, `its ${name}`, ({ fields }) => fields[name]);
+  const merged = (name: string): string | undefined => agreed(rows, ["its", name], ({ fields }) => fields[name]);
   return Object.fromEntries([...names].map((name) => [name, merged(name) ?? ""]));
 }
 
@@ -88,15 +91,13 @@ function entriesOf(rows: readonly ReadRow[]): OldEntry[] {
     const isRepeated = new Set(same.map(namesOf)).size === everybody.size;
     const isTwice = new Set(same.map((one) => `${namesOf(one)} ${one.parcel?.number}`)).size < same.length;
     if (others[0] === undefined || (isRepeated && !isTwice)) return entry as OldEntry;
-    throw new Contradiction(
-      `rows ${row} and ${others[0].row} have the same ${entry?.kind}, which may be one or two; write it once, or tell them apart by their text`,
-    );
+    throw new Unreadable(["same-entry", row, others[0].row, entry?.kind]);
   });
 }
 
 /**
  * @param groups the rows of each entry
- * @throws Contradiction if two entries differ only in how the name is spelled, or in details that one row leaves out
+ * @throws Unreadable if two entries differ only in how the name is spelled, or in details that one row leaves out
  */
 function checkDistinct(groups: readonly (readonly ReadRow[])[]): void {
   const lettersOf = ({ entry }: ReadRow): string => entry?.name?.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "") ?? "";
@@ -121,10 +122,7 @@ function checkDistinct(groups: readonly (readonly ReadRow[])[]): void {
   ).values())
     for (const [at, rows] of alike.entries()) {
       const [[one], [other] = []] = [rows, alike.slice(at + 1).find((later) => mayBeOne(rows, later))];
-      if (other !== undefined)
-        throw new Contradiction(
-          `rows ${one?.row} and ${other.row} have nearly the same ${other.entry?.kind}, which may be one or two; write it alike in both, or tell them apart by their text`,
-        );
+      if (other !== undefined) throw new Unreadable(["like-entry", one?.row, other.row, other.entry?.kind]);
     }
 }
 

@@ -1,7 +1,9 @@
 /** Finds cells that are merged over several rows, and would be multiplied if they counted for each. */
+
 import type { Row } from "../table/csv.ts";
 import { rangeName } from "../table/heads.ts";
 import type { Table } from "../table/table.ts";
+import type { Reason, ReasonCode } from "../words/reason.ts";
 import type { Mapping } from "./mapping.ts";
 import { holderSources, positionsOf, textAt } from "./row-cells.ts";
 
@@ -10,7 +12,7 @@ export function mergeFinder(
   table: Table,
   mapping: Mapping,
   numberOf: (row: Row) => string,
-): (row: Row) => string | undefined {
+): (row: Row) => Reason | undefined {
   const { merges = [] } = table;
   if (merges.length === 0) return () => undefined;
   const holders = positionsOf(table, ...holderSources(mapping));
@@ -20,28 +22,27 @@ export function mergeFinder(
     new Set(rows.map(({ cells }) => textAt(cells, positions))).size === 1;
   const areOneTitle = (rows: readonly Row[]): boolean => new Set(rows.map(numberOf)).size === 1;
   const [parcels, lenders] = [positionsOf(table, mapping.parcel), positionsOf(table, mapping.entryHolder)];
-  const rules: readonly [columns: readonly number[], over: string, isSafe: (rows: readonly Row[]) => boolean][] = [
-    [positionsOf(table, mapping.area), "parcels or titles", (rows) => areOneTitle(rows) && areAlike(rows, parcels)],
-    [positionsOf(table, mapping.amount), "lenders or titles", (rows) => areOneTitle(rows) && areAlike(rows, lenders)],
-    [positionsOf(table, ...shares), "holders", (rows) => areAlike(rows, holders)],
+  const rules: readonly [columns: readonly number[], over: ReasonCode, isSafe: (rows: readonly Row[]) => boolean][] = [
+    [positionsOf(table, mapping.area), "over-parcels", (rows) => areOneTitle(rows) && areAlike(rows, parcels)],
+    [positionsOf(table, mapping.amount), "over-lenders", (rows) => areOneTitle(rows) && areAlike(rows, lenders)],
+    [positionsOf(table, ...shares), "over-holders", (rows) => areAlike(rows, holders)],
     // Twins may share a merged family name.
     [
       mapping.rowPrefix === undefined ? [] : names,
-      "rows, each of which would be a record",
+      "over-records",
       (rows) => new Set(rows.map(({ cells }) => textAt(cells, names))).size === rows.length,
     ],
   ];
   const byRow = new Map(table.rows.map((row) => [row.row, row]));
   const last = table.rows.at(-1)?.row ?? 0;
-  const faults = new Map<number, string>();
+  const faults = new Map<number, Reason>();
   for (const merge of merges) {
     const [, over, isSafe] = rules.find(([columns]) => columns.includes(merge.left)) ?? [];
-    if (isSafe === undefined) continue;
+    if (over === undefined || isSafe === undefined) continue;
     const length = Math.min(merge.bottom, last) - merge.top + 1;
     const rows = Array.from({ length }, (_, at) => byRow.get(merge.top + at) ?? []).flat();
     if (isSafe(rows)) continue;
-    const why = `its ${table.columns[merge.left]} is merged over several ${over} (${rangeName(merge)}); split the cell, and give each row its own value`;
-    for (const { row } of rows) faults.set(row, why);
+    for (const { row } of rows) faults.set(row, ["merged", table.columns[merge.left], [over], rangeName(merge)]);
   }
   return ({ row }) => faults.get(row);
 }

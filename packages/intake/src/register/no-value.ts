@@ -25,8 +25,7 @@ export function withoutMarkers(text: TextOf): TextOf {
       (read: Read): Read =>
       (cells) => {
         const value = read(cells);
-        if (formulaError.test(value))
-          throw new Unreadable(`it has the spreadsheet's error ${value} in place of a value`);
+        if (formulaError.test(value)) throw new Unreadable(["sheet-error", value]);
         return value.split(" ").every(isNoValue) ? "" : value;
       };
     if (!Array.isArray(source) || source.length < 2) return readOne(text(source, place));

@@ -2,6 +2,7 @@
  * Numbers as offices write them: 9893, 9'893, 9 893, 1.234,5, 0.72 AC. The decimal mark is inferred from the whole
  * column; if that is ambiguous, the user must specify it.
  */
+import type { Reason } from "../words/reason.ts";
 
 /** The mark before the decimals. */
 export type DecimalMark = "." | ",";
@@ -58,16 +59,12 @@ export function isAreaUnit(text: string): boolean {
 export function parseArea(
   text: string,
   mark: DecimalMark | undefined,
-): number | { readonly why: string; readonly isAmbiguous?: true } {
+): number | { readonly why: Reason; readonly isAmbiguous?: true } {
   const [, digits = "", unit = ""] = /^(\d[\d.,'’\s]*(?:E[+-]?\d+)?)(.*)$/i.exec(withZero(text)) ?? [];
   const factor = squareMetresOf(unit.trim());
-  if (unit.trim() === "A") return { why: `its area "${text}" may be in acres or ares; write "ac" or "ares"` };
-  if (digits === "" || factor === undefined)
-    return { why: `its area "${text}" is not a number of square meters, ares, hectares, acres or square feet` };
-  if (mark === undefined && /[.,]/.test(digits))
-    return { why: `its area "${text}" can be read in two ways`, isAmbiguous: true };
+  if (unit.trim() === "A") return { why: ["acres-or-ares", text] };
+  if (digits === "" || factor === undefined) return { why: ["not-an-area", text] };
+  if (mark === undefined && /[.,]/.test(digits)) return { why: ["area-unclear", text], isAmbiguous: true };
   const value = parseNumber(digits, mark ?? ".");
-  return value === undefined
-    ? { why: `its area "${text}" is not a number with the decimal mark "${mark}"; write the whole column alike` }
-    : Math.round(value * factor);
+  return value === undefined ? { why: ["area-mark", text, mark] } : Math.round(value * factor);
 }

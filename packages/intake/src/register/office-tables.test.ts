@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { decodeCell, encodeCell } from "@attestry/core/internal/cell";
 import { gatherRecords } from "../../test-kit/whole.ts";
 import { readTable } from "../table/table.ts";
+import { sayReason } from "../words/reason.ts";
 import { dayOrderOf, parseDay } from "./dates.ts";
 import { decimalMarkOf, parseArea } from "./numbers.ts";
 import { proposeMapping, usualMapping } from "./propose-mapping.ts";
@@ -15,7 +16,7 @@ const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wa
 test("an area is converted to square meters from any unit and with any decimal mark", () => {
   const area = (text: string, column = [text]): unknown => {
     const read = parseArea(text, decimalMarkOf(column));
-    return typeof read === "object" ? read.why.replace(/^its area /, "") : read;
+    return typeof read === "object" ? sayReason(read.why).replace(/^its area /, "") : read;
   };
   for (const [text, squareMetres] of [
     ["9893", 9893],

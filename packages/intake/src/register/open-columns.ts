@@ -3,7 +3,9 @@
  * force. A row with a value in such a column is refused, with a question to the user, until the mapping names or
  * ignores the column.
  */
+
 import { isSameName, type Table } from "../table/table.ts";
+import { isReason, type Reason } from "../words/reason.ts";
 import { wordsOf } from "./column-units.ts";
 import { parseDay, withoutTime } from "./dates.ts";
 import { type HolderColumns, holderColumnsOf, holderWord, shareColumnsOf, splitNameOf } from "./holder-heads.ts";
@@ -25,7 +27,7 @@ export type Doubt = ConstructorParameters<typeof Unreadable>;
 type Ask = (cell: string, cells: readonly string[]) => Doubt | undefined;
 
 /** @param yes what the mapping needs if the column is what it seems */
-function doubtOf(code: Question["code"], column: string, why: string, yes?: MappingJson | false): Doubt {
+function doubtOf(code: Question["code"], column: string, why: Reason, yes?: MappingJson | false): Doubt {
   return [why, { code, about: column, answers: [...(yes ? [answer("yes", yes)] : []), ignoring(column)] }];
 }
 
@@ -82,8 +84,7 @@ function askOfState(column: string): Ask | undefined {
 }
 
 export function mayHaveEnded(column: string, cell: string): Doubt {
-  const why = `its "${column}" is "${cell}", so the record or its entry may have ended; remove what has ended from the table`;
-  return doubtOf("ended", column, why);
+  return doubtOf("ended", column, ["ended", column, cell]);
 }
 
 const otherRole =
@@ -93,8 +94,7 @@ const otherRole =
 function askOfRole(column: string): Ask | undefined {
   if (!/\b(role|capacity|relation(ship)?|droit)\b|^(owner|party|interest|name) type ?\d?$/.test(wordsOf(column)))
     return undefined;
-  return (cell) =>
-    otherRole.test(cell) ? doubtOf("role", column, `its "${column}" is "${cell}", which may be no holder`) : undefined;
+  return (cell) => (otherRole.test(cell) ? doubtOf("role", column, ["other-role", column, cell]) : undefined);
 }
 
 /**
@@ -112,12 +112,11 @@ const lender =
 function askOfEntry(column: string, { entry, entryHolder }: Mapping): Ask | undefined {
   if (entry === undefined && lender.test(plainName(column))) {
     const yes = { entry: { text: "mortgage" }, entryHolder: column };
-    const question = doubtOf("lender", column, `"${column}" may name a lender`, yes);
+    const question = doubtOf("lender", column, ["maybe-lender", column], yes);
     return (cell) => (isNo(cell) ? undefined : question);
   }
   if (!isSibling(column, entryHolder)) return undefined;
-  const why = `"${column}" names the holder of a further entry; give each entry a row`;
-  return (cell) => (isNo(cell) ? undefined : doubtOf("lender", column, why));
+  return (cell) => (isNo(cell) ? undefined : doubtOf("lender", column, ["further-entry", column]));
 }
 
 function askOfShare(table: Table, column: string, { share }: Mapping): Ask | undefined {
@@ -127,10 +126,8 @@ function askOfShare(table: Table, column: string, { share }: Mapping): Ask | und
   const isPaired = furtherHolders.some((one) => one.share?.includes(column));
   const yes = isFurther ? isPaired && { furtherHolders } : { share: column };
   return (cell) => {
-    const [part = "1/1"] = [cell, `${cell}%`]
-      .map(parseShare)
-      .flatMap((one) => (Array.isArray(one) ? one.join("/") : []));
-    return part === "1/1" ? undefined : doubtOf("share", column, `"${column}" may have a holder's share`, yes);
+    const [part = "1/1"] = [cell, `${cell}%`].map(parseShare).flatMap((one) => (isReason(one) ? [] : one.join("/")));
+    return part === "1/1" ? undefined : doubtOf("share", column, ["maybe-share", column], yes);
   };
 }
 
@@ -170,11 +167,6 @@ function askOfHolder(
   const further = [...holderColumnsOf(table.columns).slice(1), ...(spouse.holder.length > 0 ? [spouse] : [])];
   const isPlain = further.every(({ holder, share }) => !holder.includes(column) || (holder.length === 1 && !share));
   const yes = isPlain ? { jointHolders: [...(mapping.jointHolders ?? []), column] } : { furtherHolders: further };
-  const question = doubtOf(
-    "further-holder",
-    column,
-    `"${column}" ${known ? "names" : "may name"} a further holder`,
-    yes,
-  );
+  const question = doubtOf("further-holder", column, [known ? "further-holder" : "maybe-holder", column], yes);
   return (cell, cells) => (isOther(cell, cells) ? question : undefined);
 }

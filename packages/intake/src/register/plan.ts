@@ -1,10 +1,12 @@
 /** Plans an import: turns an office's files into the records to send. Nothing here contacts the notary. */
+
 import type { Rules } from "@attestry/core/register";
 import { type OpenOptions, openTable } from "../files/open.ts";
 import { convertOutlines } from "../outline/column.ts";
 import { findFaults } from "../outline/faults.ts";
 import { type Polygon, readShape } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
+import type { Reason } from "../words/reason.ts";
 import { addressNotes, hiddenAddressNotes } from "./address-columns.ts";
 import { childNotes } from "./field-columns.ts";
 import { isDeceased } from "./holder-names.ts";
@@ -70,7 +72,7 @@ export interface ImportWarning {
 export interface Plan extends Gathered {
   readonly warnings: readonly ImportWarning[];
   /** Remarks about the files as a whole. */
-  readonly notes: readonly string[];
+  readonly notes: readonly Reason[];
   /** The columns that the mapping does not name. */
   readonly leftOut: readonly string[];
 }
@@ -140,7 +142,7 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
           ? hiddenAddressNotes(gathered.records.map(({ record }) => record))
           : []),
         ...(options.expected?.includes("date-of-birth") && !mapping.isOwn ? childNotes(mapping) : []),
-        ...(hasBareAmounts(gathered) && !mapping.isOwn ? [bareAmounts] : []),
+        ...(hasBareAmounts(gathered) && !mapping.isOwn ? [["cents"] as const] : []),
       ],
       leftOut: table.columns.filter((name) => name !== "" && !taken.some((one) => isSameName(one, name))),
     };
@@ -149,14 +151,10 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
   return { total: gathering.total, steps: steps() };
 }
 
-const bareAmounts =
-  "Amounts without a currency are taken as cents: 80000 is 800.00. If they are whole sums, set their currency.";
-
 /** Warns of births dated 1900-01-01. SQL Server and Excel turn an empty date into that day, but it may be real. */
-function firstOfCentury(records: readonly GatheredRecord[]): string[] {
+function firstOfCentury(records: readonly GatheredRecord[]): Reason[] {
   const rows = records.flatMap(({ rows, record }) => (record.fields?.["date-of-birth"] === "1900-01-01" ? rows : []));
-  const note = "Databases write 1900-01-01 for an unknown date. Check the date of birth in these rows";
-  return rows.length === 0 ? [] : [`${note}: ${rows.slice(0, 20).join(", ")}.`];
+  return rows.length === 0 ? [] : [["year-1900", rows.slice(0, 20).join(", ")]];
 }
 
 function hasBareAmounts({ records }: Gathered): boolean {

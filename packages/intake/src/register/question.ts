@@ -1,4 +1,5 @@
 /** What an import asks about a row that is not plainly one thing. Each answer is a few members of the mapping. */
+import type { Reason } from "../words/reason.ts";
 
 /** A mapping, or a part of one, as its file has it. */
 export type MappingJson = Readonly<Record<string, unknown>>;
@@ -24,10 +25,12 @@ export interface Question {
 
 /** Thrown by a reader for a row that cannot be imported. Without a question, the table itself must be corrected. */
 export class Unreadable extends Error {
+  readonly why: Reason;
   readonly question: Question | undefined;
 
-  constructor(why: string, question?: Question) {
-    super(why);
+  constructor(why: Reason, question?: Question) {
+    super(why[0]);
+    this.why = why;
     this.question = question;
   }
 }

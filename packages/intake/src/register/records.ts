@@ -1,6 +1,8 @@
 /** Builds records from a table's rows: rows with the same number are the holders of one record. */
+
 import type { OldRecord } from "@attestry/core/client";
 import type { Table } from "../table/table.ts";
+import { isReason, type Reason } from "../words/reason.ts";
 import type { Mapping } from "./mapping.ts";
 import { mergeRows, type ReadRow } from "./merge-rows.ts";
 import { type GatherOptions, longest, type RefusedRow, rowReader } from "./row-reader.ts";
@@ -19,7 +21,7 @@ interface Remarks {
   /** The rows of these records whose names were ambiguous, and were read as the mapping's `doubtfulNames` says. */
   readonly doubtful: readonly { readonly row: number; readonly number: string }[];
   /** Remarks about the table as a whole. */
-  readonly notes: readonly string[];
+  readonly notes: readonly Reason[];
 }
 
 export interface Gathering {
@@ -59,10 +61,11 @@ export function startGathering(table: Table, mapping: Mapping, options: GatherOp
     const rows = unfinished.get(number) as ReadRow[];
     unfinished.delete(number);
     const other = broken.get(number);
-    const why = other === undefined ? undefined : `row ${other} belongs to the same record and cannot be imported`;
-    const record = why ?? mergeRows(rows, mapping.isOwn === true, options.hasHolders !== false);
-    const checked = typeof record === "string" ? record : (findLarge(record) ?? record);
-    if (typeof checked === "string") refusedRecords.push(...rows.map(({ row }) => ({ row, number, why: checked })));
+    const { isOwn = false } = mapping;
+    const record: OldRecord | Reason =
+      other === undefined ? mergeRows(rows, isOwn, options.hasHolders !== false) : ["with-broken", other];
+    const checked = isReason(record) ? record : (findLarge(record) ?? record);
+    if (isReason(checked)) refusedRecords.push(...rows.map(({ row }) => ({ row, number, why: checked })));
     else {
       records.push({ rows: rows.map(({ row }) => row), record: checked });
       for (const { row, wasInDoubt } of rows) if (wasInDoubt) doubtful.push({ row, number });
@@ -85,7 +88,7 @@ export function startGathering(table: Table, mapping: Mapping, options: GatherOp
   return { total: lastRows.size, steps: steps() };
 }
 
-function findLarge({ fields = {} }: OldRecord): string | undefined {
+function findLarge({ fields = {} }: OldRecord): Reason | undefined {
   const [name] = Object.entries(fields).find(([, value]) => value.length > longest.field) ?? [];
-  return name && `its ${name} is longer than ${longest.field} characters`;
+  return name === undefined ? undefined : ["long-field", name, longest.field];
 }

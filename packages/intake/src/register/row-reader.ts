@@ -1,9 +1,11 @@
 /** Reads one row of a table by a mapping, or says why it cannot be imported. */
+
 import { tidyText } from "@attestry/core";
 import type { OldEntry } from "@attestry/core/client";
 import { parseMoney } from "@attestry/core/register";
 import type { Row } from "../table/csv.ts";
 import { surplusOf, type Table } from "../table/table.ts";
+import type { Reason } from "../words/reason.ts";
 import { parcelReader } from "./areas.ts";
 import { dittoFinder } from "./ditto.ts";
 import { endedFinder } from "./ended.ts";
@@ -22,7 +24,6 @@ import {
 } from "./mapping.ts";
 import type { ReadRow } from "./merge-rows.ts";
 import { mergeFinder } from "./merged-cells.ts";
-import { moneyProblems } from "./money.ts";
 import { isNo, withoutMarkers } from "./no-value.ts";
 import type { DecimalMark } from "./numbers.ts";
 import { findOpenColumns } from "./open-columns.ts";
@@ -33,7 +34,7 @@ import { type Misfit, surveyRows } from "./survey.ts";
 export interface RefusedRow {
   readonly row: number;
   readonly number?: string;
-  readonly why: string;
+  readonly why: Reason;
   /** Set if an answer in the mapping can settle it. */
   readonly question?: Question;
 }
@@ -53,7 +54,7 @@ interface RowReader {
   read(row: Row, at: number): ReadRow | RefusedRow;
   /** For each row of the table, the number of the record that it belongs to. */
   readonly numbers: readonly string[];
-  readonly notes: readonly string[];
+  readonly notes: readonly Reason[];
 }
 
 function textReader(table: Table, ...source: Parameters<TextOf>): Read {
@@ -84,9 +85,9 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
   const misfits = mapping.isOwn ? new Map<number, Misfit>() : surveyRows(table, mapping, hasHolders, written);
   const checks = mapping.isOwn ? [] : [dittoFinder(table, mapping), mergeFinder(table, mapping, numberOf)];
   const ended = mapping.isOwn ? undefined : endedFinder(table, mapping);
-  const noNumber = hasNumber
-    ? { why: "it has no number" }
-    : { why: "no column is mapped to the number", question: whichColumn(table, "number") };
+  const noNumber: Omit<RefusedRow, "row"> = hasNumber
+    ? { why: ["no-number"] }
+    : { why: ["no-number-column"], question: whichColumn(table, "number") };
   const prefixed = (number: string): string => number && (mapping.numberPrefix ?? "") + number;
   const read = (given: Row, at: number): ReadRow | RefusedRow => {
     const misfit = misfits.get(given.row);
@@ -95,13 +96,9 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
     const [row, cells] = [given.row, table.converted?.(given) ?? given.cells];
     const named = prefixed(written[at] ?? "");
     if (named === "") return { row, ...noNumber };
-    if (table.repeatedHeads?.has(row)) return { row, why: "it repeats the heads of the columns" };
-    if (/^\d([.,]\d+)?E\+\d+$/.test(written[at] ?? ""))
-      return {
-        row,
-        why: `a spreadsheet has shortened its number to ${named}: format the column as text, then write it again`,
-      };
-    if (named.length > longest.number) return { row, why: `its number is longer than ${longest.number} characters` };
+    if (table.repeatedHeads?.has(row)) return { row, why: ["repeats-heads"] };
+    if (/^\d([.,]\d+)?E\+\d+$/.test(written[at] ?? "")) return { row, why: ["shortened-number", named] };
+    if (named.length > longest.number) return { row, why: ["long-number", longest.number] };
     try {
       const fault = surplus(cells) ?? table.faults?.get(row);
       if (fault !== undefined) throw new Unreadable(fault);
@@ -113,8 +110,7 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
       if (doubt !== undefined) throw new Unreadable(...doubt);
       const values = fields(cells);
       const sum = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
-      if (sum !== undefined && !mapping.isOwn)
-        throw new Unreadable(`it is a row of totals ("${sum[1]}"), not a record`);
+      if (sum !== undefined && !mapping.isOwn) throw new Unreadable(["totals", sum[1]]);
       const { careOf, ...held } = holders(cells);
       return {
         row,
@@ -128,7 +124,7 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
       };
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
-      return { row, number: named, why: error.message, ...(error.question && { question: error.question }) };
+      return { row, number: named, why: error.why, ...(error.question && { question: error.question }) };
     }
   };
   const numbers = table.rows.map(({ row }, at) => prefixed(misfits.get(row)?.number ?? written[at] ?? ""));
@@ -141,7 +137,7 @@ function stateReader(text: TextOf, { state, inForce }: Mapping): Read {
   if (inForce === undefined) return read;
   return (cells) => {
     if (inForce.some((one) => one.toLowerCase() === read(cells).toLowerCase())) return "";
-    throw new Unreadable(`its state "${read(cells)}" is not one of those in force: ${inForce.join(", ")}`);
+    throw new Unreadable(["not-in-force", read(cells), inForce.join(", ")]);
   };
 }
 
@@ -159,19 +155,15 @@ function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[])
   return (cells) => {
     const holder = mapping.isOwn || !isNo(name(cells)) ? name(cells) : "";
     const why = holder === "" || mapping.isOwn ? undefined : whyNoEntryHolder(holder);
-    if (why !== undefined) throw new Unreadable(`its entry's holder "${holder}" ${why}`);
+    if (why !== undefined) throw new Unreadable(["entry-holder", holder, why]);
     const about = { name: holder, key: key(cells), until: until(cells), text: words(cells) };
     const [what, sum] = [kind(cells), amount(cells)];
     const isNone =
       (sum === "" || (!mapping.isOwn && /^0([.,]0+)?$/.test(sum))) && Object.values(about).every((one) => one === "");
     // If the mapping gives one fixed entry kind for all rows, a row without entry details still has no entry.
-    if (what === "" && !isNone)
-      throw new Unreadable("it has the particulars of an entry, but not its kind; say which column has it");
+    if (what === "" && !isNone) throw new Unreadable(["no-kind"]);
     if (what === "" || (isNone && mapping.entry !== undefined && "text" in mapping.entry)) return undefined;
-    if (sum !== "" && scaled !== undefined)
-      throw new Unreadable(
-        `"${scaled}" seems to count in thousands or millions; write the whole amounts, and rename it`,
-      );
+    if (sum !== "" && scaled !== undefined) throw new Unreadable(["scaled", scaled]);
     const said = Object.entries(about).filter(([, one]) => one !== "");
     return { kind: what, ...Object.fromEntries(said), ...(sum !== "" && readSum(sum, currency(cells), mapping)) };
   };
@@ -180,9 +172,9 @@ function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[])
 /** "Amount ($000)", "Loan in thousands", "Betrag (Tsd. EUR)", "Amount £m". */
 const scaledHead = /(?<![\d.,])000s?\b|\b(thousands?|millions?|tsd|mio|t(eur|chf))\b|[$£€(] ?[km]\b/i;
 
-function whyNoEntryHolder(name: string): string | undefined {
-  if (/[;|]/.test(name)) return "seems to be several; give each entry a row";
-  return isPlaceholder(name) || /^[yx]$/i.test(name) ? "names nobody; write the name" : whyNoName(name);
+function whyNoEntryHolder(name: string): Reason | undefined {
+  if (/[;|]/.test(name)) return ["is-several"];
+  return isPlaceholder(name) || /^[yx]$/i.test(name) ? ["is-nobody"] : whyNoName(name);
 }
 
 /**
@@ -196,5 +188,5 @@ function readSum(sum: string, currency: string, mapping: Mapping): { amount: num
   if (typeof money === "object") return money;
   const answers = ["USD", "EUR", "GBP"].map((text) => answer("currency", { currency: { text } }, text));
   const question: Question = { code: "currency", about: columnsIn(mapping.amount).join(", "), answers };
-  throw new Unreadable(`the amount "${sum}" ${moneyProblems[money]}`, money === "currency" ? question : undefined);
+  throw new Unreadable(["amount", sum, [`amount-${money}`]], money === "currency" ? question : undefined);
 }

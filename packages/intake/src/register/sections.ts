@@ -1,6 +1,8 @@
 /** Finds where another table begins under the first: below other heads, or below a heading of what has ended. */
+
 import type { Row } from "../table/csv.ts";
 import { isSameName, type Table } from "../table/table.ts";
+import type { Reason } from "../words/reason.ts";
 import type { Mapping } from "./mapping.ts";
 import { endedWords } from "./open-columns.ts";
 import { countFilled, firstText, positionsOf } from "./row-cells.ts";
@@ -31,7 +33,7 @@ export function repeatsHeads({ columns, repeatedHeads }: Table, { row, cells }: 
 export function sectionFinder(
   table: Table,
   mapping: Mapping,
-): (row: Row, number: string, isApart: boolean) => string | undefined {
+): (row: Row, number: string, isApart: boolean) => Reason | undefined {
   const { columns, rows } = table;
   if (table.header === undefined || columns.length < 2) return () => undefined;
   const isByRow = mapping.rowPrefix !== undefined;
@@ -46,19 +48,19 @@ export function sectionFinder(
     if (!isApart || isByRow || number === "" || !hasDigits[ofNumber] || texts.some(hasDigit)) return false;
     return cells.filter((cell, at) => hasDigits[at] && /\p{L}/u.test(cell)).length >= 3;
   };
-  let [belowHeading, belowHeads]: (string | undefined)[] = [];
+  let [belowHeading, belowHeads]: (Reason | undefined)[] = [];
   return (row, number, isApart) => {
     const text = row.cells[0]?.trim() || row.cells[ofNumber]?.trim() || "";
     if (/\p{L}{4}/u.test(text) && countFilled(row.cells) === 1 && text.split(" ").length <= 5) {
       if (otherHeading.test(text)) {
-        belowHeading = `it is below the heading "${text}" in row ${row.row}; remove these rows, or if they are records in force, the heading`;
-        return `it is a heading ("${text}"), not a record`;
+        belowHeading = ["below-heading", text, row.row];
+        return ["heading", text];
       }
       if (liveHeading.test(text)) belowHeading = undefined;
     } else if (repeatsHeads(table, row)) belowHeads = undefined;
     else if (!hasDigit(isByRow ? firstText(row.cells) : number) && isHeader(row, number, isApart)) {
-      belowHeads = `it is below other heads in row ${row.row}; give that table a file of its own, or if its columns are the same, remove those heads`;
-      return "it has the heads of another table";
+      belowHeads = ["below-heads", row.row];
+      return ["other-heads"];
     }
     return belowHeading ?? belowHeads;
   };

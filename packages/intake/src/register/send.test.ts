@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import type { OldRecord, RegisterClient } from "@attestry/core/client";
 import { readTable } from "../table/table.ts";
+import { sayReason } from "../words/reason.ts";
 import { chooseMapping, type Planning, planImport } from "./plan.ts";
 import { sendRecords } from "./send.ts";
 
@@ -66,7 +67,7 @@ test("later rows are read while a batch is at the notary, but are sent only afte
   );
   assert.deepEqual([outcome.imported, outcome.unchanged], [4498, 1]);
   assert.deepEqual(
-    outcome.refused.map(({ row, why }) => `${row}: ${why}`),
+    outcome.refused.map(({ row, why }) => `${row}: ${sayReason(why)}`),
     ["4003: it exists", "4502: it has no holder"],
   );
   assert.deepEqual(progress, ["0/4501", "4000/4500", "4500/4500"]);

@@ -78,8 +78,9 @@ export async function sendRecords(
     sent += batch.length;
     imported += answer.imported;
     unchanged += answer.unchanged;
-    for (const { at, number, why } of answer.refused)
-      for (const row of batch[at]?.rows ?? []) refused.push({ row, number, why });
+    for (const { at, number, why, reason, field, problem } of answer.refused)
+      for (const row of batch[at]?.rows ?? [])
+        refused.push({ row, number, why: ["notary", why, reason, field, problem] });
   }
 }
 

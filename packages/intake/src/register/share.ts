@@ -1,25 +1,22 @@
 /** Shares as people write them: 1/2, 1, 50 %, 0,5. */
+import type { Reason } from "../words/reason.ts";
 
 export type Share = readonly [numerator: number, denominator: number];
 
 const written = /^(\d{1,15})(?:\s*\/\s*(\d{1,15})|[.,](\d{1,12}))?\s*(%)?$/;
 const characters: Readonly<Record<string, string>> = { "½": "1/2", "⅓": "1/3", "⅔": "2/3", "¼": "1/4", "¾": "3/4" };
 
-/**
- * Parses a share, above 0 and at most 1, into lowest terms. For invalid text it returns a message for the table's
- * maintainer.
- */
-export function parseShare(text: string): Share | string {
+/** Parses a share, above 0 and at most 1, into lowest terms, or returns why it cannot. */
+export function parseShare(text: string): Share | Reason {
   const [, whole = "", denominator, decimals = "", percent] = written.exec(characters[text] ?? text) ?? [];
-  if (whole === "") return isDate(text) ? dateReason(text) : `"${text}" is not a share; write it like 1/2`;
+  if (whole === "") return [isDate(text) ? "share-date" : "not-a-share", text];
   const below = BigInt(denominator ?? 10n ** BigInt(decimals.length)) * (percent === undefined ? 1n : 100n);
   const above = BigInt(whole + decimals);
-  const cure =
-    above > below && denominator === undefined && !percent ? "; for percent, add % to the column's head" : "";
-  if (above === 0n || above > below) return `a share is above 0 and at most 1, not ${text}${cure}`;
+  const mayBePercent = above > below && denominator === undefined && !percent;
+  if (above === 0n || above > below) return [mayBePercent ? "share-percent" : "share-range", text];
   const common = divisor(above, below);
   const share: Share = [Number(above / common), Number(below / common)];
-  return share[1] <= Number.MAX_SAFE_INTEGER ? share : `the share ${text} is too precise to be stored`;
+  return share[1] <= Number.MAX_SAFE_INTEGER ? share : ["share-precise", text];
 }
 
 /** Detects a share that a spreadsheet has turned into a date, such as 1/2 into a day in February. */
@@ -28,10 +25,6 @@ function isDate(text: string): boolean {
     /^\d{1,4}[.\-/ ]\s?(\d{1,2}|\p{L}{3,9}\.?)([.\-/ ]\s?\d{0,4})?$/u.test(text) ||
     /^\p{L}{3,9}[- ]\d{1,4}$/u.test(text)
   );
-}
-
-function dateReason(text: string): string {
-  return `"${text}" is a date: a spreadsheet has converted a share such as 1/2. Format the column as text, then write the share again`;
 }
 
 function divisor(a: bigint, b: bigint): bigint {

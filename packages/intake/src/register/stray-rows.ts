@@ -1,6 +1,8 @@
 /** Recognizes the rows of a table that are no records: totals, footers, headings and notes. */
+
 import type { Row } from "../table/csv.ts";
 import type { Table } from "../table/table.ts";
+import type { Reason } from "../words/reason.ts";
 import type { Mapping } from "./mapping.ts";
 import { countFilled, firstText, mappedPositions, positionsOf, textAt } from "./row-cells.ts";
 
@@ -35,7 +37,7 @@ export function strayFinder(
   mapping: Mapping,
   hasHolders: boolean,
   numbers: readonly string[],
-): (row: Row, number: string, isApart: boolean) => string | undefined {
+): (row: Row, number: string, isApart: boolean) => Reason | undefined {
   const { rows, columns, header } = table;
   const isByRow = mapping.rowPrefix !== undefined;
   const ofHolder = positionsOf(table, mapping.holder);
@@ -59,19 +61,15 @@ export function strayFinder(
   return (row, number, isApart) => {
     // If records are numbered by their rows, totals and footers are recognized by the first non-empty cell.
     const first = isByRow ? firstText(row.cells) : number;
-    if (beginsAsSum.test(first) || sumLabel.test(first)) return `it is a row of totals ("${first}"), not a record`;
-    if (footer.test(first)) return `it is a footer ("${first}"), not a record`;
+    if (beginsAsSum.test(first) || sumLabel.test(first)) return ["totals", first];
+    if (footer.test(first)) return ["footer", first];
     // A title without a holder is refused for that, together with its other rows.
     if (columns.length > 1 && (isByRow || !hasHolders) && countFilled(row.cells) === 1) {
       const isHeading = isByRow || /\p{L} \p{L}|^\d+ \p{L}{3}/u.test(first) || usual > 1;
-      if (isHeading) return `it has only the text "${first}", as a heading or a footer does; ${cure}`;
+      if (isHeading) return ["lone-text", first];
     }
-    if (isByRow && mapped.length > 0 && textAt(row.cells, mapped) === "")
-      return `it has nothing in the mapped columns; ${cure}`;
-    if (header !== undefined && !isByRow && isNote(row, number, isApart))
-      return `it seems to be a heading or a note ("${first}"); ${cure}`;
+    if (isByRow && mapped.length > 0 && textAt(row.cells, mapped) === "") return ["unmapped"];
+    if (header !== undefined && !isByRow && isNote(row, number, isApart)) return ["note", first];
     return undefined;
   };
 }
-
-const cure = "remove the row, or if it is a record, fill in its other cells";

@@ -1,6 +1,8 @@
 /** Finds the rows that are refused for their place in the table, before any value is read. */
+
 import type { Row } from "../table/csv.ts";
 import type { Table } from "../table/table.ts";
+import type { Reason } from "../words/reason.ts";
 import { follower } from "./continued-rows.ts";
 import { continuedNumber } from "./ditto.ts";
 import type { Mapping } from "./mapping.ts";
@@ -10,7 +12,7 @@ import { strayFinder } from "./stray-rows.ts";
 export interface Misfit {
   /** The record that is refused with the row. */
   readonly number?: string;
-  readonly why: string;
+  readonly why: Reason;
 }
 
 /** Returns the rows that are no records, belong to another table, or continue a record without naming it, by row. */
@@ -27,20 +29,18 @@ export function surveyRows(
 
   function misfitOf(row: Row, number: string, isApart: boolean): Misfit | undefined {
     const elsewhere = whyElsewhere(row, number, isApart);
-    if (repeatsHeads(table, row)) return { why: "it repeats the heads of the columns" };
+    if (repeatsHeads(table, row)) return { why: ["repeats-heads"] };
     if (elsewhere !== undefined) return { ...(number !== "" && { number }), why: elsewhere };
     const named = continuedNumber(number);
     if (named !== undefined) {
       known ??= new Set(numbers);
       const above = named !== "" && known.has(named) ? named : records.above();
-      const why = `its number "${number}" refers to another row; write the number alone, and in full`;
-      return { ...(above !== undefined && { number: above }), why };
+      return { ...(above !== undefined && { number: above }), why: ["ditto-number", number] };
     }
     if (!/[\p{L}\p{N}]/u.test(number)) {
       const above = records.continued(row);
-      if (above === undefined) return number === "" ? undefined : { why: `"${number}" is not the number of a record` };
-      const why = `it has no number, and may belong to ${above} above it: fill in its number, or remove the row`;
-      return { number: above, why };
+      if (above === undefined) return number === "" ? undefined : { why: ["not-a-number", number] };
+      return { number: above, why: ["continues", above] };
     }
     const why = whyStray(row, number, isApart);
     if (why !== undefined) return { why };

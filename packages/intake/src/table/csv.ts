@@ -2,7 +2,7 @@
  * CSV (RFC 4180) as real programs write it, with any separator and line ends. A quotation mark is special only at the
  * start of a cell; elsewhere it is text, as in 12" pipe.
  */
-import { AttestryError } from "@attestry/core";
+import { badFile } from "../words/reason.ts";
 
 /** A row of a table. */
 export interface Row {
@@ -52,8 +52,7 @@ function readQuoted(text: string, separator: string, start: number, row: number)
 function endOfQuotes(text: string, start: number, row: number): number {
   for (let at = start + 1; ; at += 2) {
     at = text.indexOf('"', at);
-    if (at < 0)
-      throw new AttestryError("USAGE_FILE", `Row ${row} begins a cell with a quotation mark, which is never closed.`);
+    if (at < 0) throw badFile(["open-quote", row]);
     if (text[at + 1] !== '"') return at;
   }
 }

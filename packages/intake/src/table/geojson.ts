@@ -2,7 +2,7 @@
  * GeoJSON (RFC 7946): each feature is a row. Its properties are the columns, and its geometry is an extra column called
  * "geometry".
  */
-import { AttestryError } from "@attestry/core";
+import { badFile } from "../words/reason.ts";
 import type { Row } from "./csv.ts";
 
 export function isGeoJson(text: string): boolean {
@@ -40,7 +40,7 @@ function parse(text: string): { readonly features: readonly Feature[]; readonly 
   const cuts = findFeatures(text);
   const rest = cuts.length === 0 ? text : text.slice(0, (cuts[0] as number) + 1) + text.slice(cuts.at(-1));
   const { type, features: uncut, crs } = parseJson(rest) as { type?: unknown; features?: unknown; crs?: Feature };
-  if (type !== "FeatureCollection" || !Array.isArray(uncut)) throw noCollection();
+  if (type !== "FeatureCollection" || !Array.isArray(uncut)) throw badFile(["not-geojson"]);
   const pieces = cuts.slice(1).map((end, at) => text.slice((cuts[at] as number) + 1, end));
   const isEmpty = pieces.length === 1 && pieces[0]?.trim() === "";
   const features = isEmpty ? [] : pieces.map((piece) => featureOf(parseJson(piece)));
@@ -72,19 +72,14 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new AttestryError("USAGE_FILE", "The file looks like GeoJSON but is truncated or damaged.", { cause });
+    throw badFile(["cut-geojson"], cause);
   }
 }
 
 function featureOf(value: unknown): Feature {
-  if (typeof value !== "object" || value === null) throw noCollection();
+  if (typeof value !== "object" || value === null) throw badFile(["not-geojson"]);
   const { properties = null, geometry } = value as Omit<Feature, "geometry"> & { readonly geometry?: unknown };
   return { properties, geometry: asText(geometry) };
-}
-
-function noCollection(): AttestryError {
-  const message = "The file is JSON but not a GeoJSON FeatureCollection. Export it as one, or as CSV.";
-  return new AttestryError("USAGE_FILE", message);
 }
 
 function asText(value: unknown): string {

@@ -1,5 +1,5 @@
 /** Finds the rows of a table's header: one to three, often below a title. */
-import { AttestryError } from "@attestry/core";
+import { badSetting } from "../words/reason.ts";
 import type { Row } from "./csv.ts";
 import { hasAll, isColumnNumbers, isSameName, type Merge } from "./heads.ts";
 import { type Votes, voter } from "./votes.ts";
@@ -149,9 +149,8 @@ export function namedHeader(lines: readonly Row[], rows: string): Row[] {
   if (isSameName(rows, "none")) return [];
   const [, from = "0", to = from] = /^(\d+)(?:\s*[-–,]\s*(\d+))?$/.exec(rows.trim()) ?? [];
   const [first, last] = [Number(from), Number(to)];
-  if (first < 1 || last < first)
-    throw new AttestryError("USAGE", `--header-rows takes a row such as 5, rows such as 5-6, or none, not "${rows}".`);
+  if (first < 1 || last < first) throw badSetting(["header-rows", rows]);
   const header = lines.filter(({ row }) => row >= first && row <= last);
   if (header.length > 0) return header;
-  throw new AttestryError("USAGE", `--header-rows names ${rows}, but the table has nothing there.`);
+  throw badSetting(["empty-header", rows]);
 }

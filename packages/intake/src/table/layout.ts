@@ -1,5 +1,5 @@
 /** Divides the lines of a sheet or a CSV file into title, header and rows. */
-import { AttestryError } from "@attestry/core";
+import { badFile } from "../words/reason.ts";
 import type { Row } from "./csv.ts";
 import { findHeader, isRemark, longestTitle, mayBeData, namedHeader } from "./header-rows.ts";
 import { hasAll, type Merge, nameByLetter, nameColumns } from "./heads.ts";
@@ -38,7 +38,7 @@ const trimmed = ({ row, cells }: Row): Row => ({ row, cells: cells.map((cell) =>
 /** @param merges a sheet's merged cells; undefined for CSV @throws USAGE, USAGE_FILE */
 export function layoutOf(all: readonly Row[], options: LayoutOptions, merges?: readonly Merge[]): Layout {
   const lines = all.filter(isFilled);
-  if (lines.length === 0) throw new AttestryError("USAGE_FILE", "The file is empty: it has no row of column names.");
+  if (lines.length === 0) throw badFile(["empty"]);
   if (options.isExact) return exactLayout(all, options.wanted);
   const { header, names, sample } = readHeader(lines, options, merges ?? []);
   const first = (header[0] ?? lines.find((line) => !isRemark(line)))?.row ?? 0;

@@ -8,6 +8,7 @@ import { gatherRecords } from "../../test-kit/whole.ts";
 import { usual } from "../register/mapping.ts";
 import { proposeMapping } from "../register/propose-mapping.ts";
 import { parseShare } from "../register/share.ts";
+import { type Reason, sayReason } from "../words/reason.ts";
 import { readTable } from "./table.ts";
 
 const wanted = ["number", "holder", "share"];
@@ -105,7 +106,7 @@ test("shares are read as people write them, and never by guessing", () => {
     ["1-Feb", /is a date/],
     ["02. Jan", /is a date/],
   ] as const)
-    assert.match(String(parseShare(text)), says, text);
+    assert.match(sayReason(parseShare(text) as Reason), says, text);
 });
 
 test("rows with one number form one record, and one bad row rejects them all", () => {

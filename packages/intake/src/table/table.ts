@@ -2,7 +2,9 @@
  * Reads an office's register file as rows with named columns: CSV in any encoding and with any separator, with title
  * lines above the header, or GeoJSON. The user must specify what cannot be detected reliably.
  */
-import { AttestryError, decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
+
+import { decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
+import { badFile, badSetting, type Reason } from "../words/reason.ts";
 import { type Row, readLines } from "./csv.ts";
 import { isGeoJson, readFeatures } from "./geojson.ts";
 import type { Merge } from "./heads.ts";
@@ -38,9 +40,9 @@ export interface Table {
    */
   readonly converted?: (row: Row) => readonly string[];
   /** Why rows cannot be imported, by row number. */
-  readonly faults?: ReadonlyMap<number, string>;
+  readonly faults?: ReadonlyMap<number, Reason>;
   /** What a person should know about how the file was read. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly Reason[];
 }
 
 export interface ReadOptions extends LayoutOptions {
@@ -55,13 +57,9 @@ const longest = 500_000_000;
 
 /** @throws USAGE, USAGE_FILE */
 export function readTable(bytes: Uint8Array, options: ReadOptions): Table {
-  if (bytes.length > longest)
-    throw new AttestryError("USAGE_FILE", "The table exceeds 500 MB. Split it, and import the parts one at a time.");
+  if (bytes.length > longest) throw badFile(["too-large", "table exceeds 500 MB"]);
   if (bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2] === 3)
-    throw new AttestryError(
-      "USAGE_FILE",
-      "This is a workbook or an archive. Save the sheet as CSV (UTF-8), and use that.",
-    );
+    throw badFile(["other-kind", "a workbook or an archive", ["save-sheet"]]);
   const { encoding, text } = decode(bytes, options.encoding);
   if (isGeoJson(text)) return { ...readFeatures(text), encoding };
   const named = /^sep=(.)\r?\n/.exec(text); // Excel's line that names the separator
@@ -85,8 +83,7 @@ function decode(bytes: Uint8Array, encoding: string | undefined): { encoding: st
     if (!isAttestryError(error)) throw error;
     // Suggests windows-1252, the most common encoding besides Unicode. Only a person can tell whether it is right.
     const line = new TextDecoder("windows-1252").decode(bytes.subarray(...lineWithout(bytes)));
-    const message = `${error.message} Or specify its encoding: with --encoding windows-1252 the line reads "${line.trim().slice(0, 120)}".`;
-    throw new AttestryError("USAGE_FILE", message, { cause: error });
+    throw badFile(["not-unicode", error.message, line.trim().slice(0, 120)], error);
   }
 }
 
@@ -111,8 +108,7 @@ export function decoder(encoding: string): TextDecoder {
   try {
     return new TextDecoder(encoding);
   } catch (cause) {
-    const message = `--encoding takes a name such as utf-8, windows-1252, iso-8859-2 or utf-16le, not "${encoding}".`;
-    throw new AttestryError("USAGE", message, { cause });
+    throw badSetting(["encoding", encoding], cause);
   }
 }
 
@@ -147,15 +143,15 @@ function sample(beginning: string, separator: string): readonly Row[] {
 }
 
 /**
- * Returns a function that gives the error text for a row with more cells than the header. Such a row is refused,
+ * Returns a function that gives the reason for a row with more cells than the header. Such a row is refused,
  * because an unquoted separator shifts all later cells.
  */
-export function surplusOf({ columns, rows, separator }: Table): (cells: readonly string[]) => string | undefined {
+export function surplusOf({ columns, rows, separator }: Table): (cells: readonly string[]) => Reason | undefined {
   const named = columns.findLastIndex((column) => column !== "") + 1;
   // Some programs end every row but the header with a separator.
   const width = Math.max(columns.length, usualWidth(rows).width);
   return (cells) =>
     cells.length > width || cells.slice(named).some((cell) => cell.trim() !== "")
-      ? `it has more cells than the header has names; ${separator === undefined ? "" : `put a cell with "${separator}" in quotation marks, or `}name the column`
+      ? [separator === undefined ? "surplus" : "surplus-separator", separator]
       : undefined;
 }

@@ -1,5 +1,5 @@
 /** English words of the page that imports an older register. */
-import type { Answer, Question } from "@attestry/intake";
+import { type Answer, type Question, type ReasonWords, reasonWords } from "@attestry/intake";
 import { terms } from "./register-terms.ts";
 
 const counted = (count: number, what: string): string =>
@@ -164,6 +164,9 @@ export const words = {
   warned: (count: number): string => counted(count, "warning"),
   row: ({ row, number }: { readonly row: number; readonly number?: string }): string =>
     `Row ${row}${number ? `, ${number}` : ""}:`,
+  reasons: reasonWords as ReasonWords,
+  /** Why the notary has refused a record: its sentence, its code, and for a field's value the field and the problem. */
+  byNotary: ([sentence = ""]: readonly string[]): string => sentence,
   warnings: {
     crossed: "its outline crosses itself",
     deceased: "a holder seems to have died, and is imported as written:",

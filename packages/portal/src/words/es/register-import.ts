@@ -1,5 +1,6 @@
 /** Spanish words of the page that imports an older register. */
 import type { words as en } from "../en/register-import.ts";
+import { reasons } from "./register-import-reasons.ts";
 import { terms } from "./register-terms.ts";
 
 const counted = (count: number, one: string, several: string): string =>
@@ -14,6 +15,21 @@ const areaUnits = {
   acres: "Acres",
   ares: "Áreas",
   ha: "Hectáreas",
+};
+
+const problems: Readonly<Record<string, string>> = {
+  date: "no es un día del calendario; escríbalo como 2026-11-02",
+  time: "no es una hora con su diferencia respecto a UTC; escríbala como 2026-11-02T14:05:00-08:00",
+  future: "está en el futuro",
+  number: "no es un número; escríbalo como 3250 o 3.25",
+  choice: "no es una de las opciones del registro",
+  empty: "está vacío",
+};
+
+const refusals: Readonly<Record<string, string>> = {
+  ...terms.refusals,
+  EXISTS: "ya consta en el registro, con otro contenido. Cámbiela mediante una solicitud.",
+  STATE: "su estado no es el de las inscripciones que se importan",
 };
 
 export const words: typeof en = {
@@ -157,6 +173,9 @@ export const words: typeof en = {
   refused: (count) => counted(count, "fila rechazada", "filas rechazadas"),
   warned: (count) => counted(count, "aviso", "avisos"),
   row: ({ row, number }) => `Fila ${row}${number ? `, ${number}` : ""}:`,
+  reasons,
+  byNotary: ([sentence = "", code = "", field, problem = ""]) =>
+    problem in problems ? `el valor de ${field} ${problems[problem]}` : (refusals[code] ?? sentence),
   warnings: {
     crossed: "su contorno se cruza consigo mismo",
     deceased: "parece que un titular ha fallecido; se importa tal como está escrito:",

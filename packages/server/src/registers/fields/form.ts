@@ -55,10 +55,10 @@ export function findImportedFault(
   fields: Readonly<Record<string, string>>,
   now: number,
   zone: string | undefined,
-): string | undefined {
+): Readonly<Record<"field" | "problem" | "why", string>> | undefined {
   for (const [name, rule] of Object.entries(rules.fields)) {
     const problem = Object.hasOwn(fields, name) && findFieldProblem(rule, tidyText(fields[name] ?? ""), now, zone);
-    if (problem) return `its ${name} ${describeFieldProblem(rule, problem)}`;
+    if (problem) return { field: name, problem, why: `its ${name} ${describeFieldProblem(rule, problem)}` };
   }
   return undefined;
 }

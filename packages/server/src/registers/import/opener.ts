@@ -35,6 +35,9 @@ export interface Refusal {
   /** One of the engine's reasons, or `EXISTS`. */
   readonly reason: string;
   readonly why: string;
+  /** For a value that breaks its field's rule. */
+  readonly field?: string;
+  readonly problem?: string;
 }
 
 interface OpenerContext {
@@ -57,13 +60,14 @@ export function createOpener(
   return async ({ number, state = opensAs, holders, parcels, entries = [], fields = {}, refers = [] }, seal) => {
     if (state !== opensAs)
       return { reason: "STATE", why: `it is ${state}; only records that are ${opensAs} are imported` };
-    const fault =
-      findFault(
-        [number],
-        Object.entries(fields).map(([field, value]) => ({ field, value })),
-        parcels,
-      ) ?? findImportedFault(rules, fields, now(), timeZone);
+    const fault = findFault(
+      [number],
+      Object.entries(fields).map(([field, value]) => ({ field, value })),
+      parcels,
+    );
     if (fault !== undefined) return { reason: "CHANGE", why: fault };
+    const ofField = findImportedFault(rules, fields, now(), timeZone);
+    if (ofField !== undefined) return { reason: "CHANGE", ...ofField };
     const sealed: Secret[] = [];
     const change: Change[] = [];
     const addValue = (field: string, value: string): Hash => {

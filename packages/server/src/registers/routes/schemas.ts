@@ -45,6 +45,8 @@ export const importAnswer: TSchema = resource("ImportAnswer", "What became of im
       number: Type.String(),
       reason: Type.String(),
       why: Type.String(),
+      field: Type.Optional(Type.String({ description: "The field whose value breaks its rule" })),
+      problem: Type.Optional(Type.String({ description: "date, time, future, number, choice or empty" })),
     }),
   ),
 });

@@ -1,5 +1,5 @@
 /** Imports an office's old index from its tables of documents, parties, parcels and references. */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ImportAnswer, OldRecord } from "@attestry/core/client";
 import { choiceLabel, labelOf } from "@attestry/core/internal/register";
 import {
@@ -8,8 +8,10 @@ import {
   type IndexProblem,
   type IndexTables,
   indexColumns,
+  isReason,
   joinIndex,
   openTable,
+  sayReason,
 } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
@@ -26,6 +28,10 @@ import type { CounterWords, Desk } from "./desk.ts";
 import { Refusal } from "./refusal.tsx";
 
 const [batchLength, mostListed] = [1000, 50];
+const importWords = {
+  en: () => import("../../../words/en/register-import.ts"),
+  es: () => import("../../../words/es/register-import.ts"),
+};
 
 interface PartProps {
   readonly words: CounterWords;
@@ -55,11 +61,15 @@ function OldIndex({ words: all, desk, session }: PartProps): VNode {
   );
   async function read(name: keyof IndexTables, file: File): Promise<void> {
     const openDatabase = (): Promise<never> => Promise.reject(new AttestryError("USAGE_FILE", words.noTable));
-    const table = await openTable(new Uint8Array(await file.arrayBuffer()), {
-      openDatabase,
-      wanted: [],
-      headerRows: "1",
-    });
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const table = await openTable(bytes, { openDatabase, wanted: [], headerRows: "1" }).catch(
+      async (cause: unknown) => {
+        const reason = isAttestryError(cause) && cause.data["reason"];
+        if (!isReason(reason)) throw cause;
+        const { reasons } = (await importWords[language]()).words;
+        throw new AttestryError("USAGE_FILE", sayReason(reason, reasons), { cause });
+      },
+    );
     setTables((last) => ({ ...last, [name]: table }));
     setGiven((last) => Object.fromEntries(Object.entries(last).filter(([id]) => !id.startsWith(`${name}.`))));
   }

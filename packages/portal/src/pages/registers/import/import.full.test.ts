@@ -122,6 +122,21 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await heading(words.imported(1));
   assert.ok((await notary.record("births", "B1")).fields.some(({ value }) => value === "1990-02-01"));
 
+  await page.goto(`${server.url}/registers/births/import?lang=es`);
+  await table.setInputFiles(testFile("births.pdf", new TextEncoder().encode("%PDF-1.7")));
+  await page.getByRole("alert").getByText("Este tipo de archivo no se puede importar. Pida la tabla").waitFor();
+  const refused =
+    "number,name,date-of-birth\nB1,Bo Ash,1990-02-01\nB2,Cy Ash,2990-02-01\nB3,ditto,1900-01-01\nB4,Di,1900-01-01";
+  await table.setInputFiles(testFile("births.csv", new TextEncoder().encode(refused)));
+  for (const text of [
+    "ya consta en el registro",
+    "está en el futuro",
+    "remite a otra fila",
+    "Revise la fecha de nacimiento",
+  ])
+    await page.getByText(text).waitFor();
+  await look(page, "register-import-es");
+
   const stranger = await openPage(t, `${server.url}/registers/land/records/4711`);
   assert.ok(stranger);
   const neighbour = stranger.getByLabel("Map of parcel 02-022-001").getByRole("link", { name: "Record 4712" });

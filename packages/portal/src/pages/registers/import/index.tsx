@@ -1,5 +1,5 @@
 /** A registrar imports an older register: chooses its files, checks the records that they would make, and imports them. */
-import { withAnswer } from "@attestry/intake";
+import { isReason, withAnswer } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
@@ -11,7 +11,7 @@ import type { Session } from "../../../session.ts";
 import type { ImportWords } from "../context.ts";
 import { readRoute, searchHref } from "../hrefs.ts";
 import { titleOf } from "../terms.ts";
-import { withLabels } from "./labels.ts";
+import { reasonText } from "./labels.ts";
 import { Questions } from "./questions.tsx";
 import { Findings, Sample } from "./report.tsx";
 import { SettingsForm } from "./settings.tsx";
@@ -53,6 +53,7 @@ function Import({ words, register, session }: ImportProps): VNode {
     setRequest({ register, session, table, parcels, settings: next, dryRun: true });
   };
   const isBusy = request !== undefined && report === undefined && error === undefined && !mustChoose;
+  const reason = error?.data["reason"];
   const isImporting = request?.dryRun === false;
   const step = sent === undefined ? words.reading : isImporting ? words.importing : words.checking;
   return (
@@ -97,8 +98,8 @@ function Import({ words, register, session }: ImportProps): VNode {
       </fieldset>
       {isBusy && <Progress label={step} share={sent && sent.done / Math.max(1, sent.total)} />}
       {error?.code.startsWith("USAGE") ? (
-        <p class="stopped" role="alert" lang="en">
-          {withLabels(words, error.message)}
+        <p class="stopped" role="alert">
+          {isReason(reason) ? reasonText(words, reason) : <span lang="en">{error.message}</span>}
         </p>
       ) : (
         error && <Problem error={error} />

@@ -9,7 +9,7 @@ import type { ImportWords } from "../context.ts";
 import { recordHref } from "../hrefs.ts";
 import { ParcelMap } from "../map.tsx";
 import { say } from "../terms.ts";
-import { withLabels } from "./labels.ts";
+import { reasonText } from "./labels.ts";
 import type { Report } from "./worker.ts";
 
 const mostListed = 20;
@@ -19,12 +19,10 @@ export function Findings({ words, report }: { readonly words: ImportWords; reado
   const lists = [
     {
       heading: words.refused(refused.length),
-      language: "en",
-      lines: refused.map((one) => ({ ...one, why: withLabels(words, one.why) })),
+      lines: refused.map((one) => ({ ...one, why: reasonText(words, one.why) })),
     },
     {
       heading: words.warned(warnings.length),
-      language: undefined,
       lines: warnings.map((one) => ({ ...one, why: `${words.warnings[one.code]} ${one.other ?? ""}` })),
     },
   ].filter(({ lines }) => lines.length > 0);
@@ -39,18 +37,16 @@ export function Findings({ words, report }: { readonly words: ImportWords; reado
   return (
     <>
       {notes.map((note) => (
-        <p key={note} lang="en">
-          {withLabels(words, note)}
-        </p>
+        <p key={String(note)}>{reasonText(words, note)}</p>
       ))}
       {leftOut.length > 0 && <p>{words.leftOut(leftOut.join(", "))}</p>}
-      {lists.map(({ heading, language, lines }) => (
+      {lists.map(({ heading, lines }) => (
         <section key={heading}>
           <h3>{heading}</h3>
           <ul>
             {lines.slice(0, mostListed).map((one) => (
               <li key={`${one.row} ${one.why}`}>
-                <strong>{words.row(one)}</strong> <span lang={language}>{one.why}</span>
+                <strong>{words.row(one)}</strong> {one.why}
               </li>
             ))}
           </ul>

@@ -43,8 +43,8 @@ export function useImport(request: ImportRequest | undefined): ImportState {
       if (data.type === "read") add({ read: data });
       else if (data.type === "choices") add({ choices: data.choices, mustChoose: data.isNeeded });
       else if (data.type === "sent") add({ sent: data });
-      else
-        add(data.type === "report" ? { report: data.report } : { error: new AttestryError(data.code, data.message) });
+      else if (data.type === "report") add({ report: data.report });
+      else add({ error: new AttestryError(data.code, data.message, { data: { reason: data.reason } }) });
     };
     worker.onerror = (event) => {
       event.preventDefault();

@@ -15,6 +15,7 @@ import {
   planImport,
   planOptionsOf,
   type Question,
+  type Reason,
   readFiles,
   sampleOf,
   sendRecords,
@@ -48,7 +49,7 @@ export interface Report extends Outcome {
   readonly asked: readonly Asked[];
   readonly sample: readonly GatheredRecord[];
   readonly warnings: readonly ImportWarning[];
-  readonly notes: readonly string[];
+  readonly notes: readonly Reason[];
   readonly leftOut: readonly string[];
 }
 
@@ -77,14 +78,19 @@ export type ImportMessage =
   | { readonly type: "choices"; readonly choices: Choices; readonly isNeeded: boolean }
   | { readonly type: "sent"; readonly done: number; readonly total: number }
   | { readonly type: "report"; readonly report: Report }
-  | { readonly type: "failed"; readonly code: AttestryError["code"]; readonly message: string };
+  | {
+      readonly type: "failed";
+      readonly code: AttestryError["code"];
+      readonly message: string;
+      readonly reason: unknown;
+    };
 
 const tell = (message: ImportMessage): void => postMessage(message);
 
 addEventListener("message", ({ data }: MessageEvent<ImportRequest>) => {
   run(data).catch((cause: unknown) => {
     const { code, message, data: about } = isAttestryError(cause) ? cause : new AttestryError("FATAL_INTERNAL");
-    if (about["choice"] === undefined) tell({ type: "failed", code, message });
+    if (about["choice"] === undefined) tell({ type: "failed", code, message, reason: about["reason"] });
     else tell({ type: "choices", choices: { [String(about["choice"])]: about["names"] }, isNeeded: true });
   });
 });
