@@ -41,6 +41,7 @@ export function Summary({ words, answer, file, proofName }: SummaryProps): VNode
   const caption = captions[outcome];
   const extract = extractOf(report);
   const isOwnEntry = answer.behindSteps === undefined; // a step's signer and certificate are not those of its paper
+  const signedAs = (report?.issuedBy?.role ?? "issuer") === "issuer" ? summary.signer : facts.issuedBy;
   // The PDF certificate is fetched by entry index, so it is offered only if the entry is in this notary's log. In
   // another log, or a rewritten one, that index would be a different entry.
   const isHere = caption === undefined && contact === "reached" && warnings.length === 0 && !isMirror;
@@ -51,12 +52,8 @@ export function Summary({ words, answer, file, proofName }: SummaryProps): VNode
           <div>
             {caption !== undefined && <h3>{facts[caption]}</h3>}
             <dl>
-              {isOwnEntry && (
-                <>
-                  <dt>{(report.issuedBy?.role ?? "issuer") === "issuer" ? summary.signer : facts.issuedBy}</dt>
-                  <dd>{signerText(facts, report)}</dd>
-                </>
-              )}
+              <dt>{isOwnEntry ? signedAs : facts.registeredBy}</dt>
+              <dd>{signerText(facts, { ...report, ...(answer.registeredBy && { issuedBy: answer.registeredBy }) })}</dd>
               <dt>{summary.record}</dt>
               <dd>{extract === undefined ? (record ?? summary.noRecord) : words.extract.of(...extract)}</dd>
               <dt>{facts.proven}</dt>

@@ -9,7 +9,7 @@ import type { PaperFacts } from "../../register/paper.ts";
 import type { ReadRowProof } from "../../row/proof.ts";
 import type { Trust } from "../../trust.ts";
 import type { VerifyOptions } from "../../verify/options.ts";
-import type { Check, Report, Verdict } from "../../verify/report.ts";
+import type { Check, IssuedBy, Report, Verdict } from "../../verify/report.ts";
 import type { EnrolledIssuer, PaperStep } from "../api-types.ts";
 import type { Reached, Warning } from "../check-notary.ts";
 import type { Pins } from "../known-logs.ts";
@@ -147,6 +147,8 @@ export interface Answer {
    * which is that of the first, each is proven. That a later step `ended` its effect is the notary's word.
    */
   readonly behindSteps?: readonly PaperStep[] | undefined;
+  /** Who registered those steps. The paper is the parties' own, so the report has no `issuedBy`. */
+  readonly registeredBy?: IssuedBy | undefined;
   /** For a verified manifest: how its folder differs from it; null if this version cannot read it. */
   readonly folder?: ManifestReport | null | undefined;
   /**

@@ -56,10 +56,11 @@ async function judgeStep(told: PaperStep, digest: Uint8Array, context: JudgeCont
   const { register, record, name, at } = step;
   const proven = { register, record, name, application: at.number, registeredAt };
   // The notary has signed the step. The paper is the parties', and must not pass for one that the agency issued.
-  const { issuedBy: _, ...report } = answer.report;
+  const { issuedBy: registeredBy, ...report } = answer.report;
   return {
     ...answer,
     report,
+    registeredBy,
     behindSteps: [{ ...told, ...proven, day: isNear ? told.day : registeredAt.slice(0, 10) }],
   };
 }

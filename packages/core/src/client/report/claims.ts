@@ -3,11 +3,12 @@ import type { PaperStep } from "../api-types.ts";
 import type { Answer } from "../judge/answer.ts";
 
 /** Adds the claims to the summary, if they are genuine. */
-export function describeClaims(summary: string, { verdict, credential, row, report, behindSteps }: Answer): string {
+export function describeClaims(summary: string, answer: Answer): string {
+  const { verdict, credential, row, report, behindSteps, registeredBy: by } = answer;
   if (behindSteps !== undefined) {
-    const proven =
-      verdict === "verified" ? `That step is proven in entry ${report?.entry?.index} of the log.` : summary;
-    return `${describeSteps(behindSteps)} ${proven}`;
+    const agency = by && ` It was registered by ${by.name ?? `the notary ${by.origin}`}, which did not issue the file.`;
+    const proven = `That step is proven in entry ${report?.entry?.index} of the log.${agency ?? ""}`;
+    return `${describeSteps(behindSteps)} ${verdict === "verified" ? proven : summary}`;
   }
   if (credential !== undefined) {
     const { register, record, version, claims, hidden } = credential;

@@ -85,7 +85,7 @@ function describeFindings(answer: Answer, { reached, source, sought, ...words }:
     ended,
     ownEntry,
     ...found,
-    ...(behindSteps && { behindSteps }),
+    ...(behindSteps && { behindSteps, registeredBy: answer.registeredBy }),
     warnings,
   };
   if (verdict !== "verified" || !isUnanswered(answer, report)) return told;

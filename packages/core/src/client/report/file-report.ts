@@ -39,6 +39,8 @@ export interface FileReport extends Omit<Report, "checks"> {
   readonly row?: ReadRowProof["row"];
   /** The registered steps that have the file among their documents, if it has no entry of its own. */
   readonly behindSteps?: readonly PaperStep[] | undefined;
+  /** Who registered those steps. */
+  readonly registeredBy?: Report["issuedBy"] | undefined;
   /** If the file is a manifest: how its folder differs from it. */
   readonly manifest?: ManifestReport | undefined;
   /** For a mail or ZIP archive without a proof: the documents in it. */

@@ -39,6 +39,7 @@ export function reportJson(file: string | undefined, report: FileReport): object
     credential,
     row: report.row,
     behindSteps: report.behindSteps,
+    registeredBy: report.registeredBy,
     camera,
     checks: checks.map(checkJson),
     ...(statement && { statement: statementJson(statement) }),

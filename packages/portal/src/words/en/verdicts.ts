@@ -223,6 +223,7 @@ export const verdicts = {
     who: "Who signed",
     key: "Key",
     issuedBy: "Issued by",
+    registeredBy: "Registered by",
     notaryFor: (program: string): string => `the notary for ${program}`,
     ownNotary: (origin: string): string => `The notary ${origin}`,
     keeper: "The register’s keeper, as its history shows",

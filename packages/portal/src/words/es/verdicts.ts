@@ -228,6 +228,7 @@ export const verdicts: typeof en = {
     who: "Quién firmó",
     key: "Clave",
     issuedBy: "Expedido por",
+    registeredBy: "Inscrito por",
     notaryFor: (program) => `el servicio, en nombre de ${program}`,
     ownNotary: (origin: string): string => `El servicio ${origin}`,
     keeper: "Quien lleva el registro, según su historial",

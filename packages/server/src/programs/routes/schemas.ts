@@ -81,6 +81,11 @@ export const verifyPdfBody: TSchema = Type.Object(
 const open = { additionalProperties: true } as const;
 const oneOf = (...values: readonly string[]): TSchema => Type.Union(values.map((value) => Type.Literal(value)));
 const optionalText = Type.Optional(Type.String());
+const signer = (title: string): TSchema =>
+  Type.Object(
+    { role: Type.String(), name: optionalText, isKeyHeld: Type.Optional(Type.Boolean()) },
+    { title, ...open },
+  );
 
 /** The members of the report that most programs read. docs/verify.md has the others. */
 export const verdictSchema: TSchema = Type.Object(
@@ -95,12 +100,8 @@ export const verdictSchema: TSchema = Type.Object(
     },
     summary: Type.String({ description: "The verdict in English, for people" }),
     hash: optionalText,
-    issuedBy: Type.Optional(
-      Type.Object(
-        { role: Type.String(), name: optionalText, isKeyHeld: Type.Optional(Type.Boolean()) },
-        { title: "IssuedBy", ...open },
-      ),
-    ),
+    issuedBy: Type.Optional(signer("IssuedBy")),
+    registeredBy: Type.Optional(signer("RegisteredBy")),
     statement: Type.Optional(
       Type.Object({ issuer: Type.String(), subject: Type.String() }, { title: "VerifiedStatement", ...open }),
     ),

@@ -26,7 +26,12 @@ async function verify(server: TestServer, paper: string, headers: Record<string,
     headers: { "content-type": "application/json", ...headers },
     body: JSON.stringify({ sha256: hashOfPaper(paper) }),
   });
-  return (await response.json()) as { verdict: string; summary: string; issuedBy?: object };
+  return (await response.json()) as {
+    verdict: string;
+    summary: string;
+    issuedBy?: object;
+    registeredBy?: { role: string };
+  };
 }
 
 function edit(data: string, sql: string): void {
@@ -155,6 +160,8 @@ test("a paper behind a step is verified, with what ended its effect; of a closed
     assert.equal(answer.verdict, "verified", answer.summary);
     assert.match(answer.summary, summary);
     assert.equal(answer.issuedBy, undefined, "the agency has not issued it");
+    assert.equal(answer.registeredBy?.role, "notary");
+    assert.match(answer.summary, /It was registered by .+, which did not issue the file\.$/);
   }
 
   const entitled: Change = { verb: "add", kind: "entitled", party: mother.party };
