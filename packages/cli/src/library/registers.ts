@@ -2,7 +2,9 @@
 import { AttestryError, decodeBase64Url } from "@attestry/core";
 import { createRegisterClient, type RegisterClient, type RegisterRecord } from "@attestry/core/client";
 import { parseStep, partyOf } from "@attestry/core/register";
-import { checkShown, describeApplication, sign, submitApplication } from "../register/apply.ts";
+import { submitApplication } from "../register/apply.ts";
+import { checkShown, sign } from "../register/approve.ts";
+import { describeApplication } from "../register/describe.ts";
 import { signPass } from "../register/pass.ts";
 import { wordsFor } from "../register/words.ts";
 import { contactNotary } from "../settings/contact.ts";

@@ -1,42 +1,33 @@
-/** Applications from the command line: each party signs exactly the step that it is shown. */
+/** Applications from the command line: the applicant signs only the step that they asked for. */
 
-import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer, sha256 } from "@attestry/core";
-import {
-  type ApplicationState,
-  type RegisterClient,
-  type RegisterRecord,
-  type RegisterValue,
-  recordStateOf,
-} from "@attestry/core/client";
-import { certifiedBy } from "@attestry/core/internal/register";
+import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer } from "@attestry/core";
+import { type ApplicationState, type RegisterClient, type RegisterValue, recordStateOf } from "@attestry/core/client";
 import {
   type AskedFor,
-  describeVacancies,
   encodeStep,
-  findVacancies,
   isAsAsked,
   isPublicRegister,
   notifiedRecord,
-  type Profile,
   parseRules,
   parseStep,
   partyOf,
   type Rules,
   type Step,
   type StepRule,
-  signApproval,
 } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { type Output, plain } from "../terminal/output.ts";
+import { sign } from "./approve.ts";
 import { type ChangeOptions, type RecordNow, readChange } from "./change.ts";
 import { withDeclarantEntitled } from "./declarant.ts";
+import { barredOffices, findRecord, isWhole, remarksOn } from "./describe.ts";
 import { readDocuments, storeDocuments } from "./documents.ts";
 import { withNamedHolder } from "./holder.ts";
-import { openApplicant, openParty, type SigningOptions } from "./pass.ts";
+import { openApplicant, type SigningOptions } from "./pass.ts";
 import { print, printWarnings } from "./print.ts";
 import { findProfile } from "./profile.ts";
-import { type ApplicationWords, factsOf, nameLimitText, nextStepText, requestText, wordsFor } from "./words.ts";
+import { type ApplicationWords, wordsFor } from "./words.ts";
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
@@ -173,147 +164,9 @@ export async function lodge(
   throw new AttestryError("VERIFY_DIGEST", "The notary returned a different step than requested. Nothing was signed.");
 }
 
-/**
- * Remarks to print with a step: the state that it leaves the record in (such as "declared" for a birth that is not
- * registered yet), the step that must follow, the offices in which nobody can approve it, and the command that writes
- * its certificate.
- */
-function remarksOn(
-  rules: Rules,
-  profile: Profile | undefined,
-  step: Step,
-): Pick<ApplicationWords, "leaves" | "next" | "vacancies" | "certificate"> {
-  const { register, record, name, applicant } = step;
-  const { to: leaves, needs = [] } = rules.steps[name] ?? {};
-  const [next, [kind]] = [profile?.states[leaves ?? ""]?.next, certifiedBy(rules, name)];
-  return {
-    ...(rules.held.length === 0 && leaves !== undefined && leaves !== "registered" && { leaves }),
-    ...(next !== undefined && { next: nextStepText(rules, record, next) }),
-    ...(kind !== undefined && {
-      certificate: `attestry register certificate ${register} ${record} --key KEY.pem --out FILE.pdf`,
-    }),
-    vacancies: describeVacancies(findVacancies(rules, needs, applicant)),
-  };
-}
-
-function barredOffices({ apart, officials }: Rules, { applicant }: Step): string[] {
-  return apart.filter((office) => officials[office]?.includes(applicant));
-}
-
-/** Fetches the record. If it does not exist yet, returns an empty one with version 0 for the step to open. */
-async function findRecord(
-  client: RegisterClient,
-  register: string,
-  number: string,
-): Promise<RecordNow | RegisterRecord> {
-  try {
-    return await client.record(register, number);
-  } catch (error) {
-    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-    return { number, version: 0, holders: [], entries: [], parcels: [] };
-  }
-}
-
-function isWhole(record: RecordNow): record is RegisterRecord {
-  return "steps" in record;
-}
-
 /** @throws USAGE */
 function asNotified(rules: Rules, rule: StepRule, record: RecordNow): RecordNow {
   const notified = notifiedRecord(rules, rule, record.number);
   if (notified !== undefined) return { ...record, version: notified.version };
   throw new AttestryError("USAGE", "--notified is for a declaration of a birth.");
-}
-
-export interface ApproveOptions extends SigningOptions {
-  readonly lift?: readonly string[];
-  readonly dryRun?: boolean;
-}
-
-export async function approveApplication(
-  register: string,
-  number: number,
-  options: ApproveOptions,
-  output: Output,
-): Promise<ExitCode> {
-  // With the key's pass the notary also shows the names, and the warnings that concern its holder.
-  const { signer, client } = await openParty(options, output);
-  const described = await describeApplication(client, register, number);
-  printApproval(described, output, options.dryRun);
-  if (options.dryRun) return print(described.application, output, described.words);
-  return print(await sign(client, register, described.application, signer, options.lift), output, described.words);
-}
-
-interface Described {
-  readonly application: ApplicationState;
-  readonly step: Step;
-  readonly words: ApplicationWords;
-  /** The record's address, or the child's name, birth and parents, as far as the reader may see them. */
-  readonly facts: readonly string[];
-}
-
-/** Prints what is about to be approved. @throws as `checkShown` */
-export function printApproval({ application, step, words, facts }: Described, output: Output, isDry = false): void {
-  checkShown(application);
-  const { application: number, state, warnings = [], requests = [] } = application;
-  if (state !== "received" && state !== "waiting") return;
-  output.line(
-    `You ${isDry ? "would " : ""}approve application ${number}: ${plain(`${step.name} of ${step.register} ${step.record}`)}`,
-  );
-  if (facts.length > 0) output.line(`  ${plain(facts.join("; "))}`);
-  // For an identification, the IDENTITY warning already explains the key that has no name.
-  const unexplained = warnings.some(({ code }) => code === "IDENTITY") ? [] : words.changes;
-  for (const line of [...words.changes, ...nameLimitText(application, unexplained), ...requests.map(requestText)])
-    output.line(`  ${plain(line)}`);
-  printWarnings(application, output);
-}
-
-/** @throws POLICY_FORBIDDEN if the notary has sent only a stand-in for the step */
-export function checkShown({ application, withheld }: ApplicationState): void {
-  if (withheld !== true) return;
-  const message = `What application ${application} would change is shown only to its parties. Read it with the key of one.`;
-  throw new AttestryError("POLICY_FORBIDDEN", message);
-}
-
-/** Fetches an application, with its step and a description of what the step changes. */
-export async function describeApplication(
-  client: RegisterClient,
-  register: string,
-  number: number,
-  known?: Rules,
-): Promise<Described> {
-  const application = await client.application(register, number);
-  const step = parseStep(decodeBase64Url(application.step));
-  const rules = known ?? parseRules((await client.rules(register)).text);
-  const found = await findRecord(client, register, step.record);
-  const { holders, entries } = found;
-  const named = <T extends { readonly party?: string | undefined }>(one: T): T => ({
-    name: application.names?.find(({ party }) => party === one.party)?.name,
-    ...one,
-  });
-  const record = { holders: holders.map(named), entries: entries.map(named) };
-  const words = wordsFor(
-    step.change,
-    application.values,
-    record,
-    rules.steps[step.name]?.needs,
-    barredOffices(rules, step),
-  );
-  return {
-    application,
-    step,
-    words: { ...words, ...remarksOn(rules, await findProfile(client, register), step) },
-    facts: factsOf(application.facts ?? (isWhole(found) ? found.fields : [])),
-  };
-}
-
-export async function sign(
-  client: RegisterClient,
-  register: string,
-  { application, step }: ApplicationState,
-  signer: Signer,
-  lifts?: readonly string[],
-): Promise<ApplicationState> {
-  const hash = encodeHex(sha256(decodeBase64Url(step)));
-  return client.approve(register, application, await signApproval(hash, signer, lifts));
 }

@@ -1,6 +1,7 @@
 /** Finds the holder whom `--from` names. */
-import { AttestryError, isAttestryError, tidyText } from "@attestry/core";
+import { AttestryError, tidyText } from "@attestry/core";
 import type { RegisterClient, RegisterRecord } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Holding } from "@attestry/core/register";
 import { parseShare, type Share } from "@attestry/intake";
 import { tryParty } from "./party.ts";
@@ -21,11 +22,9 @@ export async function withNamedHolder<T extends Pick<RegisterRecord, "number" | 
     name?.toLowerCase() === tidyText(who ?? "").toLowerCase();
   if (who === undefined || tryParty(who) !== undefined || holders.some(isShown)) return record;
   if (holders.every(({ name }) => name !== undefined)) return record;
-  const parties = await client.holdersNamed(register, number, who).catch((error: unknown) => {
-    // A notary of an earlier version does not know the request.
-    if (isAttestryError(error) && ["POLICY_FORBIDDEN", "NOT_FOUND"].includes(error.code)) return undefined;
-    throw error;
-  });
+  // A notary of an earlier version does not know the request.
+  const isRefused = hasCode("POLICY_FORBIDDEN", "NOT_FOUND");
+  const parties = await client.holdersNamed(register, number, who).catch(fallbackIf(isRefused, undefined));
   if (parties?.length === 0)
     throw new AttestryError(
       "USAGE",

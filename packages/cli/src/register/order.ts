@@ -23,7 +23,7 @@ import { hashFile } from "../files/hash-file.ts";
 import { examples } from "../help.ts";
 import { checkText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { sign } from "./apply.ts";
+import { sign } from "./approve.ts";
 import { addSigner, common } from "./notary.ts";
 import { openApplicant, openSigner, readerWithKey, readerWithPass, type SigningOptions } from "./pass.ts";
 import { print } from "./print.ts";

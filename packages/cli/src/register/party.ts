@@ -1,15 +1,12 @@
 /** Parses parties from command-line arguments. */
 import { existsSync } from "node:fs";
 import { AttestryError, encodeHex, parseThumbprintUri } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { type Party, partyOf } from "@attestry/core/register";
 import { publicKeyFrom } from "../settings/public-key.ts";
 
 export function tryParty(text: string): Party | undefined {
-  try {
-    return partyFrom(text, "");
-  } catch {
-    return undefined; // harmless: probe
-  }
+  return ifValid(() => partyFrom(text, ""));
 }
 
 /** A party by its key: a PEM file, a key or thumbprint as `attestry key list` shows them, or the thumbprint in hexadecimal. @throws USAGE */

@@ -134,3 +134,14 @@ export function answersRequests(
     (isOfficial(rules, { parties: [step.applicant] }) && isRecordParty(viewer, records))
   );
 }
+
+export function coversRecord(grants: Grants): boolean {
+  const parts = ["record", "state", "step", "holders", "entries", "parcels", "links"] as const;
+  return parts.every((part) => isGranted(grants, part));
+}
+
+/** Whether the grants show every part that the bytes of a step can have. */
+export function coversStep(grants: Grants): boolean {
+  const parts = ["record", "holders", "entries", "parcels", "links", "field names"] as const;
+  return parts.every((part) => isGranted(grants, part) || (part === "field names" && isGranted(grants, "field")));
+}

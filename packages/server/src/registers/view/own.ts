@@ -11,7 +11,7 @@ import {
   type Rules,
 } from "@attestry/core/register";
 import { publicGrants } from "../audience/confidential.ts";
-import { isRecordParty, ownGrants, seesAllRecords } from "../audience/grants.ts";
+import { coversRecord, isRecordParty, ownGrants, seesAllRecords } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import {
   type Certification,
@@ -28,7 +28,7 @@ import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import { findOwnRecords } from "../records/own.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
-import { coversRecord, type Shown, viewFor } from "./view.ts";
+import { type Shown, viewFor } from "./view.ts";
 
 type DocumentOptions = Pick<IssueExtractOptions, "language" | "base"> & { readonly kind?: string | undefined };
 type Issue = (register: string, number: string, options: DocumentOptions, viewer: Viewer) => Promise<Shown<Uint8Array>>;

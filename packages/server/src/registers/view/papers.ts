@@ -4,6 +4,7 @@ import type { PaperStep } from "@attestry/core/client";
 import { dayAt } from "@attestry/core/internal/time-zone";
 import { type Hash, isGranted, isPartlyGranted, recordsOf } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
+import { coversStep } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { exactly, paperKey } from "../index/keys.ts";
 import { findEnding } from "../records/effect.ts";
@@ -11,7 +12,7 @@ import { mayKnowScan, nameScan, type ScanNames } from "../records/scans.ts";
 import type { ReadContext } from "../state/context.ts";
 import type { HistoryStep } from "../state/history.ts";
 import { skipMismatch } from "../state/mismatch.ts";
-import { coversStep, type Shown, type View, viewFor } from "./view.ts";
+import { type Shown, type View, viewFor } from "./view.ts";
 
 /** One deed may be for several titles, and the file of an import is behind thousands. */
 const [mostShown, mostExamined] = [8, 200];

@@ -26,12 +26,11 @@ import {
   type Rules,
   versionStatus,
 } from "@attestry/core/register";
-import { isoTime } from "../../system/iso-time.ts";
 import type { Outcome } from "../applications/advance.ts";
 import { createDescriber, describeOutcome } from "../applications/describe.ts";
 import type { ListDocuments } from "../applications/documents.ts";
 import { isConfidentialOrder, publicGrants } from "../audience/confidential.ts";
-import { holdsOffice, isRecordParty, ownGrants } from "../audience/grants.ts";
+import { coversRecord, holdsOffice, isRecordParty, ownGrants } from "../audience/grants.ts";
 import { mayKnowLinked } from "../audience/links.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { noOrder, readOrder } from "../orders/orders.ts";
@@ -42,12 +41,12 @@ import { decidedByOf } from "../records/ledger-status.ts";
 import type { Hit } from "../records/search-words.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
-import { newsOf } from "../state/due-alerts.ts";
 import { skipMismatch } from "../state/mismatch.ts";
-import { isRequestEvent, type NewsItem } from "../store.ts";
+import type { NewsItem } from "../store.ts";
 import { addTexts } from "./about.ts";
-import { type Relation, relationTo, type Sent, showApplication, showReason, showValues } from "./application.ts";
+import { type Relation, relationTo, type Sent, showApplication, showValues } from "./application.ts";
 import { accessTo, showNames, showTexts, warningsFor, withKnownNames } from "./approver.ts";
+import { showNews } from "./news.ts";
 
 declare const isShown: unique symbol;
 
@@ -283,23 +282,9 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     outcome: async (outcome, sent) => shown(await showOutcome(outcome, describeOutcome(outcome), sent)),
     async news(row, base) {
       const application = await reader.readApplication(register, row.application);
-      const item = newsOf(row, application);
       const relation = application && (await relate(application));
-      if (application === undefined || item === undefined || relation === undefined) return undefined;
-      const { id, record, application: number, state, reason: message, time } = item;
-      if (isRequestEvent(state)) return undefined; // only the parties are told, by mail
-      const { message: reason } = showReason(application, { message }, relation);
-      return shown({
-        id,
-        type: state === "waiting" ? "lodged" : state,
-        register,
-        record,
-        application: number,
-        step: application.step.name,
-        ...(state === "refused" && { reason }),
-        time: isoTime(time),
-        link: `${base}/registers/${encodeURIComponent(register)}/applications/${number}`,
-      });
+      const news = application && relation && showNews(row, application, relation, base);
+      return news && shown(news);
     },
     async order({ reason, ...order }, outcomes = []) {
       const records = await reader.readRecords(register, order.records);
@@ -324,15 +309,4 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       throw new AttestryError("POLICY_FORBIDDEN", `The rules of "${register}" do not show whole records to your role.`);
     },
   };
-}
-
-export function coversRecord(grants: Grants): boolean {
-  const parts = ["record", "state", "step", "holders", "entries", "parcels", "links"] as const;
-  return parts.every((part) => isGranted(grants, part));
-}
-
-/** Whether the grants show every part that the bytes of a step can have. */
-export function coversStep(grants: Grants): boolean {
-  const parts = ["record", "holders", "entries", "parcels", "links", "field names"] as const;
-  return parts.every((part) => isGranted(grants, part) || (part === "field names" && isGranted(grants, "field")));
 }

@@ -4,27 +4,16 @@
  */
 
 import { recordStateOf } from "@attestry/core/client";
-import {
-  commitStep,
-  isForOthers,
-  type Missing,
-  notifiedRecord,
-  type Party,
-  partiesIn,
-  partiesOf,
-  preview,
-} from "@attestry/core/register";
+import { isForOthers } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { Time } from "../../../parts/time.tsx";
-import { ownPasskeys } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
 import { fetchSession, mayIn } from "../../../session.ts";
 import { Subject } from "../about.tsx";
 import { Approvals } from "../approvals.tsx";
-import { askedFor, barsApplicant, hasOpenRequest } from "../awaiting.ts";
 import { Certificate } from "../certificate.tsx";
 import { Changes } from "../changes.tsx";
 import { afterwards, Compared } from "../compared.tsx";
@@ -50,6 +39,7 @@ import { Ask, Requests } from "./requests.tsx";
 import { SayingNo } from "./saying-no.tsx";
 import { Sign } from "./sign.tsx";
 import { Together } from "./together.tsx";
+import { turnOf } from "./turn.ts";
 import { findUnseen, Unnamed } from "./unnamed.tsx";
 import "../../../style/registers.scss";
 
@@ -147,34 +137,11 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const rule = rules.steps[step.name];
   const [reading, setReading] = useState<File>();
   const [unsent, setUnsent] = useState<readonly File[]>([]);
-  const own = ownPasskeys().map(({ party }) => party);
   const people = peopleIn(shown, readValues(location.hash));
   const telling = { terms, people };
   const before = record && recordStateOf(record);
-  const isOpen = isUndecided(application);
-  const after = isOpen ? lookAhead(shown) : undefined;
-  const needed = after?.decision === "possible" ? after.missing : [];
-  const missing = isOpen ? stillMissing(shown) : (application.missing ?? []);
-  // While only strangers have signed, the notary does not list the missing approvals.
-  const awaitsFirst = application.signedByApplicant && application.reason === "STRANGER";
-  const awaited = awaitsFirst ? { ...application, reason: "APPROVALS", missing } : application;
-  const holdersOf = ({ as, party, entry }: Missing): Party[] =>
-    (record?.entries ?? []).flatMap((one) =>
-      (party ?? entry) === undefined && one.kind === as ? (one.party ?? []) : [],
-    );
-  const asked = (need: Missing): readonly Party[] => [...askedFor(need, rules, step.applicant), ...holdersOf(need)];
-  const isYours = (needs: readonly Missing[]): boolean => needs.flatMap(asked).some(people.isYou);
-  const concerned = new Set([...[...needed, ...missing].flatMap(asked), step.applicant]);
-  const isBarred = people.isYou(step.applicant) && barsApplicant(missing, rules, step.applicant);
-  // If this browser knows no passkey, the visitor is assumed to be a required approver.
-  const whoSigns =
-    own.length === 0 || isYours(missing) ? "yours" : isBarred ? "barred" : isYours(needed) ? "done" : "others";
-  const awaitsCheck = rule?.replaces && people.isYou(step.applicant) && missing.length > 0;
-  const isByOffice = Object.values(rules.officials).flat().includes(step.applicant);
-  const answering = [step.applicant, ...partiesIn(step.change), ...(isByOffice && before ? partiesOf(before) : [])];
-  const isAskedForMore = hasOpenRequest(application) && answering.some(people.isYou);
-  const afterSending = awaitsCheck ? "unchecked" : "done";
-  const afterApproval = isAskedForMore ? "asked" : unsent.length > 0 ? "unsent" : afterSending;
+  const turn = turnOf(shown, people, unsent.length > 0);
+  const { isOpen, after, needed, missing, awaited, concerned, isByOffice, isAsked, whoSigns } = turn;
   // The page can show the parties' names and documents only with a pass.
   const isStranger = currentPass() === undefined && !(session && mayIn(session, step.register, "register:read"));
   const unseen = isOpen ? findUnseen(shown, people, isStranger) : undefined;
@@ -184,7 +151,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   );
   const main = (
     <div>
-      <Progress words={words} application={awaited} isYours={isYours(missing)} heading={heading}>
+      <Progress words={words} application={awaited} isYours={isAsked} heading={heading}>
         <Next {...telling} application={awaited} rules={rules} applicant={step.applicant} />
       </Progress>
       {application.state === "registered" && record && (
@@ -247,7 +214,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
           words={words}
           shown={shown}
           concerned={concerned}
-          whoSigns={whoSigns === "done" || (whoSigns === "others" && isAskedForMore) ? afterApproval : whoSigns}
+          whoSigns={whoSigns}
           isUnseen={unseen === "pass"}
           onSigned={onChanged}
         />
@@ -258,7 +225,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
           shown={shown}
           session={session}
           concerned={concerned}
-          isAsked={isYours(missing)}
+          isAsked={isAsked}
           onDone={onChanged}
         />
       )}
@@ -282,35 +249,4 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
       {reading && <Reading words={words.documents} file={reading} onClose={() => setReading(undefined)} />}
     </div>
   );
-}
-
-/** The approvals that an undecided application lacks. If the notary names none, they are computed here. */
-function stillMissing(shown: Loaded): readonly Missing[] {
-  const { missing, state, reason, signedByApplicant } = shown.application;
-  if (missing !== undefined) return missing;
-  if (state === "waiting" && reason === undefined) return []; // it waits only for the ledger
-  const after = lookAhead(shown, signedByApplicant ? [shown.step.applicant] : []);
-  return after.decision === "possible" ? after.missing : [];
-}
-
-/** The resulting record and its required approvers, computed here from the rules in force. */
-function lookAhead(
-  { step, rules, record, joined }: Loaded,
-  approvals: readonly Party[] = [],
-): ReturnType<typeof preview> {
-  const now = Math.floor(Date.now() / 1000);
-  const rule = rules.steps[step.name];
-  const unseen = rule !== undefined && step.version > 0 ? notifiedRecord(rules, rule, step.record) : undefined;
-  // The step's own rules hash is used, because an application stays valid when only the office holders in the rule file
-  // change. The notary decides whether its rules still apply.
-  const asked = { rules: { ...rules, hash: step.rules }, others: joined.map(recordStateOf), step, approvals, now };
-  if (record !== undefined || unseen === undefined)
-    return preview({ ...asked, record: record && recordStateOf(record) });
-  // The record is hidden from this user, so the step is committed anew to an assumed record. The form has already
-  // checked the real commitment, with a hash that the notary sends only once.
-  return preview({ ...asked, record: unseen, step: commitStep({ ...asked, record: unseen }) });
-}
-
-function isUndecided({ state }: { readonly state: string }): boolean {
-  return state === "waiting" || state === "received";
 }

@@ -1,0 +1,94 @@
+/** Fetches an application or a record, and gathers what the command says about it. */
+import { decodeBase64Url } from "@attestry/core";
+import type { ApplicationState, RegisterClient, RegisterRecord } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { certifiedBy } from "@attestry/core/internal/register";
+import {
+  describeVacancies,
+  findVacancies,
+  type Profile,
+  parseRules,
+  parseStep,
+  type Rules,
+  type Step,
+} from "@attestry/core/register";
+import type { RecordNow } from "./change.ts";
+import { findProfile } from "./profile.ts";
+import { type ApplicationWords, factsOf, nextStepText, wordsFor } from "./words.ts";
+
+export interface Described {
+  readonly application: ApplicationState;
+  readonly step: Step;
+  readonly words: ApplicationWords;
+  /** The record's address, or the child's name, birth and parents, as far as the reader may see them. */
+  readonly facts: readonly string[];
+}
+
+/** Fetches an application, with its step and a description of what the step changes. */
+export async function describeApplication(
+  client: RegisterClient,
+  register: string,
+  number: number,
+  known?: Rules,
+): Promise<Described> {
+  const application = await client.application(register, number);
+  const step = parseStep(decodeBase64Url(application.step));
+  const rules = known ?? parseRules((await client.rules(register)).text);
+  const found = await findRecord(client, register, step.record);
+  const { holders, entries } = found;
+  const named = <T extends { readonly party?: string | undefined }>(one: T): T => ({
+    name: application.names?.find(({ party }) => party === one.party)?.name,
+    ...one,
+  });
+  const record = { holders: holders.map(named), entries: entries.map(named) };
+  const words = wordsFor(
+    step.change,
+    application.values,
+    record,
+    rules.steps[step.name]?.needs,
+    barredOffices(rules, step),
+  );
+  return {
+    application,
+    step,
+    words: { ...words, ...remarksOn(rules, await findProfile(client, register), step) },
+    facts: factsOf(application.facts ?? (isWhole(found) ? found.fields : [])),
+  };
+}
+
+/**
+ * Remarks to print with a step: the state that it leaves the record in (such as "declared" for a birth that is not
+ * registered yet), the step that must follow, the offices in which nobody can approve it, and the command that writes
+ * its certificate.
+ */
+export function remarksOn(
+  rules: Rules,
+  profile: Profile | undefined,
+  step: Step,
+): Pick<ApplicationWords, "leaves" | "next" | "vacancies" | "certificate"> {
+  const { register, record, name, applicant } = step;
+  const { to: leaves, needs = [] } = rules.steps[name] ?? {};
+  const [next, [kind]] = [profile?.states[leaves ?? ""]?.next, certifiedBy(rules, name)];
+  return {
+    ...(rules.held.length === 0 && leaves !== undefined && leaves !== "registered" && { leaves }),
+    ...(next !== undefined && { next: nextStepText(rules, record, next) }),
+    ...(kind !== undefined && {
+      certificate: `attestry register certificate ${register} ${record} --key KEY.pem --out FILE.pdf`,
+    }),
+    vacancies: describeVacancies(findVacancies(rules, needs, applicant)),
+  };
+}
+
+export function barredOffices({ apart, officials }: Rules, { applicant }: Step): string[] {
+  return apart.filter((office) => officials[office]?.includes(applicant));
+}
+
+/** Fetches the record. If it does not exist yet, returns an empty one with version 0 for the step to open. */
+export function findRecord(client: RegisterClient, register: string, number: string): Promise<RecordNow> {
+  const none: RecordNow = { number, version: 0, holders: [], entries: [], parcels: [] };
+  return client.record(register, number).catch(fallbackIf(hasCode("NOT_FOUND"), none));
+}
+
+export function isWhole(record: RecordNow): record is RegisterRecord {
+  return "steps" in record;
+}

@@ -1,0 +1,112 @@
+/** Whose approval an application awaits, and what that means for whoever looks at it. */
+
+import { recordStateOf } from "@attestry/core/client";
+import {
+  commitStep,
+  type Missing,
+  notifiedRecord,
+  type Party,
+  partiesIn,
+  partiesOf,
+  preview,
+} from "@attestry/core/register";
+import type { ComponentProps } from "preact";
+import { ownPasskeys } from "../../../passkeys.ts";
+import { askedFor, barsApplicant, hasOpenRequest } from "../awaiting.ts";
+import type { People } from "../people.ts";
+import type { Loaded } from "./load.ts";
+import type { Sign } from "./sign.tsx";
+
+interface Turn {
+  readonly isOpen: boolean;
+  /** What the step would make of the record. */
+  readonly after: ReturnType<typeof preview> | undefined;
+  readonly needed: readonly Missing[];
+  readonly missing: readonly Missing[];
+  /** The application, with the approvals that the notary has not listed. */
+  readonly awaited: Loaded["application"];
+  readonly concerned: ReadonlySet<Party>;
+  readonly isByOffice: boolean;
+  /** Whether the visitor's approval is missing. */
+  readonly isAsked: boolean;
+  readonly whoSigns: ComponentProps<typeof Sign>["whoSigns"];
+}
+
+/** @param hasUnsent whether the visitor has documents that the office still lacks */
+export function turnOf(shown: Loaded, people: People, hasUnsent: boolean): Turn {
+  const { application, step, rules, record } = shown;
+  const [rule, before] = [rules.steps[step.name], record && recordStateOf(record)];
+  const isOpen = isUndecided(application);
+  const after = isOpen ? lookAhead(shown) : undefined;
+  const needed = after?.decision === "possible" ? after.missing : [];
+  const missing = isOpen ? stillMissing(shown) : (application.missing ?? []);
+  // While only strangers have signed, the notary does not list the missing approvals.
+  const awaitsFirst = application.signedByApplicant && application.reason === "STRANGER";
+  const awaited = awaitsFirst ? { ...application, reason: "APPROVALS", missing } : application;
+  const holdersOf = ({ as, party, entry }: Missing): Party[] =>
+    (record?.entries ?? []).flatMap((one) =>
+      (party ?? entry) === undefined && one.kind === as ? (one.party ?? []) : [],
+    );
+  const asked = (need: Missing): readonly Party[] => [...askedFor(need, rules, step.applicant), ...holdersOf(need)];
+  const isYours = (needs: readonly Missing[]): boolean => needs.flatMap(asked).some(people.isYou);
+  const concerned = new Set([...[...needed, ...missing].flatMap(asked), step.applicant]);
+  const isBarred = people.isYou(step.applicant) && barsApplicant(missing, rules, step.applicant);
+  // If this browser knows no passkey, the visitor is assumed to be a required approver.
+  const whoSigns =
+    ownPasskeys().length === 0 || isYours(missing)
+      ? "yours"
+      : isBarred
+        ? "barred"
+        : isYours(needed)
+          ? "done"
+          : "others";
+  const awaitsCheck = rule?.replaces && people.isYou(step.applicant) && missing.length > 0;
+  const isByOffice = Object.values(rules.officials).flat().includes(step.applicant);
+  const answering = [step.applicant, ...partiesIn(step.change), ...(isByOffice && before ? partiesOf(before) : [])];
+  const isAskedForMore = hasOpenRequest(application) && answering.some(people.isYou);
+  const afterSending = awaitsCheck ? "unchecked" : "done";
+  const afterApproval = isAskedForMore ? "asked" : hasUnsent ? "unsent" : afterSending;
+  const invited = whoSigns === "done" || (whoSigns === "others" && isAskedForMore) ? afterApproval : whoSigns;
+  return {
+    isOpen,
+    after,
+    needed,
+    missing,
+    awaited,
+    concerned,
+    isByOffice,
+    isAsked: isYours(missing),
+    whoSigns: invited,
+  };
+}
+
+/** The approvals that an undecided application lacks. If the notary names none, they are computed here. */
+function stillMissing(shown: Loaded): readonly Missing[] {
+  const { missing, state, reason, signedByApplicant } = shown.application;
+  if (missing !== undefined) return missing;
+  if (state === "waiting" && reason === undefined) return []; // it waits only for the ledger
+  const after = lookAhead(shown, signedByApplicant ? [shown.step.applicant] : []);
+  return after.decision === "possible" ? after.missing : [];
+}
+
+/** The resulting record and its required approvers, computed here from the rules in force. */
+function lookAhead(
+  { step, rules, record, joined }: Loaded,
+  approvals: readonly Party[] = [],
+): ReturnType<typeof preview> {
+  const now = Math.floor(Date.now() / 1000);
+  const rule = rules.steps[step.name];
+  const unseen = rule !== undefined && step.version > 0 ? notifiedRecord(rules, rule, step.record) : undefined;
+  // The step's own rules hash is used, because an application stays valid when only the office holders in the rule file
+  // change. The notary decides whether its rules still apply.
+  const asked = { rules: { ...rules, hash: step.rules }, others: joined.map(recordStateOf), step, approvals, now };
+  if (record !== undefined || unseen === undefined)
+    return preview({ ...asked, record: record && recordStateOf(record) });
+  // The record is hidden from this user, so the step is committed anew to an assumed record. The form has already
+  // checked the real commitment, with a hash that the notary sends only once.
+  return preview({ ...asked, record: unseen, step: commitStep({ ...asked, record: unseen }) });
+}
+
+function isUndecided({ state }: { readonly state: string }): boolean {
+  return state === "waiting" || state === "received";
+}
