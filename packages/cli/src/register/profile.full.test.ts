@@ -13,7 +13,7 @@ test("a template becomes a register of dog licences by the manual's edits", asyn
     return stdout + stderr;
   };
   assert.match(await register("new dogs"), /no template "dogs".*licences/);
-  await register("new dogs --template licences --out dogs");
+  assert.match(await register("new dogs --template licences --out dogs"), /Earlier versions.*must\s+upgrade/s);
   assert.match(await register("new dogs --template licences --out dogs"), /may have your changes/);
   const page = readFileSync(join(import.meta.dirname, "../../../../docs/register-new.md"), "utf8");
   const edits = Array.from(page.matchAll(/```json\n(.*?)```/gs), ([, members]) => JSON.parse(`{${members}}`));
@@ -38,7 +38,7 @@ test("a template becomes a register of dog licences by the manual's edits", asyn
   // Released verifiers refuse a member that they do not know, so one that only states the default stays out of the log.
   await register("rules births --out births.json");
   assert.match(readFileSync(join(home, "births.json"), "utf8"), /"certificates"/);
-  assert.match(await register("rules births --propose births.json"), /is in force/);
+  assert.match(await register("rules births --propose births.json"), /^(?!.*Earlier).*is in force/s);
   assert.doesNotMatch(await (await fetch(`${url}/v1/registers/births/rules`)).text(), /certificates/);
 
   assert.match(await register("profile dogs --out profile.json"), /Version 1 of its profile/);

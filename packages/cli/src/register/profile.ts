@@ -1,9 +1,9 @@
 /** `attestry register templates`, `new`, `profile`: starts a register from a template, and changes its words. */
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { AttestryError, encodeUtf8, isAttestryError } from "@attestry/core";
+import { AttestryError, encodeUtf8 } from "@attestry/core";
 import type { CertificateDraft, RegisterClient } from "@attestry/core/client";
-import { fallbackIf } from "@attestry/core/internal/fallback";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { fieldsOf, labelOf, privacyOf } from "@attestry/core/internal/register";
 import { checkProfile, type Profile, parseProfile, parseRules, type Rules } from "@attestry/core/register";
 import { type Command, Option } from "commander";
@@ -14,6 +14,7 @@ import { addAdministratorOptions } from "../settings/administrator.ts";
 import { readText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { addNotary, common, type RegisterOptions, reader, withRole } from "./notary.ts";
+import { warnOfVerifiers } from "./rules.ts";
 
 interface Options extends RegisterOptions {
   readonly out?: string;
@@ -84,7 +85,7 @@ export function addProfiles(command: Command): void {
 
 function addPreview(command: Command): Command {
   return command
-    .option("--preview <pdf>", "change nothing; write a specimen of the certificate there")
+    .option("--preview <pdf>", "change nothing; write a specimen of the certificate or the stamp there")
     .option("--kind <name>", "the specimen's kind of certificate (default: the first)")
     .addOption(
       new Option("--lang <code>", "the language of the specimen and the labels").choices(["en", "es"]).default("en"),
@@ -93,8 +94,7 @@ function addPreview(command: Command): Command {
 
 /** A notary from before profiles has none. */
 export async function findProfile(client: RegisterClient, register: string): Promise<Profile | undefined> {
-  const isMissing = (error: unknown): boolean => isAttestryError(error) && error.code === "NOT_FOUND";
-  const found = await client.profile(register).catch(fallbackIf(isMissing, undefined));
+  const found = await client.profile(register).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
   return found && parseProfile(found.text);
 }
 
@@ -109,6 +109,7 @@ async function makeRegister(register: string, options: Options, output: Output):
     throw new AttestryError("USAGE", `The rule file is for "${rules.register}". Set its "register" to "${register}".`);
   checkProfile(profile, rules);
   printFields(rules, profile, options.lang, output);
+  warnOfVerifiers(texts.rules, undefined, output);
   if (out !== undefined) writeFolder(out, texts, output);
   if (options.preview !== undefined) await writePreview(texts, options, output);
   if (out !== undefined || options.preview !== undefined) {

@@ -2,7 +2,8 @@
 import { existsSync } from "node:fs";
 import { AttestryError, tidyText } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
-import { ifValid } from "@attestry/core/internal/fallback";
+import { fallbackIf, hasCode, ifValid } from "@attestry/core/internal/fallback";
+import { needsNewVerifier } from "@attestry/core/internal/register";
 import {
   locksItself,
   type Party,
@@ -145,10 +146,22 @@ function checkLock(rules: Pick<Rules, "amend" | "officials">, output: Output): v
   output.note(plain(`WARNING: ${fact}`));
 }
 
+/** @param before the rule file in force, if the register exists */
+export function warnOfVerifiers(rules: string, before: string | undefined, output: Output): void {
+  if (!needsNewVerifier(rules) || (before !== undefined && needsNewVerifier(before))) return;
+  output.note(
+    "Earlier versions of Attestry do not know these rules, and call extracts under them invalid. Whoever verifies with a program of their own must upgrade it.",
+  );
+}
+
 async function changeRules(register: string, options: RulesOptions, output: Output): Promise<ExitCode> {
   if (options.propose !== undefined) {
     const text = readText(options.propose);
     checkLock(parseRules(text), output);
+    const before = await reader(options)
+      .rules(register)
+      .catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+    warnOfVerifiers(text, before?.text, output);
     return printChange(register, await withRole(options, administrator).proposeRules(register, text), output);
   }
   if (options.update === true) return update(register, options, output);
@@ -201,6 +214,7 @@ async function update(register: string, options: RulesOptions, output: Output): 
   const inForce = await client.rules(register);
   const text = withAdditions(inForce.text, shipped);
   const isNew = parseRules(text).draft !== parseRules(inForce.text).draft;
+  warnOfVerifiers(text, inForce.text, output);
   if (!isNew) output.line("The rules have all that this version of Attestry ships.");
   return printChange(register, isNew ? await client.proposeRules(register, text) : { inForce }, output);
 }
@@ -274,12 +288,8 @@ function withVisibility(text: string): string {
   const { visibility, steps } = parseRules(text);
   const recordParties = visibility.recordParties.filter((one) => !one.startsWith("step ") || one.slice(5) in steps);
   const stated = `${JSON.stringify({ ...file, visibility: { ...visibility, recordParties } }, undefined, 2)}\n`;
-  try {
-    parseRules(stated);
-    return stated;
-  } catch {
-    return text; // harmless: probe; the default names a step or an office that this file does not have
-  }
+  // The default may name a step or an office that this file does not have.
+  return ifValid(() => parseRules(stated)) === undefined ? text : stated;
 }
 
 /** Likewise for `certificates`. The notary leaves the member out again if it comes back unchanged. */

@@ -5,6 +5,9 @@ import type { Profile } from "./profile/profile.ts";
 /** The kind of link from an instrument to an earlier one that it names. */
 export const refersKind = "refers";
 
+/** Asks for a specimen of the stamp, in place of a kind of certificate. */
+export const stampKind = "stamp";
+
 /** The fields that only programs read. */
 export const counterData: readonly string[] = ["counter-scan", "counter-bill", "counter-hidden", "counter-wrong"];
 

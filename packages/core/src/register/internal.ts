@@ -1,7 +1,9 @@
 /** `@attestry/core/internal/register`: what only our own packages need of registers and profiles. It promises nothing. */
 export { askedParties, outcomeOn } from "./asked-parties.ts";
 export { certifiedBy } from "./certificates.ts";
-export { billFor, counterData, counterFields, hasCounter, refersKind, wrongReferences } from "./counter.ts";
+export { billFor, counterData, counterFields, hasCounter, refersKind, stampKind, wrongReferences } from "./counter.ts";
+export { needsNewVerifier } from "./newer-rules.ts";
+export { bareNumber } from "./numbers.ts";
 export { type Privacy, privacyOf } from "./privacy.ts";
 export { type Bill, feesFor, type Service, stampLines } from "./profile/counter.ts";
 export {

@@ -19,6 +19,11 @@ export function parseNumbers(value: unknown): string {
   return refuseRules("numbers", `it has {application}, and may have {year}, letters, digits and _ / . -`);
 }
 
+/** A number as people compare it, without case, separators and leading zeros: "B/2026-000002" is "b 2026 2". */
+export function bareNumber(number: string): string {
+  return (number.toLowerCase().match(/\p{L}+|\p{N}+/gu) ?? []).map((part) => part.replace(/^0+(?=.)/, "")).join(" ");
+}
+
 /** The placeholders among the records that a draft opens, in order. */
 export function placeholdersOf({ record, version, change }: Step): string[] {
   const opened = [

@@ -32,6 +32,21 @@ export function formatTime(date: Date, language: string, style: Intl.DateTimeFor
   return new Intl.DateTimeFormat(language, { ...style, timeZone }).format(date);
 }
 
+/** Words an ISO 8601 time, day or month. Undefined for any other text. */
+export function spellDate(text: string, language: string): string | undefined {
+  const [isDate, day, time] = /^\d{4}-\d\d(-\d\d(T[\d:]{8}(?:Z|[+-]\d\d:\d\d))?)?$/.exec(text) ?? [];
+  const date = new Date(text);
+  if (!isDate || Number.isNaN(date.getTime())) return undefined;
+  if (time) return formatTime(date, language);
+  if (!date.toISOString().startsWith(text)) return undefined; // February 30
+  return date.toLocaleDateString(language, {
+    year: "numeric",
+    month: "long",
+    ...(day && { day: "numeric" }),
+    timeZone: "UTC",
+  });
+}
+
 /** Names the agency's time zone, if it has one. */
 export function TimeZoneNote({ class: className }: { readonly class?: string }): VNode | null {
   const { language, words } = useShell();

@@ -7,7 +7,7 @@ import { extractLink, orderedFields } from "./extract-code.ts";
 import { type ExtractWords, extractWords } from "./extract-words.ts";
 import type { Letterhead, Opening } from "./opening.ts";
 import { createSheet, type Row, type Sheet } from "./sheet.ts";
-import { spellDate, spellTime, type TimeStyle } from "./words.ts";
+import { spellDate, spellIfTime, spellTime, type TimeStyle } from "./words.ts";
 
 export interface ExtractOptions extends TimeStyle {
   /** The record, with only the names that the extract's reader may see. */
@@ -111,10 +111,12 @@ const row = (label: string, value: string, note?: string): Row => ({
 });
 
 /** Writes the record's parts in the profile's order. A part that the profile leaves out is printed unless it is empty. */
-function writeRecord(sheet: Sheet, { record, profile, language }: ExtractOptions, text: Text): void {
-  const { words, label } = text;
+function writeRecord(sheet: Sheet, options: ExtractOptions, text: Text): void {
+  const [{ record, profile, language }, { words, label }] = [options, text];
+  const spell = (name: string, value: string): string =>
+    spellIfTime(value, options) ?? choiceLabel(profile, name, value, language);
   const fields = orderedFields(record, profile).map(({ name, value }) =>
-    row(label("fields", name), value === undefined ? words.fields.kept : choiceLabel(profile, name, value, language)),
+    row(label("fields", name), value === undefined ? words.fields.kept : spell(name, value)),
   );
   const parts = new Map<string, readonly [readonly Row[], string?]>([
     ["holders", [holderRows(record, text), words.holders.none]],

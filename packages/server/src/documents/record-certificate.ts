@@ -9,7 +9,7 @@ import { drawLetterhead, drawOpening, rosette } from "./opening.ts";
 import { collect, colour, createWriter, type Document, openDocument, page, type Writer, width } from "./paper.ts";
 import { recordCertificateWords } from "./record-certificate-words.ts";
 import { ownCharacters } from "./type/typesetter.ts";
-import { spellDate, spellTime } from "./words.ts";
+import { spellDate, spellIfTime } from "./words.ts";
 
 export interface RecordCertificateOptions
   extends Pick<ExtractOptions, "profile" | "title" | "language" | "base" | "fragment" | "now" | "agency" | "timeZone"> {
@@ -153,9 +153,7 @@ function factsOf(
 function spellValue(options: RecordCertificateOptions, field: string, value: string): string {
   const { type } = new Map(Object.entries(options.types)).get(field) ?? {};
   if (type !== "text" && isDay(value)) return spellDate(Date.parse(value) / 1000, { language: options.language });
-  if (type === "time" && /^\d{4}-\d\d-\d\dT/.test(value) && !Number.isNaN(Date.parse(value)))
-    return spellTime(Math.floor(Date.parse(value) / 1000), options);
-  return choiceLabel(options.profile, field, value, options.language);
+  return spellIfTime(value, options) ?? choiceLabel(options.profile, field, value, options.language);
 }
 
 /** A double border, with a guilloche behind the text. */

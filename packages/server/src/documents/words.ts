@@ -27,6 +27,12 @@ export function spellTime(seconds: number, { language, timeZone = "UTC" }: TimeS
   return `${new Intl.DateTimeFormat(locale, options).format(time * 1000)} ${zoneName(time, timeZone, locale)}`;
 }
 
+/** A field's value that is a time with its offset, in words. Undefined for any other. */
+export function spellIfTime(value: string, style: TimeStyle): string | undefined {
+  const time = /^\d{4}-\d\d-\d\dT[\d:]{8}(Z|[+-]\d\d:\d\d)$/.test(value) ? Date.parse(value) : Number.NaN;
+  return Number.isNaN(time) ? undefined : spellTime(time / 1000, style);
+}
+
 /** The date alone. It names the zone if the agency has one. */
 export function spellDate(seconds: number, { language, timeZone }: TimeStyle): string {
   const [time, locale] = [Math.min(seconds, latest), locales[language]];

@@ -1,6 +1,6 @@
 /** The pages' client for the notary's registers. */
 
-import { AttestryError, decodeBase64Url, isAttestryError } from "@attestry/core";
+import { AttestryError, decodeBase64Url } from "@attestry/core";
 import {
   type ApplicationState,
   createRegisterClient,
@@ -9,6 +9,7 @@ import {
   type RegisterRecord,
   type RegisterValue,
 } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import {
   type AskedFor,
   encodeStep,
@@ -51,13 +52,8 @@ export function fetchRules(register: string): Promise<Rules> {
 }
 
 /** Undefined when there is no record with that number. @throws UNAVAILABLE_SERVER */
-export async function findRecord(register: string, number: string): Promise<RegisterRecord | undefined> {
-  try {
-    return await registers.record(register, number);
-  } catch (error) {
-    if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
-    throw error;
-  }
+export function findRecord(register: string, number: string): Promise<RegisterRecord | undefined> {
+  return registers.record(register, number).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
 }
 
 /** Finds the page on which passkeys sign. All registers of a notary share it, so the first one's rules are read. */

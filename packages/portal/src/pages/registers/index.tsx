@@ -223,7 +223,7 @@ function FoundOne({ words, register, record }: FoundOneProps): VNode {
           </p>
         ))}
       <p>
-        {[sayValue(terms, kind), day, say(terms.states, state)].filter(Boolean).join(" · ")}
+        {[sayValue(terms, kind), sayValue(terms, day), say(terms.states, state)].filter(Boolean).join(" · ")}
         {parcels.length > 0 && ` · ${words.search.parcels(parcels.map((parcel) => parcel.number).join(", "))}`}
       </p>
     </li>

@@ -4,6 +4,7 @@ import { inLanguage } from "@attestry/core/internal/register";
 import type { Profile, Term, Wording } from "@attestry/core/register";
 import { currentLanguage } from "../../language.ts";
 import type { Route } from "../../page.ts";
+import { spellDate } from "../../parts/time.tsx";
 import { loadProfiles, profileOf } from "../../profiles.ts";
 import type { terms } from "../../words/en/register-terms.ts";
 import { readRoute } from "./hrefs.ts";
@@ -91,7 +92,10 @@ function overlay<T extends object>(usual: T, own: object): T {
   return { ...usual, ...Object.fromEntries(members) };
 }
 
-/** A field's value, translated if it is one of the register's choices. */
+/** A field's value in the reader's language, if it is one of the register's choices, a day or a time. */
 export function sayValue({ choices }: Terms, value: string | undefined): string | undefined {
-  return value !== undefined && Object.hasOwn(choices, value) ? say(choices, value) : value;
+  if (value === undefined) return undefined;
+  if (Object.hasOwn(choices, value)) return say(choices, value);
+  // "2026-02" may be a record's number.
+  return (value.length >= 10 && spellDate(value, currentLanguage())) || value;
 }

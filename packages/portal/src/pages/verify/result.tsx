@@ -15,7 +15,7 @@ import { MirrorAge } from "../../parts/mirror-notice.tsx";
 import { saveFile } from "../../parts/save-file.ts";
 import { formatBytes } from "../../parts/size.ts";
 import { Summary } from "../../parts/summary.tsx";
-import { Time } from "../../parts/time.tsx";
+import { spellDate, Time } from "../../parts/time.tsx";
 import { Verdict } from "../../parts/verdict.tsx";
 import { useShell } from "../../shell.ts";
 import type { Answer } from "../../verify/question.ts";
@@ -85,8 +85,7 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
 function BehindStep({ words, step }: { words: VerifyWords["step"]; step: PaperStep }): VNode {
   const { register, record, day, ended } = step;
   const { language } = useShell();
-  const spell = (one: string): string =>
-    new Date(one).toLocaleDateString(language, { dateStyle: "long", timeZone: "UTC" });
+  const spell = (one: string): string => spellDate(one, language) ?? one;
   return (
     <p>
       <strong>{words.registered(record, spell(day))}</strong>{" "}

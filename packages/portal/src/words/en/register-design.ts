@@ -116,6 +116,9 @@ export const words = {
     heading: "This is what people will get",
     form: "The form",
     step: "Step",
+    stamp: "The stamp and the fees",
+    verifiers:
+      "Earlier versions of Attestry do not know these rules, and call this register’s extracts invalid. This site verifies them; whoever uses a program of their own must upgrade it.",
     back: "Go on adapting it",
   },
   /** By the part of the files that a check has refused. */

@@ -117,6 +117,9 @@ export const words: typeof en = {
     heading: "Esto es lo que verá la gente",
     form: "El formulario",
     step: "Paso",
+    stamp: "El sello y las tasas",
+    verifiers:
+      "Las versiones anteriores de Attestry no conocen estas reglas y dan por no válidos los extractos de este registro. Este sitio los verifica; quien use un programa propio debe actualizarlo.",
     back: "Seguir adaptándolo",
   },
   wrong: {

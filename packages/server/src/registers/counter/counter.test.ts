@@ -66,6 +66,19 @@ test("a counter", async (t) => {
     assert.equal((await record(release, "release", "A", "B", { refers: [numbered(42)] })).number, numbered(44));
   });
 
+  await t.test(
+    "finds a number that is typed without its zeros or separators, before those that begin like it",
+    async () => {
+      const year = numbered(0).slice(0, 4);
+      await staff.importRecords("deeds", { records: [{ number: "1999-900001", holders: [] }] });
+      const found = async (text: string) => (await anybody.search("deeds", text)).map(({ number }) => number);
+      for (const text of [`${year}-42`, `${year}/0042`, `${year} 42`, `${year}000042`])
+        assert.deepEqual(await found(text), [numbered(42)], text);
+      assert.deepEqual(await found("1999-900"), ["1999-000900", "1999-900001"]);
+      assert.deepEqual([await found("009"), await found(`${year}4-2`)], [["9"], []]);
+    },
+  );
+
   await t.test("marks a wrong reference, and takes the mark back if it was right after all", async () => {
     const [release, wrong, right] = [numbered(44), numbered(42), numbered(41)];
     const correct = (version: number, change: { refers?: string[]; wrongRefers?: string[] }): Promise<void> =>

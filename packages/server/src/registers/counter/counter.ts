@@ -101,7 +101,7 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
         const found = await view.readRecord(number);
         if (found === undefined || (await view.found(found)) === undefined) throw noRecord(register, number);
         const [values, press] = [await valuesOf(context, found), viewer.roles.length > 0 ? own : others];
-        return makePaper({ ...desk, notary, scans, press, number, values, language }, kind);
+        return makePaper({ ...desk, rules: view.rules, notary, scans, press, number, values, language }, kind);
       };
       // A paper shows names, so copies are public only where the rules make the names and the field `copy` public.
       const { public: open, confidentialBy } = view.rules.visibility;

@@ -6,7 +6,7 @@ import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { dayAt } from "@attestry/core/internal/time-zone";
 import type { ReadContext } from "../state/context.ts";
 
-const digits = 6;
+export const digits = 6;
 const highest = 10 ** digits - 1;
 
 /** The number after the highest that is in use, also by an imported record. Call it while all registers are locked. */

@@ -1,7 +1,7 @@
 /** What goes back over the counter: the stamped instrument, a certified copy, a receipt, the notice of a rejection. */
 import { AttestryError, sealPdf } from "@attestry/core";
 import type { HiddenArea } from "@attestry/core/client";
-import { type Bill, choiceLabel, inLanguage, labelOf, stampLines } from "@attestry/core/internal/register";
+import { type Bill, billFor, choiceLabel, inLanguage, labelOf, stampLines } from "@attestry/core/internal/register";
 import { formatMoney, isGranted, logSubjectOf, type Rules, type StampLayout } from "@attestry/core/register";
 import { type CertificateLanguage, spellTime } from "../../documents/words.ts";
 import type { Notary } from "../../notary/notary.ts";
@@ -9,18 +9,23 @@ import type { Endorsement } from "../../pades/endorsement.ts";
 import type { Press } from "./press.ts";
 import type { Desk } from "./recording.ts";
 import type { Scans } from "./scans.ts";
+import { localTime } from "./steps.ts";
 
 export type PaperKind = "stamped" | "certified" | "receipt";
 export type PaperNotary = Pick<Notary, "agency" | "origin" | "signPdf" | "proofFile">;
 
-export interface PaperOrder extends Desk {
-  readonly notary: PaperNotary;
-  readonly scans: Scans;
+/** What a stamp and a slip are made from. */
+interface PaperFacts extends Pick<Desk, "profile"> {
+  readonly context: Pick<Desk["context"], "now" | "timeZone">;
+  readonly rules: Rules;
+  readonly notary: Pick<PaperNotary, "agency" | "origin">;
   readonly press: Press;
   readonly number: string;
   readonly values: Readonly<Record<string, string | undefined>>;
   readonly language: CertificateLanguage;
 }
+
+export type PaperOrder = Desk & PaperFacts & { readonly notary: PaperNotary; readonly scans: Scans };
 
 const words = {
   en: {
@@ -32,6 +37,7 @@ const words = {
     paper: "Document",
     fees: "Fees",
     total: "Total",
+    specimen: "SPECIMEN",
   },
   es: {
     certified: (time: string) => `Certificada el ${time} como copia fiel de este documento`,
@@ -42,24 +48,36 @@ const words = {
     paper: "Documento",
     fees: "Tasas",
     total: "Total",
+    specimen: "MUESTRA",
   },
 } as const;
 
 /** @throws NOT_FOUND if the record has no such paper, POLICY_FORBIDDEN for a public copy that is withheld */
 export async function makePaper(order: PaperOrder, kind: PaperKind): Promise<Uint8Array> {
-  const { context, register, notary, press, number, values } = order;
+  const { context, register, rules, notary, press, number, values } = order;
   if (kind === "receipt") return makeSlip(order);
   if (values["counter-scan"] === undefined)
     throw new AttestryError("NOT_FOUND", `The index has no image of ${number}. Ask the office for a copy.`);
   const hidden = kind === "certified" ? hiddenAreasOf(order) : [];
   const { pdf, pages } = await order.scans.open(register, values["counter-scan"], order.clerk, press);
-  const { rules } = context.rules.current(register);
   const said = words[order.language];
   const now = spellTime(context.now(), { language: order.language, timeZone: context.timeZone });
   const more = kind === "certified" ? [said.certified(now), ...(hidden.length > 0 ? [said.redacted] : [])] : [];
-  const signed = await notary.signPdf(await press.run("stamp", pdf, endorsementOf(order, rules, pages, more), hidden));
+  const signed = await notary.signPdf(await press.run("stamp", pdf, endorsementOf(order, pages, more), hidden));
   const about = { contentType: "application/pdf", subject: logSubjectOf(rules, number) };
   return sealPdf(signed, await notary.proofFile((await context.issuer.register(signed, about)).index));
+}
+
+/** The receipt for an instrument of three pages, under the stamp that the instrument would get. It is not signed. */
+export async function makeSpecimen(
+  given: Omit<PaperFacts, "values">,
+  fields: Record<string, string>,
+): Promise<Uint8Array> {
+  const { profile, press, context, language } = given;
+  const bill = JSON.stringify(billFor(profile, { pages: 3, lines: [], values: fields }));
+  const recorded = localTime(context.now(), context.timeZone);
+  const facts = { ...given, values: { ...fields, pages: "3", recorded, "counter-bill": bill } };
+  return press.run("stamp", await makeSlip(facts), endorsementOf(facts, 3, [words[language].specimen]), []);
 }
 
 /** A value that was erased must not uncover anything, so only the two public states give a copy. */
@@ -69,15 +87,15 @@ function hiddenAreasOf({ number, values: { copy, "counter-hidden": hidden } }: P
   throw new AttestryError("POLICY_FORBIDDEN", `The image of ${number} is not public. Ask the office for a copy.`);
 }
 
-const billOf = ({ values: { "counter-bill": bill } }: PaperOrder): Bill | undefined =>
+const billOf = ({ values: { "counter-bill": bill } }: PaperFacts): Bill | undefined =>
   bill === undefined ? undefined : JSON.parse(bill);
 
-function receivedAt({ values: { recorded }, language, context: { timeZone } }: PaperOrder): string | undefined {
+function receivedAt({ values: { recorded }, language, context: { timeZone } }: PaperFacts): string | undefined {
   return recorded && spellTime(Date.parse(recorded) / 1000, { language, timeZone });
 }
 
-function endorsementOf(order: PaperOrder, rules: Rules, pages: number, more: readonly string[]): Endorsement {
-  const { profile, language, notary, values, number } = order;
+function endorsementOf(order: PaperFacts, pages: number, more: readonly string[]): Endorsement {
+  const { rules, profile, language, notary, values, number } = order;
   const { lines, laterPages = { en: "{number}" }, ...frame } = profile.stamp as StampLayout;
   const bill = billOf(order);
   const shown = Object.entries(values).filter(([field]) => isGranted(rules.visibility.public, "field", field));
@@ -98,12 +116,12 @@ function endorsementOf(order: PaperOrder, rules: Rules, pages: number, more: rea
   return { ...frame, pages: Array.from({ length: pages }, onPage) };
 }
 
-function makeSlip(order: PaperOrder): Promise<Uint8Array> {
+function makeSlip(order: PaperFacts): Promise<Uint8Array> {
   const { context, profile, notary, number, values, language } = order;
   const [said, bill] = [words[language], billOf(order)];
   if (bill === undefined && values["reason"] === undefined)
     throw new AttestryError("NOT_FOUND", `${number} did not come over this counter, and has no receipt.`);
-  const told: PaperOrder["values"] = { ...values, recorded: receivedAt(order) };
+  const told: PaperFacts["values"] = { ...values, recorded: receivedAt(order) };
   const rows = ["recorded", "kind", "pages", "reason", "clerk"].flatMap((field) => {
     const value = told[field] && choiceLabel(profile, field, told[field], language);
     return value ? { label: labelOf(profile, "fields", field, language), value } : [];
@@ -114,7 +132,7 @@ function makeSlip(order: PaperOrder): Promise<Uint8Array> {
     value: money(amount),
     ...(count > 1 && { note: `${count} × ${money(amount / count)}` }),
   }));
-  const subject = inLanguage(profile.title, language) ?? context.rules.current(order.register).rules.title;
+  const subject = inLanguage(profile.title, language) ?? order.rules.title;
   return order.press.run("slip", {
     title: `${bill === undefined ? said.rejection : said.receipt} ${number}`,
     subject,

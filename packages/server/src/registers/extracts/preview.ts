@@ -1,36 +1,48 @@
-/** A specimen of a certificate, for rules and a profile that are not in force. */
+/** A specimen of a certificate or a stamp, for rules and a profile that are not in force. */
 import { AttestryError } from "@attestry/core";
 import type { CertificateDraft } from "@attestry/core/client";
-import { labelOf } from "@attestry/core/internal/register";
+import { hasCounter, labelOf, stampKind } from "@attestry/core/internal/register";
 import { clockAt, dayAt } from "@attestry/core/internal/time-zone";
 import { checkProfile, parseProfile, parseRules } from "@attestry/core/register";
 import type { Notary } from "../../notary/notary.ts";
+import { digits } from "../counter/numbers.ts";
+import { makeSpecimen } from "../counter/papers.ts";
+import { createPress } from "../counter/press.ts";
 import { lacksCertificate } from "./certificates.ts";
 
 /** @throws MALFORMED_RULES, PUSHBACK, UNAVAILABLE_FONT */
 export function previewCertificate(
-  notary: Pick<Notary, "extract" | "timeZone">,
+  notary: Pick<Notary, "extract" | "timeZone" | "agency" | "origin">,
   { kind: asked, language = "en", values = {}, ...texts }: CertificateDraft,
   base: string,
 ): Promise<Uint8Array> {
   const rules = parseRules(texts.rules);
   const profile = parseProfile(texts.profile ?? JSON.stringify({ register: rules.register }));
   checkProfile(profile, rules);
-  const kind = asked ?? Object.keys(rules.certificates)[0] ?? "";
-  const rule = rules.certificates[kind];
-  if (rule === undefined) throw new AttestryError("MALFORMED_RULES", lacksCertificate(rules, asked));
   const now = Math.floor(Date.now() / 1000);
   const today = dayAt(now, notary.timeZone ?? "UTC");
+  const numberOf = (count: string): string =>
+    rules.numbers.replaceAll("{year}", today.slice(0, 4)).replaceAll("{application}", count);
   const sample = (group: "fields" | "parts" | "entries", name: string): string =>
     `[${labelOf(profile, group, name, language)}]`;
-  const fields = rule.fields.map((name) => {
+  const sampleOf = (name: string): string => {
     const { type = "text", of = [] } = rules.fields[name] ?? {};
     const samples = { text: sample("fields", name), date: today, time: `${clockAt(now, "UTC")}Z`, number: "123", choice: of[0] ?? "" }; // biome-ignore format: one line
-    return { name, digest: "", value: Object.hasOwn(values, name) ? String(values[name]) : samples[type] };
-  });
+    return Object.hasOwn(values, name) ? String(values[name]) : samples[type];
+  };
+  const kind = asked ?? Object.keys(rules.certificates)[0] ?? stampKind;
+  const rule = rules.certificates[kind];
+  if (rule === undefined && kind === stampKind && hasCounter(profile)) {
+    const [press, context] = [createPress(1), { now: () => now, timeZone: notary.timeZone }];
+    const facts = { rules, profile, notary, language, press, context, number: numberOf("0".repeat(digits)) };
+    const entered = Object.fromEntries(Object.keys(rules.fields).map((name) => [name, sampleOf(name)]));
+    return makeSpecimen(facts, entered).finally(press.close);
+  }
+  if (rule === undefined) throw new AttestryError("MALFORMED_RULES", lacksCertificate(rules, asked));
+  const fields = rule.fields.map((name) => ({ name, digest: "", value: sampleOf(name) }));
   const record = {
     register: rules.register,
-    number: rules.numbers.replaceAll("{year}", today.slice(0, 4)).replaceAll("{application}", "0"),
+    number: numberOf("0"),
     version: 1,
     fields,
     holders: rule.parties.includes("holders") ? [{ name: sample("parts", "holders") }] : [],

@@ -1,4 +1,5 @@
 /** The words by which a record is found, and how a search compares them with what somebody has typed. */
+import { bareNumber } from "@attestry/core/internal/register";
 import { isDay, isNameField, nameFieldOf, type Party, type RecordState } from "@attestry/core/register";
 import { likenessFields } from "./likeness.ts";
 import { findTypedDates } from "./typed-dates.ts";
@@ -72,9 +73,16 @@ export function searchableWordsOf(value: string): string[] {
   return [...words, ...others, ...afterApostrophes];
 }
 
-/** A record's or parcel's number without its separators: "02-022-003" is "02022003". */
-export function compact(number: string): string {
-  return number.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
+const compact = (number: string): string => number.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
+
+/** The words by which a record's or parcel's number is found: "02-022-003" has "02022003" and "2223". */
+export function numberWordsOf(number: string): string[] {
+  return [...new Set([number, bareNumber(number)].map(compact))];
+}
+
+/** People leave out a number's separators, or else the zeros before its parts. */
+export function isSameNumber(number: string, typed: string): boolean {
+  return compact(number) === compact(typed) || bareNumber(number) === bareNumber(typed);
 }
 
 /**

@@ -5,7 +5,15 @@ import { searchedFields } from "@attestry/core/internal/register";
 import { dayAt } from "@attestry/core/internal/time-zone";
 import { type Grants, isGranted, type Party, partiesOf, type RecordState, recordsOf } from "@attestry/core/register";
 import { isPlaceField } from "../fields/places.ts";
-import { compact, hasWords, isLetters, readingsOf, searchableWordsOf, wordedFields } from "../fields/words.ts";
+import {
+  hasWords,
+  isLetters,
+  isSameNumber,
+  numberWordsOf,
+  readingsOf,
+  searchableWordsOf,
+  wordedFields,
+} from "../fields/words.ts";
 import { beginningWith, exactly, keyOf, type Part } from "../index/keys.ts";
 import type { Condition, Wanted } from "../index/segments.ts";
 import type { ReadContext } from "../state/context.ts";
@@ -59,6 +67,17 @@ export async function* searchByWords(
   return false;
 }
 
+/** The records whose number, or whose parcel's number, may be the text. Call `SearchIndex.catchUp` first. */
+export async function searchByNumber(context: ReadContext, search: Search, most: number): Promise<Hit[]> {
+  const keys = numberWordsOf(search.text).map((word) => exactly(keyOf(search.register, "number", word)));
+  const numbers = new Set<string>();
+  for await (const some of suggest(context, [keys])) {
+    for (const number of some) numbers.add(number);
+    if (numbers.size > most) break;
+  }
+  return examineAll(context, await context.reader.readIntact(search.register, [...numbers]), search);
+}
+
 /** Yields, in batches, the numbers of the records that the index suggests. They are not checked, and may repeat. */
 export async function* suggest(
   { words }: ReadContext,
@@ -107,7 +126,7 @@ async function examine(context: ReadContext, record: RecordState, search: Search
     return readings.some((typed) => hasWords(words, typed));
   };
   const matching = text === "" ? searched.filter(() => role !== undefined) : searched.filter((one) => has([one]));
-  const isNumber = ({ number }: { readonly number: string }): boolean => compact(number) === compact(text);
+  const isNumber = ({ number }: { readonly number: string }): boolean => isSameNumber(number, text);
   const hasNumber = isNumber(record) || (isGranted(grants, "parcels") && record.parcels.some(isNumber));
   const isFound = matching.length > 0 || (role === undefined && (isSure || text === "" || hasNumber || has(searched)));
   if (!isFound) return undefined;
@@ -156,7 +175,6 @@ function conditionsOf(search: Search): Condition[][] {
   const readings = parts.length === 0 ? [] : readingsOf(text);
   const withLongWord = readings.filter((typed) => typed.some((word) => isLetters(word) && !isShort(word)));
   return [
-    ...(/\d/.test(text) ? [[[exactly(keyOf(register, "number", compact(text)))]]] : []),
     ...readings.map((typed) => byWords(typed, isShort)),
     ...withLongWord.map((typed) => byWords(typed, isLetters)),
   ].map((conditions) => [...conditions, ...filters]);

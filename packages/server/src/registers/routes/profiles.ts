@@ -32,7 +32,7 @@ const draft = Type.Object(
   {
     rules: rulesText,
     profile: Type.Optional(profileText),
-    kind: Type.Optional({ ...name, description: "Default: the first certificate of the rules" }),
+    kind: Type.Optional({ ...name, description: "A certificate, or `stamp`. Default: the first that there is" }),
     language: Type.Optional(Type.Union([Type.Literal("en"), Type.Literal("es")])),
     values: Type.Optional(Type.Record(name, text, { maxProperties: 256, description: "In place of the samples" })),
   },

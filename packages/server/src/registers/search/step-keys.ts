@@ -4,7 +4,7 @@
  */
 import { isByName, type RecordState, recordsOf } from "@attestry/core/register";
 import { isPlaceField } from "../fields/places.ts";
-import { compact, searchableWordsOf } from "../fields/words.ts";
+import { numberWordsOf, searchableWordsOf } from "../fields/words.ts";
 import { keyOf, linkKey, paperKey, timeKey, valueKey } from "../index/keys.ts";
 import { encodeEntries, type Item } from "../index/segment.ts";
 import { dayField, kindField, listMentions, type Mention, setBy } from "../records/mentions.ts";
@@ -98,7 +98,8 @@ function* keysOfStep({ parsed, registered }: HistoryStep, textOf: TextOf): Gener
 
 function* keysOfRecord(register: string, { record, history, mentions }: Changed, textOf: TextOf): Generator<string> {
   yield keyOf(register, "state", record.state);
-  for (const { number } of [record, ...record.parcels]) yield keyOf(register, "number", compact(number));
+  for (const { number } of [record, ...record.parcels])
+    for (const word of numberWordsOf(number)) yield keyOf(register, "number", word);
   for (const { party } of record.entries) if (party && !isByName(party)) yield keyOf(register, "key", party);
   for (const { of, role, hashes } of mentions) {
     const isPrivate = isPlaceField(role) && record.parcels.length === 0;

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { needsNewVerifier } from "@attestry/core/internal/register";
 import { checkProfile, parseProfile, parseRules } from "@attestry/core/register";
 import { templates } from "./templates.ts";
 
@@ -18,6 +19,11 @@ test("each template's profile fits its rules, and names every step and state in 
     ];
     assert.deepEqual(unnamed, [], name);
   }
+});
+
+test("only the templates that cannot do without newer rules need a new verifier", () => {
+  const newer = [...templates().values()].filter(({ rules }) => needsNewVerifier(rules));
+  assert.equal(newer.map(({ name }) => name).join(), "land,deaths,licences,marriages");
 });
 
 test("no source file of core, the server or the command knows a register by its name", () => {

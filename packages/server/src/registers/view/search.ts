@@ -9,7 +9,14 @@ import { exactly, linkKey } from "../index/keys.ts";
 import { openMentions } from "../records/chronicle.ts";
 import { kindField } from "../records/mentions.ts";
 import { searchRecords } from "../records/search.ts";
-import { examineAll, type Hit, type Search, searchByWords, searchedFieldsOf } from "../records/search-words.ts";
+import {
+  examineAll,
+  type Hit,
+  type Search,
+  searchByNumber,
+  searchByWords,
+  searchedFieldsOf,
+} from "../records/search-words.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
 import { type Shown, type View, viewFor } from "./view.ts";
@@ -62,9 +69,15 @@ export async function search(
   });
 
   const whole = await searchRecords(context, register, text, grants, seesAll ? most + 1 : mostExamined);
-  await add(await examineAll(context, whole, wanted, true));
-  const isNumber = found.size > 0 && whole.length <= most && /\d/.test(text) && !text.includes(" ");
   // The index is used only for viewers who may see all records: its candidates would include hidden ones.
+  if (seesAll && /\d/.test(text) && !whole.some(({ number }) => number === text)) {
+    await context.words.catchUp();
+    await add(await searchByNumber(context, wanted, most));
+  }
+  const hits = await examineAll(context, whole, wanted, true);
+  await add(hits);
+  const isNumber =
+    hits.some(({ record }) => found.has(record.number)) && whole.length <= most && /^\S*\d\S*$/.test(text);
   if (!seesAll || isNumber || found.size > most) return result();
   const building = !(await context.words.catchUp()) && { incomplete: true as const };
   const batches = searchByWords(context, wanted, most + mostExamined);

@@ -127,7 +127,7 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await press(clerk, words.rejectGo);
     await shows(clerk, words.rejectedAs(rejected));
     assert.match(textOf(await saved(clerk, words.papers.notice)), /Notice of rejection.*It is not signed/s);
-    await index(await paper("RELEASE"), "R", "FIRST BANK", "BURCH, EVA", "", mortgage);
+    await index(await paper("RELEASE"), "R", "FIRST BANK", "BURCH, EVA", "", `${year}-1`);
     await shows(clerk, "Mortgage · BIRCH, EVA");
     await record(release);
   });
@@ -162,7 +162,8 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
       await balance.innerText(),
       new RegExp(`${mortgage} – ${release}.*3.*${rejected} was rejected\\sIt is not signed.*USD\\s47\\.00`, "s"),
     );
-    assert.doesNotMatch(await clerk.locator("main").innerText(), /[0-9a-f]{32}|[{[]/);
+    assert.doesNotMatch(await clerk.locator("main").innerText(), /[0-9a-f]{32}|[{[]|\d{4}-\d\d-\d\d/);
+    await shows(clerk, /Received: \w+ \d+, \d{4}.* P[SD]T/);
     await look(clerk, "counter-day-book");
   });
 

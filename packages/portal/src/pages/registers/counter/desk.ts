@@ -23,6 +23,11 @@ export async function openDesk(register: string, session: Session | undefined): 
   const [rules, { text }] = await Promise.all([fetchRules(register), registers.profile(register)]);
   const profile = parseProfile(text);
   if (!hasCounter(profile)) throw new AttestryError("NOT_FOUND", undefined, { data: { fault: "no_counter" } });
+  return deskOf(rules, profile, session);
+}
+
+export function deskOf(rules: Rules, profile: Profile, session?: Session): Desk {
+  const { register } = rules;
   const roles = [...new Set([...Object.keys(profile.entries), ...Object.keys(rules.entries)])].filter(
     (role) => role in rules.entries,
   );

@@ -1,12 +1,13 @@
 /** The part of a form in which a clerk indexes an instrument: its kind, its names and parcels, and what it refers to. */
-import type { IndexLine, NewInstrument } from "@attestry/core/client";
-import { choiceLabel, counterFields, fieldsOf, hintOf, labelOf } from "@attestry/core/internal/register";
+import type { IndexLine, NewInstrument, RegisterRecord } from "@attestry/core/client";
+import { bareNumber, choiceLabel, counterFields, fieldsOf, hintOf, labelOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
-import { findRecord } from "../api.ts";
-import type { CounterWords, Desk } from "./desk.ts";
+import { findRecord, registers } from "../api.ts";
+import { type CounterWords, type Desk, deskOf } from "./desk.ts";
 
 export interface Typed {
   /** By field. */
@@ -14,6 +15,8 @@ export interface Typed {
   /** By role: one name on each line. */
   readonly names: Readonly<Record<string, string>>;
   readonly refers: string;
+  /** The numbers as the index writes them, by what was typed. */
+  readonly spelled?: ReadonlyMap<string, string>;
   readonly refersOutside: boolean;
 }
 
@@ -26,7 +29,8 @@ export function enteredOf({ roles }: Desk, typed: Typed): Omit<NewInstrument, "s
     split(typed.names[role] ?? "", /\n/).map((name) => ({ role, name })),
   );
   const values = Object.fromEntries(Object.entries(typed.values).filter(([, value]) => value.trim() !== ""));
-  return { values, lines, refers: split(typed.refers, /[,;]/), refersOutside: typed.refersOutside };
+  const refers = split(typed.refers, /[,;]/).map((number) => typed.spelled?.get(number) ?? number);
+  return { values, lines, refers, refersOutside: typed.refersOutside };
 }
 
 interface IndexFieldsProps {
@@ -99,14 +103,36 @@ export function IndexFields({ words, desk, step, typed, onTyped }: IndexFieldsPr
   );
 }
 
+/** The form as a clerk will see it. It refers to nothing, since its register may not exist yet. */
+export function SampleFields({
+  words,
+  rules,
+  profile,
+}: { words: CounterWords } & Pick<Desk, "rules" | "profile">): VNode {
+  const [typed, setTyped] = useState(nothingTyped);
+  const desk = deskOf(rules, profile);
+  return <IndexFields words={words} desk={desk} step="record" typed={{ ...typed, refers: "" }} onTyped={setTyped} />;
+}
+
+/** The record with that number, or else the only one whose number differs just in its zeros and separators. */
+async function findMeant(register: string, typed: string): Promise<RegisterRecord | undefined> {
+  const exact = await findRecord(register, typed);
+  if (exact !== undefined) return exact;
+  const { records } = await registers.lookUp(register, typed);
+  const [meant, other] = records.filter(({ number }) => bareNumber(number) === bareNumber(typed));
+  return meant === undefined || other !== undefined ? undefined : findRecord(register, meant.number);
+}
+
 /** Shows what the typed numbers stand for, so that a release does not end up on a stranger's mortgage. */
 function References({ words, desk, typed, onTyped }: IndexFieldsProps): VNode {
   const { language } = useShell();
-  const { refers = [] } = enteredOf(desk, typed);
-  const { value: found = [] } = useRemote(
-    () => Promise.all(refers.map((number) => findRecord(desk.register, number))),
-    refers.join(),
-  );
+  const refers = split(typed.refers, /[,;]/);
+  const { value: found = [] } = useRemote(async () => {
+    const all = await Promise.all(refers.map((number) => findMeant(desk.register, number)));
+    const spelled = refers.map((number, at) => [number, all[at]?.number ?? number] as const);
+    onTyped((last) => ({ ...last, spelled: new Map([...(last.spelled ?? []), ...spelled]) }));
+    return all;
+  }, refers.join());
   return (
     <>
       <div role="status">
@@ -119,7 +145,7 @@ function References({ words, desk, typed, onTyped }: IndexFieldsProps): VNode {
           const about = record && [what, ...record.entries.flatMap(({ name }) => name ?? [])].join(" · ");
           return (
             <p key={refers[at]}>
-              <strong>{refers[at]}:</strong> {about ?? words.notIndexed}
+              <strong>{record?.number ?? refers[at]}:</strong> {about ?? words.notIndexed}
             </p>
           );
         })}

@@ -1,11 +1,10 @@
 /** A record of a register that has a counter: its lines of the index, also the wrong ones, and its copies. */
 import type { RegisterRecord } from "@attestry/core/client";
 import { choiceLabel, counterData, fieldsOf, labelOf, wrongReferences } from "@attestry/core/internal/register";
-import { isDay } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Rows } from "../../../parts/rows.tsx";
-import { Time } from "../../../parts/time.tsx";
+import { spellDate, Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
 import { may, type Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
@@ -70,10 +69,7 @@ function Particulars({
   const rows = fieldsOf(rules, profile).flatMap((field) => {
     const value = values[field];
     if (value === undefined || counterData.includes(field)) return [];
-    const day =
-      isDay(value) &&
-      new Intl.DateTimeFormat(language, { dateStyle: "long", timeZone: "UTC" }).format(Date.parse(value));
-    const shown = day || (field === "recorded" ? <Time at={value} /> : choiceLabel(profile, field, value, language));
+    const shown = (value.length >= 10 && spellDate(value, language)) || choiceLabel(profile, field, value, language);
     return { label: labelOf(profile, "fields", field, language), value: shown };
   });
   return <Rows rows={rows} />;

@@ -8,7 +8,7 @@ import type { PageProps } from "../../../page.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { saveFile } from "../../../parts/save-file.ts";
-import { Time } from "../../../parts/time.tsx";
+import { spellDate, Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
@@ -127,7 +127,7 @@ function Counts({ words, register, counts: all }: PartProps & { readonly counts:
         <tbody>
           {counts.map(({ period, kind, count }) => (
             <tr key={`${period} ${kind}`}>
-              <td>{period}</td>
+              <td>{spellDate(period, language) ?? period}</td>
               <td>{kindText(words, kind)}</td>
               <td>{count.toLocaleString(language)}</td>
             </tr>

@@ -1,6 +1,6 @@
 /** Adapts one register. Nothing is sent before its form and certificates have been shown. */
 import { AttestryError } from "@attestry/core";
-import { hasCounter } from "@attestry/core/internal/register";
+import { hasCounter, needsNewVerifier } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -81,6 +81,7 @@ export function Editor({ words, session, texts, isNew }: Given): VNode {
         <Wordings {...props} names={names} />
       </div>
       {checked && !isDone && <Specimen words={words} checked={checked} session={session} />}
+      {checked && !isDone && isNew && needsNewVerifier(checked.texts.rules) && <p>{words.specimen.verifiers}</p>}
       {error && tried === design && <Refusal words={words} error={error} />}
       <div class="buttons">
         {isDone ? (

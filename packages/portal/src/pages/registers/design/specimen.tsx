@@ -1,4 +1,5 @@
-/** What people will get: the form of each step that opens a record, and each certificate. */
+/** What people will get: the form of each step that opens a record, each certificate, and a counter's stamp. */
+import { hasCounter, stampKind } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Failure } from "../../../parts/failure.tsx";
@@ -10,6 +11,7 @@ import { useShell } from "../../../shell.ts";
 import { registersAs } from "../api.ts";
 import { ApplyForm } from "../apply/form.tsx";
 import { findForms } from "../apply/options.ts";
+import { CounterPart } from "../counter/parts.tsx";
 import { say, sayText, withProfile } from "../terms.ts";
 import type { DesignWords } from "./controls.tsx";
 import type { Checked } from "./design.ts";
@@ -50,21 +52,31 @@ export function Specimen(props: SpecimenProps): VNode {
           />
         </section>
       )}
+      {hasCounter(profile) && (
+        <>
+          <section class="specimen" aria-labelledby="counter">
+            <h2 id="counter">{words.specimen.form}</h2>
+            <CounterPart register={rules.register} sample={checked} />
+          </section>
+          <Certificate {...props} kind={stampKind} title={words.specimen.stamp} />
+        </>
+      )}
       {Object.keys(rules.certificates).map((kind) => (
-        <Certificate key={kind} {...props} kind={kind} />
+        <Certificate
+          key={kind}
+          {...props}
+          kind={kind}
+          title={sayText(profile.certificates[kind]?.title) ?? say({}, kind)}
+        />
       ))}
     </>
   );
 }
 
-function Certificate({
-  words,
-  checked: { texts, profile },
-  session,
-  kind,
-}: SpecimenProps & { readonly kind: string }): VNode {
+type CertificateProps = SpecimenProps & Readonly<Record<"kind" | "title", string>>;
+
+function Certificate({ words, checked: { texts }, session, kind, title }: CertificateProps): VNode {
   const { language } = useShell();
-  const title = sayText(profile.certificates[kind]?.title) ?? say({}, kind);
   const { value: file, problem } = useRemote(async () => {
     const pdf = await registersAs(session).previewCertificate({ ...texts, kind, language });
     return new File([pdf as BlobPart], `${title}.pdf`);
