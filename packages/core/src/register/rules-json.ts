@@ -38,10 +38,13 @@ export const names: v.OptionalSchema<Schema<string[]>, readonly []> = v.optional
 );
 
 /** An object whose member names are chosen by the rule file's author, such as the names of steps. */
-export function named<T>(value: Schema<T>): v.NullishSchema<Schema<Readonly<Record<string, T>>>, object> {
+export function named<T>(
+  value: Schema<T>,
+  key: Schema<string> = name,
+): v.NullishSchema<Schema<Readonly<Record<string, T>>>, object> {
   // No prototype, so that looking up a name such as "constructor" finds only what the file defines.
   const bare = v.transform((members: Record<string, T>): Record<string, T> => Object.setPrototypeOf(members, null));
-  return v.nullish(v.pipe(table(value, name), bare), {});
+  return v.nullish(v.pipe(table(value, key), bare), {});
 }
 
 export const numberFrom = (least: number): Schema<number> => wholeNumber(least, 100_000);

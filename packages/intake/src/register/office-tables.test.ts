@@ -8,7 +8,6 @@ import { sayReason } from "../words/reason.ts";
 import { dayOrderOf, parseDay } from "./dates.ts";
 import { decimalMarkOf, parseArea } from "./numbers.ts";
 import { proposeMapping, usualMapping } from "./propose-mapping.ts";
-import type { Gathered } from "./records.ts";
 import type { GatherOptions } from "./row-reader.ts";
 
 const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });
@@ -98,7 +97,7 @@ test("a table of births has a record in each row, with the fields that its rules
     "Reg-Nr;Vorname;Name;Geburtsdatum;Geburtsort\nB1;Ana;Díaz;01.05.2007;Bern\nB1;Eva;Díaz;02.05.2007;Bern\nB2;Max;Roth;;Thun\n",
   );
   const mapping = proposeMapping(table, false);
-  const { records, refused }: Gathered = gatherRecords(table, mapping, { hasHolders: false });
+  const { records, refused } = gatherRecords(table, mapping, { hasHolders: false });
   assert.deepEqual(
     refused.map(({ row, why }) => [row, why]),
     [

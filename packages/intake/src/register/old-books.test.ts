@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withAnswers } from "../../test-kit/tables.ts";
-import { wholePlan } from "../../test-kit/whole.ts";
+import { type Worded, wholePlan } from "../../test-kit/whole.ts";
 import { readTable } from "../table/table.ts";
 import type { Mapping } from "./mapping.ts";
 import { mappingJson, parseMapping } from "./mapping-file.ts";
@@ -13,7 +13,7 @@ const proposed = (text: string, hasHolders: boolean): Mapping =>
   chooseMapping(tableOf(text), undefined, hasHolders).mapping;
 
 /** Plans an import with the dry run's mapping, in which `changes` replace some members. */
-function plan(text: string, hasHolders: boolean, changes?: object): Promise<Plan> {
+function plan(text: string, hasHolders: boolean, changes?: object): Promise<Worded<Plan>> {
   const own = proposed(text, hasHolders);
   const mapping = changes ? parseMapping(JSON.stringify({ ...mappingJson(own), ...changes }), "saved") : own;
   const expected = hasHolders ? [] : ["date-of-birth"];

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { parseRules, shippedRules } from "@attestry/core/register";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { openDatabase } from "../../../cli/src/register/sqlite.ts";
-import { wholePlan } from "../../test-kit/whole.ts";
+import { type Worded, wholePlan } from "../../test-kit/whole.ts";
 import { readShape } from "../outline/polygons.ts";
 import { parseMapping } from "./mapping-file.ts";
 import { chooseMapping, type FileOptions, type Plan, type PlanOptions, planOptionsOf, readFiles } from "./plan.ts";
@@ -16,7 +16,7 @@ const sample = (name: string): Buffer => readFileSync(join(import.meta.dirname, 
 async function plan(
   file: Uint8Array | string,
   options: Partial<FileOptions> & Partial<PlanOptions> = {},
-): Promise<Plan> {
+): Promise<Worded<Plan>> {
   const read = await readFiles(typeof file === "string" ? strToU8(file) : file, { ...options, openDatabase });
   return wholePlan(read, chooseMapping(read.table, options.mapping, true).mapping, { ...options, hasHolders: true });
 }

@@ -3,6 +3,7 @@
  * (docs/format/paper.md).
  */
 import type { RegisterRecord } from "@attestry/core/client";
+import { counterData } from "@attestry/core/internal/register";
 import type { PaperFacts, PaperRow, PaperSection, Profile } from "@attestry/core/register";
 import type { CertificateLanguage } from "./words.ts";
 
@@ -27,11 +28,11 @@ export function roomAfter(link: string): number {
   return maxCodeLength - Buffer.byteLength(link) - 1;
 }
 
-/** Sorts the record's fields: those that the profile lists come first, in its order. */
+/** The record's fields that are for people. Those that the profile lists come first, in its order. */
 export function orderedFields({ fields }: Pick<RegisterRecord, "fields">, profile: Profile): RegisterRecord["fields"] {
   const names = Object.keys(profile.fields);
   const place = (name: string): number => (names.includes(name) ? names.indexOf(name) : names.length);
-  return fields.toSorted((a, b) => place(a.name) - place(b.name));
+  return fields.filter(({ name }) => !counterData.includes(name)).sort((a, b) => place(a.name) - place(b.name));
 }
 
 /**
@@ -40,7 +41,8 @@ export function orderedFields({ fields }: Pick<RegisterRecord, "fields">, profil
  */
 export function paperFactsOf(record: RegisterRecord, profile: Profile, issuedAt: number): PaperFacts {
   const { register, number, version, state, holders, entries, parcels } = record;
-  const fields = orderedFields(record, profile).filter(({ name }) => name !== "outline" && name !== "geometry");
+  const printed = orderedFields(record, profile);
+  const fields = printed.filter(({ name }) => name !== "outline" && name !== "geometry");
   return {
     register,
     record: number,
@@ -50,7 +52,7 @@ export function paperFactsOf(record: RegisterRecord, profile: Profile, issuedAt:
     holders: sectionOf(holders.map(({ share, name }) => rowOf(share, name))),
     entries: sectionOf(entries.map(({ kind, name, amount, currency }) => rowOf(kind, name, amount, currency))),
     parcels: sectionOf(parcels.map((parcel) => rowOf(parcel.number, parcel.area))),
-    fields: { count: record.fields.length, rows: fields.map(({ name, value }) => rowOf(name, value)) },
+    fields: { count: printed.length, rows: fields.map(({ name, value }) => rowOf(name, value)) },
   };
 }
 

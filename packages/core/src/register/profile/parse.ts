@@ -5,7 +5,7 @@ import { isAllSeen } from "../../unseen.ts";
 import { isFieldOf } from "../certificates.ts";
 import { currencies } from "../money.ts";
 import { allows, type Rules } from "../rules.ts";
-import { flag, name, named, names, numberFrom } from "../rules-json.ts";
+import { label as fieldName, flag, name, named, names, numberFrom } from "../rules-json.ts";
 import { expiredState } from "../validity.ts";
 import { isGranted } from "../visibility.ts";
 import { type Profile, pageTexts, recordParts, stampFacts, type Wording } from "./profile.ts";
@@ -55,7 +55,8 @@ const profileFile: Schema<Profile> = object({
   steps: named(object({ ...term, fields: v.optional(v.array(name)), omits: names, offered: flag, action: label })),
   entries: named(object(term)),
   offices: named(object({ ...term, post: label })),
-  fields: named(object({ ...term, choices: named(short), search: flag, long: flag })),
+  // An imported field may have its column's name, such as "BOOK".
+  fields: named(object({ ...term, choices: named(short), search: flag, long: flag }), fieldName),
   certificates: named(object({ title: label, intro: sentence, headline: names, unnamed: label, labels: named(short) })),
   texts: named(short),
   stamp: v.optional(

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, openSealedPdf, sha256, verify } from "@attestry/core";
-import { createCounterClient } from "@attestry/core/client";
+import { createCounterClient, createRegisterClient } from "@attestry/core/client";
 import { startTestServer, trustIn } from "../../../test-kit/notary.ts";
 import {
   noPdfText,
@@ -78,6 +78,28 @@ test("a counter", async (t) => {
       assert.deepEqual([await found("009"), await found(`${year}4-2`)], [["9"], []]);
     },
   );
+
+  await t.test("prints an extract for people, with the time in words", { skip: noPdfText }, async () => {
+    const text = textOf((await staff.extract("deeds", numbered(42))).pdf);
+    assert.match(text, /Received\s+\w+ \d+, \d{4} at/);
+    assert.doesNotMatch(text, /[0-9a-f]{64}|[{[]/);
+  });
+
+  await t.test("finds an imported column under its own name, once the profile says so", async () => {
+    await staff.importRecords("deeds", { records: [{ number: "L", holders: [], fields: { LEGAL: "MILL ADDITION" } }] });
+    assert.deepEqual(await staff.search("deeds", "mill addition"), []);
+    const profile = JSON.parse((await anybody.profile("deeds")).text);
+    profile.fields.LEGAL = { search: true };
+    await createRegisterClient({ url: server.url, token: server.token }).proposeProfile(
+      "deeds",
+      JSON.stringify(profile),
+    );
+    const found = await Promise.all([staff, anybody].map((who) => who.search("deeds", "mill addition")));
+    assert.deepEqual(
+      found.map(({ length }) => length),
+      [1, 0],
+    );
+  });
 
   await t.test("marks a wrong reference, and takes the mark back if it was right after all", async () => {
     const [release, wrong, right] = [numbered(44), numbered(42), numbered(41)];
