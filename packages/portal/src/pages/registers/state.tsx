@@ -73,8 +73,10 @@ export function Entries({
         const isMarked = other !== undefined && !other.entries.some(({ id }) => id === entry.id);
         return (
           <li key={entry.id} class={isMarked ? "charges__one charges__one--marked" : "charges__one"}>
-            <EntryLine terms={terms} people={people} entry={entry} />
-            {texts?.get(entry.id) && `: ${texts.get(entry.id)}`}
+            <span>
+              <EntryLine terms={terms} people={people} entry={entry} />
+              {texts?.get(entry.id) && `: ${texts.get(entry.id)}`}
+            </span>
             {isMarked && <Mark text={mark} />}
           </li>
         );

@@ -1,8 +1,10 @@
 /** An application's documents: lists those in the vault, adds more, and compares them with the user's own copy. */
+
 import { isAttestryError } from "@attestry/core";
 import type { ApplicationDocument } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Hash } from "../../../parts/hash.tsx";
@@ -72,9 +74,12 @@ export function Documents({ words, shown, session, unsent, onUnsent, onRead, onA
       {failure && <Failure words={words} error={failure} />}
       {unsent.length > 0 && (
         <p>
-          <button type="button" class="usa-button" disabled={busy} onClick={() => add(unsent)}>
-            {words.again(unsent.map(({ name }) => name).join(", "))}
-          </button>
+          <Button
+            look="primary"
+            label={words.again(unsent.map(({ name }) => name).join(", "))}
+            disabled={busy}
+            onClick={() => add(unsent)}
+          />
         </p>
       )}
       <p role="status">
@@ -94,9 +99,7 @@ export function Documents({ words, shown, session, unsent, onUnsent, onRead, onA
       {stored !== undefined && lacking.length > 0 && held.length === 0 && <p>{words.lacking(lacking.length)}</p>}
       {mayAdd && !isAdding && (
         <p>
-          <button type="button" class="usa-button usa-button--outline" onClick={() => setAdding(true)}>
-            {words.add}
-          </button>
+          <Button label={words.add} onClick={() => setAdding(true)} />
         </p>
       )}
       {mayAdd && isAdding && (
@@ -119,9 +122,9 @@ function Stored({ words, document: { name, size, addedAt, signed, state }, onRea
   return (
     <li>
       {state === "readable" ? (
-        <button type="button" class="usa-button usa-button--unstyled" onClick={onRead}>
+        <Button look="unstyled" onClick={onRead}>
           {words.read} <bdi>{name}</bdi>
-        </button>
+        </Button>
       ) : (
         words[state]
       )}
@@ -158,9 +161,7 @@ function Compare({ words, hashes, lacking, onSend }: CompareProps): VNode {
       </p>
       {found !== undefined && lacking.includes(found.hash) && (
         <p>
-          <button type="button" class="usa-button usa-button--outline" onClick={() => onSend(found.files)}>
-            {words.send}
-          </button>
+          <Button label={words.send} onClick={() => onSend(found.files)} />
         </p>
       )}
       <details class="registers__small">

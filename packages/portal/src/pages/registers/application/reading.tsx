@@ -1,6 +1,8 @@
 /** A document beside its application. */
+
 import type { VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Preview } from "../../../parts/preview.tsx";
 import { saveFile } from "../../../parts/save-file.ts";
 import type { ApplicationWords } from "../context.ts";
@@ -21,12 +23,8 @@ export function Reading({ words, file, onClose }: ReadingProps): VNode {
       </h2>
       <Preview words={words} file={file} />
       <div class="buttons">
-        <button type="button" class="usa-button usa-button--outline" onClick={() => saveFile(file, file.name)}>
-          {words.save}
-        </button>
-        <button type="button" class="usa-button usa-button--outline" onClick={onClose}>
-          {words.close}
-        </button>
+        <Button label={words.save} onClick={() => saveFile(file, file.name)} />
+        <Button label={words.close} onClick={onClose} />
       </div>
     </section>
   );

@@ -1,6 +1,8 @@
 /** A form that asks for a reason, and cannot be submitted without one. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Submit } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";
 
@@ -35,9 +37,7 @@ export function ReasonForm({ id, words, go, busy, onReason }: ReasonFormProps): 
         onInput={setReason}
       />
       <div class="buttons">
-        <button type="submit" class="usa-button usa-button--secondary" disabled={busy}>
-          {go}
-        </button>
+        <Submit look="secondary" label={go} disabled={busy} />
       </div>
     </form>
   );

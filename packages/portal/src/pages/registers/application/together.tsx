@@ -1,8 +1,10 @@
 /** Lists the other applications that identify the same person, so that all can be approved at once. */
+
 import { recordStateOf } from "@attestry/core/client";
 import { isSameIdentification, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { canSignAt, ownPasskeys, signWithPasskey } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
@@ -75,9 +77,7 @@ export function Together({ words, shown, onSigned }: TogetherProps): VNode | nul
         ))}
       </ul>
       {error && <Failure words={words} error={error} />}
-      <button type="button" class="usa-button usa-button--big" disabled={busy} onClick={approve}>
-        {together.go(all.length)}
-      </button>
+      <Button look="big" label={together.go(all.length)} disabled={busy} onClick={approve} />
     </section>
   );
 }

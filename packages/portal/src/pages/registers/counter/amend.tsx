@@ -1,8 +1,10 @@
 /** A clerk's two changes to a recorded instrument: correcting its index, and changing what the public sees. */
+
 import type { HiddenArea, RegisterRecord } from "@attestry/core/client";
 import { labelOf, wrongReferences } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Submit } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
@@ -60,9 +62,7 @@ export function Correction({ words, desk, record, values, onChanged }: AmendProp
         <IndexFields words={words} desk={desk} step="correct-index" typed={typed} onTyped={setTyped} />
         <TextField id="note" label={words.why} value={note} onInput={setNote} />
         <Refusal words={words} error={error} />
-        <button type="submit" class="usa-button">
-          {words.correctGo}
-        </button>
+        <Submit label={words.correctGo} />
         <p role="status">{isSaved && words.corrected}</p>
       </form>
     </details>
@@ -123,9 +123,7 @@ export function Shield({
             (hidden.length === 0 ? words.willWithhold : words.checkAreas)}
         </p>
         <Refusal words={words} error={error} />
-        <button type="submit" class="usa-button">
-          {words.shieldGo}
-        </button>
+        <Submit label={words.shieldGo} />
         <p role="status">{isSaved && words.shielded}</p>
       </form>
     </details>

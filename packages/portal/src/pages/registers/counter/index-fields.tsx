@@ -3,7 +3,7 @@ import type { IndexLine, NewInstrument, RegisterRecord } from "@attestry/core/cl
 import { bareNumber, choiceLabel, counterFields, fieldsOf, hintOf, labelOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { ChoiceField, Field, TextField } from "../../../parts/field.tsx";
 import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
 import { findRecord, registers } from "../api.ts";
@@ -71,24 +71,24 @@ export function IndexFields({ words, desk, step, typed, onTyped }: IndexFieldsPr
       })}
       <div class="counter__names">
         {roles.map((role, at) => (
-          <div key={role} class="field">
-            <label class="field__label" for={`role-${at}`}>
-              {labelOf(profile, "entries", role, language)}
-            </label>
-            <textarea
-              class="usa-textarea"
-              id={`role-${at}`}
-              spellcheck={false}
-              aria-describedby={`role-${at}-hint`}
-              value={typed.names[role] ?? ""}
-              onInput={({ currentTarget: { value } }) =>
-                onTyped((last) => ({ ...last, names: { ...last.names, [role]: value } }))
-              }
-            />
-            <p class="field__hint" id={`role-${at}-hint`}>
-              {hintOf(profile, "entries", role, language)}
-            </p>
-          </div>
+          <Field
+            key={role}
+            id={`role-${at}`}
+            label={labelOf(profile, "entries", role, language)}
+            hint={hintOf(profile, "entries", role, language)}
+          >
+            {(tie) => (
+              <textarea
+                {...tie}
+                class="usa-textarea"
+                spellcheck={false}
+                value={typed.names[role] ?? ""}
+                onInput={({ currentTarget: { value } }) =>
+                  onTyped((last) => ({ ...last, names: { ...last.names, [role]: value } }))
+                }
+              />
+            )}
+          </Field>
         ))}
       </div>
       <TextField

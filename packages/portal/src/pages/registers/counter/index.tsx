@@ -1,10 +1,12 @@
 /** The counter: a clerk drops a scan, indexes it, and gets its number, its stamped copy and its receipt. */
+
 import { type CounterAnswer, type HiddenArea, maxScanBytes, type ScanAnswer } from "@attestry/core/client";
 import { billFor } from "@attestry/core/internal/register";
 import { formatMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
+import { Submit } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Time } from "../../../parts/time.tsx";
@@ -127,9 +129,7 @@ function Recording({ words, desk, scan: { scan, pages }, onDone }: FormProps & {
           {isLost ? words.lostTick : isIncomplete && lines.length === 0 && words.noLines}
         </p>
         <Refusal words={words} error={error} />
-        <button type="submit" class="usa-button" aria-describedby="record-hint">
-          {busy ? words.recording : words.record}
-        </button>
+        <Submit label={busy ? words.recording : words.record} aria-describedby="record-hint" />
         <p class="field__hint" id="record-hint">
           {words.recordHint}
         </p>
@@ -160,9 +160,7 @@ function Rejection({ words, desk, onDone }: FormProps): VNode {
       <form onSubmit={submit}>
         <TextField id="reason" label={words.reason} hint={words.reasonHint} value={reason} onInput={setReason} />
         <Refusal words={words} error={error} />
-        <button type="submit" class="usa-button usa-button--secondary">
-          {words.rejectGo}
-        </button>
+        <Submit look="secondary" label={words.rejectGo} />
       </form>
     </details>
   );

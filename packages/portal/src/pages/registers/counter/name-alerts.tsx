@@ -1,7 +1,9 @@
 /** Anybody asks for a mail whenever something is recorded under a name. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
+import { Submit } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
@@ -31,9 +33,7 @@ export function Page({ words: all, route }: PageProps<CounterWords>): VNode {
         <TextField id="name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
         <TextField id="mail" label={words.address} hint={words.addressHint} value={address} onInput={setAddress} />
         {error && <Failure words={words} error={error} />}
-        <button type="submit" class="usa-button">
-          {words.go}
-        </button>
+        <Submit label={words.go} />
         <p role="status">{isSent && words.sent}</p>
       </form>
       <DeskLinks words={all} register={register} isClerk={false} />

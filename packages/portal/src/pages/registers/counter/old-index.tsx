@@ -1,4 +1,5 @@
 /** Imports an office's old index from its tables of documents, parties, parcels and references. */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ImportAnswer, OldRecord } from "@attestry/core/client";
 import { choiceLabel, labelOf } from "@attestry/core/internal/register";
@@ -16,6 +17,7 @@ import {
 import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
+import { Button } from "../../../parts/button.tsx";
 import { ChoiceField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Progress } from "../../../parts/progress.tsx";
@@ -200,11 +202,7 @@ function Preview({ words: all, desk: { register, profile }, session, records, pr
           ({ table, row, cells, why }) => `${words.tables[table]}, ${words.row(row)} (${cells}): ${words.why[why]}`,
         ),
       )}
-      {records.length > 0 && (
-        <button type="button" class="usa-button" onClick={() => busy || void run(send)}>
-          {words.go}
-        </button>
-      )}
+      {records.length > 0 && <Button look="primary" label={words.go} onClick={() => busy || void run(send)} />}
       {busy && <Progress label={words.sending} share={(sum?.sent ?? 0) / records.length} />}
       <Refusal words={all} error={error} />
       <p role="status">{sum && !busy && words.done(sum.imported, sum.unchanged, sum.refused.length)}</p>

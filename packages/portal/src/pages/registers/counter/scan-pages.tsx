@@ -1,7 +1,9 @@
 /** Shows a scan page by page. The clerk blacks out areas for the public copy by dragging, or with the arrow keys. */
+
 import type { HiddenArea } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import type { CounterWords } from "./desk.ts";
 
 interface ScanPagesProps {
@@ -84,36 +86,25 @@ export function ScanPages({ words, register, scan, pages, hidden, onHidden }: Sc
   };
   const place = ({ left, top, width, height }: HiddenArea): Record<string, string> =>
     Object.fromEntries(Object.entries({ left, top, width, height }).map(([side, part]) => [side, `${100 * part}%`]));
-  const button = "usa-button usa-button--outline";
   return (
     <div class="counter__scan">
       <div class="buttons">
         {pages > 1 && (
           <>
-            <button type="button" class={button} onClick={() => setPage(page === 1 ? pages : page - 1)}>
-              {words.before}
-            </button>
-            <button type="button" class={button} onClick={() => setPage((page % pages) + 1)}>
-              {words.next}
-            </button>
+            <Button label={words.before} onClick={() => setPage(page === 1 ? pages : page - 1)} />
+            <Button label={words.next} onClick={() => setPage((page % pages) + 1)} />
           </>
         )}
         <button
           type="button"
-          class={button}
+          class="usa-button usa-button--outline"
           ref={adding}
           onClick={() => onHidden((all) => [...all, { page, left: 0.3, top: 0.2, width: 0.4, height: 0.03 }])}
         >
           {words.add}
         </button>
         {hidden.some((area) => area.page === page) && (
-          <button
-            type="button"
-            class={button}
-            onClick={() => onHidden((all) => all.filter((area) => area.page !== page))}
-          >
-            {words.clear}
-          </button>
+          <Button label={words.clear} onClick={() => onHidden((all) => all.filter((area) => area.page !== page))} />
         )}
       </div>
       <p role="status">

@@ -1,13 +1,16 @@
 /** A register's day book, and its counts by kind and period. The address holds the days. */
+
 import { AttestryError } from "@attestry/core";
 import type { DayBook, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
 import { countsTable, dayBookTable, readDayBook } from "@attestry/core/internal/day-book";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
+import { Button, Submit } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { saveFile } from "../../../parts/save-file.ts";
+import { Table } from "../../../parts/table.tsx";
 import { spellDate, Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
@@ -101,9 +104,7 @@ function Days({
         value={typed.per}
         onChange={(per) => setTyped({ ...typed, per })}
       />
-      <button type="submit" class="usa-button">
-        {said.show}
-      </button>
+      <Submit label={said.show} />
     </form>
   );
 }
@@ -122,32 +123,23 @@ function Counts({ words, register, counts: all }: PartProps & { readonly counts:
   return (
     <section aria-labelledby="counts">
       <h2 id="counts">{said.counts}</h2>
-      <table class="day-book">
-        <Head names={[said.columns.period, said.columns.kind, said.columns.count]} />
-        <tbody>
-          {counts.map(({ period, kind, count }) => (
-            <tr key={`${period} ${kind}`}>
-              <td>{spellDate(period, language) ?? period}</td>
-              <td>{kindText(words, kind)}</td>
-              <td>{count.toLocaleString(language)}</td>
-            </tr>
-          ))}
-          <tr>
-            <th scope="row" colSpan={2}>
-              {said.total}
-            </th>
-            <td>{counts.reduce((sum, { count }) => sum + count, 0).toLocaleString(language)}</td>
+      <Table class="day-book" columns={[said.columns.period, said.columns.kind, said.columns.count]}>
+        {counts.map(({ period, kind, count }) => (
+          <tr key={`${period} ${kind}`}>
+            <td>{spellDate(period, language) ?? period}</td>
+            <td>{kindText(words, kind)}</td>
+            <td>{count.toLocaleString(language)}</td>
           </tr>
-        </tbody>
-      </table>
+        ))}
+        <tr>
+          <th scope="row" colSpan={2}>
+            {said.total}
+          </th>
+          <td>{counts.reduce((sum, { count }) => sum + count, 0).toLocaleString(language)}</td>
+        </tr>
+      </Table>
       {!incomplete && (
-        <button
-          type="button"
-          class="usa-button usa-button--outline"
-          onClick={() => save(countsTable(all), `${register}-counts-${from}-${to}`)}
-        >
-          {said.saveCounts}
-        </button>
+        <Button label={said.saveCounts} onClick={() => save(countsTable(all), `${register}-counts-${from}-${to}`)} />
       )}
     </section>
   );
@@ -170,52 +162,26 @@ function Lines({
   return (
     <section aria-labelledby="lines">
       <h2 id="lines">{said.lines}</h2>
-      <table class="day-book">
-        <Head names={[columns.time, columns.record, columns.kind, columns.what]} />
-        <tbody>
-          {lines.map(({ application, record, kind, registeredAt, changes }) => (
-            <tr key={application}>
-              <td>
-                <Time at={registeredAt} />
-              </td>
-              <td>
-                <a href={recordHref(register, record)}>{record}</a>
-              </td>
-              <td>
-                {kindText(words, kind)}
-                <br />
-                <span class="registers__small">{words.record.application(application)}</span>
-              </td>
-              <td>{changes.map((change) => changeText(words, change, language)).join("; ")}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      {saving.error && <Failure words={said} error={saving.error} />}
-      {!incomplete && (
-        <button
-          type="button"
-          class="usa-button usa-button--outline"
-          disabled={saving.busy}
-          onClick={() => void saving.run(saveAll)}
-        >
-          {said.saveLines}
-        </button>
-      )}
-    </section>
-  );
-}
-
-function Head({ names }: { readonly names: readonly string[] }): VNode {
-  return (
-    <thead>
-      <tr>
-        {names.map((name) => (
-          <th key={name} scope="col">
-            {name}
-          </th>
+      <Table class="day-book" columns={[columns.time, columns.record, columns.kind, columns.what]}>
+        {lines.map(({ application, record, kind, registeredAt, changes }) => (
+          <tr key={application}>
+            <td>
+              <Time at={registeredAt} />
+            </td>
+            <td>
+              <a href={recordHref(register, record)}>{record}</a>
+            </td>
+            <td>
+              {kindText(words, kind)}
+              <br />
+              <span class="registers__small">{words.record.application(application)}</span>
+            </td>
+            <td>{changes.map((change) => changeText(words, change, language)).join("; ")}</td>
+          </tr>
         ))}
-      </tr>
-    </thead>
+      </Table>
+      {saving.error && <Failure words={said} error={saving.error} />}
+      {!incomplete && <Button label={said.saveLines} disabled={saving.busy} onClick={() => void saving.run(saveAll)} />}
+    </section>
   );
 }

@@ -1,7 +1,9 @@
 /** The controls that the parts of the page share. */
+
 import type { Wording } from "@attestry/core/register";
 import type { ComponentChildren, VNode } from "preact";
 import { useId, useRef, useState } from "preact/hooks";
+import { Submit } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import type { words as en } from "../../../words/en/register-design.ts";
@@ -88,9 +90,7 @@ export function Adder({
   return (
     <form onSubmit={submit}>
       <TextField id={id} label={label} value={text} onInput={setText} />
-      <button type="submit" class="usa-button usa-button--outline" disabled={text.trim() === ""}>
-        {go}
-      </button>
+      <Submit look="outline" label={go} disabled={text.trim() === ""} />
     </form>
   );
 }

@@ -1,9 +1,11 @@
 /** Adapts one register. Nothing is sent before its form and certificates have been shown. */
+
 import { AttestryError } from "@attestry/core";
 import { hasCounter, needsNewVerifier } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { setProfile } from "../../../profiles.ts";
@@ -98,20 +100,14 @@ export function Editor({ words, session, texts, isNew }: Given): VNode {
             )}
           </>
         ) : (
-          <button
-            type="button"
-            class="usa-button usa-button--big"
+          <Button
+            look="big"
+            label={checked ? said.go : words.specimen.go}
             disabled={busy}
             onClick={() => (checked ? send(checked) : check())}
-          >
-            {checked ? said.go : words.specimen.go}
-          </button>
+          />
         )}
-        {checked && !isDone && (
-          <button type="button" class="usa-button usa-button--outline" onClick={() => setChecked(undefined)}>
-            {words.specimen.back}
-          </button>
-        )}
+        {checked && !isDone && <Button label={words.specimen.back} onClick={() => setChecked(undefined)} />}
       </div>
     </>
   );

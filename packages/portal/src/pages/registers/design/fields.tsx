@@ -4,6 +4,7 @@ import { labelOf } from "@attestry/core/internal/register";
 import { isGranted } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { ChoiceField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { say, sayText } from "../terms.ts";
@@ -85,24 +86,8 @@ function Field({ isFirst, ...props }: FieldProps & { readonly isFirst: boolean }
         <Tick label={said.search} isOn={term?.search === true} onChange={(search) => put({ search })} />
       </div>
       <div class="buttons">
-        {!isFirst && (
-          <button
-            type="button"
-            class="usa-button usa-button--outline"
-            onClick={() => edit((next) => change.moveUp(next, field))}
-          >
-            {said.up}
-          </button>
-        )}
-        {!isFixed && (
-          <button
-            type="button"
-            class="usa-button usa-button--outline"
-            onClick={() => edit((next) => change.removeField(next, field))}
-          >
-            {said.remove}
-          </button>
-        )}
+        {!isFirst && <Button label={said.up} onClick={() => edit((next) => change.moveUp(next, field))} />}
+        {!isFixed && <Button label={said.remove} onClick={() => edit((next) => change.removeField(next, field))} />}
       </div>
     </>
   );
@@ -124,13 +109,11 @@ function Choices(props: FieldProps): VNode {
             }
           />
           {isNew && (
-            <button
-              type="button"
-              class="usa-button usa-button--unstyled"
+            <Button
+              look="unstyled"
+              label={said.removeChoice(at + 1)}
               onClick={() => edit((next) => change.removeChoice(next, field, choice))}
-            >
-              {said.removeChoice(at + 1)}
-            </button>
+            />
           )}
         </div>
       ))}

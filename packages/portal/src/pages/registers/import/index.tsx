@@ -1,8 +1,10 @@
 /** A registrar imports an older register: chooses its files, checks the records that they would make, and imports them. */
+
 import { isReason, withAnswer } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
+import { Button } from "../../../parts/button.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Problem } from "../../../parts/problem.tsx";
 import { Progress } from "../../../parts/progress.tsx";
@@ -128,14 +130,12 @@ function Import({ words, register, session }: ImportProps): VNode {
           {!isImporting && report.imported > 0 && (
             <>
               <p>{settings === request.settings ? words.lasting : words.changed}</p>
-              <button
-                type="button"
-                class="usa-button"
+              <Button
+                look="primary"
+                label={words.go(report.imported)}
                 disabled={settings !== request.settings}
                 onClick={() => setRequest({ ...request, dryRun: false })}
-              >
-                {words.go(report.imported)}
-              </button>
+              />
             </>
           )}
         </>

@@ -1,7 +1,9 @@
 /** The import's questions: each in words, with its row beside it, and a button for each answer. */
+
 import type { Answer, Question, RefusedRow } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import type { ImportWords } from "../context.ts";
 import type { Asked } from "./worker.ts";
@@ -37,14 +39,7 @@ export function Questions({ words, asked, refused, onAnswer }: QuestionsProps): 
           <div>
             <div class="buttons">
               {question.answers.map((one) => (
-                <button
-                  key={say(one)}
-                  type="button"
-                  class="usa-button usa-button--outline"
-                  onClick={() => onAnswer(one)}
-                >
-                  {say(one)}
-                </button>
+                <Button key={say(one)} label={say(one)} onClick={() => onAnswer(one)} />
               ))}
             </div>
             {question.code === "names" && <OtherNames {...{ words, question, row, onAnswer }} />}
@@ -66,14 +61,11 @@ function OtherNames({ words: { otherNames }, question, row, onAnswer }: OtherNam
   return (
     <>
       <TextField id={`names-${row}`} label={otherNames.label} hint={otherNames.hint} value={text} onInput={setText} />
-      <button
-        type="button"
-        class="usa-button usa-button--outline"
+      <Button
+        label={otherNames.go}
         disabled={names.length === 0}
         onClick={() => onAnswer({ mapping: { names: { [question.about]: names } } })}
-      >
-        {otherNames.go}
-      </button>
+      />
     </>
   );
 }

@@ -1,7 +1,9 @@
 /** What an import would do, or did: rejected rows, warnings, and some of its records. */
+
 import { formatMoney } from "@attestry/core/register";
 import type { GatheredRecord } from "@attestry/intake";
 import type { VNode } from "preact";
+import { Button } from "../../../parts/button.tsx";
 import { Rows } from "../../../parts/rows.tsx";
 import { saveFile } from "../../../parts/save-file.ts";
 import { useShell } from "../../../shell.ts";
@@ -52,11 +54,7 @@ export function Findings({ words, report }: { readonly words: ImportWords; reado
           </ul>
         </section>
       ))}
-      {lists.length > 0 && (
-        <button type="button" class="usa-button usa-button--outline" onClick={save}>
-          {words.save}
-        </button>
-      )}
+      {lists.length > 0 && <Button label={words.save} onClick={save} />}
     </>
   );
 }

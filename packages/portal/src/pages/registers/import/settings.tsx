@@ -1,5 +1,7 @@
 /** The import settings: how the files are read, and what each column means. */
+
 import type { VNode } from "preact";
+import { Button, Submit } from "../../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { saveFile } from "../../../parts/save-file.ts";
@@ -100,18 +102,13 @@ export function SettingsForm({
           onFiles={async ([file]) => file && onCheck({ ...settings, mapping: await file.text() })}
         />
         {read && !read.isOwn && (
-          <button
-            type="button"
-            class="usa-button usa-button--outline"
+          <Button
+            label={words.saved.save}
             onClick={() => saveFile(new Blob([read.mapping], { type: "application/json" }), "mapping.json")}
-          >
-            {words.saved.save}
-          </button>
+          />
         )}
       </details>
-      <button type="submit" class="usa-button usa-button--outline">
-        {words.check}
-      </button>
+      <Submit look="outline" label={words.check} />
     </form>
   );
 }

@@ -1,6 +1,8 @@
 /** The form control for one part of a mapping: its columns, or a value for all rows. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { ChoiceField } from "../../../parts/field.tsx";
 import type { ImportWords } from "../context.ts";
 
@@ -63,14 +65,12 @@ export function SourceField(props: SourceFieldProps): VNode {
         />
       ))}
       {mayJoin && chosen.length > 0 && (
-        <button
-          type="button"
-          class="usa-button usa-button--unstyled"
+        <Button
+          look="unstyled"
+          label={words.addColumn}
           aria-label={`${words.addColumn}: ${label}`}
           onClick={() => setAdding(true)}
-        >
-          {words.addColumn}
-        </button>
+        />
       )}
     </div>
   );
