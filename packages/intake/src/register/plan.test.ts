@@ -261,7 +261,7 @@ test("records that are numbered by their rows each keep their own outline", asyn
   );
   const table = titles(box(0, 0), box(20, 0));
   const [numbered, byRow] = [await plan(table), await plan(table, { mapping })];
-  const outlines = ({ records }: Plan) => records.map(({ record }) => cornersOf(record.fields?.["outline"]));
+  const outlines = ({ records }: Worded<Plan>) => records.map(({ record }) => cornersOf(record.fields?.["outline"]));
   assert.deepEqual(
     byRow.records.map(({ record }) => record.number),
     ["R2", "R3"],

@@ -6,10 +6,10 @@ import { Type } from "typebox";
 import { principalOf } from "../../access/hook.ts";
 import { resource } from "../../http/resource.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
-import { previewCertificate } from "../extracts/preview.ts";
 import type { Registers } from "../registers.ts";
 import { templates } from "../state/templates.ts";
 import type { RegisterRouteContext } from "./context.ts";
+import { previewCertificate } from "./preview.ts";
 import { hash, name, type RegisterParams, registerParams, strict, text, uint } from "./values.ts";
 
 const rulesText = Type.String({ description: "A rule file (docs/format/register.md)" });

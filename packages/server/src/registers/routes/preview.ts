@@ -8,7 +8,7 @@ import type { Notary } from "../../notary/notary.ts";
 import { digits } from "../counter/numbers.ts";
 import { makeSpecimen } from "../counter/papers.ts";
 import { createPress } from "../counter/press.ts";
-import { lacksCertificate } from "./certificates.ts";
+import { lacksCertificate } from "../extracts/certificates.ts";
 
 /** @throws MALFORMED_RULES, PUSHBACK, UNAVAILABLE_FONT */
 export function previewCertificate(
