@@ -63,3 +63,8 @@ test("a refused TLS certificate is reported as such, not as an unreachable notar
   ] as const)
     await assert.rejects(createNotaryClient(failing(code)).status(), { code: "UNAVAILABLE_SERVER", message: words });
 });
+
+test("an upload that is still being written is locked, although the answer to HEAD has no body that says so", async () => {
+  await assert.rejects(createVaultClient(answering(null, problem, 409)).upload("x"), { code: "CONFLICT_LOCKED" });
+  await assert.rejects(createVaultClient(answering(null, "text/html", 409)).upload("x"), { code: "MALFORMED_REQUEST" });
+});

@@ -151,6 +151,9 @@ function certificateProblem(error: unknown): string | undefined {
   return cause === undefined || cause === error ? undefined : certificateProblem(cause);
 }
 
+/** What a notary means by the status of its answer to HEAD, which has no body. */
+const withoutBody: Readonly<Record<number, ErrorCode>> = { 404: "NOT_FOUND", 409: "CONFLICT_LOCKED" };
+
 /**
  * The error that the server's problem document (RFC 9457) describes; any other answer becomes a general error. Only a
  * notary's own 404 means "not found": a gateway's says nothing about the log.
@@ -164,9 +167,9 @@ function refusal(response: Response, bytes: Uint8Array): AttestryError {
   // NOT_FOUND is accepted only with status 404, since that is the only error response whose signature is checked.
   if (problem !== undefined && (problem.code !== "NOT_FOUND" || status === 404))
     return new AttestryError(problem.code, problem.detail, { data: { ...problem.data, ...data } });
+  const meant = isProblem && bytes.length === 0 ? withoutBody[status] : undefined;
+  if (meant !== undefined) return new AttestryError(meant, undefined, { data });
   if (status === 404) {
-    // an answer to HEAD has no body
-    if (isProblem && bytes.length === 0) return new AttestryError("NOT_FOUND", undefined, { data });
     const message =
       "No notary answers at this address. It may be a mirror, which only verifies, or a proxy that does not forward this path. Check the address.";
     return new AttestryError("UNAVAILABLE_SERVER", message, { data });
