@@ -23,12 +23,8 @@ export const serverFlag = { "--server <url>": "the notary (default: $ATTESTRY_SE
 /** @param flags by what the help shows for each, such as `--out <file>`, in the help's order */
 export function addOptions(command: Command, flags: Readonly<Record<string, Flag>>): Command {
   for (const [shown, flag] of Object.entries(flags)) {
-    const {
-      help,
-      usual,
-      isRequired, isRepeated,
-      parse,
-    }: Exclude<Flag, string> = typeof flag === "string" ? { help: flag } : flag;
+    const { help, usual, isRequired, isRepeated, parse }: Exclude<Flag, string> =
+      typeof flag === "string" ? { help: flag } : flag;
     const option = new Option(shown, help).default(usual).makeOptionMandatory(isRequired === true);
     if (isRepeated) option.argParser((text, before: readonly string[] = []) => [...before, text]);
     command.addOption(parse === undefined ? option : option.argParser(parse));
