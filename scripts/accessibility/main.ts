@@ -31,7 +31,7 @@ For the Revised Section 508 Standards (36 CFR 1194). \`npm run accessibility\` w
 | not done | Nobody has tested with a screen reader, or by the Trusted Tester process. |
 
 *Supports* means that every automated check of the criterion passed; such checks find only some barriers. *Not Evaluated*
-needs a person's review, which a VPAT® requires for every criterion below.
+means that a person has yet to review the criterion. A VPAT® requires such a review of the other criteria too.
 
 ## WCAG 2.0, levels A and AA
 
@@ -71,7 +71,7 @@ function rowOf([number, name, known]: (typeof criteria)[number]): string {
   const remarks = [
     known?.[1],
     passed > 0 && `Checks passed: ${passed}.`,
-    undecided > 0 && `States with elements that need a person's review: ${undecided}.`,
+    undecided > 0 && `Tested views in which a person should review some elements: ${undecided}.`,
   ];
   const level = known?.[0] ?? (passed > 0 ? "Supports" : "Not Evaluated");
   return `| ${number} ${name} | ${level} | ${remarks.filter(Boolean).join(" ")} |`;
