@@ -51,7 +51,7 @@ export async function runFiles(files: readonly string[], options: RunOptions): P
 
 /** Runs a host, which takes at least one file off the list. */
 async function runHost(waiting: string[], options: RunOptions): Promise<void> {
-  const { nodeOptions = [], env, timeout = 1_200_000, silenceAfterFailure = 120_000, onOutput, onResult } = options;
+  const { nodeOptions = [], env, timeout = 900_000, silenceAfterFailure = 120_000, onOutput, onResult } = options;
   const node = [process.execPath, ...testOptions, ...nodeOptions, join(import.meta.dirname, "host.ts"), ...waiting];
   // One pipe for both outputs keeps them in order.
   const host = spawn("sh", ["-c", 'exec "$@" 2>&1', "sh", ...node], {
