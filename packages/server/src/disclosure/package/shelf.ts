@@ -63,7 +63,8 @@ export function openShelf(parts: DisclosingParts): Shelf {
     },
     async removeExpired() {
       const all = (await access.sources.tables(accessSchema))?.db.selectFrom("packages").select(["id", "kind"]);
-      const expired = await all?.where("kind", "not in", ofDisclosure).where("expires_at", "<=", now()).execute();
+      const passing = all?.where((is) => is.or([is("kind", "=", "export"), is("kind", "like", "guess %")]));
+      const expired = await passing?.where("expires_at", "<=", now()).execute();
       for (const { id, kind } of expired ?? []) await removeRow(id, kind);
     },
   };
