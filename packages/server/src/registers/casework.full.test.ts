@@ -99,6 +99,11 @@ test("search accepts informal input, and finds names only for those who may see 
 });
 
 test("a large import stores every record, and searches say that they are incomplete until it is indexed", async (t) => {
+  // The notary's own look for new steps, every ten seconds, must not index the records before the first search.
+  const { setTimeout: later } = globalThis;
+  t.mock.method(globalThis, "setTimeout", (run: () => void, wait = 0, ...rest: []) =>
+    wait > 9000 && wait <= 10_000 ? later(run, 3_600_000).unref() : later(run, wait, ...rest),
+  );
   const { server, registrar, anybody } = await startRegister(t);
   const birth = (number: string, name: string): OldRecord => ({ number, holders: [], fields: { name } });
   const records = Array.from({ length: 2100 }, (_, at) => birth(`B${at}`, at % 2 === 0 ? "Li Wei" : `Child ${at}`));
