@@ -57,7 +57,10 @@ export async function importRecords(
   register: string,
   options: ImportOptions,
 ): Promise<Imported> {
-  if (options.dryRun !== true) await context.awaitReaders(patience);
+  if (options.dryRun !== true) {
+    context.words.postpone();
+    await context.awaitReaders(patience);
+  }
   return context.transact(async (tx) => {
     const { records, dryRun = false } = options;
     const { rules } = dryRun ? tx.rules.current(register) : await tx.beginRegister(register);

@@ -41,8 +41,8 @@ export interface SearchIndexParts {
 
 /** How many pages of the log `catchUp` waits for. */
 const awaitedPages = 4;
-/** Milliseconds between looks for new steps. If more entries than `busy` came in that time, an import is running. */
-const [interval, busy] = [10_000, 5000];
+/** Milliseconds between looks for new steps. */
+const interval = 10_000;
 /** Seconds by which the time of an entry may be before that of an earlier one. */
 const disorder = 3600;
 
@@ -57,10 +57,10 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
   const missed = new Set<number>();
   /** The newest erasure without a row for which the index was begun anew. */
   let begunFor = -1;
-  let [isDamaged, isBegunAnew, isClosed] = [false, false, false];
+  let [isDamaged, isBegunAnew, isPostponed, isClosed] = [false, false, false, false];
   /** The error that last said that a logged step is still without its row, as on a full disk. */
   let stillStoring: unknown;
-  let seen = { step: -1, erasure: -1 };
+  let newestErasure = 0;
 
   const hasSteps = async (): Promise<boolean> => (await newestStep(store)) !== undefined || parts.hasRecords();
 
@@ -213,10 +213,10 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
   }
 
   async function follow(): Promise<void> {
-    const before = seen;
-    seen = { step: Number((await newestStep(store))?.entry ?? -1), erasure: await highestOf(store, "erasures", "entry") }; // biome-ignore format: one line
-    if (before.step >= 0 && seen.step - before.step > busy && seen.erasure === before.erasure) return;
-    if (await isDue()) await catchUp();
+    const erasure = await highestOf(store, "erasures", "entry");
+    const mayWait = isPostponed && erasure === newestErasure;
+    [isPostponed, newestErasure] = [false, erasure];
+    if (!mayWait && (await isDue())) await catchUp();
   }
 
   const schedule = every("indexing the registers", interval, follow, { logger });
@@ -227,6 +227,9 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
       while (!isClosed && !(await catchUp())) await building;
     },
     forgetErased: schedule.run,
+    postpone() {
+      isPostponed = true;
+    },
     find,
     count: (range) => ask((segments) => segments.count(range), new Map()),
     async stepsAt(entries) {

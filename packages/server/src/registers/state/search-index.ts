@@ -15,6 +15,8 @@ export interface SearchIndex {
    * is called or not. A failure is logged, and tried again.
    */
   forgetErased(): Promise<void>;
+  /** Skips the next indexing in the background, which would slow an import. A search or an erasure still indexes. */
+  postpone(): void;
   /** The log entries of the steps that meet every condition, ascending. @throws UNAVAILABLE_STORAGE */
   find(conditions: readonly Condition[], wanted?: Wanted): number[];
   /** For each key in the range, how many steps have it. Each was compared with the log. @throws UNAVAILABLE_STORAGE */
