@@ -16,9 +16,10 @@ import {
   parseStatement,
   type QuotedCheckpoint,
 } from "@attestry/core";
-import { encodeFileSubject, isSidecar, parseFileSubject } from "@attestry/core/file-subject";
+import { encodeFileSubject, parseFileSubject } from "@attestry/core/file-subject";
 import { every } from "@attestry/core/internal/every";
 import { ifValid } from "@attestry/core/internal/fallback";
+import { isSidecar } from "@attestry/core/internal/sidecars";
 import { makeFolder } from "@attestry/files";
 import { openEvidenceStore } from "./attest/evidence-store.ts";
 import type { Attester } from "./attester.ts";

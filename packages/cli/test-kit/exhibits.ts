@@ -17,9 +17,9 @@ import {
   withTreeEvidence,
 } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, type PaperAddress } from "@attestry/core/client";
-import { contentOf } from "@attestry/core/client/judge";
 import { credentialContentType, issueCredential, readCredential, signedPart } from "@attestry/core/credential";
 import { clipRecording } from "@attestry/core/frames";
+import { contentOf } from "@attestry/core/internal/judge";
 import { signPaper } from "@attestry/core/register";
 import { parsePaper } from "../../core/src/register/paper.ts";
 import { testMail, testZip } from "../../core/test-kit/containers.ts";

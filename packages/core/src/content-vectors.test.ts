@@ -3,7 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type ContentVector, features, kinds } from "../test-kit/content-vectors/case.ts";
-import { type Answer, contentOf, type Exhibit, type JudgedDocument, judgeContent } from "./client/judging.ts";
+import { contentOf } from "./client/judge/read.ts";
+import { type Answer, type Exhibit, type JudgedDocument, judgeContent } from "./client/judging.ts";
 import { decodeBase64, decodeUtf8, parseTrustFile, sha256, type Verdict } from "./index.ts";
 
 const published = join(import.meta.dirname, "../../../vectors/content.json");

@@ -3,5 +3,4 @@ export { listSeals } from "./document/seal.ts";
 export { beginsLikePdf, headerRoom } from "./document/search.ts";
 export { imitatesName } from "./skeleton.ts";
 export { checkOperator, signOperator } from "./statement/operator.ts";
-export { guardOf, ownerOf } from "./statement/owners.ts";
 export { describeIssuer } from "./verify/issued-by.ts";

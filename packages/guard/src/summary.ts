@@ -1,5 +1,7 @@
 /** What scans found, summed up for a person. */
-import { type ChangeGroup, createGrouper, type Finding, type RowCounts } from "@attestry/core/row";
+
+import { type ChangeGroup, createGrouper } from "@attestry/core/internal/findings";
+import type { Finding, RowCounts } from "@attestry/core/row";
 import { readNamedChanges } from "./catalogue/names.ts";
 import type { Change } from "./state/changes.ts";
 import { readFaults } from "./state/faults.ts";

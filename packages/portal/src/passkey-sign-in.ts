@@ -1,5 +1,5 @@
 /** A staff member's passkey: it signs them in, and is their key in the registers. */
-import { createStaffClient, type SignWithPasskey, type StaffClient } from "@attestry/core/client";
+import { createStaffClient, type SignWithPasskey, type StaffClient } from "@attestry/core/internal/staff-client";
 import { type Party, writeApproval } from "@attestry/core/register";
 import { makePasskey, rememberPasskey, signAsOwner, signWithPasskey } from "./passkeys.ts";
 import { fetchAs, type Session } from "./session.ts";

@@ -1,6 +1,6 @@
 /** The registers' profiles. A tab fetches each once: a profile only presents, so an older one does no harm. */
 import { createRegisterClient } from "@attestry/core/client";
-import { type Profile, parseProfile } from "@attestry/core/register";
+import { type Profile, parseProfile } from "@attestry/core/internal/register";
 
 const client = createRegisterClient({ url: globalThis.location?.origin ?? "http://localhost" });
 const profiles = new Map<string, Profile>();

@@ -1,5 +1,5 @@
 /** Profiles for pages that are not about registers. Their code is loaded only in an office that needs it. */
-import type { Profile, Wording } from "@attestry/core/register";
+import type { Profile, Wording } from "@attestry/core/internal/register";
 import { currentLanguage } from "./language.ts";
 import { useRemote } from "./remote.ts";
 

@@ -1,6 +1,6 @@
 /** Names in many scripts, and an extract that has them. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { parseProfile } from "@attestry/core/register";
+import { parseProfile } from "@attestry/core/internal/register";
 import type { ExtractOptions } from "../src/documents/extract.ts";
 import { templates } from "../src/registers/state/templates.ts";
 

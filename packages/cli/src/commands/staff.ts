@@ -1,6 +1,7 @@
 /** `attestry staff`: the people who sign in with passkeys, with their roles and offices. */
 import { AttestryError } from "@attestry/core";
-import { createStaffClient, type OfficeChange, type StaffClient, type StaffMember } from "@attestry/core/client";
+import type { StaffMember } from "@attestry/core/client";
+import { createStaffClient, type OfficeChange, type StaffClient } from "@attestry/core/internal/staff-client";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";

@@ -1,6 +1,6 @@
 /** `attestry guard prove`, `changes` and `list`: the commands that read a guard's stored state. */
 import { isAttestryError } from "@attestry/core";
-import { createGrouper } from "@attestry/core/row";
+import { createGrouper } from "@attestry/core/internal/findings";
 import {
   type Change,
   listGuards,

@@ -1,6 +1,7 @@
 /** Formats a guard's status, as the notary reports it, for a terminal. */
 import type { GuardAlarm, GuardState } from "@attestry/core/client";
-import { describeFinding, describeFindings } from "@attestry/core/row";
+import { describeFindings } from "@attestry/core/internal/findings";
+import { describeFinding } from "@attestry/core/row";
 import { plain } from "../terminal/output.ts";
 import { counted } from "../terminal/progress.ts";
 

@@ -1,5 +1,7 @@
 /** Formats the results of a scan for a terminal. */
-import { areMany, type ChangeGroup, describeReason, type Finding } from "@attestry/core/row";
+
+import { areMany, type ChangeGroup } from "@attestry/core/internal/findings";
+import { describeReason, type Finding } from "@attestry/core/row";
 import type { Alarm, Change, Option, ScanResult } from "@attestry/guard";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { counted } from "../terminal/progress.ts";

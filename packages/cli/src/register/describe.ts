@@ -2,11 +2,10 @@
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationState, RegisterClient, RegisterRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { certifiedBy } from "@attestry/core/internal/register";
+import { certifiedBy, type Profile } from "@attestry/core/internal/register";
 import {
   describeVacancies,
   findVacancies,
-  type Profile,
   parseRules,
   parseStep,
   type Rules,

@@ -4,8 +4,15 @@ import { join } from "node:path";
 import { AttestryError, encodeUtf8 } from "@attestry/core";
 import type { CertificateDraft, RegisterClient } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { fieldsOf, labelOf, privacyOf } from "@attestry/core/internal/register";
-import { checkProfile, type Profile, parseProfile, parseRules, type Rules } from "@attestry/core/register";
+import {
+  checkProfile,
+  fieldsOf,
+  labelOf,
+  type Profile,
+  parseProfile,
+  privacyOf,
+} from "@attestry/core/internal/register";
+import { parseRules, type Rules } from "@attestry/core/register";
 import { type Command, Option } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";

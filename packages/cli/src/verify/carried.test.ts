@@ -15,7 +15,7 @@ import {
   withTreeEvidence,
 } from "@attestry/core";
 import { createNotaryClient, createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
-import { contentOf, type Exhibit, judgeContent, reachNotary } from "@attestry/core/client/judge";
+import { type Exhibit, judgeContent, reachNotary } from "@attestry/core/client/judge";
 import {
   credentialContentType,
   discloseOnly,
@@ -23,6 +23,7 @@ import {
   readCredential,
   signedPart,
 } from "@attestry/core/credential";
+import { contentOf } from "@attestry/core/internal/judge";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { good, head, kept } from "../../../core/test-kit/redacted.ts";
 import { type RecordOptions, register, relationTo } from "../../../portal/test-kit/records.ts";

@@ -1,6 +1,7 @@
 /** Tells whoever seals a PDF what verifiers will say about a sealed document inside it. */
 import { sha256 } from "@attestry/core";
-import { contentOf, reachNotary } from "@attestry/core/client/judge";
+import { reachNotary } from "@attestry/core/client/judge";
+import { contentOf } from "@attestry/core/internal/judge";
 import { listSeals } from "@attestry/core/internal/proofs";
 import { readPdf } from "../files/pdf.ts";
 import { openPins } from "../settings/pins.ts";

@@ -5,7 +5,8 @@
 import { existsSync } from "node:fs";
 import { equalBytes, isAttestryError, type Statement } from "@attestry/core";
 import type { Reached } from "@attestry/core/client/judge";
-import { isSidecar, namesakesOf, parseFileSubject } from "@attestry/core/file-subject";
+import { namesakesOf, parseFileSubject } from "@attestry/core/file-subject";
+import { isSidecar } from "@attestry/core/internal/sidecars";
 import { readProof } from "../files/proof.ts";
 import type { FileReport, VerifyContext } from "./verification.ts";
 

@@ -1,6 +1,7 @@
 /** Reads standard input for the judge, which needs more than the hash of a PDF, a credential or a row's proof. */
 import { maxSealedPdfLength } from "@attestry/core";
-import { contentOf, type Exhibit, mayCarryMore } from "@attestry/core/client/judge";
+import type { Exhibit } from "@attestry/core/client/judge";
+import { contentOf, mayCarryMore } from "@attestry/core/internal/judge";
 import { headerRoom } from "@attestry/core/internal/proofs";
 import { hashStandardInput } from "../files/hash-file.ts";
 

@@ -4,7 +4,7 @@ export type { Registration } from "./answer.ts";
 export type * from "./api-types.ts";
 export type { AnchorTargetSummary as PlaceSummary } from "./api-types.ts";
 export { checkClock, createSignerClient } from "./clock.ts";
-export { type CounterClient, createCounterClient, maxScanBytes } from "./counter-client.ts";
+export { type CounterClient, createCounterClient } from "./counter-client.ts";
 export { createDeviceClient, type DeviceClient } from "./device-client.ts";
 export { collectEntries } from "./find.ts";
 export {
@@ -27,7 +27,6 @@ export { createRegisterClient, type RegisterClient, type RegisterClientOptions }
 export { createRegisterDataClient, type RegisterDataClient } from "./register-data-client.ts";
 export type { CertificateDraft, NewCourtOrder, SignedAnswer } from "./register-resources.ts";
 export type { HistorySpan, NotaryStatus } from "./resources.ts";
-export { createStaffClient, type OfficeChange, type SignWithPasskey, type StaffClient } from "./staff-client.ts";
 export {
   createVaultClient,
   type NewUpload,

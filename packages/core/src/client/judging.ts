@@ -27,11 +27,9 @@ export type {
   Question,
   Refused,
 } from "./judge/answer.ts";
-export { withFolder } from "./judge/folder.ts";
 export { judgeContent } from "./judge/judge.ts";
 export { judgePdf, type ReadPdf } from "./judge/pdf.ts";
 export { judge } from "./judge/proof.ts";
-export { contentOf, mayCarryMore } from "./judge/read.ts";
 export {
   followPin,
   keysToPin,

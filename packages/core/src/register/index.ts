@@ -1,6 +1,4 @@
-/**
- * `@attestry/core/register`: rule files, profiles, the rules engine, and the records and proofs of registers.
- */
+/** `@attestry/core/register`: rule files, the rules engine, and the records and proofs of registers. */
 
 export { entryNumber } from "./abi/entry-number.ts";
 export { liftingHash } from "./abi/lifting.ts";
@@ -87,8 +85,6 @@ export { checkPass, encodePass, passHash, passSeconds } from "./pass.ts";
 export { type Assertion, isPasskeyApproval, type PasskeyApproval, passkeyApproval, passkeyKeys } from "./passkey.ts";
 export { type Application, embeddedEngine, type RegisterEngine } from "./port.ts";
 export { recordsOf } from "./priority.ts";
-export { checkProfile, parseProfile } from "./profile/parse.ts";
-export * from "./profile/profile.ts";
 export { type RefusalReason, refusals, type WaitReason, waits } from "./reasons.ts";
 export * from "./record.ts";
 export {
@@ -129,7 +125,6 @@ export {
 export { closedSubject, logSubjectOf } from "./subject.ts";
 export { inOrder, type Successor, succeed } from "./succeed.ts";
 export { decideUnexamined, notifiedRecord } from "./unexamined.ts";
-export { type Force, forceOf } from "./validity.ts";
 export { hashesIn, type NamedValue, parcelsIn, partiesIn, valuesIn } from "./verbs.ts";
 export {
   coversDecisions,

@@ -16,4 +16,6 @@ export {
   searchedFields,
   type TermGroup,
 } from "./profile/labels.ts";
-export { canExpire, expiredState, isPast } from "./validity.ts";
+export { checkProfile, parseProfile } from "./profile/parse.ts";
+export * from "./profile/profile.ts";
+export { canExpire, expiredState, type Force, forceOf, isPast } from "./validity.ts";

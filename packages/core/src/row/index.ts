@@ -1,5 +1,4 @@
 /** `@attestry/core/row`: the documents that a guard registers, and the proofs of its rows (docs/format/guard.md). */
-export { areMany, type ChangeGroup, createGrouper, findingsOf, limitFindings, rankFindings, tierOf } from "./groups.ts";
 export {
   encodeRowProof,
   hashCell,
@@ -10,7 +9,7 @@ export {
   type ShownRow,
   saltLength,
 } from "./proof.ts";
-export { describeFinding, describeFindings, describeReason, reasonCodes } from "./reasons.ts";
+export { describeFinding, describeReason, reasonCodes } from "./reasons.ts";
 export { encodeScanReport, type Finding, parseScanReport, type RowCounts, type ScanReport } from "./report.ts";
 export {
   type Column,

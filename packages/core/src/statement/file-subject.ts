@@ -1,6 +1,7 @@
 /** The subject of a file that a device signed in place: `unit-12/DCIM/A.MP4` (docs/format/recording.md). */
 
 import { isSubject } from "./claims.ts";
+import { isSidecar } from "./sidecars.ts";
 
 export interface FileSubject {
   /** Letters, digits, dots and dashes. */
@@ -45,17 +46,3 @@ export function namesakesOf(subject: string): { readonly earlier?: string; reado
   const at = (step: number): string => encodeFileSubject({ ...own, version: own.version + step });
   return { ...(own.version > 1 && !isSidecar(own.file) && { earlier: at(-1) }), later: at(1) };
 }
-
-const extensions: Readonly<Record<"recording" | "sidecar", readonly string[]>> = {
-  recording: ["mp4", "mov", "m4v", "mts", "m2ts", "ts", "avi", "mkv", "wav", "mp3", "m4a"],
-  sidecar: ["srt", "vtt", "gpx", "nmea", "xml", "xmp", "json", "thm", "lrv", "lrf"],
-};
-
-/** The names or subjects that a sidecar's recording may have, or a recording's sidecars. None for any other file. */
-export function namesBeside(name: string, wanted: keyof typeof extensions): string[] {
-  const [, stem, own = ""] = /^(.+\.)(\w+)$/s.exec(name) ?? [];
-  if (!extensions[wanted === "sidecar" ? "recording" : "sidecar"].includes(own.toLowerCase())) return [];
-  return extensions[wanted].flatMap((other) => [stem + other, stem + other.toUpperCase()]);
-}
-
-export const isSidecar = (name: string): boolean => namesBeside(name, "recording").length > 0;

@@ -8,5 +8,4 @@ export { keyForAlgorithm, type PublicKey, publicKey, sha256, verifySignature } f
 export { AttestryError, type ErrorCode, isAttestryError } from "../errors.ts";
 export { leafHash } from "../merkle/hash.ts";
 export type { StatementClaims } from "./claims.ts";
-export { ownerOf } from "./owners.ts";
 export { parseStatement, type Statement } from "./statement.ts";

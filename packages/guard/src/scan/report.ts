@@ -1,13 +1,7 @@
 /** Summarizes a step's changes in a report, which contains no row's key or values. */
 import { randomBytes } from "node:crypto";
-import {
-  createGrouper,
-  type Finding,
-  findingsOf,
-  limitFindings,
-  type ScanReport,
-  type TableDescription,
-} from "@attestry/core/row";
+import { createGrouper, findingsOf, limitFindings } from "@attestry/core/internal/findings";
+import type { Finding, ScanReport, TableDescription } from "@attestry/core/row";
 import { hashChanges } from "../state/changes.ts";
 import type { Step } from "./table.ts";
 

@@ -1,5 +1,7 @@
 /** Proposes rules, and columns to ignore, from the changes that scans have seen. It decides nothing. */
-import { areMany, type TableDescription } from "@attestry/core/row";
+
+import { areMany } from "@attestry/core/internal/findings";
+import type { TableDescription } from "@attestry/core/row";
 import type { Change } from "../state/changes.ts";
 
 export interface Proposal {

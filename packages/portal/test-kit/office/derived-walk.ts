@@ -1,7 +1,7 @@
 /** Derives a walk from a rule file and its profile, so that a new template is covered without a line of its own. */
 
-import { fieldsOf } from "@attestry/core/internal/register";
-import type { Profile, Rules, StepRule } from "@attestry/core/register";
+import { fieldsOf, type Profile } from "@attestry/core/internal/register";
+import type { Rules, StepRule } from "@attestry/core/register";
 import { holderOf, type Move, type Walk, type Who } from "./moves.ts";
 
 /** Whether the notary takes the step itself, as for an import or at the recorder's counter. No form or command does. */

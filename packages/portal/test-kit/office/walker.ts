@@ -1,8 +1,8 @@
 /** Performs the moves of `walks.ts` by command or in the browser, and checks after each that the register shows it. */
 import assert from "node:assert/strict";
 import type { RegisterRecord } from "@attestry/core/client";
-import { hasCounter } from "@attestry/core/internal/register";
-import { type Party, parseProfile, parseRules, type StepRule } from "@attestry/core/register";
+import { hasCounter, parseProfile } from "@attestry/core/internal/register";
+import { type Party, parseRules, type StepRule } from "@attestry/core/register";
 import { templates } from "../../../server/src/registers/state/templates.ts";
 import { paper } from "../../../server/test-kit/registers/counter.ts";
 import type { Move, Walk } from "./moves.ts";

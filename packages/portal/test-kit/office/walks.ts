@@ -3,7 +3,9 @@
  * move says what people want; `by-command.ts` and `in-browser.ts` say how it is entered. A new step of the three
  * registers below needs a move here; the walk of any other template is derived from its files.
  */
-import { parseProfile, parseRules } from "@attestry/core/register";
+
+import { parseProfile } from "@attestry/core/internal/register";
+import { parseRules } from "@attestry/core/register";
 import { templates } from "../../../server/src/registers/state/templates.ts";
 import { deriveWalk } from "./derived-walk.ts";
 import type { Walk } from "./moves.ts";

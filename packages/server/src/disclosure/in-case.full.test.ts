@@ -1,8 +1,9 @@
 // Roles that are limited to a case, where an exhibit or one of its parts is also in another.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createStaffClient, createVaultClient } from "@attestry/core/client";
+import { createVaultClient } from "@attestry/core/client";
 import { createSenderClient } from "@attestry/core/internal/disclosure";
+import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { acceptLink } from "../../test-kit/access/staff.ts";
 import { startDiscloser, wishFor } from "../../test-kit/disclosure.ts";
 import { randomContent } from "../../test-kit/http/vault.ts";

@@ -3,8 +3,8 @@
  * (docs/format/paper.md).
  */
 import type { RegisterRecord } from "@attestry/core/client";
-import { counterData } from "@attestry/core/internal/register";
-import type { PaperFacts, PaperRow, PaperSection, Profile } from "@attestry/core/register";
+import { counterData, type Profile } from "@attestry/core/internal/register";
+import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
 import type { CertificateLanguage } from "./words.ts";
 
 /**

@@ -1,7 +1,14 @@
 /** The pages of an extract from a register: the record's content, its history, and how to verify it. */
 import type { ApplicationSummary, RegisterRecord, StepChange } from "@attestry/core/client";
-import { choiceLabel, inLanguage, labelOf, type TermGroup } from "@attestry/core/internal/register";
-import { type Force, formatMoney, isByName, type Money, type Profile } from "@attestry/core/register";
+import {
+  choiceLabel,
+  type Force,
+  inLanguage,
+  labelOf,
+  type Profile,
+  type TermGroup,
+} from "@attestry/core/internal/register";
+import { formatMoney, isByName, type Money } from "@attestry/core/register";
 import { encode } from "uqr";
 import { extractLink, orderedFields } from "./extract-code.ts";
 import { type ExtractWords, extractWords } from "./extract-words.ts";

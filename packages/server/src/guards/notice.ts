@@ -1,7 +1,7 @@
 /**
  * The notice of a guard's alarm for the people on duty. It names tables and columns, but never a row's key or values.
  */
-import { describeFindings, limitFindings } from "@attestry/core/row";
+import { describeFindings, limitFindings } from "@attestry/core/internal/findings";
 import type { Notice } from "../notices/notices.ts";
 import type { GuardName, NewAlarm } from "./record.ts";
 

@@ -1,6 +1,7 @@
 /** Splits a scan's findings into alarms, so that acknowledging a batch does not acknowledge what stands out of it. */
 import type { GuardAlarm } from "@attestry/core/client";
-import { type Finding, limitFindings, rankFindings, tierOf } from "@attestry/core/row";
+import { limitFindings, rankFindings, tierOf } from "@attestry/core/internal/findings";
+import type { Finding } from "@attestry/core/row";
 
 /** At most this many findings are listed per alarm, and this many columns per finding. The guard has them all. */
 const mostFindings = 100;

@@ -3,7 +3,8 @@
  * and a guard's name belongs to the issuer that used it first (docs/format/authority.md).
  */
 import { AttestryError, decodeBase64Url, parseStatement, type Statement } from "@attestry/core";
-import { guardOf, imitatesName, ownerOf } from "@attestry/core/internal/proofs";
+import { guardOf, ownerOf } from "@attestry/core/internal/owners";
+import { imitatesName } from "@attestry/core/internal/proofs";
 import { createLock } from "@attestry/core/lock";
 import { eventsKey } from "@attestry/core/map";
 import { guardSubject, scanContentType } from "@attestry/core/row";

@@ -1,7 +1,7 @@
 /** Whether an entry is in force, for lists. It speaks of the entry alone: only the judge gives a verdict on a file. */
 import { encodeBase64Url, type Statement, sha256 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { ownerOf } from "@attestry/core/internal/proofs";
+import { ownerOf } from "@attestry/core/internal/owners";
 import type { Currency } from "./currency.ts";
 import type { Entries } from "./entries.ts";
 import type { Issuer } from "./issuers/issuer-store.ts";

@@ -13,7 +13,7 @@ import {
   type StatementClaims,
   signStatement,
 } from "@attestry/core";
-import { ownerOf } from "@attestry/core/internal/proofs";
+import { ownerOf } from "@attestry/core/internal/owners";
 import { createLock } from "@attestry/core/lock";
 import { type FoundEntry, findAll } from "../log/search.ts";
 import type { Notary } from "../notary/notary.ts";

@@ -1,14 +1,12 @@
 /** Implements `Registers`: each operation runs in its own module, and its result passes through the viewer's `View`. */
 import { AttestryError } from "@attestry/core";
 import type { CourtOrder } from "@attestry/core/client";
-import { expiredState } from "@attestry/core/internal/register";
+import { checkProfile, expiredState, parseProfile } from "@attestry/core/internal/register";
 import {
   type AnswerKind,
   answerHash,
   checkPass,
-  checkProfile,
   isPublicRegister,
-  parseProfile,
   parseRules,
   readApproval,
 } from "@attestry/core/register";

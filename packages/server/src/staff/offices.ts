@@ -1,6 +1,7 @@
 /** The staff's offices in the registers. Every change is a proposal under the register's own rules. */
 import { AttestryError } from "@attestry/core";
-import type { OfficeChange, RulesChange, StaffOffice } from "@attestry/core/client";
+import type { RulesChange, StaffOffice } from "@attestry/core/client";
+import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import { locksItself, missingForAmendment, type Party, parseRules, type Rules } from "@attestry/core/register";
 import type { Access } from "../access/access.ts";
 import type { Person } from "../access/people/person.ts";

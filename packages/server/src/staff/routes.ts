@@ -1,6 +1,7 @@
 /** The staff, for administrators: invitations, roles, offices, lost passkeys, and leaving. */
 import { AttestryError } from "@attestry/core";
-import type { OfficeChange, StaffInvitation, StaffMember, StaffOffice } from "@attestry/core/client";
+import type { StaffInvitation, StaffMember, StaffOffice } from "@attestry/core/client";
+import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../access/hook.ts";

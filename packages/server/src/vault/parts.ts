@@ -5,8 +5,9 @@
 
 import { buffer } from "node:stream/consumers";
 import { equalBytes, maxProofFileLength, parseProofFile } from "@attestry/core";
-import { namesBeside, parseFileSubject } from "@attestry/core/file-subject";
+import { parseFileSubject } from "@attestry/core/file-subject";
 import { ifValid } from "@attestry/core/internal/fallback";
+import { namesBeside } from "@attestry/core/internal/sidecars";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import type { Shared } from "./shared.ts";
 import type { Vault } from "./vault.ts";

@@ -1,7 +1,6 @@
 /** What wallets and verifiers read about this issuer (OpenID4VCI 1.0 §12.2, RFC 8414, SD-JWT VC §6). */
 
-import { labelOf } from "@attestry/core/internal/register";
-import type { Profile } from "@attestry/core/register";
+import { labelOf, type Profile } from "@attestry/core/internal/register";
 
 export const preAuthorizedGrant = "urn:ietf:params:oauth:grant-type:pre-authorized_code";
 

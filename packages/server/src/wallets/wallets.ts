@@ -5,8 +5,8 @@
  */
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import { claimsOf, issueCredential } from "@attestry/core/credential";
-import { fieldsOf } from "@attestry/core/internal/register";
-import { parseProfile, parseRules } from "@attestry/core/register";
+import { fieldsOf, parseProfile } from "@attestry/core/internal/register";
+import { parseRules } from "@attestry/core/register";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import { newSecret } from "../access/secrets.ts";
 import type { Notary } from "../notary/notary.ts";

@@ -1,6 +1,6 @@
 /** A notary whose administrator invites staff. */
 import type { TestContext } from "node:test";
-import { createStaffClient, type StaffClient } from "@attestry/core/client";
+import { createStaffClient, type StaffClient } from "@attestry/core/internal/staff-client";
 import type { ServerOptions } from "../../src/app/server.ts";
 import { startTestServer, type TestServer } from "../notary.ts";
 import { acceptLink, type Member } from "./staff.ts";

@@ -1,6 +1,6 @@
 /** Members of staff without a real browser: each has cookies, and a passkey that signs as a phone does. */
 import { generateKeyPairSync } from "node:crypto";
-import { createStaffClient, type SignWithPasskey, type StaffClient } from "@attestry/core/client";
+import { createStaffClient, type SignWithPasskey, type StaffClient } from "@attestry/core/internal/staff-client";
 import { type Hash, type Party, type PasskeyApproval, partyOf, writeApproval } from "@attestry/core/register";
 import { approveByPhone, type Said } from "../../../core/test-kit/passkey.ts";
 import { signerOf } from "../notary.ts";

@@ -1,6 +1,6 @@
 /** A guard's open alarms, the form that acknowledges them, and those that were acknowledged. */
 import type { GuardAlarm, GuardClient, GuardFinding, GuardState } from "@attestry/core/client";
-import { tierOf } from "@attestry/core/row";
+import { tierOf } from "@attestry/core/internal/findings";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { Submit } from "../../parts/button.tsx";

@@ -1,6 +1,6 @@
 /** Checks every file of a package for a court (docs/format/package.md). It asks no notary. */
 import { belowManifest, decodeTrustFile, isManifestPath, isProofFileName, manifestName } from "@attestry/core";
-import { withFolder } from "@attestry/core/client/judge";
+import { withFolder } from "@attestry/core/internal/judge";
 import { type PackageList, packageNames } from "@attestry/core/internal/package";
 import { isCompanion, maxCompanionLength, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
 import type { Answer, Question } from "../../verify/question.ts";

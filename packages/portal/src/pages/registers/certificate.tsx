@@ -1,7 +1,7 @@
 /** Buttons by which a person gets their own extract or certificate: one sealed PDF. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { certifiedBy } from "@attestry/core/internal/register";
-import { forceOf, type Rules } from "@attestry/core/register";
+import { certifiedBy, forceOf } from "@attestry/core/internal/register";
+import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";

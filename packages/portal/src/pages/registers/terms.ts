@@ -1,7 +1,6 @@
 /** Words for the names in rule files. They come from each register's profile; a name that it lacks is shown as it is. */
 
-import { inLanguage } from "@attestry/core/internal/register";
-import type { Profile, Term, Wording } from "@attestry/core/register";
+import { inLanguage, type Profile, type Term, type Wording } from "@attestry/core/internal/register";
 import { currentLanguage } from "../../language.ts";
 import type { Route } from "../../page.ts";
 import { spellDate } from "../../parts/time.tsx";

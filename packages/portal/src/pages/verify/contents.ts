@@ -1,8 +1,9 @@
 /** The documents in a dropped folder, mail or ZIP archive. This module is loaded only when one is dropped. */
 
 import { belowManifest, isManifestPath } from "@attestry/core";
-import { type Answer as Judged, withFolder } from "@attestry/core/client/judge";
+import type { Answer as Judged } from "@attestry/core/client/judge";
 import { pairWithProofs } from "@attestry/core/container";
+import { withFolder } from "@attestry/core/internal/judge";
 import { isCompanion, maxCompanionLength, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
 import { hashFile } from "../../hash/hash-file.ts";
 import { serverUrl } from "../../mirror.ts";

@@ -1,5 +1,5 @@
 /** English for what all registers have. `inRegister` adds the words of one register, from its profile. */
-import type { Profile } from "@attestry/core/register";
+import type { Profile } from "@attestry/core/internal/register";
 import { words as share } from "./share.ts";
 
 type Names = Readonly<Record<string, string>>;

@@ -3,7 +3,7 @@
  * stay in the log for good, and no repair removes them, so they are listed apart from the findings.
  */
 import { encodeHex, handOverKind, type Statement } from "@attestry/core";
-import { guardOf, ownerOf } from "@attestry/core/internal/proofs";
+import { guardOf, ownerOf } from "@attestry/core/internal/owners";
 import { scanContentType } from "@attestry/core/row";
 
 export interface AuthorityAudit {

@@ -2,6 +2,8 @@
  * The part of admission that needs only a statement's bytes and its issuer's key: parsing, hashing, checking the
  * signature. It is most of the work and can run on any thread; whether the issuer may register is decided later.
  */
+
+import { ownerOf } from "@attestry/core/internal/owners";
 import {
   type AttestryError,
   encodeCbor,
@@ -9,7 +11,6 @@ import {
   isAttestryError,
   keyForAlgorithm,
   leafHash,
-  ownerOf,
   type PublicKey,
   parseStatement,
   type Statement,

@@ -3,7 +3,8 @@
  * credentials only for the registers. So it learns nothing that the caller could not, and the caller's rate limits bound its work.
  */
 import { AttestryError, decodeSavedProof, sha256 } from "@attestry/core";
-import { contentOf, type Exhibit, judgeContent, reachNotary } from "@attestry/core/client/judge";
+import { type Exhibit, judgeContent, reachNotary } from "@attestry/core/client/judge";
+import { contentOf } from "@attestry/core/internal/judge";
 import { describeAnswer, reportJson } from "@attestry/core/internal/report";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { addressOf } from "../../notary/routes/certificates.ts";

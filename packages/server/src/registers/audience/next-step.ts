@@ -1,5 +1,7 @@
 /** Whoever decides the step that puts a new record in force reads what the steps before it have brought. */
-import { forceOf, type RecordState, type Rules, type Step } from "@attestry/core/register";
+
+import { forceOf } from "@attestry/core/internal/register";
+import type { RecordState, Rules, Step } from "@attestry/core/register";
 import { isExaminer } from "./grants.ts";
 import type { Viewer } from "./viewer.ts";
 

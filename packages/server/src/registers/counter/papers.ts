@@ -1,8 +1,16 @@
 /** What goes back over the counter: the stamped instrument, a certified copy, a receipt, the notice of a rejection. */
 import { AttestryError, sealPdf } from "@attestry/core";
 import type { HiddenArea } from "@attestry/core/client";
-import { type Bill, billFor, choiceLabel, inLanguage, labelOf, stampLines } from "@attestry/core/internal/register";
-import { formatMoney, isGranted, logSubjectOf, type Rules, type StampLayout } from "@attestry/core/register";
+import {
+  type Bill,
+  billFor,
+  choiceLabel,
+  inLanguage,
+  labelOf,
+  type StampLayout,
+  stampLines,
+} from "@attestry/core/internal/register";
+import { formatMoney, isGranted, logSubjectOf, type Rules } from "@attestry/core/register";
 import { type CertificateLanguage, spellTime } from "../../documents/words.ts";
 import type { Notary } from "../../notary/notary.ts";
 import type { Endorsement } from "../../pades/endorsement.ts";

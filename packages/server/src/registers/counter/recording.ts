@@ -1,8 +1,8 @@
 /** Records an instrument, or rejects a paper. Either takes the next number, and can be repeated safely. */
 import { AttestryError, encodeHex, encodeUtf8, sha256, tidyText } from "@attestry/core";
 import type { CounterAnswer, HiddenArea, NewInstrument, NewRejection } from "@attestry/core/client";
-import { billFor, counterFields } from "@attestry/core/internal/register";
-import { type Profile, writeMoney } from "@attestry/core/register";
+import { billFor, counterFields, type Profile } from "@attestry/core/internal/register";
+import { writeMoney } from "@attestry/core/register";
 import { makeRoom } from "../applications/strangers.ts";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
 import { findDrawn, nextNumber, noteDraw } from "./numbers.ts";

@@ -4,9 +4,9 @@
  */
 import { AttestryError, defaultSubject, sealPdf, sha256 } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
+import { forceOf } from "@attestry/core/internal/register";
 import {
   type CertificateRule,
-  forceOf,
   type Party,
   partiesOf,
   partyOf,

@@ -16,11 +16,10 @@ import {
   withTreeEvidence,
 } from "@attestry/core";
 import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
-import { expiredState } from "@attestry/core/internal/register";
+import { expiredState, forceOf } from "@attestry/core/internal/register";
 import { extractKind } from "@attestry/core/map";
 import {
   encodeHistory,
-  forceOf,
   type History,
   hashesIn,
   headOf,

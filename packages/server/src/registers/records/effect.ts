@@ -1,5 +1,7 @@
 /** Finds the later step that ended what a step brought about: a share, an entry, a value, or the record as a whole. */
-import { type Change, forceOf, isNameField, type Party, type RecordState, type Rules } from "@attestry/core/register";
+
+import { forceOf } from "@attestry/core/internal/register";
+import { type Change, isNameField, type Party, type RecordState, type Rules } from "@attestry/core/register";
 import type { HistoryStep } from "../state/history.ts";
 import { changesOn } from "./mentions.ts";
 

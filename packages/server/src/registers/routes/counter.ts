@@ -1,12 +1,7 @@
 /** Routes of a register's counter. Recording needs a registrar, and anybody gets a certified copy. */
 import { AttestryError } from "@attestry/core";
-import {
-  type IndexCorrection,
-  maxScanBytes,
-  type NewInstrument,
-  type NewRejection,
-  type Shielding,
-} from "@attestry/core/client";
+import type { IndexCorrection, NewInstrument, NewRejection, Shielding } from "@attestry/core/client";
+import { maxScanBytes } from "@attestry/core/internal/counter-client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { type TSchema, Type } from "typebox";
 import type { CertificateLanguage } from "../../documents/words.ts";

@@ -1,9 +1,9 @@
 /** A specimen of a certificate or a stamp, for rules and a profile that are not in force. */
 import { AttestryError } from "@attestry/core";
 import type { CertificateDraft } from "@attestry/core/client";
-import { hasCounter, labelOf, stampKind } from "@attestry/core/internal/register";
+import { checkProfile, hasCounter, labelOf, parseProfile, stampKind } from "@attestry/core/internal/register";
 import { clockAt, dayAt } from "@attestry/core/internal/time-zone";
-import { checkProfile, parseProfile, parseRules } from "@attestry/core/register";
+import { parseRules } from "@attestry/core/register";
 import type { Notary } from "../../notary/notary.ts";
 import { digits } from "../counter/numbers.ts";
 import { makeSpecimen } from "../counter/papers.ts";

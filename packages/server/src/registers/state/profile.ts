@@ -1,7 +1,7 @@
 /** The registers' profiles. An administrative action carries each version, so the log vouches for the one in use. */
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { RegisterProfile } from "@attestry/core/client";
-import { type Profile, parseProfile } from "@attestry/core/register";
+import { type Profile, parseProfile } from "@attestry/core/internal/register";
 import type { Access } from "../../access/access.ts";
 import type { Principal } from "../../access/roles.ts";
 import { type AccessRow, accessSchema } from "../../access/schema.ts";

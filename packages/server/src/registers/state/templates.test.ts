@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { needsNewVerifier } from "@attestry/core/internal/register";
-import { checkProfile, parseProfile, parseRules } from "@attestry/core/register";
+import { checkProfile, needsNewVerifier, parseProfile } from "@attestry/core/internal/register";
+import { parseRules } from "@attestry/core/register";
 import { templates } from "./templates.ts";
 
 test("each template's profile fits its rules, and names every step and state in both languages", () => {

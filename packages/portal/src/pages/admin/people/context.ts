@@ -1,5 +1,6 @@
 /** The context shared by the components of the section `people`. */
-import type { StaffClient, StaffMember } from "@attestry/core/client";
+import type { StaffMember } from "@attestry/core/client";
+import type { StaffClient } from "@attestry/core/internal/staff-client";
 import type { words as en } from "../../../words/en/people.ts";
 import type { RegisterOffices } from "../../staff/registers.ts";
 import type { AdminContext, AdminWords } from "../context.ts";

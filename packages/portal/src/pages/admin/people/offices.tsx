@@ -1,5 +1,5 @@
 /** Who holds a register's offices, and changing that under its rules. People are picked by name. */
-import type { OfficeChange } from "@attestry/core/client";
+import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import type { Party, Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";

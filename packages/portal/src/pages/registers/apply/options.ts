@@ -1,16 +1,8 @@
 /** Turns a rule file into form options. Every register's form is generated here, from its rule file and profile. */
 import type { RegisterRecord } from "@attestry/core/client";
 import { freezesLinks } from "@attestry/core/internal/draft";
-import { fieldsOf } from "@attestry/core/internal/register";
-import {
-  hidesLink,
-  isByName,
-  isNameField,
-  isRepresented,
-  type Profile,
-  type Rules,
-  type StepRule,
-} from "@attestry/core/register";
+import { fieldsOf, type Profile } from "@attestry/core/internal/register";
+import { hidesLink, isByName, isNameField, isRepresented, type Rules, type StepRule } from "@attestry/core/register";
 
 /** The parts of the form that a step needs. */
 export interface StepForm {

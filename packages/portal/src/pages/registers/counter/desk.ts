@@ -1,8 +1,8 @@
 /** What the counter's pages know of their register. */
 import { AttestryError } from "@attestry/core";
 import { type CounterClient, createCounterClient } from "@attestry/core/client";
-import { hasCounter } from "@attestry/core/internal/register";
-import { type Profile, parseProfile, type Rules } from "@attestry/core/register";
+import { hasCounter, type Profile, parseProfile } from "@attestry/core/internal/register";
+import type { Rules } from "@attestry/core/register";
 import { fetchAs, type Session } from "../../../session.ts";
 import type { words } from "../../../words/en/register-counter.ts";
 import { fetchRules, registers } from "../api.ts";

@@ -1,6 +1,7 @@
 /** The counter: a clerk drops a scan, indexes it, and gets its number, its stamped copy and its receipt. */
 
-import { type CounterAnswer, type HiddenArea, maxScanBytes, type ScanAnswer } from "@attestry/core/client";
+import type { CounterAnswer, HiddenArea, ScanAnswer } from "@attestry/core/client";
+import { maxScanBytes } from "@attestry/core/internal/counter-client";
 import { billFor } from "@attestry/core/internal/register";
 import { formatMoney } from "@attestry/core/register";
 import type { VNode } from "preact";

@@ -1,6 +1,6 @@
 /** The controls that the parts of the page share. */
 
-import type { Wording } from "@attestry/core/register";
+import type { Wording } from "@attestry/core/internal/register";
 import type { ComponentChildren, VNode } from "preact";
 import { useId, useRef, useState } from "preact/hooks";
 import { Submit } from "../../../parts/button.tsx";

@@ -1,7 +1,14 @@
 /** A register that is being adapted: its rule file and its profile, and the changes that keep the two in step. */
 
-import { counterFields, fieldsOf, hasCounter } from "@attestry/core/internal/register";
-import { checkProfile, isGranted, type Profile, parseProfile, parseRules, type Rules } from "@attestry/core/register";
+import {
+  checkProfile,
+  counterFields,
+  fieldsOf,
+  hasCounter,
+  type Profile,
+  parseProfile,
+} from "@attestry/core/internal/register";
+import { isGranted, parseRules, type Rules } from "@attestry/core/register";
 
 type Editable<T> = { -readonly [K in keyof T]: Editable<T[K]> };
 

@@ -1,6 +1,7 @@
 /** An administrator starts a register from a template, or changes the words of one that the office keeps. */
 import { AttestryError } from "@attestry/core";
-import { parseProfile, parseRules } from "@attestry/core/register";
+import { parseProfile } from "@attestry/core/internal/register";
+import { parseRules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page.ts";
 import { Failure } from "../../../parts/failure.tsx";

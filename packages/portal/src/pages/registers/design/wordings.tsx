@@ -1,7 +1,7 @@
 /** The rest of a profile: certificates, the words for steps, states, offices and entries, the stamp, and fees. */
 
-import { labelOf } from "@attestry/core/internal/register";
-import { formatMoney, parseMoney, parseProfile, type Wording } from "@attestry/core/register";
+import { labelOf, parseProfile, type Wording } from "@attestry/core/internal/register";
+import { formatMoney, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useId, useState } from "preact/hooks";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";

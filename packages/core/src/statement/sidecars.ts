@@ -1,0 +1,15 @@
+/** Sidecars: the files that a camera writes beside a recording, under the same name. */
+
+const extensions: Readonly<Record<"recording" | "sidecar", readonly string[]>> = {
+  recording: ["mp4", "mov", "m4v", "mts", "m2ts", "ts", "avi", "mkv", "wav", "mp3", "m4a"],
+  sidecar: ["srt", "vtt", "gpx", "nmea", "xml", "xmp", "json", "thm", "lrv", "lrf"],
+};
+
+/** The names or subjects that a sidecar's recording may have, or a recording's sidecars. None for any other file. */
+export function namesBeside(name: string, wanted: keyof typeof extensions): string[] {
+  const [, stem, own = ""] = /^(.+\.)(\w+)$/s.exec(name) ?? [];
+  if (!extensions[wanted === "sidecar" ? "recording" : "sidecar"].includes(own.toLowerCase())) return [];
+  return extensions[wanted].flatMap((other) => [stem + other, stem + other.toUpperCase()]);
+}
+
+export const isSidecar = (name: string): boolean => namesBeside(name, "recording").length > 0;
