@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { list, object, parsed, parseJson, sentenceOf, table, textThat, v, wholeNumber } from "./schema.ts";
+import { ifValidJson, list, object, parsed, parseJson, sentenceOf, table, textThat, v, wholeNumber } from "./schema.ts";
 
 const schema = object({
   name: textThat(/^[a-z]+$/, "a word"),
@@ -37,4 +37,12 @@ test("a table keeps every member, whatever its name", () => {
   const { hosts = {}, ports } = parse(`{"name": "a", "hosts": {${members.join()}}}`);
   assert.deepEqual(Object.keys(hosts), names);
   assert.deepEqual(ports, []);
+});
+
+test("a caller that needs no reason gets the value, or undefined for whatever is not valid", () => {
+  for (const json of ['{"name": "a"}', Buffer.from('{"name": "a"}')])
+    assert.deepEqual(ifValidJson(json, schema), { name: "a", ports: [] });
+  for (const json of [undefined, "", "{", "null", '{"name": 1}', Uint8Array.of(0x22, 0xff, 0x22)])
+    assert.equal(ifValidJson(json, schema), undefined);
+  assert.equal(ifValidJson(Uint8Array.of(0x22, 0xff, 0x22), v.string()), undefined);
 });

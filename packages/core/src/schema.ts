@@ -4,6 +4,7 @@
  */
 
 import * as v from "valibot";
+import { decodeUtf8 } from "./bytes.ts";
 import { AttestryError, type ErrorCode } from "./errors.ts";
 import { repeatedMember, whereJsonFails } from "./json.ts";
 
@@ -39,6 +40,22 @@ export function parseJson<T>(text: string, schema: Schema<T>, refusal: Refusal):
 /** Like `parseJson`, for the user's own text, which deceives nobody: of a repeated member, the last one counts. */
 export function parseSettings<T>(text: string, schema: Schema<T>, refusal: Refusal): T {
   return checkJson(decode(text, refusal, "Check for a surplus comma or a missing quotation mark"), schema, refusal);
+}
+
+/**
+ * For a caller that needs no reason. Of a repeated member, the last one counts.
+ * @param json text, or its UTF-8
+ * @returns undefined if there is none, it is not JSON, or the schema refuses it
+ */
+export function ifValidJson<T>(json: string | Uint8Array | undefined, schema: Schema<T>): T | undefined {
+  let value: unknown;
+  try {
+    value = JSON.parse(json instanceof Uint8Array ? decodeUtf8(json) : (json ?? ""));
+  } catch {
+    return undefined; // harmless: probe
+  }
+  const result = v.safeParse(schema, value, { abortEarly: true });
+  return result.success ? result.output : undefined;
 }
 
 function decode(text: string, refusal: Refusal, cure: string): unknown {
@@ -124,6 +141,8 @@ export function textThat(test: RegExp | ((text: string) => boolean), what: strin
   const passes = test instanceof RegExp ? (text: string) => test.test(text) : test;
   return v.custom<string>((value) => typeof value === "string" && passes(value), `it is not ${what}`);
 }
+
+export const integer: Schema<number> = v.custom<number>(Number.isSafeInteger, "it is not a whole number");
 
 export function wholeNumber(least: number, most: number = Number.MAX_SAFE_INTEGER): Schema<number> {
   const range = most === Number.MAX_SAFE_INTEGER ? `from ${least} on` : `from ${least} to ${most}`;

@@ -88,10 +88,44 @@ export function every(
   return { run, wake, stop };
 }
 
-/** Asks until a condition holds, at least once. @returns whether it held in time */
-export async function waitFor(isSo: () => Promise<boolean>, patience: number, period = 200): Promise<boolean> {
-  for (const deadline = performance.now() + patience; ; await pause(period)) {
-    if (await isSo()) return true;
-    if (performance.now() >= deadline) return false;
+/**
+ * Runs a command's main work: now, and then again until the signal aborts or the duty gives no further time.
+ * @param duty returns the time from its end to the next run
+ * @returns resolves when the last run has ended; rejects with the duty's first failure, after which it does not run again
+ */
+export function repeat(
+  duty: () => Promise<number | undefined>,
+  signal: AbortSignal,
+): Promise<void> & Pick<Schedule, "wake"> {
+  const { promise, resolve, reject } = Promise.withResolvers<void>();
+  let wait = 0;
+  async function once(): Promise<void> {
+    // harmless: reported
+    const next = await duty().catch(reject);
+    if (typeof next === "number") wait = next;
+    else end();
   }
+  const schedule = every("the command's work", () => wait, once, { ref: true });
+  function end(): void {
+    signal.removeEventListener("abort", end);
+    void schedule.stop().then(resolve);
+  }
+  signal.addEventListener("abort", end);
+  if (signal.aborted) end();
+  void schedule.run();
+  return Object.assign(promise, { wake: schedule.wake });
+}
+
+/** Asks until an answer is final, at least once. @returns that answer */
+export async function poll<T>(ask: () => T | Promise<T>, isFinal: (answer: T) => boolean, period: number): Promise<T> {
+  for (; ; await pause(period)) {
+    const answer = await ask();
+    if (isFinal(answer)) return answer;
+  }
+}
+
+/** Asks until a condition holds, at least once. @returns whether it held in time */
+export function waitFor(isSo: () => Promise<boolean>, patience: number, period = 200): Promise<boolean> {
+  const deadline = performance.now() + patience;
+  return poll(isSo, (holds) => holds || performance.now() >= deadline, period);
 }
