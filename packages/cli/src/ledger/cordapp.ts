@@ -13,7 +13,7 @@ export function addCordapp(ledger: Command): void {
   const command = ledger
     .command("cordapp")
     .summary("Writes the CorDapp that stores anchors on a Corda network.")
-    .description("Writes the source of the CorDapp and of its bridge, as a Maven project. More in docs/corda.md.")
+    .description("Writes the source of the CorDapp and of its bridge, as a Maven project. More in docs/ledgers.md.")
     .argument("<dir>", "a new folder")
     .option("--json", "print one JSON object");
   showExamples(command, { "attestry ledger cordapp anchors": "prints the next steps" });

@@ -22,14 +22,14 @@ const channelFile = v.pipe(
 
 const howToGet =
   `--fabric takes a JSON file with ${Object.keys(required).join(", ")}. ` +
-  "Write it as docs/fabric.md shows, or use the one that attestry network files writes into MEMBER/notary.";
+  "Write it as docs/ledgers.md shows, or use the one that attestry network files writes into MEMBER/notary.";
 
 /**
  * Reads the file, and the certificates and keys that it names. Relative paths start at the file's folder.
  * @throws NOT_FOUND, USAGE_FILE with what is wrong
  */
 export async function readChannelFile(path: string): Promise<FabricLedgerSettings> {
-  const refusal = refusalOf("USAGE_FILE", path, "See docs/fabric.md.");
+  const refusal = refusalOf("USAGE_FILE", path, "See docs/ledgers.md.");
   const settings = parseSettings(await readText(path, howToGet), channelFile, refusal);
   for (const member of ["certificate", "key", "tlsRoots", "tlsCertificate", "tlsKey"] as const) {
     const [file, cure] = [

@@ -167,7 +167,7 @@ export async function readFirstHash(channel: Channel, proofsFrom = 0): Promise<s
  */
 async function adviseOnStart(channel: Channel): Promise<string> {
   const newest = configurationOf(await channel.readBlock(await channel.height()), "UNAVAILABLE_LEDGER");
-  return `proofsFrom must name a configuration block that the peer has; the newest is ${newest}. See docs/fabric.md.`;
+  return `proofsFrom must name a configuration block that the peer has; the newest is ${newest}. See docs/ledgers.md.`;
 }
 
 /** @throws POLICY_LEDGER when the peer has another channel of that name. Nothing was sent then. */

@@ -45,7 +45,7 @@ export const anchoring: SettingGroup = {
     },
     fabric: {
       flags: "--fabric <file...>",
-      description: "anchor on the Hyperledger Fabric channel that this file describes (docs/fabric.md)",
+      description: "anchor on the Hyperledger Fabric channel that this file describes (docs/ledgers.md)",
       example: "[channel.json]",
       path: "whole",
     },
