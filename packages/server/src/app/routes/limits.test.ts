@@ -112,7 +112,7 @@ test("JSON with too many values or levels is refused before it is parsed", async
   assert.equal(inText.status, 200, "brackets in a text do not count");
 });
 
-test("the manual's table has exactly the limits of the code", () => {
+test("the manual's tables have exactly the limits of the code", () => {
   const count = (value: number): string => value.toLocaleString("en");
   const size = (bytes: number): string => (bytes < 2 ** 20 ? `${bytes / 1024} KiB` : `${bytes / 2 ** 20} MiB`);
   const rate = (limit: RateLimit | undefined, unit: (value: number) => string): string =>
@@ -128,33 +128,32 @@ test("the manual's table has exactly the limits of the code", () => {
       rate(bytes, size),
     ]),
     ["a witness", size(witnessLimits.body), rate(witnessLimits.requests, count), rate(witnessLimits.bytes, size)],
-    ...[
-      ["an import, which takes a registrar; the portal and the commands send a table in parts", size(maxImportBytes)],
-      [
-        "JSON",
-        `${depth} levels; an object or list for each ${bytesPerContainer} bytes that the route allows, a value for each ${bytesPerValue}`,
-      ],
-      ["a parcel's outline", `${maxOutlineDepth} levels`],
-      [
-        "unlisted applications, all together",
-        `${size(unlistedBytes)}, and ${size(strangerLimits.unlistedBytesOfNetwork)} for each network`,
-      ],
-      [
-        "strangers' listed applications in a register",
-        `${size(listedBytes)} a day, ${size(strangerLimits.listedBytesOfNetwork)} of it for one network; each signer counts ${size(changeBytes)} and its own size`,
-      ],
-      [
-        "strangers' documents",
-        `${size(strangerLimits.documentBytes)} a day, ${size(strangerLimits.documentBytesOfNetwork)} of it for one network; each counts 1 MiB at least`,
-      ],
-      ["those waiting on one public record", count(waitingOnRecord)],
-      [
-        "strangers' objections to one application",
-        `${count(objections)}; then one for each further network, up to ${count(strangerLimits.objectionsInAll)}`,
-      ],
-      ["mails that ask to confirm an address", `${count(strangerLimits.mailsOfNetwork)} a day for one network`],
-      ["webhooks", `${count(follows)}; ${count(followsOfRecord)} for one record`],
-    ].map((row) => [...row, "", ""]),
+    ["an import by a registrar; the portal and the commands split larger tables", size(maxImportBytes), "", ""],
+    ["what", "limit"],
+    ["nesting of JSON", `${depth} levels`],
+    ["objects and lists in JSON", `one per ${bytesPerContainer} bytes of the request's size limit`],
+    ["values in JSON", `one per ${bytesPerValue} bytes of the request's size limit`],
+    ["nesting of a parcel's outline", `${maxOutlineDepth} levels`],
+    ["what", "quota"],
+    [
+      "unlisted applications, in total",
+      `${size(unlistedBytes)}; each network's newest ${size(strangerLimits.unlistedBytesOfNetwork)} are always kept`,
+    ],
+    [
+      "strangers' listed applications in one register",
+      `${size(listedBytes)} a day, and ${size(strangerLimits.listedBytesOfNetwork)} per network; each counts as its size plus ${size(changeBytes)} per signer`,
+    ],
+    [
+      "strangers' documents",
+      `${size(strangerLimits.documentBytes)} a day, and ${size(strangerLimits.documentBytesOfNetwork)} per network; each counts as at least 1 MiB`,
+    ],
+    ["strangers' listed applications that wait on one public record", count(waitingOnRecord)],
+    [
+      "strangers' objections to one application",
+      `${count(objections)}; then one for each further network, up to ${count(strangerLimits.objectionsInAll)}`,
+    ],
+    ["mails that ask to confirm an address", `${count(strangerLimits.mailsOfNetwork)} a day per network`],
+    ["webhooks", `${count(follows)} in total, and ${count(followsOfRecord)} per record`],
   ];
   const page = readFileSync(join(import.meta.dirname, "../../../../../docs/limits.md"), "utf8");
   const stated = page.split("\n").filter((line) => line.startsWith("| "));
