@@ -8,6 +8,7 @@ import { resolve } from "node:path";
 import { encodeHex, isAttestryError, isWhole, parseProofFile, sha256 } from "@attestry/core";
 import type { VaultClient } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
+import { type ContentToStore, storeBytes } from "@attestry/core/internal/store";
 import { readProofBytes } from "../files/proof.ts";
 import type { Connection } from "./notarize.ts";
 import { signDigest } from "./thumbprint.ts";
@@ -27,6 +28,7 @@ export async function storeSegments(
   proofPath: string,
   connection: Connection & { readonly vault: VaultClient },
   { server, journal, recordClass, purpose }: StoreSegmentsOptions,
+  waitAfter: ContentToStore["waitAfter"],
 ): Promise<void> {
   const proof = readProofBytes(proofPath);
   const { recording, statement } = ifValid(() => parseProofFile(proof)) ?? {};
@@ -35,19 +37,19 @@ export async function storeSegments(
   const stored = encodeHex(digest);
   if (journal.find(proofPath)?.stored === stored) return;
   const { vault, notary } = connection;
-  const id = await vault.beginUpload({ size: proof.length, contentType, ...(recordClass && { recordClass }) });
-  await vault.append(id, 0, proof);
-  const subject = `${statement.subject}.proof`;
-  try {
-    await vault.commit(id, await signDigest(digest, connection, { subject, contentType }), purpose);
-  } catch (error) {
-    // A device's clock may be ahead. The statement then gets the log's time, as the recording's own did.
-    if (!isAttestryError(error) || error.code !== "POLICY_CLAIMS") throw error;
-    const { checkpointTime } = await notary.status();
-    if (checkpointTime === undefined) throw error;
-    const issuedAt = Math.floor(Date.parse(checkpointTime) / 1000);
-    await vault.commit(id, await signDigest(digest, connection, { subject, contentType }, issuedAt), purpose);
-  }
+  const claims = { subject: `${statement.subject}.proof`, contentType };
+  const commit: VaultClient["commit"] = (id, signed) =>
+    vault.commit(id, signed, purpose).catch(async (error: unknown) => {
+      // A device's clock may be ahead. The statement then gets the log's time, as the recording's own did.
+      if (!isAttestryError(error) || error.code !== "POLICY_CLAIMS") throw error;
+      const { checkpointTime } = await notary.status();
+      if (checkpointTime === undefined) throw error;
+      const issuedAt = Math.floor(Date.parse(checkpointTime) / 1000);
+      return vault.commit(id, await signDigest(digest, connection, claims, issuedAt), purpose);
+    });
+  const finish = (): Promise<Uint8Array> => signDigest(digest, connection, claims);
+  const storing = { contentType, ...(recordClass && { recordClass }), purpose, finish, waitAfter };
+  const { id } = await storeBytes({ ...vault, commit }, proof, storing);
   const mtime = String(statSync(proofPath, { bigint: true }).mtimeNs);
   journal.save({ server, path: resolve(proofPath), size: proof.length, mtime, id, stored });
 }

@@ -52,6 +52,8 @@ const filesAtOnce = 3;
  * Seconds before each retry. Their sum exceeds both a server's start-up time and the lifetime of a dead writer's lock.
  */
 const patience = [0.25, 0.75, 2, 4, 8, 15, 15, 15, 15] as const;
+const waitPatiently = (error: AttestryError, failures: number): number | undefined =>
+  waitAfter(error, patience[failures - 1]);
 
 /**
  * Notarizes and stores the files. Every file gets one result. Resolves with the error that stopped the run early, if
@@ -95,7 +97,7 @@ async function storeFile(
     parts = await openParts(file.path, onBytes);
     const outcome = await store({ file, parts, options, connection });
     if (outcome.status === "notarized" || outcome.status === "already")
-      await patiently(() => storeSegments(outcome.proofPath, connection, options));
+      await storeSegments(outcome.proofPath, connection, options, waitPatiently);
     return outcome;
   } catch (error) {
     const named = isAttestryError(error) ? error : fileError(error, file.path, "read");
@@ -192,7 +194,7 @@ async function upload(storing: Storing, known: JournalEntry | undefined): Promis
       },
       waitAfter(error, failures) {
         parts.renew();
-        return waitAfter(error, patience[failures - 1]);
+        return waitPatiently(error, failures);
       },
     });
     return { entry: entry as JournalEntry, digest: await parts.finish(), object, isProven };
@@ -238,6 +240,6 @@ async function statementFor(
 function patiently<T>(run: () => Promise<T>): Promise<T> {
   return retry(run, (thrown, failures) => {
     const error = asAttestryError(thrown);
-    return mayPass(error) ? waitAfter(error, patience[failures - 1]) : undefined;
+    return mayPass(error) ? waitPatiently(error, failures) : undefined;
   }).catch((thrown: unknown) => Promise.reject(asAttestryError(thrown)));
 }

@@ -2,7 +2,7 @@
 import { type PauseOptions, retry } from "../async/retry.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import type { VaultObject } from "./api-types.ts";
-import type { UploadState, VaultClient } from "./vault-client.ts";
+import type { NewUpload, UploadState, VaultClient } from "./vault-client.ts";
 
 export interface ContentToStore extends PauseOptions {
   /** What an earlier run has noted: its upload, and the statement if it may have sent one. */
@@ -56,6 +56,18 @@ export function storeContent(
   }
 
   return retry(attempt, (error) => (mayPass(error) ? content.waitAfter(error, ++failures) : undefined), content);
+}
+
+interface BytesToStore extends Omit<NewUpload, "size">, Pick<ContentToStore, "purpose" | "finish" | "waitAfter"> {}
+
+/** Stores content that is in memory, and small enough for one request. A later run cannot resume the upload. */
+export function storeBytes(
+  vault: Pick<VaultClient, "beginUpload" | "upload" | "append" | "commit">,
+  bytes: Uint8Array,
+  { purpose, finish, waitAfter, ...upload }: BytesToStore,
+): Promise<VaultObject> {
+  const begin = (): Promise<string> => vault.beginUpload({ ...upload, size: bytes.length });
+  return storeContent(vault, { purpose, begin, read: async (offset) => bytes.subarray(offset), finish, waitAfter });
 }
 
 function orNothing<T>(asked: Promise<T>): Promise<T | undefined> {
