@@ -2,10 +2,12 @@
  * A device's state until its recordings are proven: their marks and newest signed statements, in one SQLite file beside
  * the content. Commits are durable on return, so a power cut loses at most the current segment.
  */
+
 import { closeSync, fsyncSync, openSync, rmSync, writeSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import { migrateSqlite } from "@attestry/files";
+import { inTransaction, sqliteFaultOf } from "@attestry/files/internal/sqlite";
 
 /** A recording that is not proven yet. */
 export interface Spooled {
@@ -94,23 +96,13 @@ export function openSpool(path: string): Spool {
     hasReserve = false;
   };
   const write = (act: () => void): void => {
-    const tryIt = (): void => {
-      database.exec("BEGIN IMMEDIATE");
-      try {
-        act();
-        database.exec("COMMIT");
-      } catch (error) {
-        if (database.isTransaction) database.exec("ROLLBACK");
-        throw error;
-      }
-    };
     translate(path, () => {
       try {
-        tryIt();
+        inTransaction(database, act);
       } catch (error) {
         if (!hasReserve) throw error;
         freeRoom();
-        tryIt();
+        inTransaction(database, act);
       }
     });
   };
@@ -223,23 +215,19 @@ function fill(path: string): boolean {
   }
 }
 
-// SQLite's primary result codes (https://sqlite.org/rescode.html).
-const busy = 5;
-const damaged = new Set([11, 26]);
-
 function translate<T>(path: string, act: () => T): T {
   try {
     return act();
   } catch (cause) {
     if (cause instanceof AttestryError) throw cause;
     const data = { path };
-    const code = Number((cause as { errcode?: number }).errcode) & 0xff;
-    if (code === busy)
+    const fault = sqliteFaultOf(cause);
+    if (fault === "busy")
       throw new AttestryError("CONFLICT_LOCKED", "Another process records under this name, into this folder.", {
         data,
         cause,
       });
-    if (damaged.has(code)) {
+    if (fault === "damaged") {
       const message = `${path} is damaged. Move it away to continue; it holds the state of unfinished recordings.`;
       throw new AttestryError("FATAL_CORRUPT", message, { data, cause });
     }

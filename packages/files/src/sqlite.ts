@@ -1,4 +1,4 @@
-/** Numbered migrations of SQLite files, for packages that run without the server and cannot use its SQL layer. */
+/** Transactions, locks, errors and numbered migrations of SQLite files, for packages that run without the server and cannot use its SQL layer. */
 import type { DatabaseSync } from "node:sqlite";
 
 /** The number of migrations that the file has had. */
@@ -12,15 +12,49 @@ export function readSqliteVersion(database: DatabaseSync): number {
  * @returns the file's version, which is greater than the number of migrations if a newer program wrote it
  */
 export function migrateSqlite(database: DatabaseSync, migrations: readonly (readonly string[])[]): number {
-  database.exec("BEGIN IMMEDIATE");
-  try {
+  return inTransaction(database, () => {
     const found = readSqliteVersion(database);
     for (const statement of migrations.slice(found).flat()) database.exec(statement);
     if (found < migrations.length) database.exec(`PRAGMA user_version = ${migrations.length}`);
-    database.exec("COMMIT");
     return Math.max(found, migrations.length);
-  } catch (error) {
+  });
+}
+
+/** Commits what `work` writes, or nothing if it throws. */
+export function inTransaction<T>(database: DatabaseSync, work: () => T): T {
+  database.exec("BEGIN IMMEDIATE");
+  try {
+    const result = work();
+    database.exec("COMMIT");
+    return result;
+  } finally {
     if (database.isTransaction) database.exec("ROLLBACK");
+  }
+}
+
+/**
+ * Locks a file against other processes, until the result is closed or the process ends, however it ends. Hold a
+ * reference to it.
+ * @param timeout milliseconds to wait for another holder
+ * @throws SQLite's error, whose fault is `busy` if another has the lock
+ */
+export function lockFile(path: string, timeout = 0): DatabaseSync {
+  const lock = new (process.getBuiltinModule("node:sqlite").DatabaseSync)(path, { timeout }); // loaded late: few commands need it
+  try {
+    lock.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
+    return lock;
+  } catch (error) {
+    lock.close();
     throw error;
   }
+}
+
+type Fault = "busy" | "disk" | "damaged";
+
+/** By SQLite's primary result codes (https://sqlite.org/rescode.html): BUSY, IOERR, FULL, CORRUPT, NOTADB. */
+const faults: Readonly<Record<number, Fault>> = { 5: "busy", 10: "disk", 13: "disk", 11: "damaged", 26: "damaged" };
+
+/** Undefined for any other error. */
+export function sqliteFaultOf(error: unknown): Fault | undefined {
+  return error instanceof Error && "errcode" in error ? faults[Number(error.errcode) & 0xff] : undefined;
 }

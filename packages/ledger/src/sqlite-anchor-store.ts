@@ -2,10 +2,12 @@
  * The embedded `AnchorStore` driver: `anchors.db` in the data folder, a SQLite file (`node:sqlite`, write-ahead log,
  * synchronous=FULL) separate from the log's, so that anchoring and registration never wait for each other.
  */
+
 import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { migrateSqlite, readSqliteVersion } from "@attestry/files";
+import { sqliteFaultOf } from "@attestry/files/internal/sqlite";
 import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind, ListOptions } from "./anchor-store.ts";
 
 /** ASCII "Atsa". It is stored in the file's header, so that another program's database is not mistaken for this one. */
@@ -160,14 +162,13 @@ function toRecord(row: Record<string, unknown>): AnchorRecord {
   };
 }
 
-/** SQLite's errors as ours (result codes: https://www.sqlite.org/rescode.html). */
+/** SQLite's errors as ours. */
 function translate<T>(use: () => T): T {
   try {
     return use();
   } catch (cause) {
     if (isAttestryError(cause)) throw cause;
-    const result = cause instanceof Error && "errcode" in cause ? Number(cause.errcode) & 0xff : 0;
-    const corrupt = result === 11 || result === 26; // CORRUPT, NOTADB
+    const corrupt = sqliteFaultOf(cause) === "damaged";
     const message = corrupt
       ? "The file anchors.db is damaged. Restore it from a backup."
       : "The storage of anchors refused the operation (disk full, or no permission). Registration continues.";

@@ -1,8 +1,9 @@
 /** The monitor's state file, and the lock that keeps two monitors from writing it. */
+
 import { existsSync } from "node:fs";
-import { DatabaseSync } from "node:sqlite";
 import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { MonitorState } from "@attestry/core/monitor";
+import { lockFile, sqliteFaultOf } from "@attestry/files/internal/sqlite";
 import { fileError } from "../errors.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { readText } from "../settings/settings.ts";
@@ -50,11 +51,9 @@ function checksumOf(saved: Saved): string {
  */
 export function lockState(path: string): { close(): void } {
   try {
-    const lock = new DatabaseSync(`${path}.lock`);
-    lock.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
-    return lock;
+    return lockFile(`${path}.lock`);
   } catch (cause) {
-    if ((cause as { errcode?: number }).errcode !== 5) throw fileError(cause, `${path}.lock`, "written");
+    if (sqliteFaultOf(cause) !== "busy") throw fileError(cause, `${path}.lock`, "written");
     throw new AttestryError(
       "CONFLICT_LOCKED",
       `Another monitor is using ${path}. Stop it, or name another file with --state.`,

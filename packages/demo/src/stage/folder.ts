@@ -2,12 +2,14 @@
  * The demo's folder: a notary's data folder with a marker file, so that the demo and a real notary refuse each other's
  * folders.
  */
+
 import { randomBytes } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
+import { openObject, v } from "@attestry/core/internal/schema";
 import { writeAtomicallySync } from "@attestry/files";
+import { lockFile, sqliteFaultOf } from "@attestry/files/internal/sqlite";
 import { createDataFolder } from "@attestry/server/folder";
 
 export interface DemoFolder extends Disposable {
@@ -25,7 +27,6 @@ interface Mark {
 }
 
 const lockName = "attestry-demo.lock";
-const sqliteBusy = 5;
 
 /**
  * Locks the folder. A county that was left unfinished, or made for other chapters, is deleted.
@@ -62,9 +63,8 @@ function notOurs(path: string): AttestryError {
 function readMark(path: string): Mark | undefined {
   if (!existsSync(path)) return undefined;
   try {
-    const { origin, chapters } = JSON.parse(readFileSync(path, "utf8")) as Record<string, unknown>;
-    if (typeof origin === "string" && Array.isArray(chapters)) return { origin, chapters };
-    throw new TypeError("A member is missing.");
+    const mark = openObject({ origin: v.string(), chapters: v.array(v.string()) });
+    return v.parse(mark, JSON.parse(readFileSync(path, "utf8")));
   } catch (cause) {
     throw new AttestryError("USAGE_FILE", `${path} is damaged. Name a new folder: --data DIR.`, { cause });
   }
@@ -75,14 +75,10 @@ function readMark(path: string): Mark | undefined {
  * with the process.
  */
 function lock(folder: string): Disposable {
-  let db: DatabaseSync | undefined;
   try {
-    db = new DatabaseSync(join(folder, lockName));
-    db.exec("BEGIN EXCLUSIVE");
-    return db;
+    return lockFile(join(folder, lockName));
   } catch (cause) {
-    db?.close();
-    if ((cause as { errcode?: number }).errcode !== sqliteBusy)
+    if (sqliteFaultOf(cause) !== "busy")
       throw new AttestryError("USAGE_FILE", `${folder} cannot be written. Name another: --data DIR.`, { cause });
     const message = `A demo is already running in ${folder}. Open the address that it printed, stop it with Ctrl-C, or name another folder: --data DIR.`;
     throw new AttestryError("CONFLICT_LOCKED", message, { cause });

@@ -2,11 +2,14 @@
  * A guard's folder and its SQLite database. The database is not trusted: its content is used only after its hashes
  * have been checked against the guard's newest statement in the log.
  */
+
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
-import { makeFolder } from "@attestry/files";
+import { hasCode } from "@attestry/core/internal/fallback";
+import { makeFolder, readSqliteVersion } from "@attestry/files";
+import { lockFile, sqliteFaultOf } from "@attestry/files/internal/sqlite";
 import { checkName, type Settings } from "../settings.ts";
 
 export interface State {
@@ -64,7 +67,7 @@ export function openState(folder: string): State {
   try {
     db.exec(`PRAGMA page_size = 16384; PRAGMA journal_mode = WAL; PRAGMA synchronous = EXTRA; PRAGMA fullfsync = ON;
       PRAGMA secure_delete = FAST; PRAGMA journal_size_limit = 16777216; PRAGMA cache_size = -8192; PRAGMA temp_store = MEMORY`);
-    const version = db.prepare("PRAGMA user_version").get()?.["user_version"];
+    const version = readSqliteVersion(db);
     if (version === 0) db.exec(`BEGIN IMMEDIATE; ${schema} COMMIT`);
     else if (version !== 1) throw new AttestryError("FATAL_VERSION");
   } catch (error) {
@@ -90,12 +93,7 @@ export function openState(folder: string): State {
   };
 }
 
-/** SQLite's primary result codes. */
-const [busy, ioError, corrupt, full, notADatabase] = [5, 10, 11, 13, 26];
-
-function isBusy(error: unknown): boolean {
-  return (((error as { errcode?: number }).errcode ?? 0) & 255) === busy;
-}
+const isBusy = (error: unknown): boolean => sqliteFaultOf(error) === "busy";
 
 function scanning(): AttestryError {
   return new AttestryError("CONFLICT_LOCKED", "Another process is scanning for this guard. Wait until it is done.");
@@ -116,9 +114,9 @@ export function useJournal({ db }: State, mode: "WAL" | "DELETE"): void {
 
 /** Turns a failure of the guard's own storage into an error that says what to do. */
 function translate(cause: unknown, folder: string): unknown {
-  const { errcode = 0, code } = cause as { errcode?: number; code?: string };
-  if ([corrupt, notADatabase].includes(errcode & 255)) return damaged("state.db is damaged");
-  if (![ioError, full].includes(errcode & 255) && code !== "ENOSPC" && code !== "EDQUOT") return cause;
+  const fault = sqliteFaultOf(cause);
+  if (fault === "damaged") return damaged("state.db is damaged");
+  if (fault !== "disk" && !hasCode("ENOSPC", "EDQUOT")(cause)) return cause;
   const message = `${folder} cannot be written: its disk is full, or fails. Make room; nothing was lost.`;
   return new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
 }
@@ -126,18 +124,14 @@ function translate(cause: unknown, folder: string): unknown {
 /** Runs `work` while no other process changes this guard. The system frees the lock when a process dies. */
 export async function withLock<T>(folder: string, work: () => Promise<T>): Promise<T> {
   makeFolder(folder, 0o700);
-  const lock = new DatabaseSync(join(folder, "lock"), { timeout: 5000 });
+  let lock: DatabaseSync | undefined;
   try {
-    try {
-      lock.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
-    } catch (cause) {
-      throw isBusy(cause) ? scanning() : cause;
-    }
+    lock = lockFile(join(folder, "lock"), 5000);
     return await work();
   } catch (cause) {
-    throw translate(cause, folder);
+    throw lock === undefined && isBusy(cause) ? scanning() : translate(cause, folder);
   } finally {
-    lock.close();
+    lock?.close();
   }
 }
 

@@ -2,8 +2,10 @@
  * The vouchers that no change has used yet. They have a database of their own, so that a running scan does not block
  * the application that sends them.
  */
+
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { inTransaction } from "@attestry/files/internal/sqlite";
 import type { Voucher } from "./voucher.ts";
 
 export interface Inbox {
@@ -25,24 +27,15 @@ export function openInbox(folder: string): Inbox {
   const insert = db.prepare("INSERT INTO vouchers VALUES (NULL, ?, ?, ?, ?)");
   const select = db.prepare("SELECT id, voucher FROM vouchers WHERE tbl = ? AND key = ? ORDER BY id");
   const drop = db.prepare("DELETE FROM vouchers WHERE id = ?");
-  function atomically(work: () => void): void {
-    db.exec("BEGIN IMMEDIATE");
-    try {
-      work();
-      db.exec("COMMIT");
-    } finally {
-      if (db.isTransaction) db.exec("ROLLBACK");
-    }
-  }
   return {
     add: (vouchers) =>
-      atomically(() => {
+      inTransaction(db, () => {
         for (const voucher of vouchers) insert.run(voucher.table, voucher.key, Date.now(), JSON.stringify(voucher));
       }),
     about: (table, key) =>
       select.all(table, key).map(({ id, voucher }) => ({ id: id as number, voucher: JSON.parse(voucher as string) })),
     remove: (ids, before) =>
-      atomically(() => {
+      inTransaction(db, () => {
         for (const id of ids) drop.run(id);
         db.prepare("DELETE FROM vouchers WHERE received < ?").run(before);
       }),
