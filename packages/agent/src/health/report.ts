@@ -1,20 +1,28 @@
 /** Reports the recorder's status to the notary every minute, for its list of devices. */
 
+import { isAttestryError } from "@attestry/core";
 import { createDeviceClient, type DeviceReport } from "@attestry/core/client";
 import { every } from "@attestry/core/internal/every";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { RecorderHealth } from "./health.ts";
 
 const period = 60_000;
 
-/** Reports now, and goes on until `stop` aborts. Delivery is best effort. */
+/**
+ * Reports now, and goes on until `stop` aborts. A report that is lost in an outage is not sent again.
+ * @param onRefused gets any other failure, unless it repeats the one before
+ */
 export function reportHealth(
   connection: { readonly url: string; readonly token: string },
   look: () => RecorderHealth,
   stop: AbortSignal,
+  onRefused: (error: unknown) => void = () => {},
 ): Promise<void> {
   const devices = createDeviceClient(connection);
-  const report = (): Promise<void> => devices.report(summaryOf(look())).catch(() => {}); // harmless: tried again
-  return every("reporting the status", period, report, { signal: stop }).run();
+  const isOutage = (error: unknown): boolean => isAttestryError(error) && error.facts.retry;
+  const report = (): Promise<void> => devices.report(summaryOf(look())).catch(fallbackIf(isOutage, undefined));
+  const logger = { warn: ({ err }: { err: unknown }) => onRefused(err) };
+  return every("reporting the status", period, report, { signal: stop, logger }).run();
 }
 
 function summaryOf({ problems, sources, uploads, disk }: RecorderHealth): DeviceReport {

@@ -21,7 +21,7 @@ import {
 import type { AttestryError } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
 import { every } from "@attestry/core/internal/every";
-import { pause } from "@attestry/core/retry";
+import { pause, retry } from "@attestry/core/retry";
 import { renameFileSync } from "@attestry/files";
 import type { ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
@@ -94,7 +94,11 @@ export async function runRecorder(
     const look = (): RecorderHealth => readHealth({ folder: settings.out, running, uploads, ...connection });
     if (settings.health !== undefined) page = await serveHealth(settings.health, look);
     if (page !== undefined) output.note(`Recorder status: ${page.url}`);
-    if (target.own !== undefined) void reportHealth({ url: target.server, token: target.own }, look, stop);
+    const onRefused = (error: unknown): void =>
+      output.note(
+        `The notary's list of devices does not get this recorder's status: ${plain(asAttestryError(error).message)}`,
+      );
+    if (target.own !== undefined) void reportHealth({ url: target.server, token: target.own }, look, stop, onRefused);
     const waking = every("looking for uploads", 1000, () => uploads?.wake(), { ref: true });
     try {
       await Promise.all(
@@ -169,15 +173,14 @@ async function recordOne(
   const resuming = device.resume();
   resuming.catch(() => {}); // harmless: awaited elsewhere
   if (source === undefined || !comesOnce(source)) await resuming;
-  while (source !== undefined && !stop.aborted) {
-    try {
-      await recordSource(source, { ...running, ...events, folder: out, resumed, stop, mqtt });
-      break;
-    } catch (error) {
-      if (!isService) throw error;
-      onTrouble(asAttestryError(error).message.replace(/\.$/, ""));
-      await pause(retryDelay, { signal: stop });
-    }
+  const waitAfter = (error: unknown): number => {
+    onTrouble(asAttestryError(error).message.replace(/\.$/, ""));
+    return retryDelay;
+  };
+  if (source !== undefined && !stop.aborted) {
+    const record = () => recordSource(source, { ...running, ...events, folder: out, resumed, stop, mqtt });
+    // harmless: reported; a service gives up only when it is stopped
+    await (isService ? retry(record, waitAfter, { signal: stop }).catch(() => {}) : record());
   }
   await resuming;
 }
