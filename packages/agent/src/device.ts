@@ -3,27 +3,23 @@
  * writes their proofs. It also ends the recordings that an earlier run left open.
  */
 
-import { existsSync, readFileSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import {
   type AttestryError,
   type EndReason,
-  equalBytes,
   isAttestryError,
   type Mark,
-  parseProofFile,
   parseStatement,
   type QuotedCheckpoint,
 } from "@attestry/core";
 import { encodeFileSubject, parseFileSubject } from "@attestry/core/file-subject";
 import { every } from "@attestry/core/internal/every";
-import { ifValid } from "@attestry/core/internal/fallback";
-import { isSidecar } from "@attestry/core/internal/sidecars";
 import { makeFolder } from "@attestry/files";
 import { openEvidenceStore } from "./attest/evidence-store.ts";
 import type { Attester } from "./attester.ts";
 import type { Piece, SegmentSize } from "./cutter.ts";
+import { fileNameOf, freePath, proofPathFor, proofPathOf } from "./paths.ts";
 import { type Clock, openRecorder, type Recorder, type RecorderOptions } from "./recorder.ts";
 import { createRegistrar, type NotaryConnection } from "./registrar.ts";
 import { resume } from "./resume.ts";
@@ -116,8 +112,7 @@ export function openDevice(options: DeviceOptions): Device {
   const onMark = (mark: Mark): void => tally.onMark(mark);
 
   function conclude(head: Head, proof: Uint8Array | undefined): void {
-    const { file = fileNameOf(head.path), version = 1 } = parseFileSubject(head.subject) ?? {};
-    const proofPath = proofPathOf(folder, file, version > 1 && isSidecar(file) ? placeOf(folder, file, head) : version);
+    const proofPath = proofPathFor(folder, head);
     const marks = spool.marks(head.id);
     if (marks.length === 0) return; // the file was recorded again meanwhile
     const whole = recordingProof(
@@ -170,7 +165,7 @@ export function openDevice(options: DeviceOptions): Device {
     const time = Math.max(0, Math.round(clock.now()));
     // After a power cut, a path may be in the spool although its file was never created.
     const taken = new Set(spool.list().map((one) => one.path));
-    const ownPath = path === undefined ? freePath(folder, `${name}-${compactTime(time)}`, extension, taken) : undefined;
+    const ownPath = path === undefined ? freePath(folder, name, time, extension, taken) : undefined;
     const content = path ?? (ownPath as string);
     const file = source.name ?? fileNameOf(content);
     const subject = path === undefined ? file : encodeFileSubject({ device: name, file, version });
@@ -267,45 +262,10 @@ export function openDevice(options: DeviceOptions): Device {
   };
 }
 
-/** The first content under a name has FILE.proof, the next FILE.proof.1, and so on. */
-export function proofPathOf(folder: string, file: string, version: number): string {
-  return `${join(folder, file)}.proof${version === 1 ? "" : `.${version - 1}`}`;
-}
-
-/** A sidecar has its recording's version, so its proofs are counted by themselves. */
-function placeOf(folder: string, file: string, { statement }: Head): number {
-  const { subject, digest } = parseStatement(statement);
-  for (let number = 1; ; number++) {
-    const path = proofPathOf(folder, file, number);
-    if (!existsSync(path)) return number;
-    const other = ifValid(() => parseProofFile(readFileSync(path)))?.statement;
-    if (other?.subject === subject && equalBytes(other.digest, digest)) return number;
-  }
-}
-
-function fileNameOf(path: string): string {
-  return path.split(/[\\/]/).at(-1) ?? path;
-}
-
 /** Splits a piece so that no part makes more than a few segments. */
 function* partsOf(piece: Piece, { unit, size }: SegmentSize): Generator<Piece> {
   const length = unit === "bytes" ? 8 * size : piece.bytes.length;
   if (piece.bytes.length <= length) return yield piece;
   for (let at = 0; at < piece.bytes.length; at += length)
     yield { ...piece, bytes: piece.bytes.subarray(at, at + length) };
-}
-
-/** Formats a time like 20261218T164400Z. */
-function compactTime(milliseconds: number): string {
-  const date = new Date(milliseconds);
-  const text = Number.isNaN(date.getTime()) ? "" : date.toISOString();
-  return text.replace(/\.\d+|[-:]/g, "");
-}
-
-/** An unused path. A clock that was set back would otherwise produce an existing name. */
-function freePath(folder: string, name: string, extension: string, taken: ReadonlySet<string>): string {
-  for (let number = 1; ; number++) {
-    const path = join(folder, `${name}${number === 1 ? "" : `-${number}`}${extension}`);
-    if (!taken.has(path) && !existsSync(path) && !existsSync(`${path}.proof`)) return path;
-  }
 }

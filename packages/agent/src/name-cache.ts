@@ -1,13 +1,15 @@
 /** Caches the name that the recorder's key is enrolled under, so that the recorder can start while offline. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { ifValidJson, openObject, v } from "@attestry/core/internal/schema";
 import { writeAtomicallySync } from "@attestry/files";
 
 /** @param data the data folder */
 export function cachedName(data: string, server: string): string | undefined {
   try {
-    const { server: of, issuer } = JSON.parse(readFileSync(cachePath(data), "utf8")) as Record<string, unknown>;
-    return of === server && typeof issuer === "string" ? issuer : undefined;
+    const cached = openObject({ server: v.literal(server), issuer: v.string() });
+    return ifValidJson(readFileSync(cachePath(data), "utf8"), cached)?.issuer;
   } catch {
     return undefined; // harmless: cache
   }

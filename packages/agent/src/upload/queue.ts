@@ -7,7 +7,7 @@ import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { outbox } from "@attestry/core/internal/outbox";
-import { backOff, pause } from "@attestry/core/retry";
+import { backOff } from "@attestry/core/retry";
 import type { Upload } from "../spool.ts";
 
 /** The part of a device that uploads need. */
@@ -32,13 +32,13 @@ export interface UploadTarget {
 }
 
 export interface Uploads {
-  /** Continues with the uploads that are ready. */
+  /** Continues with the uploads that are ready, unless a source is behind. */
   wake(): void;
   /** Deletes the local file of the oldest uploaded recording, but not its proof. False if there is none. */
   drop(): boolean;
   /** Pending uploads. */
   waiting(): { readonly recordings: number; readonly bytes: number };
-  /** Resolves when `stop` has ended the uploads, or when every remaining upload is waiting for a retry or for its missing file. */
+  /** Resolves when `stop` has ended the uploads, or when every remaining upload waits for a retry, its missing file or a source that is behind. */
   settle(): Promise<void>;
 }
 
@@ -56,7 +56,6 @@ type Due = { readonly source: UploadSource; readonly upload: Upload };
 
 /** Milliseconds until a failed upload is retried; doubled each time. */
 const [firstWait, longestWait] = [60_000, 24 * 3600_000];
-const pollInterval = 500;
 
 export function openUploads(options: UploadsOptions): Uploads {
   const { folder, target, sources, stop, onStored, onDropped, onProblem } = options;
@@ -85,8 +84,8 @@ export function openUploads(options: UploadsOptions): Uploads {
   }
 
   /** Round-robin over the sources, so that a busy one does not starve the others. */
-  async function* take(): AsyncGenerator<Due> {
-    while (!stop.aborted && sources.some((source) => source.isBehind())) await pause(pollInterval, { signal: stop });
+  function* take(): Generator<Due> {
+    if (sources.some((source) => source.isBehind())) return;
     const now = performance.now();
     for (const [at] of sources.entries()) {
       const source = sources[(position + at) % sources.length] as UploadSource;

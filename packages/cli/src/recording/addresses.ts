@@ -3,7 +3,8 @@
 import { extname } from "node:path";
 import { fetchFeed, kindOf, openStream, type Piece, parseTopics, peek, readTopics, type Topics } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
-import { backOff, pause } from "@attestry/core/retry";
+import { repeat } from "@attestry/core/internal/every";
+import { backOff } from "@attestry/core/retry";
 import { mediaType } from "../files/media-type.ts";
 import { plain } from "../terminal/output.ts";
 import { fragmentsOf, type Recording } from "./recording.ts";
@@ -38,7 +39,8 @@ const endless = /^(rtsps?|rtmps?|rtp|srt|udp):/i;
 async function recordStream(address: string, recording: Recording): Promise<void> {
   const { device, segment, longest, isApart, stop, onTrouble } = recording;
   const length = segment.unit === "seconds" ? segment.size / 1000 : 2;
-  for (let failures = 0; !stop.aborted; failures++) {
+  let failures = 0;
+  await repeat(async () => {
     const { output: stream, ended } = await openStream(address, length, stop, isApart);
     const { head, pieces } = await peek(stream, stop);
     if (head.length > 0) {
@@ -48,10 +50,10 @@ async function recordStream(address: string, recording: Recording): Promise<void
       failures = 0;
     }
     const why = await ended;
-    if (stop.aborted || (why === undefined && !endless.test(address))) return;
+    if (stop.aborted || (why === undefined && !endless.test(address))) return undefined;
     onTrouble(`the stream was interrupted: ${plain(why ?? "the camera ended it")}`);
-    await pause(backOff(failures + 1, firstWait, longestWait), { signal: stop });
-  }
+    return backOff(++failures, firstWait, longestWait);
+  }, stop);
 }
 
 /**

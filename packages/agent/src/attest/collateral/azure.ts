@@ -2,18 +2,25 @@
  * Fetches the quote and certificates for an Azure confidential machine's hardware report from its instance metadata
  * service (the requests are those of kinvolk/azure-cvm-tooling).
  */
+
 import { encodeBase64Url, encodePemCertificates, encodeUtf8, parsePemCertificates } from "@attestry/core";
 import { appraiseEither } from "@attestry/core/evidence";
+import { openObject, v } from "@attestry/core/internal/schema";
+import { askJson } from "../ask-json.ts";
 import { type Sources, unavailable } from "../reading.ts";
 
 /** TDREPORT_STRUCT, at the start of the hardware report. */
 const tdReportLength = 1024;
 
+const asking = { headers: { Metadata: "true" }, timeout: 10_000 };
+const quoted = openObject({ quote: v.string() });
+const certification = openObject({ vcekCert: v.string(), certificateChain: v.string() });
+
 /** Only Azure's host can turn a TDX report into a quote. @throws UNAVAILABLE_EVIDENCE */
 export async function hostQuote(report: Uint8Array, { metadata }: Sources): Promise<Uint8Array> {
   try {
     const body = { report: encodeBase64Url(report.subarray(0, tdReportLength)) };
-    const { quote } = (await ask(`${metadata}/acc/tdquote`, body)) as { quote: string };
+    const { quote } = await askJson(`${metadata}/acc/tdquote`, quoted, { ...asking, body });
     return new Uint8Array(Buffer.from(quote, "base64"));
   } catch (cause) {
     throw unavailable(`Azure's metadata service gives no TDX quote: ${(cause as Error).message}.`, cause);
@@ -27,8 +34,8 @@ export async function hostQuote(report: Uint8Array, { metadata }: Sources): Prom
 export async function hostCertificates(report: Uint8Array, sources: Sources): Promise<Uint8Array | undefined> {
   if (!sources.asksMetadataFirst) return undefined;
   try {
-    const answer = await ask(`${sources.metadata}/metadata/THIM/amd/certification`);
-    const { vcekCert, certificateChain } = answer as { vcekCert: string; certificateChain: string };
+    const url = `${sources.metadata}/metadata/THIM/amd/certification`;
+    const { vcekCert, certificateChain } = await askJson(url, certification, asking);
     const certificates = encodeUtf8(
       encodePemCertificates([vcekCert, certificateChain].flatMap((pem) => parsePemCertificates(pem))),
     );
@@ -38,16 +45,4 @@ export async function hostCertificates(report: Uint8Array, sources: Sources): Pr
   } catch {
     return undefined; // harmless: tried again; AMD's own service is asked instead
   }
-}
-
-async function ask(url: string, body?: object): Promise<unknown> {
-  const response = await fetch(url, {
-    headers: { Metadata: "true", "content-type": "application/json" },
-    ...(body !== undefined && { method: "POST", body: JSON.stringify(body) }),
-    signal: AbortSignal.timeout(10_000),
-    redirect: "error",
-  });
-  const answer = await response.text();
-  if (!response.ok) throw new Error(`status ${response.status}`);
-  return JSON.parse(answer);
 }

@@ -6,7 +6,8 @@
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { pause } from "@attestry/core/retry";
+import { openObject, v } from "@attestry/core/internal/schema";
+import { retry } from "@attestry/core/retry";
 import { writeAtomicallySync } from "@attestry/files";
 import type { Stage } from "../../attester.ts";
 import { type Fetch, type Fetched, type FetchOptions, unavailable } from "../reading.ts";
@@ -78,21 +79,24 @@ export function openCollateralCache(folder: string | undefined): (stage: Stage) 
 }
 
 /** Fetches the URL, and obeys Retry-After (RFC 9110 §10.2.3). @param waits how often to wait for a busy server */
-async function fetchPolitely(url: string, header: string, holds: Holds, waits: number): Promise<Fetched> {
-  for (let left = waits; ; ) {
-    const wait = holds.asked - performance.now();
-    if (wait > 0 && (left-- <= 0 || wait > longestWait)) throw new Error("status 429, it asks to wait");
-    if (wait > 0) await pause(Math.ceil(wait) + 1);
+function fetchPolitely(url: string, header: string, holds: Holds, waits: number): Promise<Fetched> {
+  const busy = new Error("status 429, it asks to wait");
+  async function attempt(): Promise<Fetched> {
+    if (performance.now() < holds.asked) throw busy;
     const response = await fetch(url, { signal: AbortSignal.timeout(timeout), redirect: "error" });
     const bytes = new Uint8Array(await response.arrayBuffer());
     if (response.status === 429) {
       holds.asked = performance.now() + waitOf(response.headers.get("retry-after") ?? "");
-      continue;
+      throw busy;
     }
     if (!response.ok) throw new Error(`status ${response.status}`);
     if (bytes.length > maxBytes) throw new Error("the response is too long");
     return { bytes, header: header === "" ? "" : decodeURIComponent(response.headers.get(header) ?? "") };
   }
+  return retry(attempt, (error, failures) => {
+    const wait = holds.asked - performance.now();
+    return error === busy && failures <= waits && wait <= longestWait ? Math.ceil(wait) + 1 : undefined;
+  });
 }
 
 /** Converts a Retry-After header (seconds or a date) to a wait in milliseconds, from 100 up to `retryDelay`. */
@@ -101,6 +105,7 @@ function waitOf(retryAfter: string): number {
   return Number.isNaN(wait) ? usualWait : Math.min(Math.max(wait, 100), retryDelay);
 }
 
+const cacheFile = openObject({ bytes: v.string(), header: v.string() });
 type Cached = Fetched & { readonly time: number };
 
 function isYoung(cached: Cached | undefined): boolean {
@@ -109,7 +114,7 @@ function isYoung(cached: Cached | undefined): boolean {
 
 function read(path: string, parse: FetchOptions["fixed"]): Cached | undefined {
   try {
-    const { bytes, header } = JSON.parse(readFileSync(path, "utf8")) as { bytes: string; header: string };
+    const { bytes, header } = v.parse(cacheFile, JSON.parse(readFileSync(path, "utf8")));
     const decoded = new Uint8Array(Buffer.from(bytes, "base64"));
     parse?.(decoded);
     return { bytes: decoded, header, time: statSync(path).mtimeMs };

@@ -1,6 +1,8 @@
 /** Intel's collateral for a quote, from its Provisioning Certification Service (version 4) or a cache of it (PCCS). */
+
 import { decodeUtf8, encodeUtf8 } from "@attestry/core";
 import { collateralParts, machineOf, parseMakerChain, parseQuote } from "@attestry/core/evidence";
+import { anyObject, ifValidJson, openObject, v } from "@attestry/core/internal/schema";
 import { type AttestContext, type Fetched, type Parts, unavailable } from "../reading.ts";
 
 /** @throws UNAVAILABLE_EVIDENCE if any part of the collateral cannot be fetched */
@@ -37,9 +39,9 @@ export async function intelCollateral(quote: Uint8Array, { fetch, sources }: Att
  */
 function signedMember({ bytes }: Fetched, name: string): { readonly text: Uint8Array; readonly signature: Uint8Array } {
   const answer = decodeUtf8(bytes);
-  const { [name]: member, signature } = JSON.parse(answer) as Record<string, unknown>;
-  const text = JSON.stringify(member);
-  if (typeof signature !== "string" || text === undefined || !answer.includes(text))
+  const signature = ifValidJson(answer, openObject({ signature: v.string() }))?.signature;
+  const text = JSON.stringify(ifValidJson(answer, anyObject)?.[name]);
+  if (signature === undefined || text === undefined || !answer.includes(text))
     throw unavailable(`Intel's service returned no ${name} in its signed form.`);
   return { text: encodeUtf8(text), signature: new Uint8Array(Buffer.from(signature, "hex")) };
 }

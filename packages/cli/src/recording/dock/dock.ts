@@ -3,13 +3,14 @@
  * never replaced. New content under a known name is signed as a further recording, unless it is an edit of the signed
  * content: that raises an alarm.
  */
+
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { isAppendOnly, proofPathOf } from "@attestry/agent";
 import { isAttestryError } from "@attestry/core";
 import { canBeSigned, encodeFileSubject } from "@attestry/core/file-subject";
+import { repeat } from "@attestry/core/internal/every";
 import { namesBeside } from "@attestry/core/internal/sidecars";
-import { pause } from "@attestry/core/retry";
 import { fileError } from "../../errors.ts";
 import { plain } from "../../terminal/output.ts";
 import { readHead, signFile } from "../files.ts";
@@ -52,7 +53,7 @@ export async function recordFolder(folder: string, recording: Recording): Promis
   };
   const hasProof = ({ file }: Seen): number => Number(existsSync(proofPathOf(recording.folder, file.name, 1)));
 
-  while (!stop.aborted) {
+  await repeat(async () => {
     const began = performance.now();
     const scan = await scanFolder(folder, resolve(recording.folder)).catch((error: unknown) => {
       throw fileError(error, folder, "recorded");
@@ -72,8 +73,8 @@ export async function recordFolder(folder: string, recording: Recording): Promis
       if (hasWorked) report();
       if (stop.aborted || (hasWorked && performance.now() - began > interval)) break;
     }
-    await pause(began + interval - performance.now(), { signal: stop });
-  }
+    return began + interval - performance.now();
+  }, stop);
 }
 
 function seenAgain(file: DockedFile, before: Seen | undefined): Seen {

@@ -1,0 +1,25 @@
+/** One request to a service of Azure that answers with JSON. */
+import { ifValidJson, type Schema } from "@attestry/core/internal/schema";
+
+interface Asking {
+  /** Milliseconds. */
+  readonly timeout: number;
+  /** Makes the request a POST. */
+  readonly body?: object | undefined;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** @throws an Error whose message is a clause for the caller's own */
+export async function askJson<T>(url: string, schema: Schema<T>, { timeout, body, headers }: Asking): Promise<T> {
+  const response = await fetch(url, {
+    headers: { "content-type": "application/json", ...headers },
+    ...(body !== undefined && { method: "POST", body: JSON.stringify(body) }),
+    signal: AbortSignal.timeout(timeout),
+    redirect: "error",
+  });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`status ${response.status} ${text.slice(0, 200)}`.trim());
+  const answer = ifValidJson(text, schema);
+  if (answer === undefined) throw new Error("its answer has an unknown form");
+  return answer;
+}
