@@ -1,6 +1,8 @@
 /** Makes the proof of a row. Its values come from the source, or from the guard if it keeps them. */
+
 import { AttestryError } from "@attestry/core";
 import type { NotaryClient, VaultClient } from "@attestry/core/client";
+import { ifValidJson, v } from "@attestry/core/internal/schema";
 import { encodeRowProof, type ShownRow, type TableDescription } from "@attestry/core/row";
 import { findPinned } from "./catalogue/names.ts";
 import { answersTo, type Pinned, readCatalogue } from "./catalogue/pinned.ts";
@@ -133,13 +135,7 @@ function parseKey(state: State, text: string, table: TableDescription): { text: 
 }
 
 function parseValues(text: string, { name, key }: TableDescription): Row {
-  let values: unknown;
-  try {
-    values = JSON.parse(text);
-  } catch {
-    values = text.split(","); // harmless: probe
-  }
-  if (Array.isArray(values) && values.length === key.length)
-    return values.map((one) => (one === null ? null : String(one)));
+  const values = ifValidJson(text, v.array(v.unknown())) ?? text.split(",");
+  if (values.length === key.length) return values.map((one) => (one === null ? null : String(one)));
   throw usage(`The key of ${name} is ${key.join(",")}. Give a value for each, with commas or as a JSON array.`);
 }

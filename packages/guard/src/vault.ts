@@ -2,6 +2,7 @@
  * Earlier values in the notary's vault (docs/guard-reference.md). Each version of a row is an object of its own, so that it
  * can be held or erased alone. The state keeps the object's hash in place of the values.
  */
+
 import { createHmac } from "node:crypto";
 import {
   AttestryError,
@@ -13,16 +14,26 @@ import {
   signStatement,
 } from "@attestry/core";
 import type { VaultClient, VaultObject } from "@attestry/core/client";
+import { object, parseSettings, v } from "@attestry/core/internal/schema";
+import { storeBytes } from "@attestry/core/internal/store";
 import { guardSubject, type TableDescription } from "@attestry/core/row";
 import type { Issuer } from "./log.ts";
 import { usage } from "./settings.ts";
 import type { Row } from "./sources/source.ts";
 import { keyHasher, mapValueOf, viewOf } from "./state/cells.ts";
 import { readScan } from "./state/scans.ts";
-import { type State, withLock } from "./state/state.ts";
+import { damaged, type State, withLock } from "./state/state.ts";
 
 /** The content of the column `kept`: the row's values, the hash of their object in the vault, or an erasure marker. */
-type Kept = Row | { readonly vault: string } | { readonly erased: true };
+const keptForms = v.union([
+  v.array(v.nullable(v.string())),
+  object({ vault: v.string() }),
+  object({ erased: v.literal(true) }),
+]);
+
+function parseKept(text: string): v.InferOutput<typeof keptForms> {
+  return parseSettings(text, keptForms, () => damaged("a row's earlier values cannot be read"));
+}
 
 /** A version that is no longer current. It was valid for the scans from `since` up to, but not including, `until`. */
 interface Earlier {
@@ -53,10 +64,13 @@ export async function moveToVault(state: State, issuer: Issuer, signal?: AbortSi
     const subject = `${guardSubject(name)}/${encodeHex(digest).slice(0, 16)}`;
     const claims = { issuer: issuer.issuer, subject, digest, contentType, issuedAt: Math.floor(Date.now() / 1000) };
     const statement = await signStatement(claims, issuer.signer, { ...(issuer.chain && { chain: issuer.chain }) });
-    const vault = issuer.vault();
-    const upload = await vault.beginUpload({ size: content.length, contentType, recordClass: recordClass as string });
-    await vault.append(upload, 0, content);
-    await vault.commit(upload, statement, `earlier values of the guard ${name}`);
+    await storeBytes(issuer.vault(), content, {
+      contentType,
+      recordClass: recordClass as string,
+      purpose: `earlier values of the guard ${name}`,
+      finish: async () => statement,
+      waitAfter: () => undefined, // the next scan tries again
+    });
     update.run(JSON.stringify({ vault: encodeHex(digest) }), version.tbl, version.key, version.since);
   }
   for (let versions = next.all(); versions.length > 0 && !signal?.aborted; versions = next.all()) {
@@ -84,7 +98,7 @@ function contentOf(state: State, { name: table, text: key, since, until, cells, 
  * @throws POLICY_ERASED, and the vault's refusal
  */
 export async function readKept(text: string, vault: () => VaultClient, purpose: string): Promise<Row> {
-  const kept: Kept = JSON.parse(text);
+  const kept = parseKept(text);
   const erased = new AttestryError("POLICY_ERASED", "The values that this row had at that scan were erased by order.");
   if ("erased" in kept) throw erased;
   if (!("vault" in kept)) return kept;
@@ -127,7 +141,7 @@ export function eraseEarlier(state: State, vault: () => VaultClient, erasure: Er
     const versions = findVersions(state, erasure);
     const objects: VaultObject[] = [];
     for (const { kept: text } of versions) {
-      const kept: Kept | null = JSON.parse(text ?? "null");
+      const kept = text === null ? null : parseKept(text);
       if (kept !== null && "vault" in kept)
         objects.push(...(await vault().find({ hash: decodeHex(kept.vault), state: "whole" })).objects);
       const { name, vault: recordClass } = state.settings();

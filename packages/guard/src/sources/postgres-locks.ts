@@ -3,11 +3,10 @@
  * rewritten after the snapshot would look empty (PostgreSQL's manual, §13.6). It does not wait for one lock while it
  * holds another, since that could end the application's transaction as a deadlock.
  */
-import { setTimeout as sleep } from "node:timers/promises";
 import type { AttestryError } from "@attestry/core";
 import { usage } from "../settings.ts";
 import { attempt, type Session, sqlStateOf } from "./postgres-session.ts";
-import { type Choose, isTableFault, quoteName, type Relation, tableFault, unreadable } from "./source.ts";
+import { type Choose, isTableFault, quoteName, type Relation, tableFault, whenSteady } from "./source.ts";
 
 export interface Listed extends Relation {
   readonly id: string;
@@ -30,10 +29,12 @@ export const withTree = `WITH RECURSIVE tree(root, id) AS (
 const patience = 5000;
 
 /** Leaves the session in a transaction that has its snapshot. @returns the chosen tables, with a fault if they have one */
-export async function beginSnapshot(session: Session, choose: Choose): Promise<readonly Listed[]> {
+export function beginSnapshot(session: Session, choose: Choose): Promise<readonly Listed[]> {
   const pick = async (): Promise<readonly Listed[]> => choose(await list(session)) as readonly Listed[];
-  for (const start = performance.now(); ; await sleep(100)) {
-    const waited = performance.now() - start;
+  const start = performance.now();
+  let waited = 0;
+  async function begin(): Promise<readonly Listed[] | undefined> {
+    waited = performance.now() - start;
     const chosen = await pick();
     await checkRoom(session, chosen);
     await session.begin();
@@ -41,8 +42,9 @@ export async function beginSnapshot(session: Session, choose: Choose): Promise<r
     const isAsListed = locked !== undefined && JSON.stringify(await pick()) === JSON.stringify(chosen);
     if (isAsListed && !(await isRewritten(session, locked))) return locked;
     await session.end();
-    if (waited > 2 * patience) throw unreadable("its tables are being altered all the time. Try again later.");
+    return undefined;
   }
+  return whenSteady(begin, () => waited <= 2 * patience, "its tables are being altered all the time. Try again later.");
 }
 
 async function list(session: Session): Promise<Listed[]> {

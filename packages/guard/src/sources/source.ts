@@ -3,8 +3,10 @@
  * whose format depends on no setting of the database. A driver only lists and describes what is there; which table is
  * which, and what changed, is decided in `catalogue/`. `test-kit/snapshot-contract.ts` tests every driver.
  */
+
 import { isUtf8 } from "node:buffer";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { retry } from "@attestry/core/retry";
 import type { Column } from "@attestry/core/row";
 
 /** A value for each column that was asked for, in that order. */
@@ -158,4 +160,20 @@ export function lengthOf(row: Row): number {
   let length = 0;
   for (const value of row) length += 8 + (value?.length ?? 0);
   return length;
+}
+
+/**
+ * Repeats a reading ten times a second while it gives undefined, because the source changed meanwhile.
+ * @throws `unreadable(why)` when it may not be repeated; the reading's errors
+ */
+export function whenSteady<T>(
+  read: () => Promise<T | undefined>,
+  mayRepeat: (attempts: number) => boolean,
+  why: string,
+): Promise<T> {
+  const changing = unreadable(why);
+  return retry(
+    async () => (await read()) ?? Promise.reject(changing),
+    (error, attempts) => (error === changing && mayRepeat(attempts) ? 100 : undefined),
+  );
 }

@@ -4,7 +4,6 @@ import { closeSync, constants, existsSync, openSync, readSync, realpathSync, rmS
 import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
-import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { batchesOf } from "./rows.ts";
 import {
@@ -20,6 +19,7 @@ import {
   tableFault,
   textOfBytes,
   unreadable,
+  whenSteady,
 } from "./source.ts";
 
 /** @param scratch a private folder for a copy of the file */
@@ -174,18 +174,17 @@ function readHeader(path: string): Buffer {
 async function readableFile(given: string, copy: string): Promise<string> {
   readHeader(given);
   const path = realpathSync(given); // the journal is beside the file, not beside a link to it
-  for (let attempt = 0; attempt < 50; attempt++) {
+  async function read(): Promise<string | undefined> {
     if (readHeader(path)[18] === 2 && existsSync(`${path}-wal`)) return path;
     const before = restingState(path);
-    if (before !== undefined) {
-      rmSync(copy, { force: true }); // an earlier copy has the source's mode, which may be read-only
-      await copyFile(path, copy, constants.COPYFILE_FICLONE);
-      if (restingState(path) === before) return copy;
-    }
-    await sleep(100);
+    if (before === undefined) return undefined;
+    rmSync(copy, { force: true }); // an earlier copy has the source's mode, which may be read-only
+    await copyFile(path, copy, constants.COPYFILE_FICLONE);
+    return restingState(path) === before ? copy : undefined;
   }
   const cure = "Scan at a quieter time, or let the application use PRAGMA journal_mode = WAL.";
-  throw unreadable(`${path} is being written all the time, or a crash left its journal behind. ${cure}`);
+  const why = `${path} is being written all the time, or a crash left its journal behind. ${cure}`;
+  return whenSteady(read, (attempts) => attempts < 50, why);
 }
 
 /** A value that changes with every write. Undefined while the journal is in use, as its first byte shows (§3). */

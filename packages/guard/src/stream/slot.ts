@@ -4,8 +4,9 @@
  * table can be compared with the stream, and reading a transaction twice does no harm. The slot is advanced only after
  * the step is durable.
  */
+
 import { hash } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
+import { poll } from "@attestry/core/internal/every";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { Surveyed } from "../catalogue/survey.ts";
 import { type Settings, usage } from "../settings.ts";
@@ -146,12 +147,10 @@ async function createSlot(session: Session, slot: string): Promise<boolean> {
 async function examineSlot(session: Session, slot: string, last: Place | undefined): Promise<Gap | undefined> {
   const query = `SELECT active, wal_status, confirmed_flush_lsn, pg_current_snapshot()
     FROM pg_replication_slots WHERE slot_name = $1`;
-  let [found] = await session.query(query, [slot]);
+  const ask = async () => (await session.query(query, [slot]))[0];
   // The session of a guard that was killed holds the slot until its query ends.
-  for (let waited = 0; found?.[0] === "t" && waited < 30_000; waited += 100) {
-    await sleep(100);
-    [found] = await session.query(query, [slot]);
-  }
+  const deadline = performance.now() + 30_000;
+  const found = await poll(ask, (row) => row?.[0] !== "t" || performance.now() > deadline, 100);
   const [, status, confirmed, snapshot] = found ?? [];
   if (last === undefined) return undefined;
   if (!confirmed || !snapshot || status === "lost") return "slot-lost";
@@ -213,10 +212,12 @@ async function read(reader: Reader, coverage: Coverage, take: Parameters<Stream[
  */
 async function awaitFlush(session: Session, position: string): Promise<string> {
   const query = `SELECT pg_current_wal_flush_lsn(), pg_current_wal_lsn(), setting FROM pg_settings WHERE name = 'wal_writer_delay'`;
-  for (let waited = 0; ; waited += 20) {
-    const [[flushed, written, delay]] = (await session.query(query)) as [[string, string, string]];
-    const isIdle = parsePosition(written) <= parsePosition(flushed) && waited > 3 * Number(delay) + 2000;
-    if (isIdle || parsePosition(flushed) >= parsePosition(position)) return flushed;
-    await sleep(20);
+  const start = performance.now();
+  const ask = async () => (await session.query(query))[0] as [flushed: string, written: string, delay: string];
+  function isOver([flushed, written, delay]: [string, string, string]): boolean {
+    const isIdle =
+      parsePosition(written) <= parsePosition(flushed) && performance.now() - start > 3 * Number(delay) + 2000;
+    return isIdle || parsePosition(flushed) >= parsePosition(position);
   }
+  return (await poll(ask, isOver, 20))[0];
 }

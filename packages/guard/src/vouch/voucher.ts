@@ -2,7 +2,16 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";
-import { anyObject, list, object, openObject, parseSettings, sentenceOf, v } from "@attestry/core/internal/schema";
+import {
+  anyObject,
+  ifValidJson,
+  list,
+  object,
+  openObject,
+  parseSettings,
+  sentenceOf,
+  v,
+} from "@attestry/core/internal/schema";
 import { keyText } from "../state/cells.ts";
 
 export interface Voucher {
@@ -53,11 +62,7 @@ function isSame(value: unknown, text: string | null): boolean {
   if (typeof value === "boolean") return (value ? ["t", "true", "1"] : ["f", "false", "0"]).includes(text);
   if (typeof value === "number") return text.trim() !== "" && Number(text) === value;
   if (typeof value === "string") return value.endsWith("Z") && instantOf(value) === instantOf(text);
-  try {
-    return isDeepStrictEqual(JSON.parse(text), value);
-  } catch {
-    return false; // harmless: probe
-  }
+  return isDeepStrictEqual(ifValidJson(text, v.unknown()), value);
 }
 
 /** Parses a timestamp into milliseconds since 1970; one without a zone counts as UTC. NaN for other text. */

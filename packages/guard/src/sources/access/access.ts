@@ -1,6 +1,5 @@
 /** An Access file (.mdb, .accdb) as a source. It is read into memory, without a lock. */
 import { readFile } from "node:fs/promises";
-import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
 import { batchesOf, countMatches } from "../rows.ts";
 import {
@@ -13,6 +12,7 @@ import {
   type Table,
   tableFault,
   unreadable,
+  whenSteady,
 } from "../source.ts";
 import { isAccessFile, isEncrypted, markDeadRows, prepareTable } from "./pages.ts";
 import { type AccessType, accessTypes, comparable, readAs } from "./values.ts";
@@ -131,16 +131,20 @@ function readCatalogue(
 }
 
 /** The file's bytes, once two readings agree. On a network's share, a file's time does not show each write. */
-async function readAtRest(path: string): Promise<Buffer> {
+function readAtRest(path: string): Promise<Buffer> {
   const read = (): Promise<Buffer> =>
     readFile(path).catch((cause: NodeJS.ErrnoException) => {
       throw new AttestryError("USAGE_FILE", `${path} cannot be read (${cause.code}).`, { cause });
     });
-  for (let attempt = 0, before = await read(); attempt < 20; attempt++) {
-    await sleep(100);
-    const file = await read();
-    if (file.equals(before)) return file;
-    before = file;
+  let last: Buffer | undefined;
+  async function readAgain(): Promise<Buffer | undefined> {
+    const before = last;
+    last = await read();
+    return before?.equals(last) ? last : undefined;
   }
-  throw unreadable(`${path} is being written all the time. Scan at a quieter time.`);
+  return whenSteady(
+    readAgain,
+    (attempts) => attempts <= 20,
+    `${path} is being written all the time. Scan at a quieter time.`,
+  );
 }
