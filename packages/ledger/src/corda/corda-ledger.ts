@@ -1,7 +1,9 @@
 /** The Corda driver: each anchor of a log is a state that consumes the one before it, signed by a quorum of members and the notary. */
+
 import { AttestryError, checkAnchor, encodeHex, equalBytes, type PublicKey } from "@attestry/core";
 import { encodeCordaAnchor, parseCordaAnchor, tearOff } from "@attestry/core/corda";
 import type { AnchorPosition, AnchorTarget, Ledger, LedgerHealth, ProvenAnchor, Submission } from "../ledger.ts";
+import { conflict } from "../refusal.ts";
 import { type Bridge, type BridgeOptions, type CordaNetwork, type FoundAnchors, openBridge } from "./bridge.ts";
 import { formatLogKey, signAnchor } from "./log-signature.ts";
 
@@ -81,12 +83,13 @@ async function proveTarget(target: AnchorTarget, found: FoundAnchors): Promise<P
   const proof = proofs.find((bytes) => equalBytes(parseCordaAnchor(bytes).rootHash, target.rootHash));
   if (proof !== undefined) return check(target, proof);
   if (proofs.length > 0) {
-    const message = `The network has another root hash for size ${target.size} of ${target.origin}.`;
-    throw new AttestryError("CONFLICT_ANCHOR", message, { data: { reason: "other-root" } });
+    throw conflict("other-root", `The network has another root hash for size ${target.size} of ${target.origin}.`);
   }
   if (newest !== undefined && newest.size > target.size) {
-    const message = `The network has an anchor of size ${newest.size} already; ${target.size} is smaller.`;
-    throw new AttestryError("CONFLICT_ANCHOR", message, { data: { reason: "superseded" } });
+    throw conflict(
+      "superseded",
+      `The network has an anchor of size ${newest.size} already; ${target.size} is smaller.`,
+    );
   }
   return undefined;
 }

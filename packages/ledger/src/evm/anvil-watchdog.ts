@@ -12,9 +12,9 @@ import { rmSync, writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { createInterface } from "node:readline";
 import { json } from "node:stream/consumers";
-import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
+import { every } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import { writeAtomically } from "@attestry/files";
 
@@ -91,12 +91,11 @@ function save(port: number): Promise<void> {
 
 const bytesPerSecond = 1_000_000;
 
-async function savePeriodically(port: number): Promise<void> {
-  while (process.connected) {
-    // harmless: tried again; the disk may be full: it is tried again at the next interval
-    await save(port).catch(() => {});
-    await sleep(500 + (saved.size / bytesPerSecond) * 1000);
-  }
+function savePeriodically(port: number): void {
+  const period = (): number => 500 + (saved.size / bytesPerSecond) * 1000;
+  // harmless: tried again; the disk may be full
+  const saves = every("saving the chain", period, () => process.connected && save(port).catch(() => {}));
+  void saves.run();
 }
 
 async function answer(port: number, { id }: SaveRequest): Promise<void> {
@@ -125,4 +124,4 @@ const port = await listening;
 child.stdout.resume();
 process.on("message", (message) => void answer(port, message as SaveRequest));
 if (process.connected) process.send?.({ pid: child.pid, port });
-if (file !== "") void savePeriodically(port);
+if (file !== "") savePeriodically(port);

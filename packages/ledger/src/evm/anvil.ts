@@ -9,12 +9,13 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { AttestryError, decodeHex } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
-import { backOff, pause } from "@attestry/core/retry";
+import { backOff, pause, retry } from "@attestry/core/retry";
 import type { Listening, SaveAnswer, SaveRequest } from "./anvil-watchdog.ts";
+import { openRpc } from "./rpc.ts";
 
 export interface AnvilOptions {
   /**
@@ -51,9 +52,7 @@ export const anvilAccountKey: Uint8Array = decodeHex(
 
 /** Funds an account of a local chain. @param account its address */
 export async function fundOnAnvil({ url }: Pick<Anvil, "url">, account: string): Promise<void> {
-  const request = { jsonrpc: "2.0", id: 1, method: "anvil_setBalance", params: [account, "0x56bc75e2d63100000"] };
-  const headers = { "content-type": "application/json" };
-  await fetch(url, { method: "POST", headers, body: JSON.stringify(request) });
+  await openRpc(url, 60_000).call("anvil_setBalance", [account, "0x56bc75e2d63100000"]);
 }
 
 /**
@@ -72,16 +71,14 @@ export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
   }
 
   async function restart(): Promise<void> {
-    for (let failures = 1; !closing; failures++) {
-      await pause(backOff(failures, 50, 10_000), { ref: false });
-      // harmless: tried again
-      const started = closing ? undefined : await runNode({ ...options, port }).catch(() => undefined);
-      if (started === undefined) continue;
-      node = started;
-      if (closing) await stop(node);
-      else watch();
-      return;
-    }
+    const rest = (failures: number): number => backOff(failures + 1, 50, 10_000);
+    const start = async () => (closing ? undefined : runNode({ ...options, port }));
+    await pause(rest(0), { ref: false });
+    const started = await retry(start, (_, failures) => rest(failures), { ref: false });
+    if (started === undefined) return;
+    node = started;
+    if (closing) await stop(node);
+    else watch();
   }
 
   return {
@@ -171,8 +168,7 @@ const formerTimeout = 20_000;
 async function awaitFormerWatchdog(file: string): Promise<void> {
   const read = (): Promise<number> => readFile(`${file}.keeper`, "utf8").then(Number, fallbackIf(isMissing, 0));
   const former = await read();
-  const deadline = Date.now() + formerTimeout;
-  while (former > 0 && isRunning(former) && Date.now() < deadline && (await read()) === former) await sleep(20);
+  if (former > 0) await waitFor(async () => !isRunning(former) || (await read()) !== former, formerTimeout, 20);
 }
 
 function isRunning(pid: number): boolean {

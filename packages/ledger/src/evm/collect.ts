@@ -2,6 +2,7 @@
  * Collects the proof of an anchor: the block's header and the Merkle-Patricia proofs from its state root to the
  * contract's storage.
  */
+
 import {
   AttestryError,
   anchorStorageSlot,
@@ -10,11 +11,19 @@ import {
   encodeEvmAnchor,
   encodeHex,
 } from "@attestry/core";
+import { openObject, v } from "@attestry/core/internal/schema";
 import type { AnchorTarget, ProvenAnchor } from "../ledger.ts";
+import { bytes, read } from "./answers.ts";
 import { toHex } from "./contract.ts";
 import type { Connection } from "./finality.ts";
 import { readHeader } from "./header.ts";
-import { asRecord, parseData, toQuantity } from "./rpc.ts";
+import { parseData, toQuantity } from "./rpc.ts";
+
+/** EIP-1186, for one slot. */
+const stateProof = openObject({
+  accountProof: v.array(bytes),
+  storageProof: v.tuple([openObject({ proof: v.array(bytes) })]),
+});
 
 /**
  * Collects and checks the anchor's proof in the chain's state after the given block.
@@ -30,9 +39,9 @@ export async function collectAt(
 ): Promise<ProvenAnchor> {
   const { origin, size, rootHash } = target;
   const slot = toHex(await anchorStorageSlot(origin, size));
-  const [{ header, hash }, answer] = await Promise.all([
+  const [{ header, hash }, { accountProof, storageProof }] = await Promise.all([
     readHeader(rpc, block),
-    rpc.call("eth_getProof", [contract, [slot], toQuantity(block)]),
+    read(rpc, stateProof, "eth_getProof", contract, [slot], toQuantity(block)),
   ]);
   if (expectedHash !== undefined && encodeHex(hash) !== expectedHash) {
     throw new AttestryError(
@@ -40,8 +49,6 @@ export async function collectAt(
       `Block ${block} was replaced meanwhile. The proof will be requested again.`,
     );
   }
-  const proof = asRecord(answer, "the proof");
-  const [storage] = asList(proof["storageProof"]);
   const contractBytes = parseData(contract, "the contract's address");
   const anchor = {
     kind: "evm" as const,
@@ -51,10 +58,8 @@ export async function collectAt(
     size,
     rootHash,
     header,
-    accountProof: asList(proof["accountProof"]).map((node) => parseData(node, "a node of the account proof")),
-    storageProof: asList(asRecord(storage, "the storage proof")["proof"]).map((node) =>
-      parseData(node, "a node of the storage proof"),
-    ),
+    accountProof,
+    storageProof: storageProof[0].proof,
   };
   const ledger: EvmLedger = {
     kind: "evm",
@@ -73,9 +78,4 @@ export async function collectAt(
       cause,
     });
   }
-}
-
-function asList(value: unknown): readonly unknown[] {
-  if (Array.isArray(value)) return value;
-  throw new AttestryError("UNAVAILABLE_LEDGER", "The node's proof is not valid.");
 }

@@ -1,8 +1,10 @@
 /** Connects to a contract through a node, after checking both. */
+
 import { type Address, getAddress, isAddress } from "viem";
+import { refuse } from "../refusal.ts";
+import { count, quantity, read } from "./answers.ts";
 import { type ContractAt, type Hex, noContract, runtimeBytecode } from "./contract.ts";
-import { refuse } from "./refusal.ts";
-import { openRpc, parseQuantity, type Rpc } from "./rpc.ts";
+import { openRpc, type Rpc } from "./rpc.ts";
 
 export interface ConnectOptions {
   /** The node's JSON-RPC address, http or https. */
@@ -44,7 +46,7 @@ export async function connectTo(options: ConnectOptions, name: string, code: Hex
  * @throws POLICY_LEDGER, UNAVAILABLE_LEDGER
  */
 export async function checkChain(rpc: Rpc, chainId: number): Promise<void> {
-  const found = parseQuantity(await rpc.call("eth_chainId", []), "the chain id");
+  const found = await read(rpc, quantity, "eth_chainId");
   if (found === BigInt(chainId)) return;
   const message = `The node at ${rpc.node} is on chain ${found}, not on ${chainId}. Nothing was sent.`;
   throw refuse("wrong-chain", message, { found: Number(found), expected: chainId });
@@ -64,5 +66,5 @@ export function parseAddress(text: string): Address {
 
 /** The chain id according to the node. @throws UNAVAILABLE_LEDGER, USAGE when the address is malformed */
 export async function readChainId(url: string): Promise<number> {
-  return Number(parseQuantity(await openRpc(url).call("eth_chainId", []), "the chain id"));
+  return read(openRpc(url), count, "eth_chainId");
 }

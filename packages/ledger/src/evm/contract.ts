@@ -1,5 +1,6 @@
 /** Calls of the `AttestryAnchors` contract, and its messages for signatures. */
-import { AttestryError, encodeHex, encodeUtf8, type Signer, sha256 } from "@attestry/core";
+
+import { type AttestryError, encodeHex, encodeUtf8, type Signer, sha256 } from "@attestry/core";
 import {
   type Address,
   type ContractFunctionArgs,
@@ -15,6 +16,7 @@ import {
 } from "viem";
 import artifact from "../../contracts/AttestryAnchors.json" with { type: "json" };
 import type { AnchorTarget } from "../ledger.ts";
+import { refuse } from "../refusal.ts";
 import { abi } from "./abi.ts";
 import type { Rpc } from "./rpc.ts";
 
@@ -55,7 +57,7 @@ export async function readContract<N extends ViewName>(
 
 export function noContract(contract: Address, name = "AttestryAnchors"): AttestryError {
   const message = `There is no ${name} contract at ${contract} on this chain. Check the node and the address.`;
-  return new AttestryError("POLICY_LEDGER", message, { data: { reason: "no-contract", contract } });
+  return refuse("no-contract", message, { contract });
 }
 
 /** The data of a transaction that calls the contract. */
@@ -121,7 +123,7 @@ export function keyCoordinates({ publicKey }: Pick<Signer, "publicKey">): { x: H
     return { x: toHex(publicKey.bytes.subarray(1, 33)), y: toHex(publicKey.bytes.subarray(33, 65)) };
   }
   const message = `Contracts check ES256 signatures; the log's key is ${publicKey.algorithm}.`;
-  throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "log-key" } });
+  throw refuse("log-key", message);
 }
 
 /** Order of P-256 (SEC 2 §2.4.2). */

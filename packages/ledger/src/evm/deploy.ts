@@ -1,11 +1,11 @@
 /** Deploys the contract: a new one, or a replacement. */
 import type { PublicKey } from "@attestry/core";
 import { zeroAddress } from "viem";
+import { refuse } from "../refusal.ts";
 import type { EvmAccount } from "./account.ts";
 import { connect, parseAddress } from "./connect.ts";
 import { type Consortium, type LogKey, readConsortium } from "./consortium.ts";
 import { type Address, encodeDeployment, keyCoordinates } from "./contract.ts";
-import { refuse } from "./refusal.ts";
 import { openRpc } from "./rpc.ts";
 import { broadcast, sendAhead, transact } from "./transact.ts";
 

@@ -1,7 +1,9 @@
 /** Reads a contract's events in pages, since nodes limit the range of `eth_getLogs`: Besu to 5,000 blocks by default. */
+import { openObject, v } from "@attestry/core/internal/schema";
 import { keccak256, pad, stringToHex } from "viem";
+import { checkAnswer, count, eventsOf, hex, read } from "./answers.ts";
 import type { Hex } from "./contract.ts";
-import { asRecord, parseQuantity, type Rpc, toQuantity } from "./rpc.ts";
+import { type Rpc, toQuantity } from "./rpc.ts";
 
 export interface EventFilter {
   readonly address: string;
@@ -31,7 +33,7 @@ export async function* readEventPages(
   { anchors, ...filter }: EventFilter,
   firstRange: number = widest,
 ): AsyncGenerator<readonly unknown[]> {
-  let last = Number(parseQuantity(await rpc.call("eth_blockNumber", []), "the newest block's number"));
+  let last = await read(rpc, count, "eth_blockNumber");
   let [range, limit] = [firstRange, widest];
   while (last >= 0) {
     range = Math.min(range, limit, last + 1);
@@ -45,7 +47,7 @@ export async function* readEventPages(
       limit = range > usualLimit ? usualLimit : Math.ceil(range / 2);
       continue;
     }
-    yield Array.isArray(answer.result) ? answer.result : [];
+    yield checkAnswer(answer.result, eventsOf(v.unknown()), "the events");
     [last, range] = [last - range, 2 * range];
     if (last >= 0 && (await isDeployedIn(rpc, anchors, blocks))) return;
   }
@@ -53,11 +55,9 @@ export async function* readEventPages(
 
 /** After its constructor, the contract alone grants roles. One that is in the chain's first block has no such event. */
 async function isDeployedIn(rpc: Rpc, anchors: string, blocks: object): Promise<boolean> {
-  const events = await rpc.call("eth_getLogs", [{ address: anchors, topics: [roleGranted], ...blocks }]);
-  const senders = (Array.isArray(events) ? events : []).map(
-    (event) => asRecord(asRecord(event, "an event")["topics"], "its topics")[3],
-  );
-  return senders.some(
-    (sender) => typeof sender === "string" && sender.toLowerCase() !== pad(anchors.toLowerCase() as Hex),
+  const filter = { address: anchors, topics: [roleGranted], ...blocks };
+  const events = await read(rpc, eventsOf(openObject({ topics: v.array(hex) })), "eth_getLogs", filter);
+  return events.some(
+    ({ topics: [, , , sender] }) => sender && sender.toLowerCase() !== pad(anchors.toLowerCase() as Hex),
   );
 }

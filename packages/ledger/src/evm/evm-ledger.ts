@@ -1,4 +1,5 @@
 /** The EVM driver: for Ethereum, Quorum, Besu, or any other chain with Ethereum's JSON-RPC. */
+
 import type {
   AnchorPosition,
   AnchorTarget,
@@ -9,12 +10,12 @@ import type {
   Submission,
 } from "../ledger.ts";
 import type { EvmAccount } from "./account.ts";
+import { quantity, read } from "./answers.ts";
 import { type ConnectOptions, checkChain, connect } from "./connect.ts";
 import { readContract } from "./contract.ts";
 import { type Connection, createProgressReader, type Finality, findFinality } from "./finality.ts";
 import { type NewestAnchor, readBlockPosition, readNewest, readPosition } from "./position.ts";
 import { createProver } from "./prover.ts";
-import { parseQuantity } from "./rpc.ts";
 import { parseJournal, submitAnchor } from "./submit.ts";
 
 export interface EvmLedgerOptions extends ConnectOptions {
@@ -75,9 +76,9 @@ async function readHealth(connection: Connection, account: EvmAccount): Promise<
   const { rpc, chainId } = connection;
   await checkChain(rpc, chainId);
   const newest = await readBlockPosition(rpc, "latest");
-  const balance = parseQuantity(await rpc.call("eth_getBalance", [account.address, "latest"]), "the balance");
+  const balance = await read(rpc, quantity, "eth_getBalance", account.address, "latest");
   const writers = await readContract(connection, "getWriters", []);
-  const price = parseQuantity(await rpc.call("eth_gasPrice", []), "the gas price");
+  const price = await read(rpc, quantity, "eth_gasPrice");
   const problems = [
     ...(writers.includes(account.address) ? [] : [`The account ${account.address} is not a writer of the contract.`]),
     ...(balance >= price * gasOfAnchor

@@ -1,5 +1,7 @@
 /** A transaction's fee: EIP-1559, or the gas price on a chain without a base fee. */
-import { asRecord, parseQuantity, type Rpc } from "./rpc.ts";
+import { openObject, v } from "@attestry/core/internal/schema";
+import { quantity, read, readBlock } from "./answers.ts";
+import { parseQuantity, type Rpc } from "./rpc.ts";
 
 /** Wei per unit of gas. */
 export interface Fee {
@@ -15,10 +17,9 @@ export interface Fee {
  * @throws UNAVAILABLE_LEDGER
  */
 export async function readFee(rpc: Rpc, broke: boolean): Promise<Fee> {
-  const block = asRecord(await rpc.call("eth_getBlockByNumber", ["latest", false]), "the newest block");
-  const price = async () => parseQuantity(await rpc.call("eth_gasPrice", []), "the gas price");
-  if (block["baseFeePerGas"] === undefined) return { max: await price() };
-  const base = parseQuantity(block["baseFeePerGas"], "the base fee");
+  const { baseFeePerGas: base } = await readBlock(rpc, openObject({ baseFeePerGas: v.optional(quantity) }));
+  const price = () => read(rpc, quantity, "eth_gasPrice");
+  if (base === undefined) return { max: await price() };
   if (base === 0n && broke) return { max: 0n, tip: 0n };
   const usual = await rpc.ask("eth_maxPriorityFeePerGas", []);
   const tip = "result" in usual ? parseQuantity(usual.result, "the priority fee") : atLeastZero((await price()) - base);

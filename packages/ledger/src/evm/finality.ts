@@ -3,9 +3,11 @@
  * `finalized` block under proof of stake; elsewhere after the operator's number of confirmations.
  */
 
+import { openObject, v } from "@attestry/core/internal/schema";
+import { refuse } from "../refusal.ts";
+import { anyBlock, type Block, checkAnswer, count, hex, quantity, read, readBlock } from "./answers.ts";
 import type { ContractAt } from "./contract.ts";
-import { refuse } from "./refusal.ts";
-import { asRecord, parseQuantity, type Rpc } from "./rpc.ts";
+import type { Rpc } from "./rpc.ts";
 
 /** `finalized`: by the chain's rule. A number: confirmations; 0 is at once. */
 export type Finality = "finalized" | number;
@@ -23,22 +25,26 @@ const bftMixHash = "0x63746963616c2062797a616e74696e65206661756c7420746f6c657261
  * @throws POLICY_LEDGER when it has none; UNAVAILABLE_LEDGER
  */
 export async function findFinality(rpc: Rpc): Promise<Finality> {
-  const block = asRecord(await rpc.call("eth_getBlockByNumber", ["latest", false]), "the newest block");
-  if (block["mixHash"] === bftMixHash) return 0;
-  if (parseQuantity(block["difficulty"], "the block's difficulty") === 0n) return "finalized"; // EIP-3675: after the merge
+  const { mixHash, difficulty } = await readBlock(
+    rpc,
+    openObject({ mixHash: v.nullish(hex), difficulty: v.nullish(quantity) }),
+  );
+  if (mixHash === bftMixHash) return 0;
+  if (difficulty === 0n) return "finalized"; // EIP-3675: after the merge
   const message = "This chain does not say when a block is final. Set the number of confirmations.";
   throw refuse("finality-unset", message);
 }
 
+/** Before the first finalized block some nodes return null and some an error. */
+async function readFinalized(rpc: Rpc): Promise<Block | null> {
+  const answer = await rpc.ask("eth_getBlockByNumber", ["finalized", false]);
+  return "error" in answer ? null : checkAnswer(answer.result, v.nullable(anyBlock), "the finalized block");
+}
+
 /** The newest final block; undefined when there is none. @throws UNAVAILABLE_LEDGER */
 export async function readFinalBlock(rpc: Rpc, finality: Finality): Promise<number | undefined> {
-  if (finality === "finalized") {
-    const answer = await rpc.ask("eth_getBlockByNumber", ["finalized", false]);
-    // Before the first finalized block some nodes return null and some an error.
-    if ("error" in answer || answer.result === null) return undefined;
-    return Number(parseQuantity(asRecord(answer.result, "the finalized block")["number"], "the block's number"));
-  }
-  const newest = Number(parseQuantity(await rpc.call("eth_blockNumber", []), "the newest block's number"));
+  if (finality === "finalized") return (await readFinalized(rpc))?.number;
+  const newest = await read(rpc, count, "eth_blockNumber");
   return newest < finality ? undefined : newest - finality;
 }
 
@@ -51,13 +57,12 @@ export function createProgressReader(): (connection: Connection) => Promise<stri
   let last = { hash: "", until: 0 };
   return async ({ rpc, finality }) => {
     if (performance.now() < last.until) return last.hash;
-    const answer = finality === "finalized" ? await rpc.ask("eth_getBlockByNumber", ["finalized", false]) : undefined;
-    const final = answer !== undefined && "result" in answer ? answer.result : null;
-    const block = asRecord(final ?? (await rpc.call("eth_getBlockByNumber", ["latest", false])), "the block");
-    const age = Date.now() - 1000 * Number(parseQuantity(block["timestamp"], "the block's time"));
+    const final = finality === "finalized" ? await readFinalized(rpc) : null;
+    const { number, hash, timestamp } = final ?? (await readBlock(rpc, anyBlock));
+    const age = Date.now() - 1000 * timestamp;
     // The answer is not reused for a genesis block, whose time is arbitrary.
-    const pause = final === null || block["number"] === "0x0" ? 0 : Math.min(age / 60, 15_000);
-    last = { hash: String(block["hash"]), until: performance.now() + pause };
+    const pause = final === null || number === 0 ? 0 : Math.min(age / 60, 15_000);
+    last = { hash, until: performance.now() + pause };
     return last.hash;
   };
 }

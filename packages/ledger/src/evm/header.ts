@@ -1,6 +1,8 @@
 /** Encodes a block's header for its hash: the RLP list of its fields (Ethereum execution specifications, `Header`). */
+import { anyObject } from "@attestry/core/internal/schema";
 import { type Hex, toRlp } from "viem";
-import { asRecord, parseData, parseQuantity, type Rpc, toQuantity } from "./rpc.ts";
+import { readBlock } from "./answers.ts";
+import { parseData, parseQuantity, type Rpc, toQuantity } from "./rpc.ts";
 
 // In the header's order. Numbers are written without leading zeros, everything else unchanged.
 const fields: readonly (readonly [name: string, kind: "bytes" | "number"])[] = [
@@ -35,7 +37,7 @@ const laterFields: typeof fields = [
 
 /** The RLP of a block's header, and its hash according to the node. @throws UNAVAILABLE_LEDGER */
 export async function readHeader(rpc: Rpc, block: number): Promise<{ header: Uint8Array; hash: Uint8Array }> {
-  const answer = asRecord(await rpc.call("eth_getBlockByNumber", [toQuantity(block), false]), `block ${block}`);
+  const answer = await readBlock(rpc, anyObject, toQuantity(block));
   const absent = laterFields.findIndex(([name]) => answer[name] === undefined || answer[name] === null);
   const present = [...fields, ...laterFields.slice(0, absent === -1 ? undefined : absent)];
   const items = present.map(([name, kind]) => encodeField(answer[name], name, kind));

@@ -1,7 +1,12 @@
 /** Ledgers' nodes, reached by JSON-RPC, in the form that core uses to check anchors. */
+
 import { decodeHex } from "@attestry/core";
 import type { LedgerNode } from "@attestry/core/client";
-import { openRpc, parseQuantity, toQuantity } from "./rpc.ts";
+import { v } from "@attestry/core/internal/schema";
+import { count, read } from "./answers.ts";
+import { openRpc, toQuantity } from "./rpc.ts";
+
+const hashed = v.object({ hash: v.pipe(v.string(), v.regex(/^0x[0-9a-f]{64}$/)) });
 
 /** @throws USAGE for an invalid address */
 export function openLedgerNodes(urls: readonly string[]): readonly LedgerNode[] {
@@ -12,11 +17,10 @@ function openLedgerNode(url: string): LedgerNode {
   const rpc = openRpc(url);
   return {
     host: new URL(url).host,
-    chainId: async () => Number(parseQuantity(await rpc.call("eth_chainId", []), "the chain id")),
+    chainId: () => read(rpc, count, "eth_chainId"),
     async blockHash(number) {
       const block = await rpc.call("eth_getBlockByNumber", [toQuantity(number), false]);
-      const hash = typeof block === "object" && block !== null && "hash" in block ? block.hash : undefined;
-      return typeof hash === "string" && /^0x[0-9a-f]{64}$/.test(hash) ? decodeHex(hash.slice(2)) : undefined;
+      return v.is(hashed, block) ? decodeHex(block.hash.slice(2)) : undefined;
     },
   };
 }

@@ -1,12 +1,13 @@
 /** The position of an anchor: whether the contract has it, in which block, and whether that block is final. */
-import { encodeHex } from "@attestry/core";
+import { openObject } from "@attestry/core/internal/schema";
 import { encodeEventTopics } from "viem";
 import type { AnchorPosition, AnchorTarget, BlockPosition } from "../ledger.ts";
+import { conflict } from "../refusal.ts";
 import { abi } from "./abi.ts";
+import { anyBlock, checkAnswer, count, eventsOf, readBlock } from "./answers.ts";
 import { originHash, readContract, toHex } from "./contract.ts";
 import { type Connection, readFinalBlock } from "./finality.ts";
-import { conflict } from "./refusal.ts";
-import { asRecord, parseData, parseQuantity, type Rpc, toQuantity } from "./rpc.ts";
+import { type Rpc, toQuantity } from "./rpc.ts";
 
 const noRoot = `0x${"00".repeat(32)}`;
 
@@ -70,9 +71,8 @@ async function findEvent(
   const topics = encodeEventTopics({ abi, eventName: "Anchored", args });
   const filter = { address: contract, topics, fromBlock: toQuantity(fromBlock), toBlock: "latest" };
   const answer = await rpc.ask("eth_getLogs", [filter]);
-  const [event] = "result" in answer && Array.isArray(answer.result) ? answer.result : [];
-  if (event === undefined) return undefined;
-  return Number(parseQuantity(asRecord(event, "the event")["blockNumber"], "the event's block"));
+  if ("error" in answer) return undefined;
+  return checkAnswer(answer.result, eventsOf(openObject({ blockNumber: count })), "the events")[0]?.blockNumber;
 }
 
 /**
@@ -80,10 +80,6 @@ async function findEvent(
  * @throws UNAVAILABLE_LEDGER when the node does not have it
  */
 export async function readBlockPosition(rpc: Rpc, block: string): Promise<BlockPosition> {
-  const header = asRecord(await rpc.call("eth_getBlockByNumber", [block, false]), "the block");
-  return {
-    block: Number(parseQuantity(header["number"], "the block's number")),
-    id: encodeHex(parseData(header["hash"], "the block's hash")),
-    time: Number(parseQuantity(header["timestamp"], "the block's time")),
-  };
+  const { number, hash, timestamp } = await readBlock(rpc, anyBlock, block);
+  return { block: number, id: hash.slice(2).toLowerCase(), time: timestamp };
 }

@@ -1,6 +1,8 @@
 /** Explains the contract's errors to the notary's operator. */
-import { AttestryError } from "@attestry/core";
+
+import type { AttestryError } from "@attestry/core";
 import { type Address, decodeErrorResult, type Hex, keccak256, stringToHex } from "viem";
+import { conflict, refuse } from "../refusal.ts";
 import { abi } from "./abi.ts";
 
 export type Role = "member" | "writer";
@@ -52,16 +54,6 @@ export function refusalOf(revert: string | undefined, account: Address): Attestr
 export function notInRole(role: Role, account: Address): AttestryError {
   const message = `The account ${account} is not a ${role} of the contract`;
   return refuse(`not-a-${role}`, `${message}${role === "writer" ? "; its members must add it" : ""}.`);
-}
-
-/** The error for a checkpoint that can never be anchored. */
-export function conflict(reason: "superseded" | "other-root", message: string): AttestryError {
-  return new AttestryError("CONFLICT_ANCHOR", message, { data: { reason } });
-}
-
-/** The error for a request that cannot succeed until an operator acts. */
-export function refuse(reason: string, message: string, data: Record<string, unknown> = {}): AttestryError {
-  return new AttestryError("POLICY_LEDGER", message, { data: { reason, ...data } });
 }
 
 function decode(revert: string | undefined) {

@@ -1,7 +1,10 @@
 /**
  * JSON-RPC 2.0 requests to an Ethereum node (https://ethereum.github.io/execution-apis/), with errors mapped to ours.
  */
-import { AttestryError, decodeHex } from "@attestry/core";
+
+import { AttestryError } from "@attestry/core";
+import { anyObject, ifValidJson, openObject, parsed, type Schema, textThat, v } from "@attestry/core/internal/schema";
+import { bytes, checkAnswer, quantity } from "./answers.ts";
 
 /** The error in a node's answer. */
 export interface RpcError {
@@ -36,7 +39,7 @@ export function openRpc(url: string, timeout = 10_000, token?: string): Rpc {
     try {
       const signal = AbortSignal.timeout(timeout);
       const response = await fetch(address, { method: "POST", headers, body, signal, redirect: "error" });
-      return parseAnswer(await response.text(), response.status);
+      return parseAnswer(await response.text());
     } catch (cause) {
       throw unreachable(node, cause);
     }
@@ -70,28 +73,30 @@ function parseUrl(text: string): { address: string; node: string; headers: Recor
   return { address: url.href, node: url.origin, headers };
 }
 
-function parseAnswer(text: string, status: number): RpcAnswer {
-  const answer: unknown = text.startsWith("{") ? JSON.parse(text) : undefined;
-  if (typeof answer === "object" && answer !== null) {
-    if ("error" in answer && typeof answer.error === "object" && answer.error !== null) {
-      return { error: parseError(answer.error) };
-    }
-    if ("result" in answer) return { result: answer.result };
-  }
-  throw new Error(`status ${status}, and no JSON-RPC answer`);
-}
-
-function parseError(error: object): RpcError {
-  const code = "code" in error && typeof error.code === "number" ? error.code : 0;
-  const message = "message" in error && typeof error.message === "string" ? error.message : "no reason given";
-  const revert = "data" in error ? findHex(error.data) : undefined;
-  return { code, message: message.replace(/[^\x20-\x7e]+/g, " ").slice(0, 200), ...(revert ? { revert } : {}) };
-}
-
 // geth, Besu and anvil return the revert data as text; others put it into an object.
-function findHex(data: unknown): string | undefined {
-  if (typeof data === "string") return /^0x[0-9a-f]+$/i.test(data) ? data : undefined;
-  return typeof data === "object" && data !== null && "data" in data ? findHex(data.data) : undefined;
+const revertData: Schema<string> = v.union([
+  textThat(/^0x[0-9a-f]+$/i, "data"),
+  parsed(openObject({ data: v.lazy(() => revertData) }), ({ data }) => data),
+]);
+
+const failure = openObject({
+  code: v.fallback(v.number(), 0),
+  message: v.fallback(v.string(), "no reason given"),
+  data: v.fallback(v.optional(revertData), undefined),
+});
+
+const anyAnswer: Schema<RpcAnswer> = v.union([
+  parsed(openObject({ error: failure }), ({ error: { code, message, data } }) => ({
+    error: { code, message: message.replace(/[^\x20-\x7e]+/g, " ").slice(0, 200), ...(data && { revert: data }) },
+  })),
+  openObject({ result: v.unknown() }),
+]);
+
+/** @throws an Error if the text is not a JSON-RPC response */
+export function parseAnswer(text: string): RpcAnswer {
+  const answer = ifValidJson(text, anyAnswer);
+  if (answer === undefined) throw new Error("no JSON-RPC answer");
+  return answer;
 }
 
 // The cause's own message may contain the whole address: only its kind is passed on.
@@ -106,20 +111,17 @@ function unreachable(node: string, cause: unknown): AttestryError {
 
 /** A QUANTITY of the JSON-RPC encoding as a bigint. @throws UNAVAILABLE_LEDGER when it is not valid */
 export function parseQuantity(value: unknown, what: string): bigint {
-  if (typeof value === "string" && /^0x[0-9a-f]{1,64}$/i.test(value)) return BigInt(value);
-  throw new AttestryError("UNAVAILABLE_LEDGER", `The node's answer is not valid: ${what}.`);
+  return checkAnswer(value, quantity, what);
 }
 
 /** DATA of the JSON-RPC encoding as bytes. @throws UNAVAILABLE_LEDGER when it is not valid */
 export function parseData(value: unknown, what: string): Uint8Array {
-  if (typeof value === "string" && /^0x(?:[0-9a-f]{2})*$/i.test(value)) return decodeHex(value.slice(2).toLowerCase());
-  throw new AttestryError("UNAVAILABLE_LEDGER", `The node's answer is not valid: ${what}.`);
+  return checkAnswer(value, bytes, what);
 }
 
 /** @throws UNAVAILABLE_LEDGER when it is not an object */
 export function asRecord(value: unknown, what: string): Readonly<Record<string, unknown>> {
-  if (typeof value === "object" && value !== null) return value as Record<string, unknown>;
-  throw new AttestryError("UNAVAILABLE_LEDGER", `The node's answer is not valid: ${what}.`);
+  return checkAnswer(value, anyObject, what);
 }
 
 export function toQuantity(value: bigint | number): string {

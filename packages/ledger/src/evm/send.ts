@@ -4,13 +4,16 @@
  */
 
 import { AttestryError } from "@attestry/core";
+import { openObject, v } from "@attestry/core/internal/schema";
 import { createKeyedLock } from "@attestry/core/lock";
+import { refuse } from "../refusal.ts";
 import type { EvmAccount } from "./account.ts";
+import { checkAnswer, count, hex, quantity, read } from "./answers.ts";
 import { checkChain } from "./connect.ts";
 import type { Address, Hex } from "./contract.ts";
 import { type Fee, raiseFee, readFee } from "./fee.ts";
-import { refusalOf, refuse } from "./refusal.ts";
-import { asRecord, parseQuantity, type Rpc } from "./rpc.ts";
+import { refusalOf } from "./refusal.ts";
+import type { Rpc } from "./rpc.ts";
 import { signTransaction } from "./transaction.ts";
 
 /** One lock per account: transactions that are signed at the same time would otherwise get the same nonce. */
@@ -82,9 +85,7 @@ interface Nonces {
 
 async function readNonces(rpc: Rpc, address: Address): Promise<Nonces> {
   const [confirmed, pending] = await Promise.all(
-    ["latest", "pending"].map(async (block) =>
-      Number(parseQuantity(await rpc.call("eth_getTransactionCount", [address, block]), "the nonce")),
-    ),
+    ["latest", "pending"].map((block) => read(rpc, count, "eth_getTransactionCount", address, block)),
   );
   return { confirmed: confirmed ?? 0, pending: Math.max(pending ?? 0, confirmed ?? 0) };
 }
@@ -107,10 +108,9 @@ async function readState(
   isKnown: boolean,
 ): Promise<State> {
   if (nonce < nonces.confirmed) {
-    const receipts = await Promise.all(hashes.map((hash) => rpc.call("eth_getTransactionReceipt", [hash])));
-    return receipts.some((receipt) => receipt !== null && asRecord(receipt, "the receipt")["status"] === "0x1")
-      ? "done"
-      : "gone";
+    const receipt = v.nullable(openObject({ status: v.nullish(hex) }));
+    const receipts = await Promise.all(hashes.map((hash) => read(rpc, receipt, "eth_getTransactionReceipt", hash)));
+    return receipts.some((one) => one?.status === "0x1") ? "done" : "gone";
   }
   if (nonce > nonces.pending) return "gone";
   if (isKnown) return "waiting";
@@ -197,7 +197,7 @@ async function estimateGas({ rpc, account, to, gas }: Sending, data: Hex): Promi
   if (gas !== undefined) return gas;
   const answer = await rpc.ask("eth_estimateGas", [{ from: account.address, ...(to ? { to } : {}), data }, "latest"]);
   if ("result" in answer) {
-    const estimate = Number(parseQuantity(answer.result, "the gas estimate"));
+    const estimate = checkAnswer(answer.result, count, "the gas estimate");
     return Math.ceil(estimate * 1.2); // the cost can differ slightly when it is executed
   }
   if (answer.error.revert !== undefined) throw refusalOf(answer.error.revert, account.address);
@@ -210,10 +210,10 @@ function checkFunds(account: Address, balance: bigint, needed: bigint): void {
   throw refuse("unfunded", message, { account, balance: String(balance), needed: String(needed) });
 }
 
-async function readBalance(rpc: Rpc, account: Address): Promise<bigint> {
-  return parseQuantity(await rpc.call("eth_getBalance", [account, "latest"]), "the balance");
+function readBalance(rpc: Rpc, account: Address): Promise<bigint> {
+  return read(rpc, quantity, "eth_getBalance", account, "latest");
 }
 
-async function readNewestBlock(rpc: Rpc): Promise<number> {
-  return Number(parseQuantity(await rpc.call("eth_blockNumber", []), "the newest block's number"));
+function readNewestBlock(rpc: Rpc): Promise<number> {
+  return read(rpc, count, "eth_blockNumber");
 }

@@ -1,7 +1,11 @@
 /** Anchors a checkpoint: reads the contract first, then sends what is missing. */
+
 import { isAttestryError } from "@attestry/core";
+import { ifValidJson, openObject, type Schema, v } from "@attestry/core/internal/schema";
 import type { AnchorTarget, Submission } from "../ledger.ts";
+import { refuse } from "../refusal.ts";
 import type { EvmAccount } from "./account.ts";
+import { hex } from "./answers.ts";
 import {
   encodeAnchorMessage,
   encodeCall,
@@ -14,7 +18,6 @@ import {
 } from "./contract.ts";
 import type { Connection } from "./finality.ts";
 import { isAnchored } from "./position.ts";
-import { refuse } from "./refusal.ts";
 import { type SentTransaction, sendTransaction } from "./send.ts";
 
 /**
@@ -30,8 +33,20 @@ export interface Journal {
   readonly sent: SentTransaction;
 }
 
+const journalSchema: Schema<Journal> = openObject({
+  ...v.entriesFromList(["chainId", "fromBlock"], v.number()),
+  ...v.entriesFromList(["contract", "account"], v.string()),
+  step: v.picklist(["register", "anchor"]),
+  sent: openObject({
+    ...v.entriesFromList(["nonce", "gas", "block"], v.number()),
+    hashes: v.array(hex),
+    raw: hex,
+    fee: openObject({ max: v.string(), tip: v.exactOptional(v.string()) }),
+  }),
+});
+
 /**
- * Undefined for a missing journal, or one of another chain, contract or account. Ignoring a journal is safe, since the
+ * Undefined for a missing or damaged journal, or one of another chain, contract or account. Ignoring a journal is safe, since the
  * contract's state decides whether an anchor is sent.
  */
 export function parseJournal(
@@ -39,20 +54,10 @@ export function parseJournal(
   connection: Connection,
   account: EvmAccount,
 ): Journal | undefined {
-  if (text === undefined) return undefined;
-  const journal = readJson(text);
-  if (journal === undefined) return undefined;
+  const journal = ifValidJson(text, journalSchema);
   const { chainId, contract } = connection;
-  const ours = journal.chainId === chainId && journal.contract === contract && journal.account === account.address;
+  const ours = journal?.chainId === chainId && journal.contract === contract && journal.account === account.address;
   return ours ? journal : undefined;
-}
-
-function readJson(text: string): Journal | undefined {
-  try {
-    return JSON.parse(text) as Journal;
-  } catch {
-    return undefined; // harmless: probe; a damaged journal counts as missing
-  }
 }
 
 /** Implements `Ledger.submitAnchor`. */

@@ -1,9 +1,12 @@
 /** Sends a transaction and waits until it is included: used for deployments, votes and register calls. */
-import { setTimeout as sleep } from "node:timers/promises";
-import { isAttestryError } from "@attestry/core";
+
+import { poll } from "@attestry/core/internal/every";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { openObject, v } from "@attestry/core/internal/schema";
+import { refuse } from "../refusal.ts";
+import { count, eventsOf, hex, read } from "./answers.ts";
 import type { Address, Hex } from "./contract.ts";
-import { refuse } from "./refusal.ts";
-import { asRecord, openRpc, parseQuantity, type Rpc } from "./rpc.ts";
+import { openRpc, type Rpc } from "./rpc.ts";
 import { type Sending, type SentTransaction, sendTransaction } from "./send.ts";
 
 export interface Receipt {
@@ -14,19 +17,22 @@ export interface Receipt {
   readonly topics: readonly (readonly Hex[])[];
 }
 
+const receipt = openObject({
+  status: v.nullish(hex),
+  blockNumber: count,
+  gasUsed: count,
+  contractAddress: v.nullish(hex),
+  logs: eventsOf(openObject({ topics: v.array(hex) })),
+});
+
 /** The result of a transaction; undefined while it is pending. @throws POLICY_LEDGER when it was executed and failed */
 export async function readReceipt(rpc: Rpc, sent: SentTransaction): Promise<Receipt | undefined> {
   for (const hash of sent.hashes) {
-    const answer = await rpc.call("eth_getTransactionReceipt", [hash]);
-    if (answer === null) continue;
-    const { status, blockNumber, gasUsed, contractAddress, logs } = asRecord(answer, "the receipt");
+    const found = await read(rpc, v.nullable(receipt), "eth_getTransactionReceipt", hash);
+    if (found === null) continue;
+    const { status, blockNumber: block, gasUsed, contractAddress, logs } = found;
     if (status !== "0x1") throw refuse("refused", `The transaction ${hash} was executed, but the contract refused it.`);
-    return {
-      block: Number(parseQuantity(blockNumber, "the receipt's block")),
-      gasUsed: Number(parseQuantity(gasUsed, "the gas used")),
-      created: (contractAddress ?? undefined) as Address | undefined,
-      topics: (logs as { topics: Hex[] }[]).map((log) => log.topics),
-    };
+    return { block, gasUsed, created: contractAddress ?? undefined, topics: logs.map(({ topics }) => topics) };
   }
   return undefined;
 }
@@ -55,18 +61,14 @@ export async function transact(sending: Omit<Sending, "save">, pollMs = 500): Pr
   const save = async (sent: SentTransaction) => {
     previous = sent;
   };
-  for (;;) {
-    try {
-      const sent = await sendTransaction({ ...sending, previous, save });
-      const receipt = await readReceipt(sending.rpc, sent);
-      if (receipt !== undefined) return receipt;
-      heard = Date.now();
-    } catch (error) {
-      // A sent transaction will probably be executed, so a short outage of the node is waited out. An error would make
-      // the user send it a second time.
-      const isAway = isAttestryError(error) && error.code === "UNAVAILABLE_LEDGER";
-      if (previous === undefined || !isAway || Date.now() - heard > longestAbsence) throw error;
-    }
-    await sleep(pollMs);
+  async function look(): Promise<Receipt | undefined> {
+    const found = await readReceipt(sending.rpc, await sendTransaction({ ...sending, previous, save }));
+    heard = Date.now();
+    return found;
   }
+  // A sent transaction will probably be executed, so a short outage of the node is waited out. An error would make the
+  // user send it a second time.
+  const isAway = (error: unknown): boolean =>
+    previous !== undefined && hasCode("UNAVAILABLE_LEDGER")(error) && Date.now() - heard <= longestAbsence;
+  return (await poll(() => look().catch(fallbackIf(isAway, undefined)), Boolean, pollMs)) as Receipt;
 }

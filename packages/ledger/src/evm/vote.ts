@@ -2,8 +2,9 @@
  * Sends the votes of several members whose accounts are available, in one block if the nodes keep the transactions in
  * order.
  */
-import { isAttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { EvmAccount } from "./account.ts";
+import { checkAnswer, hex } from "./answers.ts";
 import {
   approveProposal,
   type ConsortiumAction,
@@ -57,7 +58,7 @@ async function propose(at: ContractAt, { action, accounts, others = [] }: Vote):
   await broadcast(others, proposal);
   const ahead = new Map<EvmAccount, SentTransaction | undefined>();
   if ("result" in answer) {
-    const approval = encodeCall("approve", [answer.result as Hex]);
+    const approval = encodeCall("approve", [checkAnswer(answer.result, hex, "the proposal's id")]);
     for (const account of approving.slice(0, Math.floor(members.length / 2))) {
       ahead.set(account, await sendAhead({ ...call(account, approval), gas: gasOfApproval }).catch(ignoreRefusal));
     }
@@ -73,11 +74,5 @@ async function propose(at: ContractAt, { action, accounts, others = [] }: Vote):
   return readDecision(at, id);
 }
 
-/**
- * A refusal of an early approval is ignored: the approval is sent again after the proposal, and any error is reported
- * then.
- */
-function ignoreRefusal(error: unknown): undefined {
-  if (isAttestryError(error) && error.code === "POLICY_LEDGER") return undefined;
-  throw error;
-}
+/** An early approval that is refused is sent again after the proposal, and any error is reported then. */
+const ignoreRefusal = fallbackIf(hasCode("POLICY_LEDGER"), undefined);

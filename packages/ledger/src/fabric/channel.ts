@@ -2,10 +2,11 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
 import { configurationOf, type FabricBlock, fabricBlockHash, parseFabricBlock } from "@attestry/core/fabric";
+import { refuse } from "../refusal.ts";
 import type { FabricLibraries, Gateway } from "./libraries.ts";
 import { decode, ledger, transactions } from "./messages/index.ts";
 import type { ProposedCall } from "./proposal.ts";
-import { explain, isAnswer, refuse } from "./refusal.ts";
+import { explain, isAnswer } from "./refusal.ts";
 
 export interface ChannelOptions {
   readonly libraries: FabricLibraries;

@@ -9,11 +9,11 @@ import {
 } from "@attestry/core";
 import { configurationOf, encodeFabricAnchor, fabricBlockHash, readChannelHeader } from "@attestry/core/fabric";
 import type { AnchorTarget, ProvenAnchor } from "../ledger.ts";
+import { refuse } from "../refusal.ts";
 import type { Channel } from "./channel.ts";
 import type { ReadConfigurations } from "./configurations.ts";
 import type { StoredAnchor } from "./position.ts";
 import type { Caller } from "./proposal.ts";
-import { refuse } from "./refusal.ts";
 
 const code = "UNAVAILABLE_LEDGER";
 

@@ -1,8 +1,10 @@
 /** Reads a log's anchors from the chaincode. */
+
 import { AttestryError, encodeHex, type PublicKey } from "@attestry/core";
+import { ifValidJson, openObject, textThat, v, wholeNumber } from "@attestry/core/internal/schema";
 import type { AnchorTarget } from "../ledger.ts";
+import { conflict } from "../refusal.ts";
 import type { Channel } from "./channel.ts";
-import { conflict } from "./refusal.ts";
 
 /** A log's anchor, as the chaincode (`chaincode/anchors.ts`) returns it. */
 export interface StoredAnchor {
@@ -11,6 +13,11 @@ export interface StoredAnchor {
   readonly time: number;
   readonly transaction: string;
 }
+
+const hash = textThat(/^[0-9a-f]{64}$/, "a hash");
+const storedAnchors = v.array(
+  openObject({ size: wholeNumber(0), root: hash, time: wholeNumber(0), transaction: hash }),
+);
 
 /**
  * The log's anchor of the target; undefined when there is none.
@@ -42,18 +49,8 @@ export async function readNewest(
 
 async function ask(channel: Channel, name: string, args: readonly string[]): Promise<StoredAnchor[]> {
   const answer = Buffer.from(await channel.ask(name, args)).toString("utf8");
-  try {
-    const list: unknown = JSON.parse(answer);
-    if (Array.isArray(list) && list.every(isStored)) return list;
-  } catch {
-    // harmless: reported; not JSON: treated like any other malformed answer.
-  }
+  const stored = ifValidJson(answer, storedAnchors);
+  if (stored !== undefined) return stored;
   const message = `The chaincode at ${channel.peer} returns an answer that this version does not expect.`;
   throw new AttestryError("UNAVAILABLE_LEDGER", message, { data: { answer: answer.slice(0, 200) } });
-}
-
-function isStored(value: unknown): value is StoredAnchor {
-  const { size, root, time, transaction } = (value ?? {}) as Readonly<Record<string, unknown>>;
-  const isWhole = Number.isSafeInteger(size) && Number.isSafeInteger(time);
-  return isWhole && /^[0-9a-f]{64}$/.test(String(root)) && /^[0-9a-f]{64}$/.test(String(transaction));
 }

@@ -1,5 +1,7 @@
 /** Explains a gateway's refusals to the notary's operator. */
+
 import { AttestryError } from "@attestry/core";
+import { refuse } from "../refusal.ts";
 
 /** gRPC status codes (grpc.github.io, "Status codes and their use in gRPC"). */
 const status = {
@@ -40,15 +42,5 @@ export function explain(error: unknown, what: string, peer: string): unknown {
   const isStranger = error.code === status.permission || error.code === status.unauthenticated || says("access denied");
   const reason = isStranger ? "not-a-member" : "refused";
   const whose = isStranger ? "does not accept this notary's certificate" : `refuses to ${what}`;
-  return refuse(reason, `The channel, queried at ${peer}, ${whose}: ${why}`, error);
-}
-
-/** The error for a request that cannot succeed until an operator acts. */
-export function refuse(reason: string, message: string, cause?: unknown): AttestryError {
-  return new AttestryError("POLICY_LEDGER", message, { data: { reason }, cause });
-}
-
-/** The error for a target that can never be anchored. */
-export function conflict(reason: "superseded" | "other-root", message: string): AttestryError {
-  return new AttestryError("CONFLICT_ANCHOR", message, { data: { reason } });
+  return refuse(reason, `The channel, queried at ${peer}, ${whose}: ${why}`, {}, error);
 }

@@ -1,18 +1,21 @@
 /** Anchors a checkpoint on a channel: reads the state first, then sends what is missing. */
+
 import { encodeHex, encodeUtf8, type PublicKey, type Signer } from "@attestry/core";
+import { ifValidJson, openObject, v } from "@attestry/core/internal/schema";
 import type { AnchorTarget, Submission } from "../ledger.ts";
+import { refuse } from "../refusal.ts";
 import type { Channel } from "./channel.ts";
 import { findAnchor } from "./position.ts";
 import { type Caller, proposeCall, transactionOf } from "./proposal.ts";
-import { refuse } from "./refusal.ts";
 
-/** The journal, as JSON. If it is lost, the transaction is just sent again. */
-interface Journal {
+/** The journal, as JSON. If it is lost or damaged, the transaction is just sent again. */
+const journalSchema = openObject({
   /** The newest transaction. */
-  readonly transaction: string;
+  transaction: v.string(),
   /** When the orderers took it, in milliseconds since the epoch; 0 until that is confirmed. */
-  readonly sentAt: number;
-}
+  sentAt: v.number(),
+});
+type Journal = v.InferOutput<typeof journalSchema>;
 
 /** The number of invalid transactions after which an operator must investigate. */
 const mostAttempts = 100;
@@ -34,7 +37,7 @@ export async function submitAnchor(
   if ((await findAnchor(channel, logKey, target)) !== undefined) return;
   const attempt = await findAttempt(channel, caller, target);
   if (attempt === undefined) return;
-  const before = parseJournal(journal);
+  const before = ifValidJson(journal, journalSchema);
   const isPending = before?.transaction === transactionOf(caller, target, attempt);
   if (isPending && Date.now() - before.sentAt < patience) return;
   const call = proposeCall(caller, target, attempt, await signAnchorCall(caller.channel, target, signForLedger));
@@ -64,12 +67,4 @@ async function findAttempt(channel: Channel, caller: Caller, target: AnchorTarge
     if (outcome === 0) return undefined;
   }
   throw refuse("invalid", `The channel's peers found the anchor invalid ${mostAttempts} times. Read a peer's log.`);
-}
-
-function parseJournal(text: string | undefined): Journal | undefined {
-  try {
-    return text === undefined ? undefined : (JSON.parse(text) as Journal);
-  } catch {
-    return undefined; // harmless: probe; a damaged journal counts as missing
-  }
 }

@@ -1,26 +1,28 @@
 /** Implements `RegisterLedger` for Ethereum-family chains, by calling an `AttestryRegister` contract through a node. */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { AttestryError, decodeHex, type Signer } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
 import type { LedgerReason, LedgerRecord, Rules } from "@attestry/core/register";
 import { decodeErrorResult, encodeDeployData, encodeFunctionData, hexToString } from "viem";
 import artifact from "../../../contracts/AttestryRegister.json" with { type: "json" };
+import { refuse } from "../../refusal.ts";
 import { admissionSeconds, type RegisterLedger, type SentStep } from "../../register-ledger.ts";
 import type { EvmAccount } from "../account.ts";
+import { checkAnswer, count, hex, read } from "../answers.ts";
 import { connectTo, parseAddress } from "../connect.ts";
 import type { Hex } from "../contract.ts";
 import { readEventPages } from "../events.ts";
 import { type Connection, type Finality, findFinality, readFinalBlock } from "../finality.ts";
 import { readBlockPosition } from "../position.ts";
 import { createProver } from "../prover.ts";
-import { refuse } from "../refusal.ts";
-import { asRecord, openRpc, parseQuantity, toQuantity } from "../rpc.ts";
+import { openRpc, toQuantity } from "../rpc.ts";
 import { transact } from "../transact.ts";
 import { abi } from "./abi.ts";
 import { canCheck, encodeAdoption, encodeTake } from "./encode.ts";
 import { createHeadReader } from "./heads.ts";
 import { createSender } from "./send-together.ts";
 import { hashOfRules, type RuleTable, ruleTable } from "./table.ts";
-import { readBack, takenEvents } from "./taken-steps.ts";
+import { parseEvents, readBack, takenEvents } from "./taken-steps.ts";
 
 export interface EvmRegisterOptions {
   /** The node's JSON-RPC address. */
@@ -99,19 +101,19 @@ export async function openRegisterLedger(
 
   async function call(data: Hex, block = "latest"): Promise<{ result: Hex } | { revert: string | undefined }> {
     const answer = await rpc.ask("eth_call", [{ from: account.address, to, data }, block]);
-    if ("result" in answer) return { result: answer.result as Hex };
+    if ("result" in answer) return { result: checkAnswer(answer.result, hex, "eth_call") };
     if (answer.error.revert !== undefined) return { revert: answer.error.revert };
     throw refuse("refused", `The node at ${rpc.node} cannot execute the call: ${answer.error.message}`);
   }
 
   async function readRules(block = "latest"): Promise<Hex> {
     const data = encodeFunctionData({ abi, functionName: "rulesHash" });
-    return (await rpc.call("eth_call", [{ to, data }, block])) as Hex;
+    return read(rpc, hex, "eth_call", { to, data }, block);
   }
 
   async function readVersion(): Promise<number> {
     const data = encodeFunctionData({ abi, functionName: "rulesVersion" });
-    return Number(parseQuantity(await rpc.call("eth_call", [{ to, data }, "latest"]), "the rules' version"));
+    return read(rpc, count, "eth_call", { to, data }, "latest");
   }
 
   /**
@@ -119,10 +121,11 @@ export async function openRegisterLedger(
    * @throws UNAVAILABLE_LEDGER after `longestFinality`
    */
   async function awaitFinal(hash: Hex): Promise<void> {
-    for (const begun = Date.now(); Date.now() - begun < longestFinality; await sleep(pollInterval)) {
+    async function isFinal(): Promise<boolean> {
       const final = await readFinalBlock(rpc, finality);
-      if (final !== undefined && (await readRules(toQuantity(final))) === hash) return;
+      return final !== undefined && (await readRules(toQuantity(final))) === hash;
     }
+    if (await waitFor(isFinal, longestFinality, pollInterval)) return;
     const message = "The register's new rules are on the ledger, in a block that is not final yet.";
     throw new AttestryError("UNAVAILABLE_LEDGER", message, { data: { node: rpc.node } });
   }
@@ -185,9 +188,8 @@ export async function openRegisterLedger(
     async blockOf(record, version) {
       const number = version.toString(16).padStart(64, "0");
       for await (const page of readEventPages(rpc, await takenEvents(rpc, to, `0x${record}`))) {
-        const events = page.map((event) => asRecord(event, "the event"));
-        const event = events.find(({ data }) => String(data).slice(2, 66) === number);
-        if (event !== undefined) return Number(event["blockNumber"]);
+        const event = parseEvents(page).find(({ data }) => data.slice(2, 66) === number);
+        if (event !== undefined) return event.blockNumber;
       }
       return undefined;
     },

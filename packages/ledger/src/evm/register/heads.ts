@@ -2,9 +2,11 @@
  * Reads heads (the hash of each version of a record) from the contract. Concurrent reads are batched, up to a thousand
  * versions per call.
  */
+
 import type { Hash } from "@attestry/core/register";
 import { decodeFunctionResult, encodeFunctionData } from "viem";
 import type { LedgerVersion } from "../../register-ledger.ts";
+import { hex, read } from "../answers.ts";
 import type { Hex } from "../contract.ts";
 import { type Connection, readFinalBlock } from "../finality.ts";
 import { toQuantity } from "../rpc.ts";
@@ -39,7 +41,7 @@ export function createHeadReader({ rpc, contract: to, finality }: Connection): H
       const names = part.map(({ record }): Hex => `0x${record}`);
       const args = [names, part.map(({ version }) => BigInt(version))] as const;
       const data = encodeFunctionData({ abi, functionName: "rootsAt", args });
-      const result = (await rpc.call("eth_call", [{ to, data }, block])) as Hex;
+      const result = await read(rpc, hex, "eth_call", { to, data }, block);
       const heads = decodeFunctionResult({ abi, functionName: "rootsAt", data: result });
       found.push(...heads.map((head) => (/^0x0*$/.test(head) ? undefined : head.slice(2))));
     }

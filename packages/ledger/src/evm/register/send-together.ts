@@ -1,8 +1,9 @@
 /** Batches many calls of a register's contract into few transactions. The contract's state shows each call's result. */
+
 import { isAttestryError } from "@attestry/core";
 import { encodeFunctionData } from "viem";
+import { checkAnswer, count } from "../answers.ts";
 import type { Hex } from "../contract.ts";
-import { parseQuantity } from "../rpc.ts";
 import type { Sending } from "../send.ts";
 import { transact } from "../transact.ts";
 import { abi } from "./abi.ts";
@@ -83,7 +84,7 @@ async function isSent(sender: Sender, data: Hex, gas: number): Promise<boolean> 
 async function estimate({ rpc, account, to }: Sender, data: Hex): Promise<number | undefined> {
   for (const block of ["latest", "pending"]) {
     const answer = await rpc.ask("eth_estimateGas", [{ from: account.address, to, data }, block]);
-    if ("result" in answer) return Number(parseQuantity(answer.result, "the gas estimate"));
+    if ("result" in answer) return checkAnswer(answer.result, count, "the gas estimate");
   }
   return undefined;
 }

@@ -2,7 +2,9 @@
  * Reads steps back from the chain. The event `Taken` has only a step's hash, but the call that caused it has the step's
  * bytes and its approvals: this undoes `encodeTake`.
  */
+
 import { concatBytes, publicKey, sha256 } from "@attestry/core";
+import { openObject, v } from "@attestry/core/internal/schema";
 import { type Approval, type LedgerAddress, partyOf, type Rules } from "@attestry/core/register";
 import {
   type DecodeFunctionDataReturnType,
@@ -13,9 +15,10 @@ import {
   numberToBytes,
 } from "viem";
 import type { TakenStep } from "../../register-ledger.ts";
+import { checkAnswer, count, hex, read } from "../answers.ts";
 import { type Hex, toHex } from "../contract.ts";
 import { type EventFilter, readEventPages } from "../events.ts";
-import { asRecord, parseQuantity, type Rpc } from "../rpc.ts";
+import type { Rpc } from "../rpc.ts";
 import { abi } from "./abi.ts";
 import { clientDataStart } from "./encode.ts";
 
@@ -23,9 +26,10 @@ type Call = DecodeFunctionDataReturnType<typeof abi>;
 type Take = Extract<Call, { functionName: "take" }>["args"];
 
 interface TakenEvent {
-  readonly block: number;
-  readonly transaction: unknown;
-  readonly step: Hex;
+  readonly blockNumber: number;
+  readonly transactionHash: Hex;
+  /** The record's version, then the step's hash. */
+  readonly data: Hex;
 }
 
 /** Blocks in the first request for events; each further one covers twice as many. */
@@ -34,7 +38,7 @@ const firstRange = 64;
 /** The events of a register's steps: of all, or of one record's. */
 export async function takenEvents(rpc: Rpc, contract: string, name?: Hex): Promise<EventFilter> {
   const data = encodeFunctionData({ abi, functionName: "consortium" });
-  const anchors = `0x${String(await rpc.call("eth_call", [{ to: contract, data }, "latest"])).slice(-40)}`;
+  const anchors = `0x${(await read(rpc, hex, "eth_call", { to: contract, data }, "latest")).slice(-40)}`;
   return {
     address: contract,
     anchors,
@@ -46,34 +50,31 @@ export async function takenEvents(rpc: Rpc, contract: string, name?: Hex): Promi
 export async function* readBack(rpc: Rpc, address: LedgerAddress, rules: Rules): AsyncGenerator<TakenStep[]> {
   const filter = await takenEvents(rpc, `0x${address.contract}`);
   for await (const page of readEventPages(rpc, filter, firstRange)) {
-    const events = parseEvents(page);
-    for (const inBlock of [...Map.groupBy(events, ({ block }) => block).values()].reverse()) {
+    // The events of imported records have no step.
+    const events = parseEvents(page).filter((event) => !/^0x0*$/.test(stepOf(event)));
+    for (const inBlock of [...Map.groupBy(events, ({ blockNumber }) => blockNumber).values()].reverse()) {
       const steps = new Map<Hex, TakenStep>();
-      for (const hash of new Set(inBlock.map(({ transaction }) => transaction))) {
-        const { input } = asRecord(await rpc.call("eth_getTransactionByHash", [hash]), "the transaction");
-        for (const take of takesIn(input as Hex)) {
+      for (const hash of new Set(inBlock.map(({ transactionHash }) => transactionHash))) {
+        const { input } = await read(rpc, openObject({ input: hex }), "eth_getTransactionByHash", hash);
+        for (const take of takesIn(input)) {
           const step = decodeStep(address, take);
           const id = toHex(sha256(step));
           if (!steps.has(id)) steps.set(id, { step, approvals: decodeApprovals(rules, step, take) });
         }
       }
       // A transaction also contains calls that the contract refused, so only steps with an event are returned.
-      const taken = [...new Set(inBlock.map(({ step }) => step))].flatMap((id) => steps.get(id) ?? []);
+      const taken = [...new Set(inBlock.map(stepOf))].flatMap((id) => steps.get(id) ?? []);
       if (taken.length > 0) yield taken;
     }
   }
 }
 
-/** Leaves out the events of imported records, which have no step. */
-function parseEvents(page: readonly unknown[]): TakenEvent[] {
-  return page
-    .map((event: unknown): TakenEvent => {
-      const { blockNumber, transactionHash, data } = asRecord(event, "the event");
-      const block = Number(parseQuantity(blockNumber, "the event's block"));
-      return { block, transaction: transactionHash, step: `0x${String(data).slice(66, 130)}` };
-    })
-    .filter(({ step }) => !/^0x0*$/.test(step));
+/** @throws UNAVAILABLE_LEDGER */
+export function parseEvents(page: readonly unknown[]): TakenEvent[] {
+  return checkAnswer(page, v.array(openObject({ blockNumber: count, transactionHash: hex, data: hex })), "the events");
 }
+
+const stepOf = ({ data }: TakenEvent): Hex => `0x${data.slice(66, 130)}`;
 
 function takesIn(data: Hex): Take[] {
   try {
