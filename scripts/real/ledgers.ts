@@ -2,8 +2,10 @@
  * An end-to-end scenario of a ledger network: four members create it, a fifth joins, a node dies, and proofs verify
  * offline.
  */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
+import { anyObject } from "@attestry/core/internal/schema";
 import { openRpc } from "@attestry/ledger/rpc";
 import { openFolder } from "@attestry/network";
 import type { Json } from "../../packages/cli/test-kit/program.ts";
@@ -137,7 +139,7 @@ async function prove({ story, ledger }: Scene, running?: Office): Promise<void> 
 async function lengthenChain({ story, machines }: Scene): Promise<void> {
   for (const folder of ["founders", "newcomer"]) {
     const file = evmPathsOf(join(story.home, folder)).genesis;
-    const genesis = await readJson<Json>(file);
+    const genesis: Json = await readJson(file, anyObject);
     Object.assign(genesis.config.qbft, { xblockperiodmilliseconds: 50, emptyblockperiodseconds: 0 });
     await writeJson(file, genesis);
   }

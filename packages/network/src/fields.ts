@@ -9,3 +9,10 @@ export function checkFields<T>(value: unknown, schema: Schema<T>): T {
 }
 
 export const matching = (form: RegExp): Schema<string> => v.pipe(v.string(), v.regex(form));
+
+/** Members that are all text, to spread into an object's schema. */
+export function texts<const Name extends string>(...names: Name[]): Record<Name, Schema<string>> {
+  return v.entriesFromList(names, v.string()) as Record<Name, Schema<string>>;
+}
+
+export const textList: Schema<string[]> = v.array(v.string());

@@ -3,11 +3,14 @@
  * keys of the members that this machine runs; `nodes/` holds the data of this machine's nodes.
  */
 
+import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
+import type { Schema } from "@attestry/core/internal/schema";
 import { writeAtomically } from "@attestry/files";
+import { checkFields } from "./fields.ts";
 import { formatPlan, nodesOf, type Plan } from "./plan.ts";
 
 export interface NetworkFolder {
@@ -66,14 +69,20 @@ export async function writePlan({ path, plan }: NetworkFolder, next: Plan): Prom
   if (formatPlan(next) !== formatPlan(plan)) await writeWhole(pathsOf(path).plan, formatPlan(next));
 }
 
-export async function readJson<T>(file: string): Promise<T> {
+/** @throws USAGE_FILE */
+export async function readJson<T>(file: string, schema: Schema<T>): Promise<T> {
   try {
-    return JSON.parse(await readFile(file, "utf8")) as T;
+    return checkFields(JSON.parse(await readFile(file, "utf8")), schema);
   } catch (cause) {
     throw new AttestryError("USAGE_FILE", `${file} cannot be read, or is not the file that was written there.`, {
       cause,
     });
   }
+}
+
+/** Like `readJson`; undefined if there is no such file. */
+export async function findJson<T>(file: string, schema: Schema<T>): Promise<T | undefined> {
+  return existsSync(file) ? readJson(file, schema) : undefined;
 }
 
 export function writeJson(file: string, value: unknown): Promise<void> {

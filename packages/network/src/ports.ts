@@ -1,6 +1,6 @@
 /** Ports on loopback for programs that cannot pick their own. */
 import { randomInt } from "node:crypto";
-import { createServer } from "node:net";
+import { connect, createServer } from "node:net";
 import { AttestryError } from "@attestry/core";
 
 /**
@@ -43,4 +43,12 @@ export function isFree(port: number): Promise<boolean> {
     const server = createServer().once("error", () => resolve(false));
     server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
   });
+}
+
+/** Whether a program accepts connections there, within five seconds. */
+export function isListening(port: number, host = "127.0.0.1"): Promise<boolean> {
+  const socket = connect({ host, port, signal: AbortSignal.timeout(5000) });
+  return new Promise<boolean>((resolve) => {
+    socket.once("connect", () => resolve(true)).on("error", () => resolve(false));
+  }).finally(() => socket.destroy());
 }

@@ -1,13 +1,14 @@
 /** Runs a node's program as a local process that outlives the command that started it. */
+
 import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { closeSync, existsSync, openSync } from "node:fs";
+import { closeSync, openSync } from "node:fs";
 import { mkdir, readFile, realpath, rm, rmdir } from "node:fs/promises";
-import { connect } from "node:net";
 import { dirname, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
-import { readJson, writeJson } from "./folder.ts";
+import { poll, waitFor } from "@attestry/core/internal/every";
+import { openObject, v, wholeNumber } from "@attestry/core/internal/schema";
+import { findJson, writeJson } from "./folder.ts";
+import { isListening } from "./ports.ts";
 import { identify, isRunning, type ProcessIdentity } from "./process-identity.ts";
 
 export interface ProcessRecord extends ProcessIdentity {
@@ -19,14 +20,17 @@ export interface ProcessRecord extends ProcessIdentity {
   readonly ipc: string;
 }
 
+const identified = { pid: wholeNumber(1), started: v.string() };
+const recorded = openObject({ ...identified, folder: v.exactOptional(v.string()), url: v.string(), ipc: v.string() });
+
 /** The file that records a node's process from its start until it listens on its port. */
 const startingFile = (folder: string): string => join(folder, "starting.json");
 const recordFile = (folder: string): string => join(folder, "process.json");
 export const logFile = (folder: string): string => join(folder, "node.log");
 
 /** The process that last ran in the folder, whether or not it still runs. */
-export async function lastProcess(folder: string): Promise<ProcessRecord | undefined> {
-  return existsSync(recordFile(folder)) ? readJson<ProcessRecord>(recordFile(folder)) : undefined;
+export function lastProcess(folder: string): Promise<ProcessRecord | undefined> {
+  return findJson(recordFile(folder), recorded);
 }
 
 /**
@@ -79,23 +83,19 @@ export async function startProcess(options: StartOptions): Promise<ProcessRecord
   child.unref();
   const identity = child.pid === undefined ? undefined : await identify(child.pid);
   if (identity !== undefined) await writeJson(startingFile(folder), identity);
-  const deadline = Date.now() + timeoutMs;
-  for (;;) {
+  let url: string | undefined;
+  async function isDecided(): Promise<boolean> {
     const said = await Promise.race([readFile(logFile(folder), "utf8"), failed]);
-    const url = listening instanceof RegExp ? listening.exec(said)?.[1] : await addressOnceOpen(listening);
-    if (url !== undefined && identity !== undefined) {
-      const record = { ...identity, folder, url: `http://${url}`, ipc };
-      await writeJson(recordFile(folder), record);
-      await rm(startingFile(folder), { force: true });
-      return record;
-    }
-    if (child.exitCode !== null || child.signalCode !== null || Date.now() > deadline) {
-      child.kill("SIGKILL");
-      await rm(startingFile(folder), { force: true });
-      throw await failedStart(program, folder);
-    }
-    await sleep(25);
+    url = listening instanceof RegExp ? listening.exec(said)?.[1] : await addressOnceOpen(listening);
+    return (url !== undefined && identity !== undefined) || child.exitCode !== null || child.signalCode !== null;
   }
+  await waitFor(isDecided, timeoutMs, 25);
+  const record = url === undefined ? undefined : identity && { ...identity, folder, url: `http://${url}`, ipc };
+  if (record === undefined) child.kill("SIGKILL");
+  else await writeJson(recordFile(folder), record);
+  await rm(startingFile(folder), { force: true });
+  if (record === undefined) throw await failedStart(program, folder);
+  return record;
 }
 
 /** The error for a failed start, with the last lines of the log joined into one. */
@@ -109,15 +109,7 @@ export async function failedStart(program: string, folder: string): Promise<Atte
 }
 
 async function addressOnceOpen(ports: readonly number[]): Promise<string | undefined> {
-  for (const port of ports) {
-    const socket = connect(port, "127.0.0.1");
-    const isOpen = await once(socket, "connect").then(
-      () => true,
-      () => false, // harmless: probe
-    );
-    socket.destroy();
-    if (!isOpen) return undefined;
-  }
+  for (const port of ports) if (!(await isListening(port))) return undefined;
   return `127.0.0.1:${ports[0]}`;
 }
 
@@ -145,8 +137,8 @@ export async function stopProcess(folder: string, patienceMs = 20_000): Promise<
 /** Ends the process whose start was interrupted, if there is one. */
 async function stopUnfinished(folder: string): Promise<boolean> {
   const file = startingFile(folder);
-  if (!existsSync(file)) return false;
-  const record = await readJson<ProcessIdentity>(file);
+  const record = await findJson(file, openObject(identified));
+  if (record === undefined) return false;
   const runs = await isRunning(record);
   if (runs) await end(record, 20_000);
   await rm(file, { force: true });
@@ -154,12 +146,11 @@ async function stopUnfinished(folder: string): Promise<boolean> {
 }
 
 async function end(identity: ProcessIdentity, patienceMs: number): Promise<void> {
-  const deadline = Date.now() + patienceMs;
+  const hasEnded = async (): Promise<boolean> => !(await isRunning(identity));
   signal(identity, "SIGTERM");
-  while (await isRunning(identity)) {
-    if (Date.now() > deadline) signal(identity, "SIGKILL");
-    await sleep(25);
-  }
+  if (await waitFor(hasEnded, patienceMs, 25)) return;
+  signal(identity, "SIGKILL");
+  await poll(hasEnded, Boolean, 25);
 }
 
 /** Does nothing if the process has ended since it was last seen. */

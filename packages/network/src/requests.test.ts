@@ -1,18 +1,20 @@
 /** Only a member can change its own nodes. No node runs in these tests, since a refused request never reaches one. */
+
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import type { MemberCard } from "./evm/cards.ts";
+import { anyObject, v } from "@attestry/core/internal/schema";
+import { type MemberCard, readCard } from "./evm/cards.ts";
 import { pathsOf, readJson, writeJson } from "./folder.ts";
-import type { Fields } from "./kind.ts";
 import { acceptMember, replaceNode } from "./membership.ts";
 import { createNetwork, openFolder } from "./network.ts";
 import { makeMember } from "./plan.ts";
 import { makePlan } from "./read-plan.ts";
 import { writeRequest } from "./requests.ts";
 
+const withCard = v.looseObject({ card: anyObject });
 const home = mkdtempSync(join(tmpdir(), "attestry-requests-"));
 after(() => rmSync(home, { recursive: true, force: true }));
 const file = join(home, "request.json");
@@ -48,9 +50,9 @@ for (const kind of ["quorum", "fabric"]) {
     const { ours, theirs, stranger, refuses } = await foldersOf(kind, kind);
     await replaceNode(stranger, "court-1", file);
     await refuses(/not signed by the member court/);
-    const forged = await readJson<{ card: Fields }>(file);
+    const forged = await readJson(file, withCard);
     const fingerprint = await replaceNode(theirs, "court-1", file);
-    const own = await readJson<{ card: Fields }>(file);
+    const own = await readJson(file, withCard);
     const card = { ...own.card, nodes: forged.card["nodes"] };
     const moved = makeMember({ member: "court", nodes: 1, hosts: ["elsewhere.invalid"] });
     for (const change of [
@@ -74,7 +76,7 @@ for (const kind of ["quorum", "fabric"]) {
 
 test("a signed request cannot name another member's key or node, add nodes, or bypass the list of who may join", async () => {
   const { ours, theirs, stranger, refuses } = await foldersOf("quorum", "claims");
-  const cardOf = (folder: string, member: string) => readJson<MemberCard>(pathsOf(folder).card(member));
+  const cardOf = (folder: string, member: string) => readCard(folder, member);
   const asks = async (folder: string, name: string, nodes: MemberCard["nodes"]): Promise<void> => {
     const network = await openFolder(folder);
     const member = { name, nodes: nodes.map((node) => ({ name: node.name, region: "local" })) };
@@ -103,6 +105,6 @@ test("a signed request cannot name another member's key or node, add nodes, or b
   await asks(stranger, "police", (await cardOf(stranger, "police")).nodes);
   await refuses(/The plan lets health join/);
   await asks(stranger, "health", health);
-  await writeJson(file, { ...(await readJson<Fields>(file)), signature: undefined, made: undefined });
+  await writeJson(file, { ...(await readJson(file, anyObject)), signature: undefined, made: undefined });
   await assert.rejects(acceptMember(ours, file), noNode, "a newcomer's request of a version that did not sign");
 });

@@ -4,13 +4,12 @@
  * request is replayed.
  */
 
-import { existsSync } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
-import { anyObject } from "@attestry/core/internal/schema";
+import { anyObject, table, v } from "@attestry/core/internal/schema";
 import { checkFields } from "./fields.ts";
-import { type NetworkFolder, pathsOf, readJson, writeJson } from "./folder.ts";
+import { findJson, type NetworkFolder, pathsOf, readJson, writeJson } from "./folder.ts";
 import type { Fields } from "./kind.ts";
 import { kindFor } from "./kinds.ts";
 import { type Member, shareMember } from "./plan.ts";
@@ -83,7 +82,7 @@ export async function checkRequest({ path, plan }: NetworkFolder, { member, fiel
   const { name } = member;
   const { signature, card } = fields;
   const isMember = plan.members.some((one) => one.name === name);
-  const known = isMember ? await readJson<Fields>(pathsOf(path).card(name)) : card;
+  const known = isMember ? await readJson(pathsOf(path).card(name), anyObject) : card;
   const isSigned = signature !== undefined;
   const isOwn = isSigned
     ? await Promise.try(() =>
@@ -105,8 +104,7 @@ const latestFile = (folder: string): string => join(folder, "requests.json");
 
 /** Reads, for each member, the time before which its requests are refused. */
 export async function readLatest(folder: string): Promise<Map<string, number>> {
-  const file = latestFile(folder);
-  return new Map(existsSync(file) ? Object.entries(await readJson<Record<string, number>>(file)) : []);
+  return new Map(Object.entries((await findJson(latestFile(folder), table(v.number()))) ?? {}));
 }
 
 export async function noteLatest(folder: string, times: Fields): Promise<void> {

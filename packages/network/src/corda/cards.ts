@@ -1,9 +1,12 @@
 /**
  * A card is a member's public data: certificates and addresses. The cards in a member's folder form its network map.
  */
+
 import { verify } from "node:crypto";
 import { existsSync } from "node:fs";
 import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
+import { openObject, v } from "@attestry/core/internal/schema";
+import { checkFields, texts } from "../fields.ts";
 import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
 import type { Member } from "../plan.ts";
 import { legalName, parseCertificate } from "./certificates.ts";
@@ -24,6 +27,15 @@ export interface NodeCard extends NamedNode {
   readonly signatures: Readonly<Record<Site, string>>;
 }
 
+const nodeCard = openObject({
+  name: v.string(),
+  beside: v.optional(v.string()),
+  port: v.number(),
+  certificate: v.string(),
+  signatures: openObject(texts(...sites)),
+});
+const anyCard = openObject({ ...texts("member", "authority"), nodes: v.array(nodeCard) });
+
 export function describeNode(authority: string, node: Omit<NodeCard, "signatures">, site: Site): Uint8Array {
   return encodeNodeInfo(
     addressOf(node, site),
@@ -41,7 +53,8 @@ export const hasCards = ({ path, plan }: NetworkFolder): boolean =>
  */
 export async function readCards(network: NetworkFolder): Promise<Card[]> {
   const { path, plan } = network;
-  if (hasCards(network)) return Promise.all(plan.members.map(({ name }) => readJson<Card>(pathsOf(path).card(name))));
+  if (hasCards(network))
+    return Promise.all(plan.members.map(({ name }) => readJson(pathsOf(path).card(name), anyCard)));
   const message = `${path} was made by an earlier version, with test keys that are public. It runs on this machine as it is. For anything else make a new one: attestry network new`;
   throw new AttestryError("USAGE", message);
 }
@@ -65,7 +78,7 @@ export function hasNodesOf({ nodes }: Card, member: Member): boolean {
  * @throws If the card is not that member's.
  */
 export function parseCard(value: unknown, member: Member): Card {
-  const { authority, nodes } = value as Card;
+  const { authority, nodes } = checkFields(value, anyCard);
   const issuer = parseCertificate(authority);
   const parseNode = ({ name, certificate, port, signatures: { trial, machines } }: NodeCard): NodeCard => {
     const node = {

@@ -1,9 +1,12 @@
 /** A member's private files: its authority, a key file for each node, and the secrets of RPC and the bridge. */
+
 import { randomBytes, sign } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, encodeBase64, encodeHex } from "@attestry/core";
+import { openObject, v } from "@attestry/core/internal/schema";
+import { texts } from "../fields.ts";
 import { type NetworkFolder, pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
 import type { Member } from "../plan.ts";
 import { type Card, describeNode, type NodeCard } from "./cards.ts";
@@ -27,6 +30,9 @@ export interface Secrets {
 
 /** A node's key file, in the form that `NodeKeys.java` reads. */
 type NodeKeys = Secrets & Readonly<Record<Use, Credential>> & { readonly authority: string };
+
+const credential = openObject(texts("key", "certificate"));
+const credentials = openObject(v.entriesFromList(["identity", "tls", "parameters", "bridge"], credential));
 
 /**
  * File names. The file `access` holds the bridge's token and the authority's certificate, for `attestry up --corda`.
@@ -56,7 +62,7 @@ export async function readSecrets(path: string, member: string): Promise<Secrets
 /** @throws NOT_FOUND */
 export async function readAuthority(path: string, member: string): Promise<Authority> {
   const file = secretFile(path, member, "authority");
-  if (existsSync(file)) return readJson<Authority>(file);
+  if (existsSync(file)) return readJson(file, openObject(texts("member", "key", "certificate")));
   throw new AttestryError("NOT_FOUND", `${file} is missing. Only ${member} can do this, in its own folder.`);
 }
 
@@ -105,7 +111,7 @@ export async function replaceKeys(path: string, card: Card, name: string): Promi
 /** Issues new certificates for the same keys, so that trust files stay as they are. @returns the member's new card */
 export async function renewCertificates(path: string, card: Card): Promise<Card> {
   const authority = await readAuthority(path, card.member);
-  const keys = await Promise.all(card.nodes.map(({ name }) => readJson<NodeKeys>(keyFile(path, card.member, name))));
+  const keys = await Promise.all(card.nodes.map(({ name }) => readJson(keyFile(path, card.member, name), credentials)));
   const nodes = await Promise.all(card.nodes.map((node, at) => certifyNode(path, authority, node, keys[at])));
   return writeCard(path, { ...card, nodes });
 }
@@ -115,7 +121,12 @@ export async function writeCard(path: string, card: Card): Promise<Card> {
   return card;
 }
 
-async function certifyNode(path: string, authority: Authority, node: NamedNode, before?: NodeKeys): Promise<NodeCard> {
+async function certifyNode(
+  path: string,
+  authority: Authority,
+  node: NamedNode,
+  before?: Readonly<Record<Use, Credential>>,
+): Promise<NodeCard> {
   const issued = (use: Use): Credential => issue(authority, node.name, use, before?.[use]);
   const keys: NodeKeys = {
     ...(await readSecrets(path, authority.member)),

@@ -6,7 +6,9 @@
 
 import { sign, verify } from "node:crypto";
 import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
+import { v } from "@attestry/core/internal/schema";
 import { renameFile } from "@attestry/files";
+import { checkFields } from "../fields.ts";
 import { createFolder, type NetworkFolder, pathsOf } from "../folder.ts";
 import type { Membership } from "../kind.ts";
 import { type Card, notaryOf, parseCard, readCards } from "./cards.ts";
@@ -18,7 +20,8 @@ export const membership: Membership = {
 
   async join({ path, plan }, member, invitation) {
     const others = plan.members.filter(({ name }) => name !== member.name);
-    const cards = others.map((other, at) => parseCard((invitation["cards"] as readonly unknown[])[at], other));
+    const given = checkFields(invitation["cards"], v.array(v.unknown()));
+    const cards = others.map((other, at) => parseCard(given[at], other));
     checkNames(cards);
     await createFolder(path, plan);
     for (const card of cards) await writeCard(path, card);

@@ -1,9 +1,10 @@
 /** A node's status. Corda has no blocks, so there is no height to compare. */
+
 import { existsSync } from "node:fs";
-import { connect } from "node:net";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { Observation } from "../kind.ts";
 import { type MemberNode, nodesOf } from "../plan.ts";
+import { isListening } from "../ports.ts";
 import { runningProcess } from "../process.ts";
 import { bridgeFolder } from "./bridge.ts";
 import { hasCards, type NodeCard, notaryOf, readCards } from "./cards.ts";
@@ -49,9 +50,5 @@ export async function observe(network: NetworkFolder, { name, member, host }: Me
 async function answers({ plan }: NetworkFolder, card: NodeCard | undefined): Promise<boolean> {
   if (card === undefined) return false;
   const host = nodesOf(plan).find(({ name }) => name === (card.beside ?? card.name))?.host;
-  const address = host === undefined ? addressOf(card, "trial") : { ...addressOf(card, "machines"), host };
-  const socket = connect({ ...address, signal: AbortSignal.timeout(5000) });
-  return new Promise<boolean>((resolve) => {
-    socket.once("connect", () => resolve(true)).on("error", () => resolve(false));
-  }).finally(() => socket.destroy());
+  return isListening(addressOf(card, host === undefined ? "trial" : "machines").port, host);
 }

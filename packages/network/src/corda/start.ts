@@ -1,14 +1,13 @@
 /** Starts this machine's nodes. Those that run with an outdated network map or program are restarted, one at a time. */
 
 import { existsSync } from "node:fs";
-import { readdir, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, cordaContract } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
-import { type NetworkFolder, pathsOf } from "../folder.ts";
+import { checkPorts } from "../checks.ts";
+import { listNodeFolders, type NetworkFolder, pathsOf } from "../folder.ts";
 import type { StartedNetwork } from "../kind.ts";
 import { nodesOf } from "../plan.ts";
-import { isFree } from "../ports.ts";
 import { type ProcessRecord, runningProcess, startAll, startProcess, stopProcess } from "../process.ts";
 import { bridgeFolder, startBridge, writeBridgeSettings } from "./bridge.ts";
 import { hasCards } from "./cards.ts";
@@ -40,7 +39,9 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   const nodes = await localNodes(network);
   const stopped: LocalNode[] = [];
   for (const node of nodes) if ((await runningProcess(node.folder)) === undefined) stopped.push(node);
-  await checkPorts(stopped);
+  const { peers, rpc, administrators } = portOffsets;
+  for (const { name, port } of stopped.flatMap(({ card }) => card ?? []))
+    await checkPorts(name, [port + peers, port + rpc, port + administrators]);
   await prepareNodes(programs, network, stopped);
   await startAll(stopped.map((node) => startNode(programs, network, node)));
   for (const node of nodes) await update(programs, network, node);
@@ -67,19 +68,6 @@ function refuseSecondCopy(network: NetworkFolder): void {
   );
 }
 
-async function checkPorts(nodes: readonly LocalNode[]): Promise<void> {
-  const { peers, rpc, administrators } = portOffsets;
-  for (const { name, port } of nodes.flatMap(({ card }) => card ?? [])) {
-    for (const offset of [peers, rpc, administrators]) {
-      if (await isFree(port + offset)) continue;
-      throw new AttestryError(
-        "UNAVAILABLE_LEDGER",
-        `${name} needs port ${port + offset}, which is taken. Stop the program that listens there.`,
-      );
-    }
-  }
-}
-
 async function update(programs: Programs, network: NetworkFolder, node: LocalNode): Promise<void> {
   const isUpgrade = !(await hasCurrentPrograms(programs, node));
   if (!isUpgrade && (await hasCurrentMap(network, node))) return;
@@ -96,7 +84,7 @@ async function update(programs: Programs, network: NetworkFolder, node: LocalNod
 
 async function stopFormerNodes({ path }: NetworkFolder, nodes: readonly LocalNode[]): Promise<void> {
   const current = nodes.flatMap((node) => [node.folder, bridgeFolder(node)]);
-  const folders = (await readdir(join(path, "nodes")).catch(fallbackIf(isMissing, []))).map(pathsOf(path).node);
+  const folders = (await listNodeFolders(path)).map(pathsOf(path).node);
   for (const folder of folders) if (!current.includes(folder)) await stopProcess(folder);
 }
 

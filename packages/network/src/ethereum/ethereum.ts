@@ -4,13 +4,13 @@ import { rm } from "node:fs/promises";
 import { AttestryError } from "@attestry/core";
 import { type EvmAccess, openAccess } from "../evm/access.ts";
 import { findAnchoringProblem, testAnchorSender } from "../evm/anchoring.ts";
-import { type EvmNetwork, evmPathsOf, type MemberCard, openCards, ownNodes } from "../evm/cards.ts";
+import { type EvmNetwork, evmPathsOf, knownPeers, type MemberCard, openCards, ownNodes } from "../evm/cards.ts";
 import { findContract } from "../evm/contract.ts";
-import { createMemberKeys } from "../evm/keys.ts";
+import { createChain } from "../evm/keys.ts";
 import { accept, join, remove, replace, requests } from "../evm/membership.ts";
 import { awaitBlocks, observeOther, observeProcess } from "../evm/observe.ts";
 import type { Voter } from "../evm/voter.ts";
-import { type NetworkFolder, pathsOf, writeJson } from "../folder.ts";
+import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { NetworkKind, Observation, StartedNetwork } from "../kind.ts";
 import { nodesOf, type PlannedNode } from "../plan.ts";
 import { type ProcessRecord, runningProcess, stopProcess } from "../process.ts";
@@ -18,7 +18,7 @@ import { targets } from "./for-real.ts";
 import { fund } from "./fund.ts";
 import { checkGenesis, makeGenesis } from "./genesis.ts";
 import { findGeth, readPeers, startNodes, startSigning, warningOf } from "./geth.ts";
-import { knownPeers, meetPeers, withAddresses } from "./peers.ts";
+import { meetPeers, withAddresses } from "./peers.ts";
 import { settings } from "./settings.ts";
 import { cliqueVoter } from "./voter.ts";
 
@@ -26,10 +26,7 @@ export const ethereum: NetworkKind = {
   settings,
   // After signing a block, a signer must wait for half of the others to sign. So a majority has to be running.
   survival: { needed: (count) => Math.floor(count / 2) + 1, fewest: 1 },
-  async create({ path, plan }) {
-    const cards = await Promise.all(plan.members.map((member) => createMemberKeys(path, member)));
-    await writeJson(evmPathsOf(path).genesis, makeGenesis(plan, cards));
-  },
+  create: (network) => createChain(network, makeGenesis),
   check: async (folder) => checkGenesis(await openCards(folder)),
   start,
   observe,

@@ -3,6 +3,7 @@
  * keys, since the trial's have run in programs that may leak them. Each member gets a network folder of kind `quorum`,
  * with only its own keys.
  */
+
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -11,10 +12,11 @@ import { AttestryError } from "@attestry/core";
 import { inFolder } from "../deploy/machines.ts";
 import { targetsOf } from "../deploy/targets.ts";
 import { type EvmNetwork, evmPathsOf, openCards, settingsOf } from "../evm/cards.ts";
+import { createChain } from "../evm/keys.ts";
 import type { NetworkFolder } from "../folder.ts";
 import type { FileOptions, MadeFiles, NetworkKind } from "../kind.ts";
 import { describeBesu, folderFiles } from "../quorum/deployment.ts";
-import { createChain } from "../quorum/genesis.ts";
+import { makeGenesis } from "../quorum/genesis.ts";
 import { operatorKeys } from "../quorum/operator.ts";
 
 const ofChain = targetsOf(async (folder) => {
@@ -47,7 +49,7 @@ async function openChain(trial: NetworkFolder): Promise<{ below: string; chain: 
   const chain = { path: join(trial.path, below), plan };
   if (!existsSync(evmPathsOf(chain.path).genesis)) {
     await rm(chain.path, { recursive: true, force: true }); // left by an interrupted run
-    await createChain(chain);
+    await createChain(chain, makeGenesis);
   }
   return { below, chain };
 }

@@ -1,6 +1,8 @@
 /** The genesis block of a trial: the funded accounts and, under Clique (EIP-225), the signers. */
+
 import { AttestryError } from "@attestry/core";
-import { checkFixed, type EvmNetwork, type MemberCard, settingsOf } from "../evm/cards.ts";
+import { openObject, v } from "@attestry/core/internal/schema";
+import { checkFixed, configOf, type EvmNetwork, type MemberCard, settingsOf } from "../evm/cards.ts";
 import { pathsOf } from "../folder.ts";
 import type { Plan } from "../plan.ts";
 import { hasStake } from "./settings.ts";
@@ -42,7 +44,8 @@ function genesisOf(plan: Plan, cards: readonly MemberCard[], rules: object, bloc
 
 /** @throws USAGE_FILE if the plan contradicts the first block */
 export function checkGenesis(network: EvmNetwork): void {
-  const { chainId, clique } = (network.genesis as Genesis).config;
+  const config = openObject({ chainId: v.number(), clique: v.optional(openObject({ period: v.number() })) });
+  const { chainId, clique } = configOf(network, config);
   if (hasStake(network.plan) !== (clique === undefined)) {
     const message = `${pathsOf(network.path).plan}: the consensus cannot change after the network is created. Write consensus: ${clique === undefined ? "stake" : "authority"}`;
     throw new AttestryError("USAGE_FILE", message);

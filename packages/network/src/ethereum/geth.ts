@@ -1,4 +1,5 @@
 /** Runs a node of geth, for trials on one machine. Only 1.13 and earlier make blocks without a beacon node. */
+
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
@@ -8,12 +9,16 @@ import { promisify } from "node:util";
 import { AttestryError } from "@attestry/core";
 import { waitFor } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { openObject } from "@attestry/core/internal/schema";
+import { read } from "@attestry/ledger/internal/answers";
 import { type EvmNetwork, evmPathsOf, type NodeCard, ownNodes, settingsOf } from "../evm/cards.ts";
+import { peerIds } from "../evm/voter.ts";
+import { texts } from "../fields.ts";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
 import { curedBy, installedGeth } from "../install/install.ts";
 import { findPorts } from "../ports.ts";
 import { lastProcess, type ProcessRecord, runningProcess, startAll, startProcess } from "../process.ts";
-import { callIpc } from "./ipc.ts";
+import { callIpc, ipcNode } from "./ipc.ts";
 import { formatKeystore, keystorePassword } from "./keystore.ts";
 
 const run = promisify(execFile);
@@ -209,9 +214,8 @@ function areConnected(running: readonly ProcessRecord[], patienceMs: number): Pr
 
 /** The node's own address, and the ids of the nodes that it is connected to. */
 export async function readPeers(ipc: string): Promise<{ readonly self: string; readonly others: readonly string[] }> {
-  const { enode } = (await callIpc(ipc, "admin_nodeInfo")) as { enode: string };
-  const peers = (await callIpc(ipc, "admin_peers")) as readonly { enode: string }[];
-  return { self: enode, others: peers.map((peer) => /^enode:\/\/([0-9a-f]{128})@/.exec(peer.enode)?.[1] ?? "") };
+  const { enode } = await read(ipcNode(ipc), openObject(texts("enode")), "admin_nodeInfo");
+  return { self: enode, others: await read(ipcNode(ipc), peerIds, "admin_peers") };
 }
 
 /**

@@ -2,9 +2,12 @@
  * One JSON-RPC call over a node's local socket, which, unlike its public address, also serves the calls for peers and
  * votes.
  */
+
 import { once } from "node:events";
 import { createConnection } from "node:net";
 import { AttestryError } from "@attestry/core";
+import type { Callable } from "@attestry/ledger/internal/answers";
+import { parseAnswer } from "@attestry/ledger/rpc";
 
 /** @throws UNAVAILABLE_LEDGER when nothing answers, or the answer is an error */
 export async function callIpc(path: string, method: string, parameters: readonly unknown[] = []): Promise<unknown> {
@@ -18,8 +21,8 @@ export async function callIpc(path: string, method: string, parameters: readonly
       text += part;
       if (text.endsWith("\n")) break;
     }
-    const answer = JSON.parse(text) as { result?: unknown; error?: { message: string } };
-    if (answer.error === undefined) return answer.result;
+    const answer = parseAnswer(text);
+    if ("result" in answer) return answer.result;
     throw new Error(answer.error.message);
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : "no answer";
@@ -28,3 +31,7 @@ export async function callIpc(path: string, method: string, parameters: readonly
     socket.destroy();
   }
 }
+
+export const ipcNode = (path: string): Callable => ({
+  call: (method, parameters) => callIpc(path, method, parameters),
+});

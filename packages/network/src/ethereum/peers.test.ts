@@ -4,9 +4,10 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { knownPeers } from "../evm/cards.ts";
 import type { NetworkFolder } from "../folder.ts";
 import type { ProcessRecord } from "../process.ts";
-import { knownPeers, meetPeers } from "./peers.ts";
+import { meetPeers } from "./peers.ts";
 
 const addressOf = (digit: string): string => `enode://${digit.repeat(128)}@127.0.0.1:3030${digit}`;
 

@@ -1,21 +1,14 @@
 /** Trial nodes do not use peer discovery. Members learn the addresses from invitations and requests. */
 
-import { existsSync } from "node:fs";
 import { waitFor } from "@attestry/core/internal/every";
 import { v } from "@attestry/core/internal/schema";
-import { evmPathsOf, type MemberCard } from "../evm/cards.ts";
+import { evmPathsOf, knownPeers, type MemberCard } from "../evm/cards.ts";
 import { checkFields, matching } from "../fields.ts";
-import { type NetworkFolder, readJson, writeJson } from "../folder.ts";
+import { type NetworkFolder, writeJson } from "../folder.ts";
 import type { Fields } from "../kind.ts";
 import type { ProcessRecord } from "../process.ts";
 import { planAddresses, readPeers } from "./geth.ts";
 import { callIpc } from "./ipc.ts";
-
-/** The addresses of nodes that run from other folders. */
-export async function knownPeers({ path }: NetworkFolder): Promise<string[]> {
-  const { peers } = evmPathsOf(path);
-  return existsSync(peers) ? readJson<string[]>(peers) : [];
-}
 
 export async function withAddresses(network: NetworkFolder, request: Fields): Promise<Fields> {
   return { ...request, peers: await planAddresses(network, (request["card"] as MemberCard).nodes) };

@@ -1,23 +1,18 @@
 /** Casts validator votes at a geth node (Clique, EIP-225), over its admin socket. */
-import { blockName, type Voter, votesInSnapshot } from "../evm/voter.ts";
-import { readPeers } from "./geth.ts";
-import { callIpc } from "./ipc.ts";
+import { count, read } from "@attestry/ledger/internal/answers";
+import { address, addresses, blockName, peerIds, type Voter, votesInSnapshot } from "../evm/voter.ts";
+import { ipcNode } from "./ipc.ts";
 
 export function cliqueVoter(ipc: string): Voter {
+  const node = ipcNode(ipc);
   return {
-    async validators(block) {
-      return ((await callIpc(ipc, "clique_getSigners", [blockName(block)])) as string[]).map((address) =>
-        address.toLowerCase(),
-      );
-    },
+    validators: (block) => read(node, addresses, "clique_getSigners", blockName(block)),
     async propose(validator, join) {
-      await callIpc(ipc, "clique_propose", [validator, join]);
+      await node.call("clique_propose", [validator, join]);
     },
-    async countVotes(validator, join) {
-      return votesInSnapshot(await callIpc(ipc, "clique_getSnapshot"), validator, join);
-    },
-    newest: async () => Number(await callIpc(ipc, "eth_blockNumber")),
-    makerOf: async (block) => String(await callIpc(ipc, "clique_getSigner", [blockName(block)])).toLowerCase(),
-    peers: async () => [...(await readPeers(ipc)).others],
+    countVotes: (validator, join) => read(node, votesInSnapshot(validator, join), "clique_getSnapshot"),
+    newest: () => read(node, count, "eth_blockNumber"),
+    makerOf: (block) => read(node, address, "clique_getSigner", blockName(block)),
+    peers: () => read(node, peerIds, "admin_peers"),
   };
 }

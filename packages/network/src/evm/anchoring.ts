@@ -1,13 +1,15 @@
 /** Checks that a member's anchors get into blocks. A chain may produce only empty blocks, or lack the contract. */
+
 import { isAttestryError } from "@attestry/core";
 import { waitFor } from "@attestry/core/internal/every";
 import { connect, createTrialCall, type Finality, isWriter, openAccountFile } from "@attestry/ledger/evm";
+import { count, read } from "@attestry/ledger/internal/answers";
 import type { Rpc } from "@attestry/ledger/rpc";
-import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
+import type { NetworkFolder } from "../folder.ts";
 import type { NetworkKind } from "../kind.ts";
 import type { MemberNode, Plan } from "../plan.ts";
 import { awaitFinal } from "../test-anchor.ts";
-import { evmPathsOf, type MemberCard, readContract, settingsOf } from "./cards.ts";
+import { evmPathsOf, readCard, readContract, settingsOf } from "./cards.ts";
 
 /**
  * Says why this member's anchors would not get into a block, and how to fix that; undefined if they would.
@@ -22,7 +24,7 @@ export async function findAnchoringProblem(
   const contract = await readContract(path);
   if (contract === undefined)
     return `It makes blocks, but there is no contract for anchors. One member runs attestry network up ${path}, and gives the others its contract.json.`;
-  const { account } = await readJson<MemberCard>(pathsOf(path).card(member));
+  const { account } = await readCard(path, member);
   const { chainId, blockPeriod } = settingsOf(plan);
   try {
     const at = await connect({ url, chainId, contract });
@@ -39,10 +41,10 @@ export async function findAnchoringProblem(
 
 /** Whether one of the account's pending transactions gets into a block in time; true at once if it has none. */
 async function includesTransactions(rpc: Rpc, account: string, patienceMs: number): Promise<boolean> {
-  const count = async (block: string) => Number(await rpc.call("eth_getTransactionCount", [account, block]));
-  const included = await count("latest");
-  if ((await count("pending")) <= included) return true;
-  return waitFor(async () => (await count("latest")) > included, patienceMs);
+  const sent = (block: string) => read(rpc, count, "eth_getTransactionCount", account, block);
+  const included = await sent("latest");
+  if ((await sent("pending")) <= included) return true;
+  return waitFor(async () => (await sent("latest")) > included, patienceMs);
 }
 
 /**

@@ -1,8 +1,11 @@
 /** The files of an Ethereum-family network, besides the plan: the members' addresses and the genesis block. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
+import { anyObject, checkJson, openObject, refusalOf, type Schema, table, v } from "@attestry/core/internal/schema";
+import { checkFields, textList, texts } from "../fields.ts";
+import { findJson, type NetworkFolder, pathsOf, readJson } from "../folder.ts";
 import type { Plan } from "../plan.ts";
 
 /** A member's public data: addresses, no secrets. */
@@ -26,6 +29,23 @@ export interface NodeCard {
   readonly id: string;
   /** The public key of its operator's tokens. Only the folder that made the card keeps it. */
   readonly operator?: string;
+}
+
+const nodeCard = openObject({ ...texts("name", "validator", "id"), operator: v.exactOptional(v.string()) });
+const memberCard = openObject({
+  ...texts("name", "account"),
+  nodes: v.array(nodeCard),
+  replaced: v.exactOptional(textList),
+});
+
+/** @throws USAGE_FILE */
+export function readCard(folder: string, member: string): Promise<MemberCard> {
+  return readJson(pathsOf(folder).card(member), memberCard);
+}
+
+/** The addresses of nodes that run from other folders. */
+export async function knownPeers({ path }: NetworkFolder): Promise<string[]> {
+  return (await findJson(evmPathsOf(path).peers, textList)) ?? [];
 }
 
 export interface EvmNetwork extends NetworkFolder {
@@ -59,25 +79,31 @@ export async function openCards({ path, plan }: NetworkFolder): Promise<EvmNetwo
   const cards = await Promise.all(
     plan.members.map(async ({ name }) => {
       const card = pathsOf(path).card(name);
-      if (existsSync(card)) return readJson<MemberCard>(card);
+      if (existsSync(card)) return readCard(path, name);
       throw new AttestryError("NOT_FOUND", `${card} is missing: ${name} is in the plan and has no keys yet.`);
     }),
   );
-  return { path, plan, cards, genesis: await readJson<object>(evmPathsOf(path).genesis) };
+  return { path, plan, cards, genesis: await readJson(evmPathsOf(path).genesis, anyObject) };
+}
+
+/** The chain's settings in the genesis block. @throws USAGE_FILE */
+export function configOf<T>({ path, genesis }: EvmNetwork, config: Schema<T>): T {
+  return checkJson(genesis, openObject({ config }), refusalOf("USAGE_FILE", evmPathsOf(path).genesis)).config;
 }
 
 /** The anchors' contract in the genesis block, if that has one. */
 export function contractIn(genesis: object): string | undefined {
-  const { alloc = {} } = genesis as { alloc?: Record<string, object> };
-  return Object.keys(alloc).find((address) => "code" in (alloc[address] ?? {}));
+  const { alloc } = checkFields(genesis, openObject({ alloc: v.optional(table(anyObject), {}) }));
+  return Object.entries(alloc).find(([, account]) => "code" in account)?.[0];
 }
 
 /** The anchors' contract: the one in contract.json, or else in the genesis block. Undefined until one is deployed. */
 export async function readContract(folder: string): Promise<string | undefined> {
   const { contract, genesis } = evmPathsOf(folder);
-  return existsSync(contract)
-    ? (await readJson<{ contract: string }>(contract)).contract
-    : contractIn(await readJson(genesis));
+  return (
+    (await findJson(contract, openObject(texts("contract"))))?.contract ??
+    contractIn(await readJson(genesis, anyObject))
+  );
 }
 
 /** The nodes whose keys are here. */

@@ -7,10 +7,19 @@ import { dirname } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { renameFile } from "@attestry/files";
 import { createAccountFile } from "@attestry/ledger/evm";
-import { pathsOf, readJson, writeJson } from "../folder.ts";
-import type { Member } from "../plan.ts";
-import { evmPathsOf, type MemberCard, type NodeCard } from "./cards.ts";
+import { type NetworkFolder, pathsOf, writeJson } from "../folder.ts";
+import type { Member, Plan } from "../plan.ts";
+import { evmPathsOf, type MemberCard, type NodeCard, readCard } from "./cards.ts";
 import { deriveOperatorKey } from "./operator-key.ts";
+
+/** Makes the members' keys, and last the genesis block. */
+export async function createChain(
+  { path, plan }: NetworkFolder,
+  makeGenesis: (plan: Plan, cards: MemberCard[]) => object,
+): Promise<void> {
+  const cards = await Promise.all(plan.members.map((member) => createMemberKeys(path, member)));
+  await writeJson(evmPathsOf(path).genesis, makeGenesis(plan, cards));
+}
 
 /** @throws CONFLICT_EXISTS if the member has keys here already */
 export async function createMemberKeys(folder: string, { name, nodes }: Member): Promise<MemberCard> {
@@ -30,7 +39,7 @@ export async function createMemberKeys(folder: string, { name, nodes }: Member):
  */
 export async function replaceNodeKey(folder: string, member: string, name: string): Promise<MemberCard> {
   const file = evmPathsOf(folder).nodeKey(member, name);
-  const card = await readJson<MemberCard>(pathsOf(folder).card(member));
+  const card = await readCard(folder, member);
   if (!existsSync(evmPathsOf(folder).account(member))) {
     throw new AttestryError(
       "NOT_FOUND",

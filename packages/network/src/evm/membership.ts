@@ -1,16 +1,17 @@
 /**
  * Joining and leaving. Validators are voted on by the chain's consensus protocol, and accounts in the anchor contract.
  */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { AttestryError } from "@attestry/core";
+import { poll } from "@attestry/core/internal/every";
 import { openAccountFile } from "@attestry/ledger/evm";
 import type { Hex } from "viem";
 import { publicKeyToAddress, verifyMessage } from "viem/utils";
-import { createFolder, type NetworkFolder, pathsOf, readJson, writeJson } from "../folder.ts";
+import { createFolder, type NetworkFolder, pathsOf, writeJson } from "../folder.ts";
 import type { Ballot, Fields, RequestSigner, VoteCount } from "../kind.ts";
 import type { Member } from "../plan.ts";
 import type { EvmAccess } from "./access.ts";
-import { type EvmNetwork, evmPathsOf, type MemberCard, settingsOf } from "./cards.ts";
+import { type EvmNetwork, evmPathsOf, type MemberCard, readCard, settingsOf } from "./cards.ts";
 import { admitAccount, dismissAccount } from "./contract.ts";
 import { readInvitation, readRequest } from "./invitation.ts";
 import { createMemberKeys, replaceNodeKey } from "./keys.ts";
@@ -114,7 +115,7 @@ export async function accept(
 }
 
 export async function remove(network: EvmNetwork, name: string, voting: Voting): Promise<Ballot> {
-  const card = await readJson<MemberCard>(pathsOf(network.path).card(name));
+  const card = await readCard(network.path, name);
   const former = (card.replaced ?? []).map((validator) => ({ name: `${name}'s former node`, validator }));
   return all(
     ...(await Promise.all([decide(voting, [...card.nodes, ...former], false), dismissAccount(voting.access, card)])),
@@ -145,7 +146,7 @@ async function decide(
   for (const { validator } of await open()) {
     await Promise.all(voters.map((voter) => voter.propose(validator, wanted)));
   }
-  for (const deadline = Date.now() + roundMs; ; await sleep(200)) {
+  const count = async (): Promise<Ballot> => {
     const left = await open();
     if (left.length === 0) return { decided: true };
     const needed = votesNeeded((await first.validators()).length);
@@ -154,7 +155,9 @@ async function decide(
         return { on: name, given: await first.countVotes(validator, wanted), needed };
       }),
     );
-    const isCounted = votes.every(({ given }) => given >= voters.length);
-    if (isCounted || Date.now() > deadline) return { decided: false, votes };
-  }
+    return { decided: false, votes };
+  };
+  const deadline = Date.now() + roundMs;
+  const isCounted = ({ votes = [] }: Ballot): boolean => votes.every(({ given }) => given >= voters.length);
+  return poll(count, (ballot) => isCounted(ballot) || Date.now() > deadline, 200);
 }

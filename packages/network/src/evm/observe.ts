@@ -1,6 +1,8 @@
 /** A node's status, read over JSON-RPC. */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { waitFor } from "@attestry/core/internal/every";
+import { anyBlock, type Block, count, read, readBlock } from "@attestry/ledger/internal/answers";
 import { openRpc } from "@attestry/ledger/rpc";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { Observation } from "../kind.ts";
@@ -56,35 +58,24 @@ export async function judgeByBlocks(voter: Voter, validator: string): Promise<st
 
 export async function observeNode(plan: Plan, url: string): Promise<Observation> {
   try {
+    const rpc = openRpc(url, 3000);
     const [block, first, peers] = await Promise.all([
-      readBlock(url),
-      readBlock(url, "0x0"),
-      openRpc(url, 3000).call("net_peerCount", []),
+      readBlock(rpc, anyBlock),
+      readBlock(rpc, anyBlock, "0x0"),
+      read(rpc, count, "net_peerCount"),
     ]);
-    return { url, height: block.number, origin: first.hash, peers: Number(peers), silence: silenceOf(plan, block) };
+    return { url, height: block.number, origin: first.hash, peers, silence: silenceOf(plan, block) };
   } catch (error) {
     return { url, failure: isAttestryError(error) ? error.message : "It does not answer." };
   }
 }
 
-function silenceOf(plan: Plan, { number, time }: Block): string | undefined {
-  const seconds = Math.round(Date.now() / 1000 - time);
+function silenceOf(plan: Plan, { number, timestamp }: Block): string | undefined {
+  const seconds = Math.round(Date.now() / 1000 - timestamp);
   if (seconds < -60)
     return `Its newest block is ${-seconds} s ahead of this machine's clock. Set the clocks: run chrony on each machine.`;
   if (number === 0 || seconds <= 10 * settingsOf(plan).blockPeriod + 20) return undefined;
   return `No new block for ${seconds} s: too few nodes run, or they cannot reach one another.`;
-}
-
-interface Block {
-  readonly number: number;
-  readonly hash: string | undefined;
-  /** Seconds since 1970. */
-  readonly time: number;
-}
-
-async function readBlock(url: string, which = "latest"): Promise<Block> {
-  const block = (await openRpc(url, 3000).call("eth_getBlockByNumber", [which, false])) as Record<string, string>;
-  return { hash: block["hash"], number: Number(block["number"]), time: Number(block["timestamp"]) };
 }
 
 /**
@@ -94,7 +85,7 @@ async function readBlock(url: string, which = "latest"): Promise<Block> {
 export async function awaitBlocks(plan: Plan, urls: readonly string[]): Promise<void> {
   let silence: string | undefined;
   const haveBlocks = async (): Promise<boolean> => {
-    const blocks = await Promise.all(urls.map((url) => readBlock(url)));
+    const blocks = await Promise.all(urls.map((url) => readBlock(openRpc(url, 3000), anyBlock)));
     silence = blocks.map((block) => silenceOf(plan, block)).find((one) => one !== undefined);
     return silence === undefined && blocks.every(({ number }) => number > 0);
   };

@@ -1,3 +1,6 @@
+/** Votes on the validators of an Ethereum-family chain. */
+import { openObject, parsed, type Schema, table, v } from "@attestry/core/internal/schema";
+
 /** The voting interface of one of a member's own nodes, for votes on the validators. Addresses are in lower case. */
 export interface Voter {
   /** The validators at a block; by default at the newest one. */
@@ -21,9 +24,22 @@ export const blockName = (number: number | undefined): string =>
 /** The votes needed to add or remove a validator: more than half, in both Clique and QBFT. */
 export const votesNeeded = (validators: number): number => Math.floor(validators / 2) + 1;
 
-/** Counts the open votes in a snapshot from Clique or GoQuorum. */
-export function votesInSnapshot(snapshot: unknown, validator: string, join: boolean): number {
-  const { tally } = snapshot as { tally?: Record<string, { authorize: boolean; votes: number }> };
-  const found = Object.entries(tally ?? {}).find(([address]) => address.toLowerCase() === validator.toLowerCase());
-  return found !== undefined && found[1].authorize === join ? found[1].votes : 0;
+export const address: Schema<string> = v.pipe(v.string(), v.toLowerCase());
+export const addresses: Schema<string[]> = v.array(address);
+
+/** The result of `admin_peers`, as the nodes' ids. */
+export const peerIds: Schema<string[]> = v.array(
+  parsed(
+    openObject({ enode: v.nullish(v.string(), "") }),
+    ({ enode }) => /^enode:\/\/([0-9a-f]{128})@/.exec(enode)?.[1] ?? "",
+  ),
+);
+
+/** A snapshot from Clique or GoQuorum, as the number of open votes of one kind. */
+export function votesInSnapshot(validator: string, join: boolean): Schema<number> {
+  const votes = table(openObject({ authorize: v.boolean(), votes: v.number() }), address);
+  return parsed(openObject({ tally: v.nullish(votes, {}) }), ({ tally }) => {
+    const found = tally[validator.toLowerCase()];
+    return found?.authorize === join ? found.votes : 0;
+  });
 }

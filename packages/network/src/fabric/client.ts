@@ -2,10 +2,12 @@
  * The calls that a member's administrator makes to its node. They throw UNAVAILABLE_LEDGER if the node gives no answer,
  * and POLICY_LEDGER if it refuses.
  */
+
 import { X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, sha256 } from "@attestry/core";
+import { ifValidJson, openObject, v } from "@attestry/core/internal/schema";
 import {
   broadcasts,
   build,
@@ -192,7 +194,12 @@ export async function readOrderer(
   client: Client,
 ): Promise<{ readonly consensusRelation: string; readonly status: string } | undefined> {
   const body = await askOrderer(client, `/${client.channel}`);
-  return body === undefined ? undefined : JSON.parse(body);
+  const found = ifValidJson(body, openObject({ consensusRelation: v.string(), status: v.string() }));
+  if (body === undefined || found !== undefined) return found;
+  throw new AttestryError(
+    "UNAVAILABLE_LEDGER",
+    `The orderer of ${client.node.name} does not say its status in the channel.`,
+  );
 }
 
 /**

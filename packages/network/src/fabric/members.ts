@@ -1,12 +1,15 @@
 /** A member of a Fabric network: its own authorities and keys, and the card that the others get. */
+
 import { createPrivateKey, type KeyObject } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { type NetworkFolder, pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
+import { openObject, v } from "@attestry/core/internal/schema";
+import { textList, texts } from "../fields.ts";
+import { findJson, type NetworkFolder, pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
 import type { Member } from "../plan.ts";
-import { nameOf, type Ports } from "./addresses.ts";
+import { nameOf, type Ports, portNames } from "./addresses.ts";
 import { type Issued, issueCertificate, revokeCertificates, type Subject } from "./certificates.ts";
 
 /** A member's public data: certificates in PEM, and no secrets. */
@@ -37,6 +40,17 @@ export interface FabricNodeCard {
   /** The node's ports in a trial, where all nodes share one machine. */
   readonly ports?: Ports;
 }
+
+const storedCard = openObject({
+  ...texts("name", "organisation", "authority", "tlsAuthority", "admin", "notary"),
+  nodes: v.array(
+    openObject({
+      ...texts("name", "orderer", "ordererTls", "peer", "peerTls"),
+      ports: v.exactOptional(openObject(v.entriesFromList(portNames, v.number()))),
+    }),
+  ),
+  revoked: v.exactOptional(textList),
+});
 
 /** A private key's path below the network's folder. */
 export function keyPath(member: string, what: string): string {
@@ -145,7 +159,7 @@ const issuedFile = (folder: string, member: string, { name }: FabricNodeCard): s
 /** The certificates that a node signs with, and those that it had before a renewal. */
 async function issuedTo(folder: string, member: string, node: FabricNodeCard): Promise<string[]> {
   const file = issuedFile(folder, member, node);
-  return [...new Set([...(existsSync(file) ? await readJson<string[]>(file) : []), node.orderer, node.peer])];
+  return [...new Set([...((await findJson(file, textList)) ?? []), node.orderer, node.peer])];
 }
 
 /** Makes new keys for one node, and revokes the old keys' certificates. */
@@ -172,7 +186,7 @@ export async function saveCard(folder: string, card: FabricCard): Promise<Fabric
 /** @throws NOT_FOUND */
 export async function openCard(folder: string, name: string): Promise<FabricCard> {
   const card = pathsOf(folder).card(name);
-  if (existsSync(card)) return readJson<FabricCard>(card);
+  if (existsSync(card)) return readJson(card, storedCard);
   throw new AttestryError("NOT_FOUND", `${card} is missing: ${name} is in the plan and has no keys yet.`);
 }
 

@@ -1,9 +1,7 @@
 /** The genesis block of a QBFT chain, in Besu's format. It names the validators, has the anchors' contract, and makes gas free. */
 import { contractInFirstBlock } from "@attestry/ledger/evm";
 import { toRlp } from "viem";
-import { evmPathsOf, type MemberCard, settingsOf } from "../evm/cards.ts";
-import { createMemberKeys } from "../evm/keys.ts";
-import { type NetworkFolder, writeJson } from "../folder.ts";
+import { type MemberCard, settingsOf } from "../evm/cards.ts";
 import type { Plan } from "../plan.ts";
 
 /** The mix hash of every QBFT block: the last 32 bytes of "practical byzantine fault tolerance". */
@@ -21,13 +19,7 @@ export const emptyBlockPeriod = 10;
  */
 const [shortestRound, gasLimit] = [10, 60_000_000];
 
-/** Makes the members' keys, and last the genesis block. */
-export async function createChain({ path, plan }: NetworkFolder): Promise<void> {
-  const cards = await Promise.all(plan.members.map((member) => createMemberKeys(path, member)));
-  await writeJson(evmPathsOf(path).genesis, makeGenesis(plan, cards));
-}
-
-export interface QbftGenesis {
+interface QbftGenesis {
   readonly config: { readonly chainId: number; readonly qbft: { readonly blockperiodseconds: number } };
 }
 

@@ -2,6 +2,7 @@
  * Three organizations with a node each admit a fourth, replace a lost node, and remove a member: each votes from its
  * own folder.
  */
+
 import assert from "node:assert/strict";
 import { createECDH } from "node:crypto";
 import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -9,10 +10,11 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { publicKey } from "@attestry/core";
+import { anyObject } from "@attestry/core/internal/schema";
 import { fundOnAnvil } from "@attestry/ledger";
 import { openRpc } from "@attestry/ledger/rpc";
 import { type Program, type QbftChain, startQbft } from "../../test-kit/qbft.ts";
-import { type MemberCard, openCards } from "../evm/cards.ts";
+import { openCards, readCard } from "../evm/cards.ts";
 import { pathsOf, readJson, writeWhole } from "../folder.ts";
 import { acceptMember, joinNetwork, removeMember, replaceNode, writeInvitation } from "../membership.ts";
 import { createNetwork, openFolder, openMember, startNetwork } from "../network.ts";
@@ -69,7 +71,7 @@ for (const program of ["besu", "goquorum"] as const) {
     const votes = (given: number, needed: number) => (on: string) => ({ on, given, needed });
 
     await replaceNode(at("police"), "police-1", request);
-    chain.connected.add((await readJson<MemberCard>(pathsOf(at("police")).card("police"))).nodes[0]?.id ?? "");
+    chain.connected.add((await readCard(at("police"), "police")).nodes[0]?.id ?? "");
     const replaced = await acceptMember(at("county"), request);
     assert.deepEqual(replaced.votes, ["police's former node", "police-1"].map(votes(1, 2)));
     assert.equal((await acceptMember(at("court"), request)).decided, true);
@@ -88,7 +90,7 @@ for (const program of ["besu", "goquorum"] as const) {
     assert.deepEqual([early.decided, /health-1 is not connected/.test(early.next ?? "")], [false, true]);
     assert.match(readFileSync(pathsOf(at("county")).plan, "utf8"), /ledger\.health\.gov/);
 
-    const card = await readJson<MemberCard>(pathsOf(at("health")).card("health"));
+    const card = await readCard(at("health"), "health");
     chain.connected.add(card.nodes[0]?.id ?? "");
     await fundOnAnvil({ url: [...chain.urls.values()][0] ?? "" }, card.account);
     chain.replaced.set("admin_peers", "<html>");
@@ -122,7 +124,7 @@ test("when there is only one founder, the newcomer casts the last vote", { timeo
   const [invitation, request, url = ""] = [at("invitation.json"), at("request.json"), ...chain.urls.values()];
   await writeInvitation(at("county"), invitation);
   await joinNetwork({ invitation, request, path: at("court"), member: "court", nodes: 1 });
-  const { account, nodes } = await readJson<MemberCard>(pathsOf(at("court")).card("court"));
+  const { account, nodes } = await readCard(at("court"), "court");
   await fundOnAnvil({ url }, account);
   chain.connected.add(nodes[0]?.id ?? "");
   const { votes } = await acceptMember(at("county"), request);
@@ -167,13 +169,13 @@ test("a long chain within Besu's default limits", { timeout: 180_000 }, async (t
 
   await t.test("status is not healthy while blocks leave transactions out, or without a contract", async () => {
     assert.equal(await problem(), null);
-    chain.leavesOut.add((await readJson<MemberCard>(pathsOf(at("county")).card("county"))).account);
+    chain.leavesOut.add((await readCard(at("county"), "county")).account);
     assert.match((await problem()) ?? "", /a transaction of county has been in none/);
     await writeWhole(join(at("county"), "contract.json"), JSON.stringify({ contract: `0x${"11".repeat(20)}` }));
     assert.match((await problem()) ?? "", /takes no anchors\. There is no AttestryAnchors contract/);
     rmSync(join(at("county"), "contract.json"));
     const genesis = join(at("county"), "genesis.json");
-    await writeWhole(genesis, JSON.stringify({ ...(await readJson<object>(genesis)), alloc: {} }));
+    await writeWhole(genesis, JSON.stringify({ ...(await readJson(genesis, anyObject)), alloc: {} }));
     assert.match((await problem()) ?? "", /no contract for anchors/);
   });
 

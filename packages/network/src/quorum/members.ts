@@ -3,12 +3,12 @@ import { existsSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { openRpc } from "@attestry/ledger/rpc";
 import { type EvmAccess, openAccess } from "../evm/access.ts";
-import { type EvmNetwork, type MemberCard, openCards } from "../evm/cards.ts";
+import { type EvmNetwork, openCards, readCard } from "../evm/cards.ts";
 import { findContract } from "../evm/contract.ts";
 import { accept, remove, type Voting } from "../evm/membership.ts";
 import { addressesOf, type NodeAddress, ownAddresses } from "../evm/nodes.ts";
 import { awaitBlocks, observeNode, observeOther, observeProcess } from "../evm/observe.ts";
-import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
+import { type NetworkFolder, pathsOf } from "../folder.ts";
 import { curedBy } from "../install/install.ts";
 import type { Ballot, Fields, Observation, StartedNetwork } from "../kind.ts";
 import { type Member, nodesOf, type PlannedNode, runsElsewhere } from "../plan.ts";
@@ -105,7 +105,7 @@ export async function observe(folder: NetworkFolder, node: PlannedNode & { membe
   if (own !== undefined) return observeNode(network.plan, own.url);
   if (!runsElsewhere(network.plan) && existsSync(pathsOf(folder.path).keys(node.member)))
     return observeProcess(folder, node);
-  const { nodes: cards } = await readJson<MemberCard>(pathsOf(folder.path).card(node.member));
+  const { nodes: cards } = await readCard(folder.path, node.member);
   const validator = cards.find(({ name }) => name === node.name)?.validator ?? "";
   const [first] = nodes;
   if (first !== undefined) {

@@ -1,15 +1,17 @@
 /** The kind `quorum`: nodes of Besu that agree by QBFT. */
 
+import { openObject, v } from "@attestry/core/internal/schema";
 import { targetsOf } from "../deploy/targets.ts";
 import { findAnchoringProblem, testAnchorSender } from "../evm/anchoring.ts";
-import { checkFixed, openCards } from "../evm/cards.ts";
+import { checkFixed, configOf, openCards } from "../evm/cards.ts";
+import { createChain } from "../evm/keys.ts";
 import { join, replace, requests } from "../evm/membership.ts";
 import { evmSettings } from "../evm/settings.ts";
 import { pathsOf } from "../folder.ts";
 import type { NetworkKind } from "../kind.ts";
 import { stopProcess } from "../process.ts";
 import { checkBesuVersion, describeBesu } from "./deployment.ts";
-import { createChain, emptyBlockPeriod, type QbftGenesis } from "./genesis.ts";
+import { emptyBlockPeriod, makeGenesis } from "./genesis.ts";
 import { acceptMember, invite, observe, openMember, removeMember, start } from "./members.ts";
 import { operatorKeys } from "./operator.ts";
 import { findLapsedVote } from "./votes.ts";
@@ -17,9 +19,10 @@ import { findLapsedVote } from "./votes.ts";
 export const quorum: NetworkKind = {
   settings: evmSettings,
   survival: { needed: (count) => Math.ceil((2 * count) / 3), fewest: 4 }, // Besu's BftHelpers
-  create: createChain,
+  create: (network) => createChain(network, makeGenesis),
   async check(network) {
-    const { config } = (await openCards(network)).genesis as QbftGenesis;
+    const qbft = openObject({ blockperiodseconds: v.number() });
+    const config = configOf(await openCards(network), openObject({ chainId: v.number(), qbft }));
     checkFixed(network, { chainId: config.chainId, blockPeriod: config.qbft.blockperiodseconds });
   },
   checkVersion: checkBesuVersion,

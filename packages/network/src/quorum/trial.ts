@@ -1,9 +1,10 @@
 /** Runs a trial's Besu nodes as processes of this machine, on loopback. */
-import { existsSync } from "node:fs";
+
 import { join, resolve } from "node:path";
+import { openObject, table, v } from "@attestry/core/internal/schema";
 import { checkPorts, checkProgram } from "../checks.ts";
-import { type EvmNetwork, evmPathsOf, ownNodes } from "../evm/cards.ts";
-import { pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
+import { type EvmNetwork, evmPathsOf, knownPeers, ownNodes } from "../evm/cards.ts";
+import { findJson, pathsOf, writeJson, writeWhole } from "../folder.ts";
 import { installedBesu } from "../install/install.ts";
 import { runsElsewhere } from "../plan.ts";
 import { findPorts } from "../ports.ts";
@@ -16,7 +17,8 @@ const host = "127.0.0.1";
 const portsFile = (folder: string): string => join(folder, "ports.json");
 
 async function readPorts(folder: string): Promise<Record<string, BesuPorts>> {
-  return existsSync(portsFile(folder)) ? readJson(portsFile(folder)) : {};
+  const ports = openObject({ peers: v.number(), rpc: v.number(), metrics: v.number() });
+  return (await findJson(portsFile(folder), table(ports))) ?? {};
 }
 
 /**
@@ -28,8 +30,7 @@ export async function trialPeers(network: EvmNetwork): Promise<string[]> {
   const own = ownNodes(network).flatMap(({ node: { name, id } }) =>
     ports[name] ? [enode(id, host, ports[name].peers)] : [],
   );
-  const { peers } = evmPathsOf(network.path);
-  return [...own, ...(existsSync(peers) ? await readJson<string[]>(peers) : [])];
+  return [...own, ...(await knownPeers(network))];
 }
 
 /** The distribution that $ATTESTRY_BESU_HOME names, or else the one in the cache, with its own Java. */

@@ -1,23 +1,41 @@
 /** Casts validator votes over JSON-RPC at a Besu node (QBFT), or at a GoQuorum node, whose methods have other names. */
-import { AttestryError, isAttestryError } from "@attestry/core";
+
+import { AttestryError } from "@attestry/core";
+import { checkJson, openObject, parsed, type Schema, table, v } from "@attestry/core/internal/schema";
+import { count, hex } from "@attestry/ledger/internal/answers";
 import type { Rpc } from "@attestry/ledger/rpc";
 import { fromRlp, type Hex } from "viem";
-import { blockName, type Voter, votesInSnapshot } from "../evm/voter.ts";
+import { address, addresses, blockName, peerIds, type Voter, votesInSnapshot } from "../evm/voter.ts";
 
 export interface QbftVoter extends Voter {
   /** The votes that the node is casting: for each address, whether it is to join. */
   pending(): Promise<Map<string, boolean>>;
 }
 
+type Methods = Readonly<Record<"validators" | "propose" | "pending", string>> & { readonly snapshot?: string };
+
+const besuMethods: Methods = {
+  validators: "qbft_getValidatorsByBlockNumber",
+  propose: "qbft_proposeValidatorVote",
+  pending: "qbft_getPendingVotes",
+};
+
+const goQuorumMethods: Methods = {
+  validators: "istanbul_getValidators",
+  propose: "istanbul_propose",
+  pending: "istanbul_candidates",
+  snapshot: "istanbul_getSnapshot",
+};
+
 /** Besu's RpcErrorType.UNAUTHORIZED. */
 const unauthorized = -40100;
 
 /** @throws UNAVAILABLE_LEDGER, as do its methods */
 export async function openVoter(rpc: Rpc): Promise<QbftVoter> {
-  const besu = await rpc.ask("qbft_getValidatorsByBlockNumber", ["latest"]);
-  if ("result" in besu) return blamingNode(rpc, besuVoter(rpc));
-  const goQuorum = await rpc.ask("istanbul_getValidators", ["latest"]);
-  if ("result" in goQuorum) return blamingNode(rpc, goQuorumVoter(rpc));
+  const besu = await rpc.ask(besuMethods.validators, ["latest"]);
+  if ("result" in besu) return voterAt(rpc, besuMethods);
+  const goQuorum = await rpc.ask(goQuorumMethods.validators, ["latest"]);
+  if ("result" in goQuorum) return voterAt(rpc, goQuorumMethods);
   const cure =
     besu.error.code === unauthorized
       ? "Write its files from the folder that has its key (attestry network files), and install them."
@@ -26,79 +44,36 @@ export async function openVoter(rpc: Rpc): Promise<QbftVoter> {
   throw new AttestryError("UNAVAILABLE_LEDGER", message);
 }
 
-/**
- * If an answer cannot be parsed, reports that the node is at fault. The error would otherwise be blamed on the member's
- * request file.
- */
-function blamingNode({ node }: Rpc, voter: QbftVoter): QbftVoter {
-  const blame = (cause: unknown): never => {
-    if (isAttestryError(cause)) throw cause;
-    const message = `The node at ${node} gave an answer that is not QBFT's. Check its address and version.`;
-    throw new AttestryError("UNAVAILABLE_LEDGER", message, { cause });
-  };
-  return {
-    validators: (...given) => voter.validators(...given).catch(blame),
-    propose: (...given) => voter.propose(...given).catch(blame),
-    countVotes: (...given) => voter.countVotes(...given).catch(blame),
-    makerOf: (...given) => voter.makerOf(...given).catch(blame),
-    newest: () => voter.newest().catch(blame),
-    peers: () => voter.peers().catch(blame),
-    pending: () => voter.pending().catch(blame),
-  };
-}
-
-function besuVoter(rpc: Rpc): QbftVoter {
+function voterAt(rpc: Rpc, methods: Methods): QbftVoter {
+  const refusal = (): AttestryError =>
+    new AttestryError(
+      "UNAVAILABLE_LEDGER",
+      `The node at ${rpc.node} gave an answer that is not QBFT's. Check its address and version.`,
+    );
+  const read = async <T>(schema: Schema<T>, method: string, ...parameters: unknown[]): Promise<T> =>
+    checkJson(await rpc.call(method, parameters), schema, refusal);
+  const newest = (): Promise<number> => read(count, "eth_blockNumber");
   const blocks = new Map<number, Promise<BlockVote>>(); // blocks are final, so each is read once
   const voteIn = (number: number): Promise<BlockVote> => {
-    const vote = blocks.get(number) ?? readVote(rpc, number);
+    const vote = blocks.get(number) ?? read(blockVote, "eth_getBlockByNumber", blockName(number), false);
     blocks.set(number, vote);
     return vote;
   };
   return {
-    validators: async (block) => addressesOf(await rpc.call("qbft_getValidatorsByBlockNumber", [blockName(block)])),
+    validators: (block) => read(addresses, methods.validators, blockName(block)),
     async propose(validator, join) {
-      await rpc.call("qbft_proposeValidatorVote", [validator, join]);
-    },
-    countVotes: (validator, join) => countInBlocks(rpc, voteIn, validator, join),
-    pending: () => readPending(rpc, "qbft_getPendingVotes"),
-    ...readBlocks(rpc),
-    peers: () => readPeers(rpc),
-  };
-}
-
-function goQuorumVoter(rpc: Rpc): QbftVoter {
-  return {
-    validators: async (block) => addressesOf(await rpc.call("istanbul_getValidators", [blockName(block)])),
-    async propose(validator, join) {
-      await rpc.call("istanbul_propose", [validator, join]);
+      await rpc.call(methods.propose, [validator, join]);
     },
     async countVotes(validator, join) {
-      return votesInSnapshot(await rpc.call("istanbul_getSnapshot", ["latest"]), validator, join);
+      if (methods.snapshot === undefined) return countInBlocks(await newest(), voteIn, validator, join);
+      return read(votesInSnapshot(validator, join), methods.snapshot, "latest");
     },
-    pending: () => readPending(rpc, "istanbul_candidates"),
-    ...readBlocks(rpc),
-    peers: () => readPeers(rpc),
+    pending: async () => new Map(Object.entries(await read(table(v.boolean(), address), methods.pending))),
+    newest,
+    makerOf: async (block) =>
+      (await read(openObject({ miner: address }), "eth_getBlockByNumber", blockName(block), false)).miner,
+    peers: () => read(peerIds, "admin_peers"),
   };
-}
-
-const addressesOf = (value: unknown): string[] => (value as string[]).map((address) => address.toLowerCase());
-
-const readBlocks = (rpc: Rpc): Pick<Voter, "newest" | "makerOf"> => ({
-  newest: async () => Number(await rpc.call("eth_blockNumber", [])),
-  async makerOf(block) {
-    const { miner } = (await rpc.call("eth_getBlockByNumber", [blockName(block), false])) as { miner: string };
-    return miner.toLowerCase();
-  },
-});
-
-async function readPending(rpc: Rpc, method: string): Promise<Map<string, boolean>> {
-  const votes = Object.entries((await rpc.call(method, [])) as object);
-  return new Map(votes.map(([address, join]) => [address.toLowerCase(), join === true]));
-}
-
-async function readPeers(rpc: Rpc): Promise<string[]> {
-  const peers = (await rpc.call("admin_peers", [])) as readonly { enode: string }[];
-  return peers.map(({ enode }) => /^enode:\/\/([0-9a-f]{128})@/.exec(enode)?.[1] ?? "");
 }
 
 /** Blocks per epoch, as in Besu's default and in `genesis.ts`. All votes are reset after each epoch. */
@@ -116,14 +91,18 @@ interface BlockVote {
   readonly vote: { readonly subject: string; readonly join: boolean } | undefined;
 }
 
+const blockVote = parsed(openObject({ miner: address, extraData: hex }), ({ miner, extraData }): BlockVote => {
+  const [, validators, [subject, type]] = fromRlp(extraData, "hex") as [Hex, Hex[], [] | [Hex, Hex]];
+  return { validators, voter: miner, vote: subject && { subject, join: type === "0xff" } };
+});
+
 /** Besu does not report vote counts, so this counts the votes that validators put into the blocks they make. */
 async function countInBlocks(
-  rpc: Rpc,
+  newest: number,
   voteIn: (block: number) => Promise<BlockVote>,
   subject: string,
   join: boolean,
 ): Promise<number> {
-  const newest = Number(await rpc.call("eth_blockNumber", []));
   const voters = new Set<string>();
   for (let last = newest; last > newest - (newest % epoch); last -= atOnce) {
     const numbers = Array.from({ length: Math.min(atOnce, last - (newest - (newest % epoch))) }, (_, at) => last - at);
@@ -134,15 +113,4 @@ async function countInBlocks(
     }
   }
   return voters.size;
-}
-
-async function readVote(rpc: Rpc, number: number): Promise<BlockVote> {
-  const block = (await rpc.call("eth_getBlockByNumber", [`0x${number.toString(16)}`, false])) as Record<string, string>;
-  const [, validators, vote] = fromRlp(block["extraData"] as Hex, "hex") as [Hex, Hex[], [] | [Hex, Hex]];
-  const [subject, type] = vote;
-  return {
-    validators: validators as string[],
-    voter: block["miner"] as string,
-    vote: subject === undefined ? undefined : { subject: subject as string, join: type === "0xff" },
-  };
 }

@@ -2,18 +2,20 @@
  * A member's votes on validators. Besu keeps them only in memory (VoteProposer), so they lapse when a node restarts, as
  * it does for its daily backup. They are also saved in the folder, so that `status` can report a lapsed vote.
  */
-import { existsSync } from "node:fs";
+
 import { join } from "node:path";
 import { isAttestryError } from "@attestry/core";
+import { openObject, table, v } from "@attestry/core/internal/schema";
 import { openCards } from "../evm/cards.ts";
 import type { NodeAddress } from "../evm/nodes.ts";
 import type { Voter } from "../evm/voter.ts";
-import { type NetworkFolder, readJson, writeJson } from "../folder.ts";
+import { findJson, type NetworkFolder, writeJson } from "../folder.ts";
 import { openAsOperator } from "./operator.ts";
 import { openVoter } from "./voter.ts";
 
 /** Votes by the address of the validator that they are about. `made` is in milliseconds since 1970. */
-type Votes = Record<string, { readonly isToJoin: boolean; readonly made: number }>;
+type Votes = Record<string, v.InferOutput<typeof vote>>;
+const vote = openObject({ isToJoin: v.boolean(), made: v.number() });
 
 /** How long a vote is remembered: as long as the matching proposal stays open in the anchors' contract. */
 const lifeMs = 30 * 86_400_000;
@@ -21,7 +23,7 @@ const lifeMs = 30 * 86_400_000;
 const fileOf = ({ path }: NetworkFolder): string => join(path, "votes.json");
 
 async function readVotes(folder: NetworkFolder): Promise<Votes> {
-  const all = existsSync(fileOf(folder)) ? await readJson<Votes>(fileOf(folder)) : {};
+  const all = (await findJson(fileOf(folder), table(vote))) ?? {};
   return Object.fromEntries(Object.entries(all).filter(([, { made }]) => Date.now() - made < lifeMs));
 }
 

@@ -1,15 +1,18 @@
 /**
  * Calls to a beacon node's API (https://ethereum.github.io/beacon-APIs/), and Lodestar's own call for adding a peer.
  */
+
 import { AttestryError } from "@attestry/core";
+import { openObject, type Schema, v } from "@attestry/core/internal/schema";
+import { checkFields, textList } from "../../fields.ts";
 
 /** @throws UNAVAILABLE_LEDGER */
-async function call<T>(url: string, path: string, method = "GET"): Promise<T> {
+async function call<T>(url: string, path: string, data: Schema<T>, method = "GET"): Promise<T> {
   try {
     const answer = await fetch(`${url}/eth/v1/${path}`, { method, signal: AbortSignal.timeout(20_000) });
     const text = await answer.text();
     if (!answer.ok) throw new Error(text);
-    return JSON.parse(text || "{}").data;
+    return checkFields(JSON.parse(text || "{}").data, data);
   } catch (cause) {
     throw new AttestryError("UNAVAILABLE_LEDGER", `The beacon node at ${url} does not answer ${path}.`, { cause });
   }
@@ -20,7 +23,7 @@ async function call<T>(url: string, path: string, method = "GET"): Promise<T> {
  * node, the chain has halted.
  */
 export async function isFollowing(url: string): Promise<boolean> {
-  return !(await call<{ is_syncing: boolean }>(url, "node/syncing")).is_syncing;
+  return !(await call(url, "node/syncing", openObject({ is_syncing: v.boolean() }))).is_syncing;
 }
 
 interface Identity {
@@ -28,7 +31,8 @@ interface Identity {
   readonly p2p_addresses: readonly string[];
 }
 
-export const readIdentity = (url: string): Promise<Identity> => call(url, "node/identity");
+export const readIdentity = (url: string): Promise<Identity> =>
+  call(url, "node/identity", openObject({ peer_id: v.string(), p2p_addresses: textList }));
 
 /** Connects every pair of beacon nodes, since they do not use peer discovery. Existing connections are kept. */
 export async function connectBeacons(urls: readonly string[]): Promise<void> {
@@ -36,7 +40,12 @@ export async function connectBeacons(urls: readonly string[]): Promise<void> {
   await Promise.all(
     urls.flatMap((url, from) =>
       identities.slice(from + 1).map(({ peer_id, p2p_addresses: [multiaddr = ""] }) => {
-        return call(url, `lodestar/connect_peer?${new URLSearchParams({ peerId: peer_id, multiaddr })}`, "POST");
+        return call(
+          url,
+          `lodestar/connect_peer?${new URLSearchParams({ peerId: peer_id, multiaddr })}`,
+          v.unknown(),
+          "POST",
+        );
       }),
     ),
   );

@@ -1,9 +1,11 @@
 /** Runs Lodestar 1.5.1 beside a node of geth: a beacon node with its validators, which use publicly known test keys. */
+
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { AttestryError } from "@attestry/core";
+import { openObject, v } from "@attestry/core/internal/schema";
 import { readJson, writeJson, writeWhole } from "../../folder.ts";
 import { logFile, type ProcessRecord, startProcess } from "../../process.ts";
 
@@ -17,7 +19,7 @@ export async function findLodestar(): Promise<string> {
   const home = resolve(process.env["ATTESTRY_LODESTAR_HOME"] || installed);
   const manifest = join(packageIn(home), "package.json");
   const isThere = existsSync(manifest) && existsSync(join(home, "node"));
-  const version = isThere ? (await readJson<{ version: string }>(manifest)).version : undefined;
+  const version = isThere ? (await readJson(manifest, openObject({ version: v.string() }))).version : undefined;
   if (version === "1.5.1") return home;
   const found = version === undefined ? `There is no Lodestar in ${home}.` : `${home} has Lodestar ${version}.`;
   const how =

@@ -2,10 +2,10 @@
 import { AttestryError } from "@attestry/core";
 import { openAccess } from "../../evm/access.ts";
 import { findAnchoringProblem, testAnchorSender } from "../../evm/anchoring.ts";
-import { evmPathsOf, openCards } from "../../evm/cards.ts";
-import { createMemberKeys } from "../../evm/keys.ts";
+import { openCards } from "../../evm/cards.ts";
+import { createChain } from "../../evm/keys.ts";
 import { observeProcess } from "../../evm/observe.ts";
-import { type NetworkFolder, writeJson } from "../../folder.ts";
+import type { NetworkFolder } from "../../folder.ts";
 import type { NetworkKind, Observation } from "../../kind.ts";
 import type { MemberNode } from "../../plan.ts";
 import { runningProcess } from "../../process.ts";
@@ -24,10 +24,7 @@ async function refuse(): Promise<never> {
 export const stake: NetworkKind = {
   settings,
   survival: { needed: (count) => Math.floor((2 * count) / 3) + 1, fewest: 4 }, // for finality
-  async create({ path, plan }) {
-    const cards = await Promise.all(plan.members.map((member) => createMemberKeys(path, member)));
-    await writeJson(evmPathsOf(path).genesis, makeStakeGenesis(plan, cards));
-  },
+  create: (network) => createChain(network, makeStakeGenesis),
   check: async (folder) => checkGenesis(await openCards(folder)),
   start: async (folder) => start(await openCards(folder)),
   observe,

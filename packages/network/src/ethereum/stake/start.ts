@@ -2,10 +2,13 @@
  * Starts a beacon node beside each geth node. The beacon node joins the running beacon chain, or else a new chain that
  * builds on the existing blocks.
  */
+
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { waitFor } from "@attestry/core/internal/every";
+import { openObject, v } from "@attestry/core/internal/schema";
+import { anyBlock, type Block, checkAnswer, count, read } from "@attestry/ledger/internal/answers";
 import { openRpc } from "@attestry/ledger/rpc";
 import { type EvmNetwork, ownNodes, settingsOf } from "../../evm/cards.ts";
 import { findContract } from "../../evm/contract.ts";
@@ -21,6 +24,13 @@ export const beaconFolder = (path: string, node: string): string => pathsOf(path
 
 /** As in Lodestar's preset `minimal`. */
 export const slotsPerEpoch = 8;
+
+const beaconChain = openObject({
+  time: v.number(),
+  block: v.string(),
+  slotSeconds: v.number(),
+  validators: v.number(),
+});
 
 /** The time between loading the programs and the first slot. */
 const leadSeconds = 8;
@@ -50,7 +60,7 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
       );
     }
   }
-  const chain = await readJson<BeaconChain>(file);
+  const chain = await readJson(file, beaconChain);
   const height = Math.max(...(await Promise.all(urls.map(readHeight))));
   await Promise.all(nodes.map((node) => runBeacon(node, chain)));
   await Promise.all(nodes.map(awaitAnswer));
@@ -93,13 +103,14 @@ async function awaitAnswer({ folder }: BeaconNode): Promise<void> {
   throw await failedStart("Lodestar", folder);
 }
 
-const readHeight = async (url: string): Promise<number> => Number(await openRpc(url).call("eth_blockNumber", []));
+const readHeight = (url: string): Promise<number> => read(openRpc(url), count, "eth_blockNumber");
 
 /** Undefined if the node has no block with that tag. */
-export async function readBlock(url: string, tag: string): Promise<{ number: number; hash: string } | undefined> {
+export async function readBlock(url: string, tag: string): Promise<Block | undefined> {
   const answer = await openRpc(url).ask("eth_getBlockByNumber", [tag, false]);
-  const block = "result" in answer ? (answer.result as { number: string; hash: string } | null) : null;
-  return block === null ? undefined : { number: Number(block.number), hash: block.hash };
+  return "result" in answer && answer.result !== null
+    ? checkAnswer(answer.result, anyBlock, `the ${tag} block`)
+    : undefined;
 }
 
 /** The head of the node with the highest finalized block. A chain that builds on it keeps every final block. */
