@@ -4,8 +4,10 @@
  * AES-256-GCM with that key wraps the data key with the object's id as associated data: `body = length of the wrapped
  * key (2 bytes) ‖ wrapped key ‖ nonce ‖ ciphertext ‖ tag`. The newest version of the key wraps, every version unwraps.
  */
+
 import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
 import { AttestryError, concatBytes, isAttestryError } from "@attestry/core";
+import { v } from "@attestry/core/internal/schema";
 import {
   checkDataKey,
   damagedWrapping,
@@ -169,7 +171,7 @@ function refusedKey(name: string, reason: string): AttestryError {
 
 /** The code of the inner error, which tells the refusals apart. The outer code is "Forbidden" for all of them. */
 function innerReason(error: unknown): string | undefined {
-  const { details } = error as { details?: { error?: { innerError?: { code?: unknown } } } };
-  const code = details?.error?.innerError?.code;
-  return typeof code === "string" ? code : undefined;
+  const inner = v.object({ innerError: v.object({ code: v.string() }) });
+  const answer = v.object({ details: v.object({ error: inner }) });
+  return v.is(answer, error) ? error.details.error.innerError.code : undefined;
 }

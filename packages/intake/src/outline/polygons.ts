@@ -1,4 +1,5 @@
 /** Reads outlines of land from table cells: GeoJSON geometries (RFC 7946), or well-known text (OGC 06-103r4 §7). */
+import { list, openObject, v } from "@attestry/core/internal/schema";
 import type { Reason } from "../words/reason.ts";
 
 export type Point = readonly [x: number, y: number];
@@ -45,14 +46,16 @@ function readBody(body: string, isMulti: boolean): unknown[] {
   return isMulti ? lists : [lists];
 }
 
+const anyGeometry = openObject({
+  type: v.optional(v.unknown()),
+  coordinates: v.fallback(v.optional(v.array(v.unknown())), undefined),
+  geometries: list(v.unknown()),
+});
+
 function polygonsOf(geometry: unknown): unknown[] {
-  const {
-    type,
-    coordinates,
-    geometries = [],
-  } = geometry as { type?: unknown; coordinates?: unknown[]; geometries?: unknown[] };
+  const { type, coordinates, geometries } = v.parse(anyGeometry, geometry);
   if (type === "Polygon") return coordinates?.length === 0 ? [] : [coordinates];
-  return type === "MultiPolygon" ? [...(coordinates as unknown[])] : geometries.flatMap(polygonsOf);
+  return type === "MultiPolygon" ? v.parse(v.array(v.unknown()), coordinates) : geometries.flatMap(polygonsOf);
 }
 
 /** Validates a polygon and drops its heights. @throws unless every ring is closed */

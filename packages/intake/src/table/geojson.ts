@@ -2,6 +2,7 @@
  * GeoJSON (RFC 7946): each feature is a row. Its properties are the columns, and its geometry is an extra column called
  * "geometry".
  */
+import { anyObject, checkJson, ifValidJson, type Schema, v } from "@attestry/core/internal/schema";
 import { badFile } from "../words/reason.ts";
 import type { Row } from "./csv.ts";
 
@@ -9,11 +10,28 @@ export function isGeoJson(text: string): boolean {
   return /^\s*\{/.test(text);
 }
 
-interface Feature {
-  readonly properties?: Readonly<Record<string, unknown>> | null;
-  /** The geometry as JSON text, which takes a fraction of the memory of its parsed points. */
-  readonly geometry: string;
-}
+const feature = v.object({
+  // PHP writes an empty object as a list.
+  properties: v.nullish(
+    v.union([
+      anyObject,
+      v.pipe(
+        v.strictTuple([]),
+        v.transform((): Record<string, unknown> => ({})),
+      ),
+    ]),
+    {},
+  ),
+  // The geometry as JSON text, which takes a fraction of the memory of its parsed points.
+  geometry: v.pipe(v.optional(v.unknown(), null), v.transform(asText)),
+});
+type Feature = v.InferOutput<typeof feature>;
+
+const collection = v.object({
+  type: v.literal("FeatureCollection"),
+  features: v.array(feature),
+  crs: v.fallback(v.optional(v.object({ properties: anyObject })), undefined),
+});
 
 /** @throws USAGE_FILE */
 export function readFeatures(text: string): {
@@ -23,15 +41,13 @@ export function readFeatures(text: string): {
   numeric: string[];
 } {
   const { features, crs } = parse(text);
-  const names = new Set(features.flatMap(({ properties }) => Object.keys(properties ?? {})));
+  const names = new Set(features.flatMap(({ properties }) => Object.keys(properties)));
   const columns = [...names, "geometry"];
   const rows = features.map(({ properties, geometry }, at) => ({
     row: at + 1,
-    cells: [...[...names].map((name) => asText(properties?.[name])), geometry],
+    cells: [...[...names].map((name) => asText(properties[name])), geometry],
   }));
-  const numeric = [...names].filter((name) =>
-    features.every(({ properties }) => typeof properties?.[name] !== "string"),
-  );
+  const numeric = [...names].filter((name) => features.every(({ properties }) => typeof properties[name] !== "string"));
   return { columns, rows, crs, numeric };
 }
 
@@ -39,12 +55,11 @@ export function readFeatures(text: string): {
 function parse(text: string): { readonly features: readonly Feature[]; readonly crs: string | undefined } {
   const cuts = findFeatures(text);
   const rest = cuts.length === 0 ? text : text.slice(0, (cuts[0] as number) + 1) + text.slice(cuts.at(-1));
-  const { type, features: uncut, crs } = parseJson(rest) as { type?: unknown; features?: unknown; crs?: Feature };
-  if (type !== "FeatureCollection" || !Array.isArray(uncut)) throw badFile(["not-geojson"]);
+  const { features: uncut, crs } = parseJson(rest, collection);
   const pieces = cuts.slice(1).map((end, at) => text.slice((cuts[at] as number) + 1, end));
   const isEmpty = pieces.length === 1 && pieces[0]?.trim() === "";
-  const features = isEmpty ? [] : pieces.map((piece) => featureOf(parseJson(piece)));
-  return { features: features.concat(uncut.map(featureOf)), crs: asText(crs?.properties?.["name"]) || undefined };
+  const features = isEmpty ? [] : pieces.map((piece) => parseJson(piece, feature));
+  return { features: features.concat(uncut), crs: asText(crs?.properties["name"]) || undefined };
 }
 
 const [quote, comma, backslash] = [0x22, 0x2c, 0x5c];
@@ -68,18 +83,10 @@ function findFeatures(text: string): number[] {
   return [];
 }
 
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (cause) {
-    throw badFile(["cut-geojson"], cause);
-  }
-}
-
-function featureOf(value: unknown): Feature {
-  if (typeof value !== "object" || value === null) throw badFile(["not-geojson"]);
-  const { properties = null, geometry } = value as Omit<Feature, "geometry"> & { readonly geometry?: unknown };
-  return { properties, geometry: asText(geometry) };
+function parseJson<T>(text: string, schema: Schema<T>): T {
+  const value = ifValidJson(text, v.unknown());
+  if (value === undefined) throw badFile(["cut-geojson"]);
+  return checkJson(value, schema, () => badFile(["not-geojson"]));
 }
 
 function asText(value: unknown): string {
