@@ -1,12 +1,12 @@
 /** The member `quorum` of a trust file: a number of witnesses, or groups of them. */
 import { fewestFor, keysOfMember, maxGroupDepth, type WitnessGroup, type WitnessRule } from "./note/quorum.ts";
 import type { VerifierKey } from "./note/vkey.ts";
-import { list, object, v } from "./schema.ts";
+import { list, object, v, wholeNumber } from "./schema.ts";
 import { checkMember, refuse } from "./trust-members.ts";
 
 /** @throws MALFORMED_TRUST_FILE */
 export function parseQuorum(value: unknown, witnesses: readonly VerifierKey[]): Omit<WitnessRule, "witnesses"> {
-  if (typeof value === "object" && value !== null) {
+  if (v.is(v.object({}), value)) {
     const witnessGroup = parseGroup(value, witnesses);
     return { quorum: fewestFor(witnessGroup), witnessGroup };
   }
@@ -45,5 +45,5 @@ function parseGroup(top: unknown, witnesses: readonly VerifierKey[]): WitnessGro
 }
 
 function isBetween(value: unknown, least: number, most: number): value is number {
-  return typeof value === "number" && Number.isSafeInteger(value) && value >= least && value <= most;
+  return v.is(wholeNumber(least, most), value);
 }

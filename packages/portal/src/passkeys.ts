@@ -2,7 +2,9 @@
  * Passkeys (Web Authentication Level 3): a person's own key, in their phone or its keychain. The browser reveals the
  * public key only once, at creation. This device's keys are remembered, so that pages can say "you".
  */
+
 import { AttestryError, decodeHex, publicKey } from "@attestry/core";
+import { ifValidJson, openObject, textThat, v } from "@attestry/core/internal/schema";
 import {
   type Assertion,
   type Hash,
@@ -12,7 +14,7 @@ import {
   passkeyApproval,
   passkeyKeys,
 } from "@attestry/core/register";
-import { store } from "./storage.ts";
+import { store, stored } from "./storage.ts";
 
 export interface OwnPasskey {
   readonly party: Party;
@@ -21,20 +23,12 @@ export interface OwnPasskey {
 }
 
 const storageKey = "attestry.passkeys";
+const storedPasskey = openObject({ party: textThat(/^[0-9a-f]{64}$/, "a party"), name: v.string() });
 
 /** The passkeys that were made or used in this browser, the latest first. */
 export function ownPasskeys(): OwnPasskey[] {
-  try {
-    const stored: unknown = JSON.parse(localStorage.getItem(storageKey) ?? "[]");
-    return Array.isArray(stored) ? stored.filter(isOwnPasskey) : [];
-  } catch {
-    return []; // harmless: optional
-  }
-}
-
-function isOwnPasskey(value: unknown): value is OwnPasskey {
-  const { party, name } = (value ?? {}) as Partial<OwnPasskey>;
-  return typeof party === "string" && /^[0-9a-f]{64}$/.test(party) && typeof name === "string";
+  const all = ifValidJson(stored(storageKey), v.array(v.fallback(v.optional(storedPasskey), undefined)));
+  return all?.filter((one) => one !== undefined) ?? [];
 }
 
 export function rememberPasskey(passkey: OwnPasskey): void {

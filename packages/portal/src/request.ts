@@ -1,11 +1,15 @@
 /** A page's own request to the notary that served it, for what core's clients do not offer. */
+
 import { AttestryError, type ErrorCode } from "@attestry/core";
+import { ifValidJson, openObject, v } from "@attestry/core/internal/schema";
 
 /** The codes that a caller tells apart, by the answer's status. */
 export type Refusals = Readonly<Record<number, ErrorCode>>;
 
 export const forbidden: Refusals = { 401: "POLICY_FORBIDDEN", 403: "POLICY_FORBIDDEN" };
 export const limited: Refusals = { 429: "POLICY_RATE" };
+
+const anyProblem = openObject({ code: v.optional(v.unknown()), detail: v.optional(v.string()) });
 
 /**
  * Returns an answer with a status of success. It waits 30 seconds, unless `init` has a signal.
@@ -17,7 +21,7 @@ export async function request(path: string, refusals: Refusals, init: RequestIni
     throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
   });
   if (response.ok) return response;
-  const problem: { readonly code?: unknown; readonly detail?: string } | null = await response.json().catch(() => null); // harmless: reported
+  const problem = ifValidJson(await response.text().catch(() => ""), anyProblem); // harmless: reported
   const known = (["UNAVAILABLE_MISMATCH", "UNAVAILABLE_STORAGE"] as const).find((code) => code === problem?.code);
   if (response.status >= 500) throw new AttestryError(known ?? "UNAVAILABLE_SERVER");
   const code = refusals[response.status];

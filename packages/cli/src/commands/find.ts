@@ -9,6 +9,7 @@ import {
   type EntrySummary,
   type NotaryClient,
 } from "@attestry/core/client";
+import { v } from "@attestry/core/internal/schema";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
@@ -127,6 +128,8 @@ async function queriesOf(options: Options, what: string | undefined): Promise<En
   return subject === undefined ? [query] : spellingsOf(subject).map((spelt) => ({ ...query, subject: spelt }));
 }
 
+const searchAnswer = v.object({ entries: v.array(v.object({ subject: v.optional(v.string()) })) });
+
 /**
  * Similar record numbers, from the portal's search, which ignores leading zeros and case. Empty if the notary lacks
  * that search.
@@ -135,8 +138,8 @@ async function similarNumbers(url: string, subject: string): Promise<string[]> {
   try {
     const address = `${url.replace(/\/$/, "")}/v1/search?${new URLSearchParams({ subject })}`;
     const response = await fetch(address, { redirect: "error", signal: AbortSignal.timeout(30_000) });
-    const { entries } = (await response.json()) as { entries: readonly EntrySummary[] };
-    return [...new Set(entries.map((entry) => String(entry.subject)))].filter((one) => one !== subject).slice(0, 5);
+    const { entries } = v.parse(searchAnswer, await response.json());
+    return [...new Set(entries.flatMap((entry) => entry.subject ?? []))].filter((one) => one !== subject).slice(0, 5);
   } catch {
     return []; // harmless: optional
   }

@@ -1,5 +1,7 @@
 /** Checks the library's arguments at run time, for callers without a type checker. */
+
 import { AttestryError, type Signer } from "@attestry/core";
+import { anyObject, type Schema, v } from "@attestry/core/internal/schema";
 
 /** @throws USAGE */
 export function checkString(value: unknown, name: string): void {
@@ -33,22 +35,19 @@ export function checkOptions<T extends object>(options: T, known: Readonly<Recor
         `There is no option "${name}". This call takes ${Object.keys(known).join(", ")}.`,
       );
     const kind = known[name as keyof T];
-    if (!kinds[kind](value)) throw new AttestryError("USAGE", `The option ${name} must be of type ${kind}.`);
+    if (!v.is(kinds[kind], value)) throw new AttestryError("USAGE", `The option ${name} must be of type ${kind}.`);
   }
 }
 
 type OptionKind = "string" | "boolean" | "number" | "object" | "string[]" | "string or object";
 
-const isString = (value: unknown): boolean => typeof value === "string";
-const isObject = (value: unknown): boolean => typeof value === "object" && value !== null && !Array.isArray(value);
-
-const kinds: Readonly<Record<OptionKind, (value: unknown) => boolean>> = {
-  string: isString,
-  boolean: (value) => typeof value === "boolean",
-  number: (value) => typeof value === "number",
-  object: isObject,
-  "string[]": (value) => Array.isArray(value) && value.every(isString),
-  "string or object": (value) => isString(value) || isObject(value),
+const kinds: Readonly<Record<OptionKind, Schema<unknown>>> = {
+  string: v.string(),
+  boolean: v.boolean(),
+  number: v.number(),
+  object: anyObject,
+  "string[]": v.array(v.string()),
+  "string or object": v.union([v.string(), anyObject]),
 };
 
 export const notaryOptions = { server: "string", data: "string" } as const;

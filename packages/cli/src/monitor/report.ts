@@ -1,4 +1,5 @@
 /** A monitor's report: JSON as the text of a C2SP signed note (docs/format/monitor.md). */
+
 import { existsSync } from "node:fs";
 import {
   AttestryError,
@@ -15,6 +16,7 @@ import {
   signNote,
   type VerifierKey,
 } from "@attestry/core";
+import { ifValidJson, v } from "@attestry/core/internal/schema";
 import type { MonitorPass, Observed } from "@attestry/core/monitor";
 import { createFileSigner, createKeyFile } from "@attestry/server/keys";
 import packageJson from "../../package.json" with { type: "json" };
@@ -60,12 +62,7 @@ export function readNote(path: string): Note {
 
 /** Parses the report in a note, without checking its signature. Undefined if the note is not a report. */
 export function reportIn({ text }: Note): MonitorReport | undefined {
-  try {
-    const report = JSON.parse(text);
-    return report.format === format ? report : undefined;
-  } catch {
-    return undefined; // harmless: probe
-  }
+  return ifValidJson(text, v.looseObject({ format: v.literal(format) })) as MonitorReport | undefined;
 }
 
 /** @throws VERIFY_SIGNATURE, VERIFY_UNTRUSTED, MALFORMED_NOTE, USAGE_FILE */

@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { anyObject, ifValidJson } from "@attestry/core/internal/schema";
 import type { MonitorState } from "@attestry/core/monitor";
 import { lockFile, sqliteFaultOf } from "@attestry/files/internal/sqlite";
 import { fileError } from "../errors.ts";
@@ -23,13 +24,8 @@ const format = "attestry-monitor-state/1";
 /** @throws USAGE_FILE for a file that cannot be used, since a silent fresh start would accept any history */
 export function readState(path: string): Saved {
   if (!existsSync(path)) return { unsent: [] };
-  const text = readText(path);
-  try {
-    const { format: found, checksum, ...saved } = JSON.parse(text);
-    if (found === format && checksum === checksumOf(saved)) return saved;
-  } catch {
-    // harmless: reported; not JSON: reported as damaged below
-  }
+  const { format: found, checksum, ...saved } = ifValidJson(readText(path), anyObject) ?? {};
+  if (found === format && checksum === checksumOf(saved)) return saved as unknown as Saved;
   const message = `${path} is damaged, or not the state of this monitor. Restore it, or name a new file and continue from the last report: --from REPORT`;
   throw new AttestryError("USAGE_FILE", message, { data: { path } });
 }
@@ -40,7 +36,7 @@ export function writeState(path: string, saved: Saved): void {
 }
 
 /** Detects damage to the state file. Without the checksum, a damaged checkpoint would look like a fork of the log. */
-function checksumOf(saved: Saved): string {
+function checksumOf(saved: object): string {
   return encodeHex(sha256(encodeUtf8(JSON.stringify(saved))));
 }
 

@@ -2,10 +2,12 @@
  * The client's journal of uploads: a small file for each file sent to a vault, in `uploads/` of the data folder. With
  * it a restarted client resumes the upload, sends the same statement again, and knows what is stored.
  */
+
 import { createHash } from "node:crypto";
 import { readFileSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { encodeUtf8 } from "@attestry/core";
+import { ifValidJson, openObject, textThat, v } from "@attestry/core/internal/schema";
 import { writeFileWhole } from "../files/write-file.ts";
 
 /** An upload, with the file's state at that time. */
@@ -49,11 +51,20 @@ export function openJournal(dataFolder: string, server: string): Journal {
   };
 }
 
+const anyEntry = openObject({
+  server: v.string(),
+  path: v.string(),
+  size: v.number(),
+  mtime: v.string(),
+  id: textThat(/^[a-z2-7]{26}$/, "an id"),
+  statement: v.exactOptional(v.string()),
+  stored: v.exactOptional(v.string()),
+});
+
 /** Returns undefined if the entry is missing or cannot be read. The file is then uploaded again. */
 function readEntry(file: string): JournalEntry | undefined {
   try {
-    const entry = JSON.parse(readFileSync(file, "utf8")) as JournalEntry;
-    return /^[a-z2-7]{26}$/.test(entry.id) ? entry : undefined;
+    return ifValidJson(readFileSync(file), anyEntry);
   } catch {
     return undefined; // harmless: cache
   }

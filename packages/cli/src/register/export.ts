@@ -2,6 +2,7 @@
 
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, type OldRecord } from "@attestry/core/client";
+import { anyObject, ifValidJson, v } from "@attestry/core/internal/schema";
 import { parseRules } from "@attestry/core/register";
 import { writeAtomicallySync } from "@attestry/files";
 import { encodeCell, type OwnRow, ownColumns, rowsOf } from "@attestry/intake";
@@ -100,19 +101,15 @@ function writeFeatures(records: readonly OldRecord[], put: Put): void {
 
 /** Field names of a record's outline. */
 const outlines = ["outline", "geometry"];
+/** An outline may also be text that is not GeoJSON. */
+const geometry = v.pipe(
+  anyObject,
+  v.check((members) => "coordinates" in members),
+);
 
 function featureOf(properties: OwnRow, fields: OldRecord["fields"] = {}): object {
   const text = outlines.map((name) => fields[name]).find((value) => value !== undefined);
-  return { type: "Feature", properties, geometry: text === undefined ? null : parseOutline(text) };
-}
-
-function parseOutline(text: string): unknown {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === "object" && value !== null && "coordinates" in value ? value : null;
-  } catch {
-    return null; // harmless: probe; the outline is text, not GeoJSON
-  }
+  return { type: "Feature", properties, geometry: ifValidJson(text, geometry) ?? null };
 }
 
 /** Writes the file atomically: it appears only when it is complete. */

@@ -2,7 +2,7 @@
  * A Windows service's own copy of Node and Attestry, under Program Files. npm installs into a user's profile, which the
  * service cannot read, which that user could change under it, and which a running service would lock against upgrades.
  */
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
@@ -12,16 +12,7 @@ import manifest from "../../package.json" with { type: "json" };
 import { installLibraries } from "../settings/add-ons.ts";
 import { type Service, type Step, step } from "./manager.ts";
 import { isPacked, mainFile, nodeOptions, programRoot } from "./program.ts";
-
-/** What the service's host reads, from `service.json` in the copy. */
-export interface HostSettings {
-  readonly name: string;
-  readonly version: string;
-  readonly data: string;
-  readonly log: string;
-  /** Node's arguments. */
-  readonly args: readonly string[];
-}
+import { type HostSettings, readSettingsFile } from "./windows-settings.ts";
 
 const host = fileURLToPath(new URL("./windows-host.ts", import.meta.url));
 
@@ -42,7 +33,7 @@ export function hostCommand(name: string): string {
 /** Undefined if there is no such copy. */
 export function readHostSettings(name: string): HostSettings | undefined {
   const path = join(copyOf(name), "service.json");
-  return existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as HostSettings) : undefined;
+  return existsSync(path) ? readSettingsFile(path) : undefined;
 }
 
 /** The steps that make a new copy while the service may still run, and the one that puts it in place. */

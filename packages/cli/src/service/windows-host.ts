@@ -4,12 +4,11 @@
  */
 
 import { spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { every } from "@attestry/core/internal/every";
 import { pause } from "@attestry/core/retry";
 import { loadAddOn } from "@attestry/server/add-ons";
 import { appendToLog } from "./log.ts";
-import type { HostSettings } from "./windows-copy.ts";
+import { readSettingsFile } from "./windows-settings.ts";
 
 /** The part of `koffi` that is used here. */
 interface Koffi {
@@ -29,7 +28,7 @@ const [stopped, startPending, stopPending, running] = [1, 2, 3, 4];
 const [stop, interrogate, preshutdown] = [1, 4, 15];
 const [ownProcess, acceptsStopAndPreshutdown, serviceSpecificError, notImplemented] = [0x10, 0x101, 1066, 120];
 
-const { name, data, log, args } = JSON.parse(readFileSync(process.argv[2] ?? "", "utf8")) as HostSettings;
+const { name, data, log, args } = readSettingsFile(process.argv[2] ?? "");
 const say = (text: string): void => appendToLog(log, `${new Date().toISOString()} ${text}\n`);
 /** Ends without a report, which Windows takes for a crash, and answers with a restart. */
 const crash = (): void => void process.kill(process.pid);

@@ -2,8 +2,9 @@
  * Keys that were pinned at first contact, in `known-logs.json` in the data folder. A pin is updated when the pinned
  * keys sign a key change. A log that appears with any other keys is refused until a user accepts them.
  */
+
 import { join } from "node:path";
-import { AttestryError, encodeUtf8, isAttestryError } from "@attestry/core";
+import { AttestryError, encodeUtf8 } from "@attestry/core";
 import {
   followPin,
   keysToPin,
@@ -14,6 +15,8 @@ import {
   showsPin,
   trustedLog,
 } from "@attestry/core/client/judge";
+import { openObject, parsed, parseSettings, type Refusal, sentenceOf, v } from "@attestry/core/internal/schema";
+import { storedPin } from "@attestry/core/internal/stored-pin";
 import { writeFileWhole } from "../files/write-file.ts";
 import { readText } from "./settings.ts";
 
@@ -82,6 +85,11 @@ export function changedKeysWarning(pin: Pin, path: string, end = ", or verify wi
   );
 }
 
+const usablePin = parsed(storedPin, (pin) => {
+  trustedLog(pin, "");
+  return pin;
+});
+
 function readPins(path: string): readonly Pin[] {
   let text: string;
   try {
@@ -90,18 +98,10 @@ function readPins(path: string): readonly Pin[] {
     if (((error as Error).cause as NodeJS.ErrnoException | undefined)?.code === "ENOENT") return [];
     throw error;
   }
-  try {
-    const { logs } = JSON.parse(text) as { logs: Pin[] };
-    for (const pin of logs) trustedLog(pin, "");
-    return logs;
-  } catch (error) {
-    const why = isAttestryError(error) ? error.message : "it does not have the expected form.";
-    throw new AttestryError(
+  const refusal: Refusal = (place, what) =>
+    new AttestryError(
       "USAGE_FILE",
-      `${path}, which has the pinned keys of known logs, is damaged: ${why} Repair or remove it.`,
-      {
-        cause: error,
-      },
+      `${path}, which has the pinned keys of known logs, is damaged: ${sentenceOf(place, what)} Repair or remove it.`,
     );
-  }
+  return parseSettings(text, openObject({ logs: v.array(usablePin) }), refusal).logs;
 }

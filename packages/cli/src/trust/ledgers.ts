@@ -1,6 +1,8 @@
 /** The member `ledgers` of a new trust file. */
+
 import { AttestryError, ledgerFacts, parseTrustedLedger, trustEntryFromStatus } from "@attestry/core";
 import type { AnchorTargetSummary } from "@attestry/core/client";
+import { ifValidJson, v } from "@attestry/core/internal/schema";
 import { optionValue, readText } from "../settings/settings.ts";
 
 type Entry = Readonly<Record<string, unknown>>;
@@ -35,21 +37,14 @@ function isSameLedger(entry: Entry, about: AnchorTargetSummary["about"]): boolea
 
 /** Reads a file that holds one ledger entry, or a list of entries. @throws USAGE, USAGE_FILE */
 function readEntries(path: string): Entry[] {
-  const entries = [readJson(path)].flat();
-  for (const [at, entry] of entries.entries())
-    optionValue(`--ledger-file ${path}`, () => parseTrustedLedger(entry, `ledgers[${at}]`));
-  return entries as Entry[];
-}
-
-function readJson(path: string): unknown {
-  const text = readText(path);
-  try {
-    return JSON.parse(text);
-  } catch (cause) {
+  const json = ifValidJson(readText(path), v.unknown());
+  if (json === undefined)
     throw new AttestryError(
       "USAGE",
       `--ledger-file ${path} is not JSON. It holds an entry of a trust file's "ledgers".`,
-      { cause },
     );
-  }
+  const entries = [json].flat();
+  for (const [at, entry] of entries.entries())
+    optionValue(`--ledger-file ${path}`, () => parseTrustedLedger(entry, `ledgers[${at}]`));
+  return entries as Entry[];
 }

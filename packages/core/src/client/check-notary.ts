@@ -4,9 +4,10 @@
  */
 
 import { decodeBase64, encodeHex, equalBytes } from "../bytes.ts";
-import { AttestryError, isAttestryError } from "../errors.ts";
+import { type AttestryError, isAttestryError } from "../errors.ts";
 import { followKeys, namesKeys } from "../log-keys/follow.ts";
 import { isInUse } from "../log-keys/pins.ts";
+import { v } from "../schema.ts";
 import type { SignedOperator } from "../statement/operator.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { emptyTrust, type Trust } from "../trust.ts";
@@ -96,9 +97,8 @@ export async function reachWatched(options: NotaryClientOptions, answers: Watche
 async function findPaper(options: NotaryClientOptions, digest: Uint8Array): Promise<FoundPaper> {
   const [send, headers] = [createSend(options), (await options.viewer?.()) ?? {}];
   const path = `/v1/papers/${encodeHex(digest)}`;
-  const found = await getJson<FoundPaper>((exchange) => send({ ...exchange, headers }), path, ["steps"]);
-  if (Array.isArray(found.steps) && found.steps.every((step) => typeof step?.record === "string")) return found;
-  throw new AttestryError("UNAVAILABLE_SERVER", "The notary's answer about its registers cannot be read.");
+  const steps = v.array(v.object({ record: v.string() }));
+  return getJson<FoundPaper>((exchange) => send({ ...exchange, headers }), path, { steps });
 }
 
 /** @throws MALFORMED_* if the status's operator statement is damaged */

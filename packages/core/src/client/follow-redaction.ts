@@ -1,6 +1,8 @@
 /** Reads the lines in which a notary tells how the rendering of a redaction goes. */
-import { AttestryError, type ErrorCode, errorCatalogue } from "../errors.ts";
+import { AttestryError } from "../errors.ts";
 import type { Recipe } from "../recording/recipe.ts";
+import { openObject, parseJson, v } from "../schema.ts";
+import { isErrorCode } from "./http.ts";
 
 export interface RedactionOrder {
   readonly recipe: Recipe;
@@ -11,11 +13,11 @@ export interface RedactionOrder {
   onProgress?(share: number | undefined): void;
 }
 
-interface Line {
-  readonly progress?: number;
-  readonly release?: string;
-  readonly error?: { readonly code: ErrorCode; readonly message: string; readonly problem?: string };
-}
+const anyLine = openObject({
+  progress: v.optional(v.number()),
+  release: v.optional(v.string()),
+  error: v.optional(openObject({ code: v.string(), message: v.string(), problem: v.optional(v.string(), "") })),
+});
 
 /** Returns the release's id. @throws the notary's errors, with `data.problem`; UNAVAILABLE_SERVER */
 export async function followRedaction(answer: AsyncIterable<Uint8Array>, order: RedactionOrder): Promise<string> {
@@ -25,14 +27,17 @@ export async function followRedaction(answer: AsyncIterable<Uint8Array>, order: 
     order.signal?.throwIfAborted();
     const lines = (rest + decoder.decode(bytes, { stream: true })).split("\n");
     rest = lines.pop() ?? "";
-    for (const { progress, release, error } of lines.map((line) => JSON.parse(line) as Line)) {
+    for (const text of lines) {
+      const { progress, release, error } = parseJson(text, anyLine, brokeOff);
       if (release !== undefined) return release;
       if (error !== undefined) {
-        const code = Object.hasOwn(errorCatalogue, error.code) ? error.code : "FATAL_INTERNAL";
-        throw new AttestryError(code, error.message, { data: { problem: error.problem ?? "" } });
+        const code = isErrorCode(error.code) ? error.code : "FATAL_INTERNAL";
+        throw new AttestryError(code, error.message, { data: { problem: error.problem } });
       }
       order.onProgress?.(progress);
     }
   }
-  throw new AttestryError("UNAVAILABLE_SERVER", "The notary's answer broke off.");
+  throw brokeOff();
 }
+
+const brokeOff = (): Error => new AttestryError("UNAVAILABLE_SERVER", "The notary's answer broke off.");

@@ -1,6 +1,7 @@
 /** One HTTP exchange with a notary: a time limit, a size limit, and errors that say whether trying again may help. */
 import { readUpTo } from "../async/body.ts";
 import { AttestryError, type ErrorCode, errorCatalogue } from "../errors.ts";
+import { anyObject, ifValidJson, openObject, v } from "../schema.ts";
 
 export interface HttpOptions {
   /** Base address of the notary, e.g. "https://notary.example.gov". Credentials in it are refused. */
@@ -163,7 +164,7 @@ function refusal(response: Response, bytes: Uint8Array): AttestryError {
   const retryAfter = Number(headers.get("retry-after") ?? Number.NaN);
   const data = { status, ...(Number.isFinite(retryAfter) ? { retryAfter } : {}) };
   const isProblem = headers.get("content-type")?.split(";")[0]?.trim().toLowerCase() === "application/problem+json";
-  const problem = isProblem ? parseProblem(bytes) : undefined;
+  const problem = isProblem ? ifValidJson(new TextDecoder().decode(bytes), problemDocument) : undefined;
   // NOT_FOUND is accepted only with status 404, since that is the only error response whose signature is checked.
   if (problem !== undefined && (problem.code !== "NOT_FOUND" || status === 404))
     return new AttestryError(problem.code, problem.detail, { data: { ...problem.data, ...data } });
@@ -178,24 +179,12 @@ function refusal(response: Response, bytes: Uint8Array): AttestryError {
   return new AttestryError(code, `The notary answered with status ${status}.`, { data });
 }
 
-interface Problem {
-  readonly code: ErrorCode;
-  readonly detail: string | undefined;
-  readonly data: object;
-}
-
-/** Undefined when the body is not a notary's problem document. */
-function parseProblem(bytes: Uint8Array): Problem | undefined {
-  try {
-    const { code, detail, data } = JSON.parse(new TextDecoder().decode(bytes)) as Partial<Record<string, unknown>>;
-    if (!isErrorCode(code)) return undefined;
-    const more = typeof data === "object" && data !== null ? data : {};
-    return { code, detail: typeof detail === "string" ? detail : undefined, data: more };
-  } catch {
-    return undefined; // harmless: probe
-  }
-}
-
 export function isErrorCode(value: unknown): value is ErrorCode {
   return typeof value === "string" && Object.hasOwn(errorCatalogue, value);
 }
+
+const problemDocument = openObject({
+  code: v.custom<ErrorCode>(isErrorCode),
+  detail: v.fallback(v.optional(v.string()), undefined),
+  data: v.fallback(anyObject, {}),
+});

@@ -74,12 +74,9 @@ function gatherStates(send: Send): (index: number) => Promise<EntryState | undef
 }
 
 /** Returns an empty list if the request fails, as it does with an older notary that lacks this route. */
-async function fetchStates(send: Send, indexes: readonly number[]): Promise<readonly EntryState[]> {
+function fetchStates(send: Send, indexes: readonly number[]): Promise<readonly EntryState[]> {
   const path = `/v1/entry-states?indexes=${indexes.join(",")}`;
-  const entries = await withinRate(() => getList<EntryState>(send, path, "entries")).catch(
-    fallbackIf(isAttestryError, []),
-  );
-  return Array.isArray(entries) ? entries : [];
+  return withinRate(() => getList<EntryState>(send, path, "entries")).catch(fallbackIf(isAttestryError, []));
 }
 
 function createQueue(): <T>(request: () => Promise<T>) => Promise<T> {

@@ -1,5 +1,5 @@
 /** Builds from a mirror's files what a notary would answer: proof files, status proofs and lists of entries. */
-import { decodeBase64, decodeUtf8, encodeBase64Url, encodeHex, equalBytes } from "../bytes.ts";
+import { decodeBase64, encodeBase64Url, encodeHex, equalBytes } from "../bytes.ts";
 import { asMap, decodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
@@ -11,6 +11,7 @@ import { emptyMapRoot } from "../map/tree.ts";
 import { leafHash } from "../merkle/hash.ts";
 import { fullWidth } from "../merkle/tile.ts";
 import { parseNote } from "../note/note.ts";
+import { anyObject, ifValidJson, v } from "../schema.ts";
 import { type Evidence, parseEvidence } from "../statement/evidence.ts";
 import { encodeProofFile } from "../statement/proof-file.ts";
 import { encodeReceipt, parseReceipt, type Receipt } from "../statement/receipt.ts";
@@ -142,9 +143,9 @@ export function createMirrorReader(
   }
 
   async function readList<Item>(name: "issuers" | "anchors"): Promise<readonly Item[]> {
-    const list: unknown = JSON.parse(decodeUtf8((await index(indexKey.list(name))).value ?? new Uint8Array()));
-    if (!Array.isArray(list) || list.includes(null)) throw refuse(`Its list of ${name} is not valid.`);
-    return list;
+    const list = ifValidJson((await index(indexKey.list(name))).value, v.array(anyObject));
+    if (list === undefined) throw refuse(`Its list of ${name} is not valid.`);
+    return list as Item[];
   }
 
   async function revokedIssuers(): Promise<readonly EnrolledIssuer[]> {

@@ -3,7 +3,7 @@
  * (`answer.ts`), and can be verified like any other.
  */
 
-import { decodeBase64, decodeUtf8, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
+import { decodeBase64, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { encodeCbor } from "../cose/cbor.ts";
 import { encodeCoseKey, keyThumbprint, parseKeySet, thumbprintUri } from "../cose/key.ts";
 import type { PublicKey } from "../crypto/index.ts";
@@ -11,6 +11,7 @@ import { AttestryError, isAttestryError } from "../errors.ts";
 import { fallbackIf, hasCode } from "../fallback.ts";
 import type { RecordName } from "../map/status-proof.ts";
 import type { QuotedCheckpoint } from "../note/quoted.ts";
+import { ifValidJson, integer, v } from "../schema.ts";
 import { maxNoteLength } from "../statement/evidence.ts";
 import { maxProofFileLength } from "../statement/proof-file.ts";
 import { type Registration, readAnswer, readCheckpoint, type ShownCheckpoint } from "./answer.ts";
@@ -234,14 +235,8 @@ async function fetchLogKeys(send: Send): Promise<ShownKeys> {
 }
 
 async function fetchStatus(send: Send): Promise<NotaryStatus> {
-  const members = ["origin", "verifierKeys", "receiptKey", "treeSize"];
-  const status = await getJson<NotaryStatus>(send, "/v1/status", members);
-  const { origin, verifierKeys, receiptKey, treeSize } = status;
-  const isText = (value: unknown): boolean => typeof value === "string";
-  const isWellFormed =
-    isText(origin) && isText(receiptKey) && Array.isArray(verifierKeys) && verifierKeys.every(isText);
-  if (!isWellFormed || !Number.isSafeInteger(treeSize)) throw new AttestryError("UNAVAILABLE_SERVER", notOfANotary);
-  return withEarlierKeys(status);
+  const shape = { origin: v.string(), verifierKeys: v.array(v.string()), receiptKey: v.string(), treeSize: integer };
+  return withEarlierKeys(await getJson<NotaryStatus>(send, "/v1/status", shape));
 }
 
 function encodeQuery(query: EntryQuery): string {
@@ -257,19 +252,20 @@ function encodeQuery(query: EntryQuery): string {
   return parameters.toString();
 }
 
-const notOfANotary = "The server's answer is not a notary's. Check the address.";
+/** The members that an answer must have: their names, or a schema for each. */
+type Members = readonly string[] | v.ObjectEntries;
 
 /**
  * Requests a JSON object with these members.
  * @throws as `Send`; UNAVAILABLE_SERVER when the answer is something else
  */
-export async function getJson<T>(send: Send, path: string, members: readonly string[]): Promise<T> {
+export async function getJson<T>(send: Send, path: string, members: Members): Promise<T> {
   return readJson<T>(await send({ path }), members);
 }
 
 /** Requests the list that is this member of a JSON object. @throws as `getJson` */
 export async function getList<Item>(send: Send, path: string, member: string): Promise<Item[]> {
-  return (await getJson<Record<string, Item[]>>(send, path, [member]))[member] as Item[];
+  return (await getJson<Record<string, Item[]>>(send, path, { [member]: v.array(v.unknown()) }))[member] as Item[];
 }
 
 /** Leaves out what is undefined. */
@@ -285,15 +281,11 @@ export async function postJson<T>(send: Send, path: string, body: unknown): Prom
 }
 
 /** The server's own answers are not evidence, so only their shape is checked. */
-export function readJson<T>(bytes: Uint8Array, members: readonly string[]): T {
-  let value: unknown;
-  try {
-    value = JSON.parse(decodeUtf8(bytes));
-  } catch (cause) {
-    const message = "The server's answer is not JSON. Check the notary's address.";
-    throw new AttestryError("UNAVAILABLE_SERVER", message, { cause });
-  }
-  const whole = typeof value === "object" && value !== null && members.every((member) => Object.hasOwn(value, member));
-  if (!whole) throw new AttestryError("UNAVAILABLE_SERVER", notOfANotary);
-  return value as T;
+export function readJson<T>(bytes: Uint8Array, members: Members): T {
+  const value = ifValidJson(bytes, v.unknown());
+  if (value === undefined)
+    throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not JSON. Check the notary's address.");
+  const entries = Array.isArray(members) ? Object.fromEntries(members.map((name) => [name, v.unknown()])) : members;
+  if (v.is(v.object(entries as v.ObjectEntries), value)) return value as T;
+  throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not a notary's. Check the address.");
 }

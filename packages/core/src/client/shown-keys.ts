@@ -2,6 +2,7 @@
 import { decodeBase64 } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { type KeyHistory, readKeyHistory } from "../log-keys/history.ts";
+import { v } from "../schema.ts";
 import { sameKeys } from "./known-logs.ts";
 import type { NotaryStatus } from "./resources.ts";
 
@@ -13,8 +14,7 @@ export async function withEarlierKeys(answer: NotaryStatus & KeyHistory): Promis
   if (keyChanges === undefined) return status;
   let cause: unknown;
   try {
-    if (!Array.isArray(keyChanges) || keyChanges.some((one) => typeof one !== "string"))
-      throw new AttestryError("MALFORMED_KEY");
+    if (!v.is(v.array(v.string()), keyChanges)) throw new AttestryError("MALFORMED_KEY");
     const history = await readKeyHistory(keyChanges.map((one) => decodeBase64(one)));
     if (history === undefined) return status;
     if (sameKeys(history, status)) return { ...status, earlierKeys: history.earlierKeys };

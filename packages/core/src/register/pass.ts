@@ -2,13 +2,15 @@
  * A pass: how a party, who has a key and no account, is recognized when reading a register (docs/format/register.md).
  * It is signed like an approval, over a hash that no step has. It grants read access only.
  */
-import { decodeBase64Url, decodeUtf8, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
+import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { type CborValue, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
+import { ifValid } from "../fallback.ts";
+import { ifValidJson, integer, openObject, parsed, v } from "../schema.ts";
 import { type Approval, checkApprovals } from "./approval.ts";
 import type { Hash, Party } from "./record.ts";
-import { readApproval, type WrittenApproval, writeApproval } from "./written-approval.ts";
+import { readApproval, writeApproval } from "./written-approval.ts";
 
 /** The lifetime of a new pass, in seconds. */
 export const passSeconds: number = 30 * 60;
@@ -60,16 +62,16 @@ export async function checkPass(pass: string, { origin, now, page }: PassContext
   });
 }
 
-function parsePass(pass: string): { readonly until: number; readonly approvals: readonly Approval[] } {
-  let cause: unknown;
-  try {
-    const { until, approvals } = JSON.parse(decodeUtf8(decodeBase64Url(pass))) as Record<string, unknown>;
-    if (Number.isSafeInteger(until) && Array.isArray(approvals) && approvals.length <= maxSigners) {
-      const written = approvals as readonly WrittenApproval[];
-      return { until: until as number, approvals: written.map((one) => readApproval({ ...one, lifts: undefined })) };
-    }
-  } catch (error) {
-    cause = error;
-  }
-  throw new AttestryError("POLICY_UNAUTHORISED", "The header x-attestry-pass is not a pass.", { cause });
+const [text, forPasskey] = [v.string(), v.optional(v.string())];
+const written = openObject({ key: text, signature: text, authenticator: forPasskey, client: forPasskey });
+const anyPass = openObject({
+  until: integer,
+  approvals: v.pipe(v.array(v.unknown()), v.maxLength(maxSigners), v.array(parsed(written, readApproval))),
+});
+
+function parsePass(header: string): { readonly until: number; readonly approvals: readonly Approval[] } {
+  const json = ifValid(() => decodeBase64Url(header));
+  const pass = ifValidJson(json, anyPass);
+  if (pass === undefined) throw new AttestryError("POLICY_UNAUTHORISED", "The header x-attestry-pass is not a pass.");
+  return pass;
 }

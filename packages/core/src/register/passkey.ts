@@ -6,7 +6,8 @@ import { concatBytes, decodeHex, decodeUtf8, encodeBase64Url, encodeUtf8, equalB
 import { type PublicKey, sha256, verifySignature } from "../crypto/index.ts";
 import { recoverKeys } from "../crypto/recover.ts";
 import { AttestryError } from "../errors.ts";
-import { repeatedMember } from "../json.ts";
+import { ifValid } from "../fallback.ts";
+import { openObject, parseJson, v } from "../schema.ts";
 import { rawEcdsaSignature } from "../x509/signature.ts";
 import { code } from "./form.ts";
 import type { Hash } from "./record.ts";
@@ -66,16 +67,15 @@ export async function isPasskeyApproval(hash: Hash, approval: PasskeyApproval, p
 }
 
 /** Browsers add members to the client data, so unknown ones are ignored (§5.8.1). */
+const clientData = openObject({
+  type: v.literal("webauthn.get"),
+  challenge: v.string(),
+  origin: v.string(),
+  crossOrigin: v.optional(v.unknown()),
+});
+
 function isAbout(hash: Hash, client: Uint8Array, page: string): boolean {
   if (client.length > maxClientData) return false;
-  try {
-    const text = decodeUtf8(client);
-    const data: unknown = JSON.parse(text);
-    if (typeof data !== "object" || data === null || repeatedMember(text) !== undefined) return false;
-    const { type, challenge, origin, crossOrigin } = data as Record<string, unknown>;
-    const isChallenge = challenge === encodeBase64Url(decodeHex(hash));
-    return type === "webauthn.get" && isChallenge && origin === page && crossOrigin !== true;
-  } catch {
-    return false; // harmless: probe
-  }
+  const data = ifValid(() => parseJson(decodeUtf8(client), clientData, () => new AttestryError(code)));
+  return data?.origin === page && data.crossOrigin !== true && data.challenge === encodeBase64Url(decodeHex(hash));
 }

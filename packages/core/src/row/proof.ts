@@ -14,7 +14,7 @@ import {
 import { sha256 } from "../crypto/index.ts";
 import { ifValid } from "../fallback.ts";
 import { checkMapPath, encodeMapPath, type MapPath, parseMapPath } from "../map/tree.ts";
-import { object, table, v } from "../schema.ts";
+import { ifValidJson, object, openObject, table, textThat, v } from "../schema.ts";
 import { parseProofFile } from "../statement/proof-file.ts";
 import { guardSubject, hashDocument, parseScan, parseTableDescription, scanContentType } from "./scan.ts";
 import { count, documentParser, string } from "./shape.ts";
@@ -70,14 +70,11 @@ export function encodeRowProof(row: ShownRow, { cells, salts, path, table, scan,
   return `${JSON.stringify({ format, ...row, evidence }, undefined, 2)}\n`;
 }
 
+const anyRowProof = openObject({ format: textThat(/^attestry-row\//, "the format of a row's proof") });
+
 /** Whether the text claims to be the proof of a row, of any version. */
 export function isRowProof(text: string): boolean {
-  if (!text.includes('"attestry-row/')) return false;
-  try {
-    return String(JSON.parse(text).format).startsWith("attestry-row/");
-  } catch {
-    return false; // harmless: probe
-  }
+  return text.includes('"attestry-row/') && ifValidJson(text, anyRowProof) !== undefined;
 }
 
 export interface ReadRowProof {

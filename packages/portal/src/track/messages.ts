@@ -2,33 +2,26 @@
  * Reads MQTT messages as `attestry record` stores them: a line of JSON each, with its time, topic, and payload as text.
  * Payloads that are JSON with a latitude and a longitude give a position, whatever else is in them.
  */
+import { ifValidJson, openObject, v } from "@attestry/core/internal/schema";
 import type { Sighting } from "./position.ts";
 
 const latitudes: readonly string[] = ["lat", "latitude"];
 const longitudes: readonly string[] = ["lon", "lng", "long", "longitude"];
 /** How deep in a payload to search for a position. */
 const deepest = 4;
+const anyMessage = openObject({ topic: v.string(), time: v.optional(v.unknown()), text: v.string() });
 
 export function* readMessages(content: Uint8Array): Generator<Sighting> {
   const decoder = new TextDecoder();
   for (let at = 0; at < content.length; ) {
     const next = content.indexOf(10, at);
     const end = next < 0 ? content.length : next;
-    const { topic, time, text } = (parse(decoder.decode(content.subarray(at, end))) ?? {}) as Record<string, unknown>;
-    const position = typeof text === "string" ? positionIn(parse(text), deepest) : undefined;
-    const came = Date.parse(String(time));
-    if (position !== undefined && typeof topic === "string")
-      yield { name: topic.slice(0, 100), ...position, offset: at, time: Number.isNaN(came) ? undefined : came };
+    const message = ifValidJson(decoder.decode(content.subarray(at, end)), anyMessage);
+    const position = positionIn(ifValidJson(message?.text, v.unknown()), deepest);
+    const came = Date.parse(String(message?.time));
+    if (message !== undefined && position !== undefined)
+      yield { name: message.topic.slice(0, 100), ...position, offset: at, time: Number.isNaN(came) ? undefined : came };
     at = end + 1;
-  }
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
   }
 }
 

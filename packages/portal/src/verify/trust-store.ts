@@ -2,6 +2,8 @@
  * The trust stored in this browser: the keys of notaries at first contact, and a trust file if the user installed one.
  * A pin is updated only by key changes that the pinned keys signed, and is removed only by the user.
  */
+import { ifValidJson, openObject, v } from "@attestry/core/internal/schema";
+import { storedPin } from "@attestry/core/internal/stored-pin";
 import { followPin } from "@attestry/core/pins";
 import { store, stored } from "../storage.ts";
 import type { LogKeys, Pin, TrustInput } from "./question.ts";
@@ -16,8 +18,10 @@ export interface TrustFile {
   readonly logs: readonly string[];
 }
 
+const storedFile = openObject({ name: v.string(), text: v.string(), logs: v.array(v.string()) });
+
 export function loadPins(): readonly Pin[] {
-  return load<Pin[]>(pinsKey, (value) => Array.isArray(value) && value.every(isPin)) ?? [];
+  return ifValidJson(stored(pinsKey), v.array(storedPin)) ?? [];
 }
 
 /**
@@ -27,7 +31,7 @@ export function loadPins(): readonly Pin[] {
 export function notePin({ origin, verifierKeys, receiptKey, earlierKeys }: LogKeys): void {
   const pins = loadPins();
   const pin = { origin, verifierKeys, receiptKey, earlierKeys, firstSeen: new Date().toISOString() };
-  if (!isPin(pin)) return;
+  if (!v.is(storedPin, pin)) return;
   const isKnown = pins.some((known) => known.origin === origin);
   save(pinsKey, isKnown ? pins.map((known) => followPin(known, pin)) : [...pins, pin]);
 }
@@ -41,10 +45,8 @@ export function forgetPin(origin: string): void {
 
 /** A damaged one is returned without text, which the verifier refuses: the user did not want to rely on pins. */
 export function loadTrustFile(): TrustFile | undefined {
-  return (
-    load<TrustFile>(fileKey, isTrustFile) ??
-    (stored(fileKey) === undefined ? undefined : { name: "?", text: "", logs: [] })
-  );
+  const text = stored(fileKey);
+  return text === undefined ? undefined : (ifValidJson(text, storedFile) ?? { name: "?", text: "", logs: [] });
 }
 
 /** Returns false if the browser's storage is unavailable. */
@@ -61,26 +63,6 @@ export function trustInput(): TrustInput {
   return { pins: loadPins(), ...(file && { file: file.text }) };
 }
 
-function load<Value>(key: string, isValid: (value: unknown) => boolean): Value | undefined {
-  try {
-    const value: unknown = JSON.parse(stored(key) ?? "null");
-    return isValid(value) ? (value as Value) : undefined;
-  } catch {
-    return undefined; // harmless: probe
-  }
-}
-
 function save(key: string, value: unknown): boolean {
   return store(key, JSON.stringify(value));
-}
-
-function isPin(value: unknown): value is Pin {
-  const { origin, verifierKeys, receiptKey, firstSeen } = (value ?? {}) as Partial<Record<keyof Pin, unknown>>;
-  const texts = [origin, receiptKey, firstSeen].every((text) => typeof text === "string" && text !== "");
-  return texts && Array.isArray(verifierKeys) && verifierKeys.every((key) => typeof key === "string");
-}
-
-function isTrustFile(value: unknown): value is TrustFile {
-  const { name, text, logs } = (value ?? {}) as Partial<Record<keyof TrustFile, unknown>>;
-  return typeof name === "string" && typeof text === "string" && Array.isArray(logs);
 }

@@ -4,9 +4,10 @@
  * (`core/common/validation/msgvalidation.go` of Fabric 3.1). The chaincode reads nothing, so peers cannot have
  * discarded this transaction for a read conflict with another.
  */
-import { concatBytes, decodeHex, decodeUtf8, encodeHex, equalBytes } from "../../bytes.ts";
+import { concatBytes, decodeHex, encodeHex, equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { AttestryError } from "../../errors.ts";
+import { ifValidJson, openObject, wholeNumber } from "../../schema.ts";
 import type { FabricAnchor } from "./anchor.ts";
 import { parseEnvelope } from "./block.ts";
 import type { ChannelConfiguration } from "./configuration.ts";
@@ -110,13 +111,9 @@ function parseAnchorKey(key: string): Pick<FabricAnchor, "origin" | "size" | "ro
 const mostSize: number = 9_007_199_254_740_991;
 
 function parseTime(value: Uint8Array): number {
-  try {
-    const { time } = JSON.parse(decodeUtf8(value, code)) as { readonly time?: unknown };
-    if (typeof time === "number" && Number.isSafeInteger(time) && time > 0) return time;
-  } catch {
-    // harmless: reported; not JSON: refused below, like a value without a valid time.
-  }
-  throw refuse("The value that the chaincode stored has no time.");
+  const stored = ifValidJson(value, openObject({ time: wholeNumber(1) }));
+  if (stored === undefined) throw refuse("The value that the chaincode stored has no time.");
+  return stored.time;
 }
 
 /** Endorsements are limited because each costs a certificate check. Real transactions have far fewer. */

@@ -1,9 +1,11 @@
 /** `progress.json`: the progress of the copy. Only the writer reads it; readers begin at `v1/status`. */
-import { decodeBase64, decodeUtf8, encodeHex, encodeUtf8 } from "../../bytes.ts";
+import { decodeBase64, encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { AttestryError } from "../../errors.ts";
+import { anyObject, ifValidJson, openObject, v } from "../../schema.ts";
 import { keysToPin, type LogKeys } from "../known-logs.ts";
 import { type Manifest, mirrorFormat, type Roots, readSignedRoot } from "../mirror-layout.ts";
+import { readJson } from "../notary-client.ts";
 import type { NotaryStatus } from "../resources.ts";
 import { withEarlierKeys } from "../shown-keys.ts";
 import type { MirrorStore } from "./store.ts";
@@ -53,8 +55,11 @@ export function encodeProgress(progress: Progress): Uint8Array {
 
 /** @throws USAGE_FILE */
 export function parseProgress(bytes: Uint8Array): Progress {
-  const { format, progress, checksum } = parseJson(bytes);
-  if (format === mirrorFormat && progress && checksum === checksumOf(progress)) return progress as Progress;
+  const file = ifValidJson(
+    bytes,
+    openObject({ format: v.literal(mirrorFormat), progress: anyObject, checksum: v.string() }),
+  );
+  if (file !== undefined && file.checksum === checksumOf(file.progress)) return file.progress as unknown as Progress;
   throw damaged(progressPath);
 }
 
@@ -63,18 +68,10 @@ export function damaged(name: string, cause?: unknown): AttestryError {
   return new AttestryError("USAGE_FILE", message, { cause });
 }
 
-export function parseJson(bytes: Uint8Array | undefined): Partial<Record<string, unknown>> {
-  try {
-    return JSON.parse(decodeUtf8(bytes ?? new Uint8Array())) ?? {};
-  } catch {
-    return {}; // harmless: probe
-  }
-}
-
 /** The generation that readers are given; 0 if there is none. */
 export async function publishedGeneration(store: MirrorStore): Promise<number> {
-  const { mirror } = parseJson(await store.get(statusPath));
-  return (mirror as Partial<Manifest> | undefined)?.generation ?? 0;
+  const status = openObject({ mirror: openObject({ generation: v.number() }) });
+  return ifValidJson(await store.get(statusPath), status)?.mirror.generation ?? 0;
 }
 
 /**
@@ -86,7 +83,7 @@ export async function firstProgress(store: MirrorStore): Promise<Progress> {
   const bytes = await store.get(statusPath);
   if (bytes !== undefined) {
     try {
-      const status = await withEarlierKeys(parseJson(bytes) as unknown as NotaryStatus);
+      const status = await withEarlierKeys(readJson<NotaryStatus>(bytes, ["mirror"]));
       const { root, generation } = status.mirror as Manifest;
       const { checkpoint } = await readSignedRoot(decodeBase64(root), status);
       const unfinished = new Set((await store.list("data")).map((name) => Number(name.split("/")[1])));

@@ -2,17 +2,18 @@
  * Writes a mirror in steps. A step writes the log's new tiles, puts the trees' changed files into a new folder (its
  * generation), and then saves the progress. So a step that is killed changes nothing that readers use.
  */
+
 import { decodeHex, encodeUtf8, equalBytes } from "../../bytes.ts";
 import { AttestryError, isAttestryError } from "../../errors.ts";
 import { type Fork, type Leaf, type Link, nameOf, parseName, search } from "../../map/paged-tree.ts";
 import { type Change, updateTree } from "../../map/paged-update.ts";
+import { ifValidJson, openObject, v } from "../../schema.ts";
 import { pageLoader, pagePath, type TreeName, treeNames } from "../mirror-layout.ts";
 import {
   damaged,
   encodeProgress,
   firstProgress,
   type Progress,
-  parseJson,
   parseProgress,
   progressPath,
   publishedGeneration,
@@ -169,8 +170,8 @@ async function deleteReplaced(
     const { generation, since = generation <= published ? now : undefined } = one;
     if (since === undefined || now - since < keep * 1000) kept.push({ generation, ...(since && { since }) });
     else {
-      const { replaced } = parseJson(await store.get(listPath(generation)));
-      await removeAll(store, Array.isArray(replaced) ? replaced : []);
+      const listed = ifValidJson(await store.get(listPath(generation)), openObject({ replaced: v.array(v.string()) }));
+      await removeAll(store, listed?.replaced ?? []);
       await store.remove(listPath(generation));
     }
   }

@@ -5,6 +5,7 @@
  */
 import { decodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
+import { anyObject, checkJson, ifValidJson, list, openObject, parsed, v } from "../../schema.ts";
 import type { SubjectKey } from "../../x509/subject-key.ts";
 import { malformed, StructReader } from "../reader.ts";
 import { rsaKeyFromJwk } from "./rsa-key.ts";
@@ -37,31 +38,20 @@ export function parseHclReport(bytes: Uint8Array): HclReport {
     throw malformed("The HCL report is of an unknown platform, or uses another hash than SHA-256.");
   const runtimeData = reader.sized32();
   if (bytes.subarray(reader.offset).some((byte) => byte !== 0)) throw malformed("The HCL report has trailing bytes.");
-  const attestationKey = attestationKeyOf(() => JSON.parse(decodeUtf8(runtimeData)));
+  const attestationKey = attestationKeyOf(ifValidJson(runtimeData, v.unknown()));
   return { platform, hardwareReport, runtimeData, digest: sha256(runtimeData), attestationKey };
 }
 
-interface RuntimeData {
-  readonly keys?: readonly {
-    readonly kid?: unknown;
-    readonly kty?: unknown;
-    readonly n?: unknown;
-    readonly e?: unknown;
-  }[];
-}
+const runtimeKeys = openObject({ keys: list(anyObject) });
+const rsaKey = parsed(openObject({ kty: v.literal("RSA"), n: v.string(), e: v.string() }), ({ n, e }) =>
+  rsaKeyFromJwk(n, e),
+);
 
-/**
- * Reads the TPM's attestation key from the runtime data.
- * @param read returns the parsed runtime data
- * @throws MALFORMED_EVIDENCE
- */
-export function attestationKeyOf(read: () => unknown): SubjectKey {
-  try {
-    const { keys = [] } = read() as RuntimeData;
-    const { kty, n, e } = keys.find(({ kid }) => kid === "HCLAkPub") ?? {};
-    if (kty === "RSA" && typeof n === "string" && typeof e === "string") return rsaKeyFromJwk(n, e);
-  } catch (cause) {
-    throw malformed("The HCL report's runtime data cannot be read.", cause);
-  }
-  throw malformed("The HCL report has no attestation key.");
+/** Reads the TPM's attestation key from the parsed runtime data. @throws MALFORMED_EVIDENCE */
+export function attestationKeyOf(runtimeData: unknown): SubjectKey {
+  const { keys } = checkJson(runtimeData, runtimeKeys, () =>
+    malformed("The HCL report's runtime data cannot be read."),
+  );
+  const key = keys.find(({ kid }) => kid === "HCLAkPub");
+  return checkJson(key, rsaKey, () => malformed("The HCL report has no attestation key."));
 }

@@ -1,12 +1,14 @@
 /** Checks tokens of Azure Attestation, a service that checks hardware evidence and signs the result as a JSON Web Token (RFC 7519). */
 import { decodeBase64Url, decodeUtf8, encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
+import { anyObject, ifValidJson, v } from "../../schema.ts";
 import { isCurrent } from "../../x509/revocation-list.ts";
 import { isSignedWith } from "../../x509/signature.ts";
 import type { SubjectKey } from "../../x509/subject-key.ts";
 import type { Appraisal, AppraiseOptions, Platform } from "../appraisal.ts";
 import { atLeastOne, checkMakerChain, parseMakerChain } from "../chain.ts";
 import { malformed } from "../reader.ts";
+import { claim } from "./claim.ts";
 import { type Claims, readClaims, vbsDebugFlags } from "./claims.ts";
 import { attestationKeyOf } from "./hcl-report.ts";
 import { type AzureMachineEvidence, withTpmQuote } from "./machine.ts";
@@ -50,8 +52,7 @@ export async function appraiseToken(
     throw new AttestryError("VERIFY_EVIDENCE_SIGNATURE", "The signature of the Azure Attestation token is not valid.");
   const claims = parsePart(payload);
   checkTime(claims, options.at);
-  const { iss } = claims;
-  if (typeof iss !== "string") throw malformed("The Azure Attestation token names no issuer.");
+  const iss = claim(claims, v.string(), "iss");
   const said = readClaims(claims);
   if (vbsReport !== undefined) checkVbsReport(vbsReport, said);
   const appraisal = { ...said, missing: [], saidBy: iss };
@@ -66,13 +67,12 @@ function paravisorsKey(claims: Claims, platform: Platform): SubjectKey {
   // Only the paravisor runs at level 0. The guest system can request a report with any data, but only for its own
   // level.
   if (platform === "tdx" || (platform === "sev-snp" && claims["x-ms-sevsnpvm-vmpl"] === 0))
-    return attestationKeyOf(() => claims["x-ms-runtime"]);
+    return attestationKeyOf(claims["x-ms-runtime"]);
   throw new AttestryError("VERIFY_EVIDENCE_PLATFORM", "The hardware report is not the paravisor's.");
 }
 
-function checkTime({ nbf, exp }: Claims, at: number): void {
-  if (typeof nbf !== "number" || typeof exp !== "number")
-    throw malformed("The Azure Attestation token does not say when it is valid.");
+function checkTime(claims: Claims, at: number): void {
+  const [nbf, exp] = [claim(claims, v.number(), "nbf"), claim(claims, v.number(), "exp")];
   if (isCurrent(at, nbf, exp)) return;
   throw new AttestryError("VERIFY_EVIDENCE_TIME", "The Azure Attestation token was not valid at the proven time.", {
     data: { from: nbf, to: exp, at },
@@ -100,13 +100,7 @@ function decodePart(text: string): Uint8Array {
 }
 
 function parsePart(text: string): Claims {
-  let value: unknown;
-  try {
-    value = JSON.parse(decodeUtf8(decodePart(text)));
-  } catch (cause) {
-    throw malformed("The Azure Attestation token is not a JSON Web Token.", cause);
-  }
-  if (typeof value !== "object" || value === null)
-    throw malformed("The Azure Attestation token is not a JSON Web Token.");
-  return value as Claims;
+  const part = ifValidJson(decodePart(text), anyObject);
+  if (part === undefined) throw malformed("The Azure Attestation token is not a JSON Web Token.");
+  return part;
 }

@@ -2,11 +2,12 @@
  * Intel's collateral, each part valid for some thirty days: TCB info, the quoting enclave's identity and revocation lists (Intel's
  * Provisioning Certification Service, version 4).
  */
-import { decodeHex, decodeUtf8 } from "../../bytes.ts";
+import { decodeHex } from "../../bytes.ts";
 import { verifySignature } from "../../crypto/index.ts";
 import { AttestryError } from "../../errors.ts";
 import {
   checkJson,
+  ifValidJson,
   list,
   openObject,
   parsed,
@@ -115,7 +116,8 @@ async function readSigned(
   const { publicKey } = signers[0];
   if (publicKey === undefined || !(await verifySignature(publicKey, text, signature)))
     throw new AttestryError("VERIFY_EVIDENCE_SIGNATURE", `Intel's ${what} has an invalid signature.`);
-  const json = parseJson(text, what);
+  const json = ifValidJson(text, v.unknown());
+  if (json === undefined) throw malformed(`Intel's ${what} is not JSON.`);
   const { issueDate, nextUpdate } = read(json, openObject({ issueDate: time, nextUpdate: time }));
   const [from, to] = [Date.parse(issueDate) / 1000, Date.parse(nextUpdate) / 1000];
   if (isCurrent(options.at, from, to)) return { json, signers };
@@ -170,14 +172,6 @@ function parseQeIdentity(json: unknown): QeIdentity {
   const found = read(json, openObject({ version: v.literal(2), ...identity, ...enclave }));
   const { version: _, mrsigner: signer, isvprodid: product, tcbLevels, ...rest } = found;
   return { ...rest, signer, product, levels: tcbLevels };
-}
-
-function parseJson(text: Uint8Array, what: string): unknown {
-  try {
-    return JSON.parse(decodeUtf8(text));
-  } catch (cause) {
-    throw malformed(`Intel's ${what} is not JSON.`, cause);
-  }
 }
 
 function read<T>(json: unknown, schema: Schema<T>): T {

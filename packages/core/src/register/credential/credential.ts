@@ -8,6 +8,7 @@ import { decodeBase64Url, encodeBase64, encodeBase64Url, encodeHex, encodeUtf8 }
 import { keyThumbprint } from "../../cose/key.ts";
 import { type PublicKey, type Signer, sha256, verifySignature } from "../../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../../errors.ts";
+import { checkJson, integer, v } from "../../schema.ts";
 import { checkBinding, withoutBinding } from "./binding.ts";
 import { jwkOf, keyOfJwk } from "./jwk.ts";
 import { malformed, type Payload, parseJson } from "./jwt.ts";
@@ -158,19 +159,25 @@ export async function readCredential(text: string): Promise<ShownCredential> {
   }
 }
 
+const whose = v.object({ iss: v.string(), register: v.string(), record: v.string() });
+const when = v.object({ iat: integer, version: integer, claims: v.optional(v.looseObject({})) });
+const claimValue = v.union([v.string(), v.number(), v.boolean()]);
+const withHashes = v.object({ claims: v.object({ _sd: v.array(v.unknown()) }) });
+
 function contentOf(payload: Payload, signed: Payload): Omit<ShownCredential, "signer"> {
-  const { iss, iat, register, record, version, claims = {} } = payload;
-  const hashes = (signed["claims"] as { readonly _sd?: unknown } | undefined)?._sd;
-  if (typeof iss !== "string" || typeof register !== "string" || typeof record !== "string")
-    throw malformed("It does not say whose credential it is, or of which record.");
-  if (!Number.isSafeInteger(iat) || !Number.isSafeInteger(version) || typeof claims !== "object" || claims === null)
-    throw malformed("It does not say when it was issued, or of which version.");
-  const shown = Object.entries(claims as Record<string, unknown>).map(([name, value]): CredentialClaim => {
-    if (typeof value === "string" || typeof value === "number" || typeof value === "boolean") return { name, value };
-    throw malformed(`Its part "${name}" is not a string, number or boolean.`);
-  });
-  const about = { register, record, version: version as number, issuer: iss, issuedAt: iat as number };
-  return { ...about, claims: shown, hidden: (Array.isArray(hashes) ? hashes.length : 0) - shown.length };
+  const { iss, register, record } = checkJson(payload, whose, () =>
+    malformed("It does not say whose credential it is, or of which record."),
+  );
+  const { iat, version } = checkJson(payload, when, () =>
+    malformed("It does not say when it was issued, or of which version."),
+  );
+  // Not the schema's copy, which would lack a claim named "constructor".
+  const claims = Object.entries(payload["claims"] ?? {}).map(([name, value]) => ({
+    name,
+    value: checkJson(value, claimValue, () => malformed(`Its part "${name}" is not a string, number or boolean.`)),
+  }));
+  const hashes = v.is(withHashes, signed) ? signed.claims._sd.length : 0;
+  return { register, record, version, issuer: iss, issuedAt: iat, claims, hidden: hashes - claims.length };
 }
 
 /**

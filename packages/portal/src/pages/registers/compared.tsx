@@ -1,9 +1,11 @@
 /** Records before and after a step, side by side if there is room, with the differences marked. */
+
 import type { Preview, RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { DisplayContext } from "./context.ts";
 import { ParcelMap } from "./map.tsx";
+import { parseGeometry } from "./outline.ts";
 import { Entries, Holders, landText } from "./state.tsx";
 import { say } from "./terms.ts";
 
@@ -95,17 +97,9 @@ function Land({ terms, people, state }: Omit<ComparedStateProps, "isNamed">): VN
       {parcels.length > 0 && <p>{terms.change.parcels(landText(parcels, language))}</p>}
       <ParcelMap
         words={terms.map}
-        outline={readJson(people.valueOf(outline?.digest))}
+        outline={parseGeometry(people.valueOf(outline?.digest))}
         parcel={parcels.map((parcel) => parcel.number).join(", ")}
       />
     </>
   );
-}
-
-function readJson(text: string | undefined): unknown {
-  try {
-    return text === undefined ? undefined : JSON.parse(text);
-  } catch {
-    return undefined; // harmless: probe; the outline is text, not GeoJSON
-  }
 }

@@ -3,6 +3,7 @@
  * up.
  */
 
+import { ifValidJson, v } from "@attestry/core/internal/schema";
 import { degree, roundLength } from "../../track/metres.ts";
 
 export interface Outline {
@@ -50,17 +51,29 @@ export function readOutline(geometry: unknown): Outline | undefined {
   return { path: place(geometry).path, width, height, scale: roundLength(Math.max(width, height) / 3), place };
 }
 
-function ringsOf(geometry: unknown): Point[][] {
-  const { type, coordinates } = (geometry ?? {}) as { type?: unknown; coordinates?: unknown };
-  const polygons = type === "Polygon" ? [coordinates] : type === "MultiPolygon" ? asList(coordinates) : [];
-  return polygons.flatMap(asList).map((ring) => asList(ring).filter(isPoint));
+const items = v.fallback(v.array(v.unknown()), []);
+const area = v.variant("type", [
+  v.object({ type: v.literal("Polygon"), coordinates: v.optional(v.unknown()) }),
+  v.object({ type: v.literal("MultiPolygon"), coordinates: items }),
+]);
+const coordinate = v.pipe(v.number(), v.finite());
+/** Further coordinates are allowed, since survey offices add a height. */
+const point = v.looseTuple([coordinate, coordinate]);
+
+/** The coordinates of each polygon; none if the geometry is not an area. */
+export function polygonsOf(geometry: unknown): readonly unknown[] {
+  const { success, output } = v.safeParse(area, geometry);
+  return !success ? [] : output.type === "Polygon" ? [output.coordinates] : output.coordinates;
 }
 
-const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+/** The geometry in a field's value; undefined if the outline is text, not GeoJSON. */
+export function parseGeometry(text: string | undefined): unknown {
+  return ifValidJson(text, v.unknown());
+}
 
-/** Further coordinates are allowed, since survey offices add a height. */
-function isPoint(value: unknown): value is Point {
-  return Array.isArray(value) && Number.isFinite(value[0]) && Number.isFinite(value[1]);
+function ringsOf(geometry: unknown): Point[][] {
+  const rings = polygonsOf(geometry).flatMap((polygon) => v.parse(items, polygon));
+  return rings.map((ring) => v.parse(items, ring).filter((one): one is Point => v.is(point, one)));
 }
 
 export function ends(values: readonly number[]): [number, number] {

@@ -2,7 +2,9 @@
  * Reads the outlines of new parcels from a survey's GeoJSON file (RFC 7946), whichever property has the parcel number.
  */
 import type { RegisterRecord } from "@attestry/core/client";
+import { ifValidJson, openObject, parsed, v } from "@attestry/core/internal/schema";
 import type { Parcel } from "@attestry/core/register";
+import { polygonsOf } from "../outline.ts";
 
 export interface Feature {
   /** The feature's id and property values, any of which may be its parcel number. */
@@ -15,33 +17,26 @@ export interface Feature {
 
 /** The record's current outline as a feature, so that land that passes on undivided keeps its outline. */
 export function featuresOf({ outline, parcels }: RegisterRecord): Feature[] {
-  const [feature] = readFeatures(JSON.stringify({ geometry: outline })) ?? [];
-  if (feature === undefined || parcels.length === 0) return [];
-  return [{ ...feature, names: new Set(parcels.map(({ number }) => number)), isWhole: true }];
+  const [whole] = readFeatures(JSON.stringify({ geometry: outline })) ?? [];
+  if (whole === undefined || parcels.length === 0) return [];
+  return [{ ...whole, names: new Set(parcels.map(({ number }) => number)), isWhole: true }];
 }
+
+const member = v.optional(v.unknown());
+const anyFeature = v.object({ id: member, properties: member, geometry: member });
+const survey = v.union([
+  parsed(openObject({ features: v.array(anyFeature) }), ({ features }) => features),
+  parsed(anyFeature, (single) => [single]),
+]);
 
 /** Undefined unless it is GeoJSON with polygons. */
 export function readFeatures(text: string): Feature[] | undefined {
-  try {
-    const { features, ...single } = JSON.parse(text) as { readonly features?: unknown };
-    const all = Array.isArray(features) ? features : [single];
-    const found = all.flatMap((feature: GeoFeature) => {
-      const { type, coordinates } = feature.geometry ?? {};
-      const polygons = type === "Polygon" ? [coordinates] : type === "MultiPolygon" ? coordinates : undefined;
-      if (!Array.isArray(polygons)) return [];
-      const called = [feature.id, ...Object.values(feature.properties ?? {})];
-      return [{ names: new Set(called.map((name) => String(name).trim())), polygons }];
-    });
-    return found.length === 0 ? undefined : found;
-  } catch {
-    return undefined; // harmless: probe
-  }
-}
-
-interface GeoFeature {
-  readonly id?: unknown;
-  readonly properties?: Readonly<Record<string, unknown>> | null;
-  readonly geometry?: { readonly type?: unknown; readonly coordinates?: unknown } | null;
+  const found = (ifValidJson(text, survey) ?? []).flatMap(({ id, properties, geometry }) => {
+    const names = new Set([id, ...Object.values(properties ?? {})].map((name) => String(name).trim()));
+    const polygons = polygonsOf(geometry);
+    return polygons.length === 0 ? [] : [{ names, polygons }];
+  });
+  return found.length === 0 ? undefined : found;
 }
 
 /** Maximum length of a value at the notary, in characters. */

@@ -10,6 +10,7 @@ import { useShell } from "../../../shell.ts";
 import type { ImportWords } from "../context.ts";
 import { recordHref } from "../hrefs.ts";
 import { ParcelMap } from "../map.tsx";
+import { parseGeometry } from "../outline.ts";
 import { say } from "../terms.ts";
 import { reasonText } from "./labels.ts";
 import type { Report } from "./worker.ts";
@@ -114,18 +115,10 @@ export function Sample({ words, records, register }: SampleProps): VNode | null 
                 ]}
               />
             </div>
-            <ParcelMap words={terms.map} outline={geometryOf(outline)} parcel={number} />
+            <ParcelMap words={terms.map} outline={parseGeometry(outline)} parcel={number} />
           </div>
         );
       })}
     </section>
   );
-}
-
-function geometryOf(text = ""): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined; // harmless: probe; the outline is text, not GeoJSON
-  }
 }

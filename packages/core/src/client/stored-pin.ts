@@ -1,0 +1,13 @@
+/** `@attestry/core/internal/stored-pin`: a pin as the command and the portal store it. */
+import { type Schema, textThat, v } from "../schema.ts";
+import type { Pin } from "./known-logs.ts";
+
+const text = textThat(/./s, "text");
+
+/** It keeps the members that it does not check, such as the earlier keys and the time of a theft. */
+export const storedPin: Schema<Pin> = v.looseObject({
+  origin: text,
+  verifierKeys: v.array(v.string()),
+  receiptKey: text,
+  firstSeen: text,
+});
