@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
 import { iso } from "@attestry/core/internal/report";
 import { type MirrorOptions, mirrorLog } from "@attestry/core/mirror";
-import { pause } from "@attestry/core/retry";
+import { repeat } from "@attestry/core/internal/every";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
@@ -65,8 +65,8 @@ async function mirror({ output, untilInterrupted }: Context, options: Options, a
   const { signal } = stop;
   void untilInterrupted().then(() => stop.abort());
   const pass = (): Promise<void> => copy({ url, store, keep, trust, signal }, to, output);
-  if (every === undefined) await pass();
-  while (every !== undefined && !signal.aborted) {
+  if (every === undefined) return pass().then(() => 0);
+  await repeat(async () => {
     await pass().catch((thrown: unknown) => {
       // As a service the mirror keeps running if the notary is down or the disk fails, but stops if the log fails a
       // check.
@@ -74,8 +74,8 @@ async function mirror({ output, untilInterrupted }: Context, options: Options, a
       if (error.code.startsWith("VERIFY_") || error.code.startsWith("USAGE")) throw error;
       if (!signal.aborted) printError(error, output);
     });
-    await pause(every * 1000, { signal });
-  }
+    return every * 1000;
+  }, signal);
   return 0;
 }
 

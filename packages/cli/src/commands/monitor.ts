@@ -12,7 +12,7 @@ import { webhookUrl } from "../monitor/notify.ts";
 import { openReportSigner, readNote, readSignedReport, reportIn, type SignerOptions } from "../monitor/report.ts";
 import { printReport } from "../monitor/report-text.ts";
 import { exitOf, runMonitor } from "../monitor/run.ts";
-import { lockState, readState } from "../monitor/state.ts";
+import { lockState, openState, readState } from "../monitor/state.ts";
 import { addOptions, type OptionsOf, repeated } from "../options.ts";
 import { nodeUrl, optionValue, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { readPolicy, readTrust } from "../trust/read.ts";
@@ -89,20 +89,20 @@ async function monitor(
   checkWritable(stateFile);
   const lock = lockState(stateFile);
   try {
-    const saved = readState(stateFile);
-    if (from !== undefined && saved.log !== undefined)
+    const state = openState(stateFile);
+    if (from !== undefined && state.saved.log !== undefined)
       throw new AttestryError(
         "USAGE",
         `${stateFile} has a checkpoint already. Leave out --from, or name a new file with --state.`,
       );
     const signer = await openReportSigner(options, `${stateFile}.key`);
     checkWritable(join(reports, "report.txt"));
-    const issuers = options.issuer ?? saved.log?.watched.map(({ issuer }) => issuer);
+    const issuers = options.issuer ?? state.saved.log?.watched.map(({ issuer }) => issuer);
     const stop = new AbortController();
     void untilInterrupted().then(() => stop.abort());
     const map = await openSavedMap(`${stateFile}.map`, signer.key);
     const pass = { url, from, trust, policy, ledgers, issuers, map, signal: stop.signal };
-    return await runMonitor({ monitor: pass, stateFile, reports, signer, webhook, every }, saved, output).finally(
+    return await runMonitor({ monitor: pass, stateFile, reports, signer, webhook, every }, state, output).finally(
       map.close,
     );
   } finally {

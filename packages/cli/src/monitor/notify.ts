@@ -1,6 +1,11 @@
-/** `monitor --notify`: posts a report to a webhook. */
+/** `monitor --notify`: posts reports to a webhook. */
+import { join } from "node:path";
 import { AttestryError, encodeNote } from "@attestry/core";
+import { type Outbox, outbox } from "@attestry/core/internal/outbox";
+import { asAttestryError } from "../errors.ts";
+import { type Output, printError } from "../terminal/output.ts";
 import { readNote, reportIn } from "./report.ts";
+import type { StateFile } from "./state.ts";
 
 /** Parses the webhook's address. It often contains a secret, so the error does not repeat it. @throws USAGE */
 export function webhookUrl(option: string | undefined): URL | undefined {
@@ -14,11 +19,43 @@ export function webhookUrl(option: string | undefined): URL | undefined {
   );
 }
 
+const mostFailures = 3;
+
+/**
+ * Posts the state's unsent reports in the background. A refused report does not hold up later ones, but after a few
+ * failures nothing is sent until `retryNow`.
+ */
+export function openNotifier(webhook: URL, reports: string, state: StateFile, output: Output): Outbox {
+  const failed = new Set<string>();
+  const take = (): string[] =>
+    failed.size < mostFailures ? state.saved.unsent.filter((name) => !failed.has(name)).slice(0, 1) : [];
+  async function send(name: string): Promise<void> {
+    failed.add(name); // also if the state cannot be written
+    const error = await postReport(webhook, join(reports, name)).then(() => undefined, asAttestryError);
+    const others = state.saved.unsent.filter((other) => other !== name);
+    state.update({ unsent: error?.facts.retry ? [...others, name] : others });
+    if (!error?.facts.retry) failed.delete(name);
+    if (error !== undefined) throw error;
+  }
+  function restAfter(error: unknown): number {
+    printError(asAttestryError(error), output);
+    return 0;
+  }
+  const posts = outbox({ take }, send, { name: "posting reports", restAfter });
+  return {
+    ...posts,
+    retryNow() {
+      failed.clear();
+      posts.retryNow();
+    },
+  };
+}
+
 /**
  * Resolves when the receiver has accepted the report.
  * @throws UNAVAILABLE_SERVER; USAGE_FILE, MALFORMED_NOTE for the file
  */
-export async function postReport(webhook: URL, path: string): Promise<void> {
+async function postReport(webhook: URL, path: string): Promise<void> {
   const note = readNote(path);
   const report = reportIn(note);
   if (report === undefined) throw new AttestryError("USAGE_FILE", `${path} is not a report.`);

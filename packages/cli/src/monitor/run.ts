@@ -6,18 +6,18 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { encodeHex, type NoteSigner, sha256 } from "@attestry/core";
+import { repeat } from "@attestry/core/internal/every";
 import { type MonitorOptions, type MonitorPass, monitorLog } from "@attestry/core/monitor";
-import { pause } from "@attestry/core/retry";
 import type { ExitCode } from "../command.ts";
-import { asAttestryError, fileError } from "../errors.ts";
+import { fileError } from "../errors.ts";
 import { writeFileWhole } from "../files/write-file.ts";
-import { type Output, printError } from "../terminal/output.ts";
+import type { Output } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 import type { SavedMap } from "./map.ts";
-import { postReport } from "./notify.ts";
+import { openNotifier } from "./notify.ts";
 import { reportOf, signReport } from "./report.ts";
 import { printReport } from "./report-text.ts";
-import { type Saved, writeState } from "./state.ts";
+import type { StateFile } from "./state.ts";
 
 export interface RunOptions {
   readonly monitor: MonitorOptions & { readonly signal: AbortSignal; readonly map: SavedMap };
@@ -36,13 +36,14 @@ const longestSilence = 86_400_000;
 const progressEvery = 10_000;
 
 /** @throws UNAVAILABLE_STORAGE, USAGE_FILE when a report or the state cannot be written; USAGE */
-export async function runMonitor(options: RunOptions, start: Saved, output: Output): Promise<ExitCode> {
-  const { monitor, every } = options;
+export async function runMonitor(options: RunOptions, state: StateFile, output: Output): Promise<ExitCode> {
+  const { monitor, every, webhook } = options;
   const exits = new Set<ExitCode>();
-  let saved = start;
+  const notifier = webhook && openNotifier(webhook, options.reports, state, output);
   let last = { summary: "", at: 0 };
-  do {
-    const pass = await monitorLog({ ...monitor, state: saved.log, onProgress: progressNotes(output) });
+
+  async function readOn(): Promise<number | undefined> {
+    const pass = await monitorLog({ ...monitor, state: state.saved.log, onProgress: progressNotes(output) });
     const { size, findings, anchors, cosigned } = pass.observed;
     const summary = JSON.stringify([
       size,
@@ -53,26 +54,31 @@ export async function runMonitor(options: RunOptions, start: Saved, output: Outp
       cosigned,
     ]);
     if (summary !== last.summary || performance.now() - last.at > longestSilence) {
-      saved = await record(pass, saved, options, output);
+      await record(pass, state, options, output);
       last = { summary, at: performance.now() };
     }
     await monitor.map.save().catch((error: unknown) => {
       throw fileError(error, `${options.stateFile}.map`, "written");
     });
-    saved = await deliver(saved, options, output);
+    notifier?.retryNow();
     exits.add(exitOf[pass.verdict]);
-    if (pass.hasMore) continue;
-    if (every === undefined) break;
-    await pause(every * 1000, { signal: monitor.signal });
-  } while (!monitor.signal.aborted);
+    return pass.hasMore ? 0 : every && every * 1000;
+  }
+
+  try {
+    await repeat(readOn, monitor.signal);
+    await notifier?.drained();
+  } finally {
+    await notifier?.close();
+  }
   if (every !== undefined) return 0;
-  const isUndone = monitor.signal.aborted || (options.webhook !== undefined && saved.unsent.length > 0);
+  const isUndone = monitor.signal.aborted || (webhook !== undefined && state.saved.unsent.length > 0);
   return exits.has(1) ? 1 : exits.has(3) || isUndone ? 3 : 0;
 }
 
-async function record(pass: MonitorPass, before: Saved, options: RunOptions, output: Output): Promise<Saved> {
+async function record(pass: MonitorPass, state: StateFile, options: RunOptions, output: Output): Promise<void> {
   const { monitor, signer, reports, webhook } = options;
-  const report = reportOf(monitor.url, pass, before, signer);
+  const report = reportOf(monitor.url, pass, state.saved, signer);
   const signed = await signReport(report, signer);
   const hash = encodeHex(sha256(signed));
   const name = `${report.time.replace(/[-:]/g, "")}-${report.verdict}.txt`;
@@ -83,32 +89,13 @@ async function record(pass: MonitorPass, before: Saved, options: RunOptions, out
     printReport(report, existsSync(join(reports, name)) ? join(reports, name) : "not written", output);
   }
   const isNews = webhook !== undefined && report.findings.length + report.entries.length > 0;
-  const saved = {
+  const { lastAlarm, unsent } = state.saved;
+  state.update({
     log: pass.state,
     lastReport: hash,
-    lastAlarm: report.verdict === "alarm" ? name : before.lastAlarm,
-    unsent: isNews ? [...before.unsent, name] : before.unsent,
-  };
-  writeState(options.stateFile, saved);
-  return saved;
-}
-
-/** Posts the unsent reports. A refused report does not hold up later ones, but a few failures end the attempt. */
-async function deliver(saved: Saved, { webhook, reports, stateFile }: RunOptions, output: Output): Promise<Saved> {
-  if (webhook === undefined || saved.unsent.length === 0) return saved;
-  const waiting = [...saved.unsent];
-  const failed: string[] = [];
-  while (waiting.length > 0 && failed.length < 3) {
-    const name = waiting.shift() as string;
-    await postReport(webhook, join(reports, name)).catch((thrown: unknown) => {
-      const error = asAttestryError(thrown);
-      printError(error, output);
-      if (error.facts.retry) failed.push(name);
-    });
-  }
-  const after = { ...saved, unsent: [...waiting, ...failed] };
-  writeState(stateFile, after);
-  return after;
+    lastAlarm: report.verdict === "alarm" ? name : lastAlarm,
+    unsent: isNews ? [...unsent, name] : unsent,
+  });
 }
 
 function progressNotes(output: Output): (next: number, size: number) => void {

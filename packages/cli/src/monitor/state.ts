@@ -30,9 +30,24 @@ export function readState(path: string): Saved {
   throw new AttestryError("USAGE_FILE", message, { data: { path } });
 }
 
-export function writeState(path: string, saved: Saved): void {
-  const text = JSON.stringify({ format, ...saved, checksum: checksumOf(saved) }, null, 2);
-  writeFileWhole(path, encodeUtf8(`${text}\n`), { durable: true });
+export interface StateFile {
+  readonly saved: Saved;
+  /** Durable when it returns. @throws UNAVAILABLE_STORAGE, USAGE_FILE */
+  update(change: Partial<Saved>): void;
+}
+
+/** Open it only while you hold its lock. @throws as `readState` */
+export function openState(path: string): StateFile {
+  const state = {
+    saved: readState(path),
+    update(change: Partial<Saved>): void {
+      const saved = { ...state.saved, ...change };
+      const text = JSON.stringify({ format, ...saved, checksum: checksumOf(saved) }, null, 2);
+      writeFileWhole(path, encodeUtf8(`${text}\n`), { durable: true });
+      state.saved = saved;
+    },
+  };
+  return state;
 }
 
 /** Detects damage to the state file. Without the checksum, a damaged checkpoint would look like a fork of the log. */

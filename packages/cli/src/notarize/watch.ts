@@ -6,7 +6,8 @@
 import { readFileSync, watch as watchFolder } from "node:fs";
 import { basename } from "node:path";
 import { type AttestryError, decodeSavedProof, isAttestryError, parseProofFile } from "@attestry/core";
-import { backOff, pause } from "@attestry/core/retry";
+import { repeat } from "@attestry/core/internal/every";
+import { backOff } from "@attestry/core/retry";
 import { createSettling, type FileStamp, lookKey } from "../files/settle.ts";
 import { type FoundFile, statFound, type WalkEvents, walkFiles } from "../files/walk.ts";
 import { type Connection, type NotarizeEvents, notarizeFiles } from "./notarize.ts";
@@ -45,12 +46,13 @@ const longestWait = 60_000;
 
 /** Runs until it is stopped, or with `once` until nothing is left to do. @throws errors that are not temporary */
 export async function watchAndNotarize(options: WatchOptions, events: WatchEvents): Promise<void> {
-  const bell = createBell(options.folder, options.stop);
   const scanner = createScanner(options, events.walk);
   const out = options.out === undefined ? {} : { out: options.out };
   let connection: Connection | undefined;
-  let outages = 0;
-  while (!options.stop.aborted) {
+  let [outages, hasChanged, isIdle] = [0, false, false];
+
+  async function pass(): Promise<number | undefined> {
+    [hasChanged, isIdle] = [false, false];
     const started = performance.now();
     const { ready, waiting } = await scanner.scan();
     try {
@@ -66,13 +68,20 @@ export async function watchAndNotarize(options: WatchOptions, events: WatchEvent
       if (!isAttestryError(error) || !error.facts.retry || options.once) throw error;
       const wait = backOff(++outages, 1000, longestWait);
       events.onOutage(error, wait);
-      await bell.silence(wait);
-      continue;
+      return wait;
     }
-    if (options.once && !waiting) return;
-    // a folder that takes long to search is searched less often
-    await bell.ring(waiting ? options.quiet : Math.max(rescanEvery, 20 * (performance.now() - started)));
+    if (options.once && !waiting) return undefined;
+    isIdle = true;
+    if (hasChanged) return gatherFor;
+    return waiting ? options.quiet : Math.max(rescanEvery, 20 * (performance.now() - started));
   }
+
+  const unwatch = onChange(options.folder, () => {
+    hasChanged = true;
+    if (isIdle) passes.wake(gatherFor); // copying a file causes many events: one search for all of them
+  });
+  const passes = repeat(pass, options.stop);
+  await passes.finally(unwatch);
 }
 
 async function* untilStopped(files: readonly FoundFile[], stop: AbortSignal): AsyncGenerator<FoundFile> {
@@ -163,33 +172,13 @@ function onceEach(events: WalkEvents): WalkEvents {
   };
 }
 
-interface Bell {
-  /**
-   * Resolves soon after something changed in the folder since the last call, at the latest after that many
-   * milliseconds.
-   */
-  ring(wait: number): Promise<void>;
-  /** Resolves after that many milliseconds, whatever happens in the folder. */
-  silence(wait: number): Promise<void>;
-}
-
-/** Watches the folder for changes. All waits of the result end at once when `stop` aborts. */
-function createBell(folder: string, stop: AbortSignal): Bell {
-  let rung = new AbortController();
+/** Calls back at each change in the folder. @returns a function that ends the watching */
+function onChange(folder: string, listen: () => void): () => void {
   try {
-    const watcher = watchFolder(folder, () => rung.abort());
-    watcher.on("error", () => watcher.close()); // without file events, the periodic search has to be enough
-    stop.addEventListener("abort", () => watcher.close());
+    const watcher = watchFolder(folder, listen);
+    watcher.on("error", () => watcher.close());
+    return () => watcher.close();
   } catch {
-    // harmless: tried again; as above: the periodic search remains
+    return () => {}; // harmless: tried again; without file events, the periodic search has to be enough
   }
-  const silence = (wait: number): Promise<void> => pause(wait, { signal: stop });
-  return {
-    async ring(wait) {
-      await pause(wait, { signal: AbortSignal.any([stop, rung.signal]) });
-      if (rung.signal.aborted) await silence(gatherFor); // copying a file causes many events: one search for all of them
-      rung = new AbortController();
-    },
-    silence,
-  };
 }

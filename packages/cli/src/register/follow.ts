@@ -2,7 +2,7 @@
 
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterClient, RegisterNews } from "@attestry/core/client";
-import { pause } from "@attestry/core/retry";
+import { repeat } from "@attestry/core/internal/every";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -81,12 +81,11 @@ async function run(context: Context, options: Options, register: string, record?
   // A feed reader cannot present a pass, so the feed would lack what only this key may see.
   output.note(`Waiting for more; Ctrl-C stops.${options.key === undefined ? ` As a feed: ${feed}` : ""}`);
   const stop = new AbortController();
-  const interrupted = context.untilInterrupted().then(() => stop.abort());
-  while (!stop.signal.aborted) {
-    await pause(seconds * 1000, { signal: stop.signal });
-    if (!stop.signal.aborted) last = Math.max(last, await ask(client, register, { ...which, after: last }, output));
-  }
-  await interrupted;
+  void context.untilInterrupted().then(() => stop.abort());
+  await repeat(async () => {
+    last = Math.max(last, await ask(client, register, { ...which, after: last }, output));
+    return seconds * 1000;
+  }, stop.signal);
   return 0;
 }
 

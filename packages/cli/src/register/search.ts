@@ -2,7 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, SearchFilter } from "@attestry/core/client";
-import { pause } from "@attestry/core/retry";
+import { poll } from "@attestry/core/internal/every";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -98,8 +98,8 @@ export async function whenIndexed<T extends { readonly incomplete?: boolean | un
   ask: () => Promise<T>,
   output: Output,
 ): Promise<T> {
-  let answer = await ask();
-  if (answer.incomplete === true) output.note("Waiting for the notary to index the register…");
-  while (answer.incomplete === true) answer = await pause(1000).then(ask);
-  return answer;
+  const answer = await ask();
+  if (answer.incomplete !== true) return answer;
+  output.note("Waiting for the notary to index the register…");
+  return poll(ask, ({ incomplete }) => incomplete !== true, 1000);
 }

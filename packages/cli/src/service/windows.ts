@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { join, parse } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { pause } from "@attestry/core/retry";
+import { poll } from "@attestry/core/internal/every";
 import { makeFolder } from "@attestry/files";
 import { systemProgram } from "@attestry/files/internal/access-list";
 import {
@@ -46,12 +46,9 @@ export function windows(run: Run = runProgram): Manager {
     return { state: hasFailed ? "failed" : state, data, log, version };
   }
 
-  async function settled(name: string): Promise<ServiceStatus> {
-    for (;;) {
-      const now = status(name);
-      if (now.state !== "starting" && now.state !== "stopping") return now;
-      await pause(250);
-    }
+  function settled(name: string): Promise<ServiceStatus> {
+    const hasSettled = ({ state }: ServiceStatus): boolean => state !== "starting" && state !== "stopping";
+    return poll(() => status(name), hasSettled, 250);
   }
 
   function checkOurs(name: string): void {

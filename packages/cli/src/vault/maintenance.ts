@@ -1,6 +1,7 @@
 /** Maintains a notary's vault: record classes, the rotation of its keys, and abandoned uploads. */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { type RecordClass, recordClassName } from "@attestry/core/client";
+import { poll } from "@attestry/core/internal/every";
 import type { ExitCode } from "../command.ts";
 import { checkForm, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
@@ -35,13 +36,15 @@ function describeRetention(retention: number | "forever"): string {
 export async function rotateKeys(options: VaultOptions, output: Output): Promise<ExitCode> {
   const vault = openVault(options, "a token with the role administrator");
   const progress = createProgress("Wrapping", !output.json, "keys");
-  let state = await vault.rotate(options.forget ? { forget: true } : {});
-  for (let shown = 0; state.rotation.state === "running"; state = await vault.keys()) {
-    progress.setTotal(state.rotation.total, 0);
-    progress.addFiles(state.rotation.done - shown);
-    shown = state.rotation.done;
-    await sleep(250);
+  let [state, shown] = [await vault.rotate(options.forget ? { forget: true } : {}), 0];
+  function hasEnded({ rotation }: typeof state): boolean {
+    if (rotation.state !== "running") return true;
+    progress.setTotal(rotation.total, 0);
+    progress.addFiles(rotation.done - shown);
+    shown = rotation.done;
+    return false;
   }
+  if (!hasEnded(state)) state = await poll(() => vault.keys(), hasEnded, 250);
   progress.end();
   output.value(state);
   const { key, pending, rotation } = state;

@@ -1,5 +1,5 @@
 /** Gets a root of the notary's map that covers every entry that the notary has acknowledged so far. */
-import { pause } from "../../async/retry.ts";
+import { poll } from "../../async/every.ts";
 import { AttestryError, isAttestryError } from "../../errors.ts";
 import { parseStatusProof } from "../../map/status-proof.ts";
 import type { EnrolledIssuer } from "../api-types.ts";
@@ -10,25 +10,29 @@ import type { Source } from "../monitor/log.ts";
 /** How many seconds to wait for a root that is new enough. A notary reuses a root for ten seconds. */
 const mostSeconds = 15;
 
+type Newest = { root: SignedRoot; revoked: EnrolledIssuer[] };
+
 /**
  * @returns the root, and the revoked issuers that it names
  * @throws UNAVAILABLE_LOG from a notary that is behind, UNAVAILABLE_SERVER from one without a map; VERIFY_UNTRUSTED; the errors of `NotaryClient`
  */
-export async function fetchNewestRoot(source: Source): Promise<{ root: SignedRoot; revoked: EnrolledIssuer[] }> {
+export async function fetchNewestRoot(source: Source): Promise<Newest> {
   const { notary, status, mirror } = source;
   const last = mirror === undefined ? (await findEnd(source)) - 1 : -1;
   // The root in an entry's status proof covers that entry. Some entries, such as root statements, have no status proof.
   // Any record has one, even a record that does not exist, but its root may be a few seconds old.
   const ofRecord = (): Promise<Uint8Array> =>
     notary.recordStatusProof({ register: "-", record: "-" }).catch(explainNoMap);
-  for (let waited = 0; waited <= mostSeconds; waited++) {
+  async function ask(): Promise<Newest | undefined> {
     // harmless: tried again
     const proof = await withinRate(() => (last < 0 ? ofRecord() : notary.statusProof(last).catch(ofRecord)));
     const root = await readSignedRoot(parseStatusProof(proof).root, status);
     const revoked = (await withinRate(() => notary.listIssuers())).filter(({ revokedAt }) => revokedAt !== undefined);
-    if (root.stated.covered.size >= last && hasAllRevoked(revoked, root)) return { root, revoked };
-    await pause(1000);
+    return root.stated.covered.size >= last && hasAllRevoked(revoked, root) ? { root, revoked } : undefined;
   }
+  let waited = 0;
+  const newest = await poll(ask, (found) => found !== undefined || waited++ === mostSeconds, 1000);
+  if (newest !== undefined) return newest;
   throw new AttestryError(
     "UNAVAILABLE_LOG",
     "The notary states no root of its map that covers its newest entry and its revoked issuers.",

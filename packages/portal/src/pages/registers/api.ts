@@ -9,6 +9,7 @@ import {
   type RegisterRecord,
   type RegisterValue,
 } from "@attestry/core/client";
+import { poll } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import {
   type AskedFor,
@@ -19,7 +20,6 @@ import {
   type Rules,
   type Step,
 } from "@attestry/core/register";
-import { pause } from "@attestry/core/retry";
 import { askOnce } from "../../ask-once.ts";
 import { loadProfiles } from "../../profiles.ts";
 import { fetchAs, type Session } from "../../session.ts";
@@ -90,10 +90,8 @@ export async function sendDocuments(
 }
 
 /** Asks again until the notary has indexed the register's words, which it does once after each start. */
-export async function whenIndexed<T extends { readonly incomplete?: boolean | undefined }>(
+export function whenIndexed<T extends { readonly incomplete?: boolean | undefined }>(
   ask: () => Promise<T>,
 ): Promise<T> {
-  let answer = await ask();
-  while (answer.incomplete === true) answer = await pause(1000).then(ask);
-  return answer;
+  return poll(ask, ({ incomplete }) => incomplete !== true, 1000);
 }

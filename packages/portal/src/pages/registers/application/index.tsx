@@ -4,6 +4,7 @@
  */
 
 import { recordStateOf } from "@attestry/core/client";
+import { every } from "@attestry/core/internal/every";
 import { isForOthers } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -58,12 +59,12 @@ function Application({ words, route }: PageProps<ApplicationWords>): VNode {
   const shown = newer ?? value;
   const Body = shown?.application.withheld === true ? Withheld : Shown;
   const again = async (): Promise<void> => setNewer(await loadApplication(register, Number(number)));
+  const awaitsLedger = shown?.application.state === "waiting" && shown.application.reason === undefined;
   useEffect(() => {
-    // Reloads every two seconds while the step has all approvals and only waits for the ledger.
-    if (shown?.application.state !== "waiting" || shown.application.reason !== undefined) return;
-    const timer = setTimeout(() => void again().catch(() => setNewer({ ...shown })), 2000); // harmless: optional
-    return () => clearTimeout(timer);
-  }, [shown]);
+    // harmless: tried again
+    if (awaitsLedger) return every("reloading the application", 2000, () => again().catch(() => {})).stop;
+    return undefined;
+  }, [awaitsLedger]);
   return (
     <div class="registers">
       {problem && (
