@@ -1,18 +1,9 @@
-/** `attestry register steps`, `rules`, `appoint`: shows and changes a register's rules and office holders. */
-import { existsSync } from "node:fs";
-import { AttestryError, tidyText } from "@attestry/core";
+/** `attestry register rules`: shows and changes a register's rules. */
+import { AttestryError } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
 import { fallbackIf, hasCode, ifValid } from "@attestry/core/internal/fallback";
 import { needsNewVerifier } from "@attestry/core/internal/register";
-import {
-  locksItself,
-  type Party,
-  parseRules,
-  type Rules,
-  type StepRule,
-  signApproval,
-  withAdditions,
-} from "@attestry/core/register";
+import { locksItself, type Party, parseRules, type Rules, signApproval, withAdditions } from "@attestry/core/register";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
@@ -22,8 +13,8 @@ import { addIdentityOptions } from "../settings/identity.ts";
 import { readText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { common, type RegisterOptions, reader, withRole } from "./notary.ts";
-import { partyFrom } from "./party.ts";
 import { openSigner, type SigningOptions } from "./pass.ts";
+import { inWords } from "./steps.ts";
 
 interface RulesOptions extends RegisterOptions, Omit<SigningOptions, "server" | "data"> {
   readonly out?: string;
@@ -32,16 +23,9 @@ interface RulesOptions extends RegisterOptions, Omit<SigningOptions, "server" | 
   readonly approve?: string;
 }
 
-const administrator = "the administrator's token";
+export const administrator = "the administrator's token";
 
 export function addRules(command: Command): void {
-  const steps = addAdministratorOptions(common(command.command("steps"))).argument("[step]", "show only this step");
-  steps.description("Lists a register's steps, what each may change, and whose approval it needs.");
-  action<RegisterOptions>(steps, async ({ output }, options, register, step) => {
-    const rules = parseRules((await reader(options).rules(register as string)).text);
-    return showSteps(rules, step as string | undefined, output);
-  });
-
   const rules = addIdentityOptions(addAdministratorOptions(common(command.command("rules"))));
   rules.description(
     "Shows the rules in force, the office holders, and changes awaiting approval. A rule file for a new register creates that register.",
@@ -65,79 +49,10 @@ export function addRules(command: Command): void {
     ),
   );
   action<RulesOptions>(rules, ({ output }, options, register) => changeRules(register as string, options, output));
-
-  const appoint = addAdministratorOptions(common(command.command("appoint")));
-  appoint.argument("<office>", "officer, senior, …; or several offices at once, as office=key or office=key=name");
-  appoint.argument("[key...]", "public keys of all holders of that office");
-  appoint.description(
-    "Appoints office holders, replacing the current ones. Requires an administrator and, once the offices that " +
-      "the rules name for this are filled, their holders' approval.",
-  );
-  appoint.addHelpText(
-    "after",
-    examples(
-      [
-        "attestry register appoint land officer=ana.pem officer=ben.pem senior=eva.pem court=judge.pem",
-        "the first officers",
-      ],
-      ["attestry register appoint births 'clerk=olga.pem=Olga Reyes'", "with the public name that certificates print"],
-      [
-        "attestry register appoint land officer ana.pem carl.pem",
-        "from now on Ana and Carl; other office holders approve it",
-      ],
-    ),
-  );
-  action<RegisterOptions>(appoint, async ({ output }, options, register, office, keys) => {
-    const { officials, names } = readOfficials([office as string, ...(keys as readonly string[])]);
-    const client = withRole(options, administrator);
-    const before = parseRules((await client.rules(register as string)).text);
-    checkLock({ amend: before.amend, officials: { ...before.officials, ...officials } }, output);
-    const change = await client.proposeOfficials(register as string, officials, names);
-    const [[name, parties] = ["", []], ...others] = Object.entries(officials);
-    output.value({
-      ...(others.length === 0 ? { office: name, parties } : { officials }),
-      rules: change.inForce.hash,
-      ...(change.proposal && { proposal: withoutText(change.proposal) }),
-    });
-    if (change.proposal !== undefined) return printProposal(register as string, change.proposal, output);
-    for (const [one, held] of Object.entries(officials))
-      output.line(`In office now as ${plain(one)}: ${held.length === 1 ? "1 key" : `${held.length} keys`}.`);
-    return 0;
-  });
-}
-
-/**
- * Parses arguments such as `officer a.pem b.pem`, or `officer=a.pem officer=b.pem 'senior=c.pem=Carl Berg'`.
- * @throws USAGE
- */
-function readOfficials([first = "", ...rest]: readonly string[]): {
-  readonly officials: Record<string, Party[]>;
-  readonly names?: Record<Party, string>;
-} {
-  const isPair = /^[a-z0-9][a-z0-9 -]*=./;
-  if (!isPair.test(first)) {
-    if (rest.length > 0) return { officials: { [first]: rest.map((key) => partyFrom(key, "<key>")) } };
-    throw new AttestryError("USAGE", `Specify the holders of the office "${first}": one public key or more.`);
-  }
-  const officials: Record<string, Party[]> = {};
-  const names: Record<Party, string> = {};
-  for (const pair of [first, ...rest]) {
-    if (!isPair.test(pair))
-      throw new AttestryError("USAGE", `Write each as OFFICE=KEY, like officer=ana.pem; "${pair}" is not.`);
-    const at = pair.indexOf("=");
-    const office = pair.slice(0, at);
-    const value = pair.slice(at + 1);
-    // The name of a file may itself contain "=".
-    const [, key = value, name] = existsSync(value) ? [] : (/^([^=]+)=(.+)$/.exec(value) ?? []);
-    const party = partyFrom(key, office);
-    officials[office] = [...(officials[office] ?? []), party];
-    if (name !== undefined) names[party] = tidyText(name);
-  }
-  return { officials, ...(Object.keys(names).length > 0 && { names }) };
 }
 
 /** Stops a person at a terminal from making rules that nobody could amend. A script gets a warning. @throws USAGE */
-function checkLock(rules: Pick<Rules, "amend" | "officials">, output: Output): void {
+export function checkLock(rules: Pick<Rules, "amend" | "officials">, output: Output): void {
   if (!locksItself(rules)) return;
   const offices = rules.amend.map((need) => need.join(" or ")).join(" and ");
   const fact = `The rules could never be changed again: that takes different people as ${offices}.`;
@@ -227,7 +142,7 @@ function findProposal(proposals: readonly RulesProposal[], id: string): RulesPro
   throw new AttestryError("USAGE", `${message}. ${waiting === "" ? "Nothing is pending." : `Pending: ${waiting}.`}`);
 }
 
-function withoutText({ text: _, ...proposal }: RulesProposal): Omit<RulesProposal, "text"> {
+export function withoutText({ text: _, ...proposal }: RulesProposal): Omit<RulesProposal, "text"> {
   return proposal;
 }
 
@@ -239,7 +154,7 @@ function printChange(register: string, { inForce, proposal }: RulesChange, outpu
   return 0;
 }
 
-function printProposal(register: string, proposal: RulesProposal, output: Output): ExitCode {
+export function printProposal(register: string, proposal: RulesProposal, output: Output): ExitCode {
   const { id, version, changes, missing, until } = proposal;
   output.line(`${output.style("yellow", "Pending")}: version ${version} of the rules, until ${until.slice(0, 10)}`);
   for (const line of changes) output.line(`  ${plain(line)}`);
@@ -250,35 +165,6 @@ function printProposal(register: string, proposal: RulesProposal, output: Output
   output.line(`  still to approve: ${missing.map(({ as }) => plain(as)).join(", ")}`);
   output.line(`  attestry register rules ${plain(register)} --approve ${id.slice(0, 8)} --key KEY.pem`);
   return 0;
-}
-
-function showSteps({ steps }: Rules, name: string | undefined, output: Output): ExitCode {
-  const shown = name === undefined ? Object.entries(steps) : Object.entries(steps).filter(([one]) => one === name);
-  if (shown.length === 0)
-    throw new AttestryError("USAGE", `The register has no step "${name}". It has ${Object.keys(steps).join(", ")}.`);
-  output.value({ steps: shown.map(([step, rule]) => ({ step, ...rule })) });
-  for (const [step, rule] of shown) {
-    output.line(output.style("bold", plain(step)));
-    for (const line of stepLines(rule)) output.line(`  ${plain(line)}`);
-  }
-  return 0;
-}
-
-function stepLines({ from, to, needs, change, instrument, notice, days, ground }: StepRule): string[] {
-  const opens = from.includes("none");
-  return [
-    `${opens ? "opens a record" : `from ${from.join(" or ")}`}${to === undefined ? "" : `, then ${to}`}`,
-    `approved by: ${inWords(needs)}`,
-    `may: ${change.length === 0 ? "change nothing" : change.join(", ")}`,
-    ...(instrument ? ["requires a document: --instrument FILE"] : []),
-    ...(notice > 0 ? [`anybody may object for ${notice} working days`] : []),
-    ...(ground === undefined ? [] : [`without the adversely affected parties: ${ground}`]),
-    `${days} working days to collect the approvals`,
-  ];
-}
-
-function inWords(needs: StepRule["needs"]): string {
-  return needs.map((words) => words.join(" or ")).join(", ");
 }
 
 /** Adds the default `visibility` to a rule file that has none, so that it can be read and edited. */

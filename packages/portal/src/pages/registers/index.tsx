@@ -1,6 +1,6 @@
 /** The page `registers`: finds a record by its number, its parcel or its place. The address holds the whole search. */
 
-import type { FoundRecord, RegisterSummary } from "@attestry/core/client";
+import type { RegisterSummary } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { staffedRegisters, takesApplications } from "../../office.ts";
@@ -12,19 +12,15 @@ import { useRemote } from "../../remote.ts";
 import { fetchSession, mayIn } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { useOffers } from "../../use-profiles.ts";
-import { About } from "./about.tsx";
 import { fetchRules, registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
 import { CounterLinks, useCounter, WithoutCounter } from "./counter/parts.tsx";
 import { type Filter, Filters, isInOrder, readFilter } from "./filters.tsx";
-import { dayBookHref, ownHref, passkeyHref, readRoute, recordHref, searchHref, workHref } from "./hrefs.ts";
+import { dayBookHref, ownHref, passkeyHref, readRoute, searchHref, workHref } from "./hrefs.ts";
 import { Identify } from "./identify.tsx";
-import { PendingFound } from "./pending-found.tsx";
-import { hasNextSteps, inRegister, say, sayValue, titleOf } from "./terms.ts";
+import { Found } from "./found.tsx";
+import { inRegister, titleOf } from "./terms.ts";
 import "../../style/registers.scss";
-
-/** The records that a search lists at first, and the most that the notary returns. */
-const [usual, most] = [50, 1000];
 
 export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const { value: all, problem } = useRemote(() => registers.registers(), "registers");
@@ -128,105 +124,6 @@ function Search({ words: own, all, given, isStaff }: SearchProps): VNode {
         {words.go}
       </button>
     </form>
-  );
-}
-
-interface FoundProps {
-  readonly words: RegisterWords;
-  readonly register: string;
-  readonly text: string;
-  readonly filter: Filter;
-  readonly isStaff: boolean;
-}
-
-function Found({ words, register, text, filter, isStaff }: FoundProps): VNode {
-  const [round, setRound] = useState(0);
-  const [wanted, setWanted] = useState(usual);
-  const { value: answer, problem } = useRemote(
-    () => registers.lookUp(register, text, { ...filter, ...(wanted > usual && { most: wanted }) }),
-    `${register} ${text} ${round} ${wanted}`,
-  );
-  const { value: pending } = useRemote(
-    async () =>
-      hasNextSteps(register) && text !== "" ? (await registers.applications(register, { q: text })).applications : [],
-    `${register} ${text}`,
-  );
-  const found = answer?.records;
-  const hasNothing = found?.length === 0 && !answer?.incomplete && !pending?.length;
-  const { search } = words;
-  return (
-    <section aria-labelledby="results">
-      <h2 id="results">{search.results}</h2>
-      {problem && <Problem error={problem} />}
-      <p role="status">
-        {!found && !problem && words.loading}
-        {found && (hasNothing ? search.none : search.found(found.length))}
-        {hasNothing && !isStaff && <> {search.noNames}</>}
-        {answer?.more && <> {search.most}</>}
-      </p>
-      {answer?.incomplete && (
-        <p>
-          {search.incomplete}{" "}
-          <button type="button" class="usa-button usa-button--unstyled" onClick={() => setRound(round + 1)}>
-            {words.record.again}
-          </button>
-        </p>
-      )}
-      <ul class="found">
-        {found?.map((record) => (
-          <FoundOne key={record.number} words={words} register={register} record={record} />
-        ))}
-      </ul>
-      {answer?.more && wanted < most && (
-        <button
-          type="button"
-          class="usa-button usa-button--outline"
-          onClick={() => setWanted(Math.min(most, wanted * 4))}
-        >
-          {words.history.filter.more}
-        </button>
-      )}
-      <PendingFound words={words} register={register} applications={pending ?? []} />
-      <p>
-        <a href={searchHref(register)}>{search.all}</a>
-      </p>
-    </section>
-  );
-}
-
-interface FoundOneProps {
-  readonly words: RegisterWords;
-  readonly register: string;
-  readonly record: FoundRecord;
-}
-
-function FoundOne({ words, register, record }: FoundOneProps): VNode {
-  const { number, state, parcels, about, matches = [], kind, day } = record;
-  const {
-    terms,
-    history: { filter },
-  } = inRegister(words, register);
-  const roleOf = (role: string): string =>
-    role === "holder" ? filter.holder : say(Object.hasOwn(terms.fields, role) ? terms.fields : terms.entries, role);
-  return (
-    <li class="found__one">
-      <h3>
-        <a href={recordHref(register, number)}>{number}</a>
-      </h3>
-      <About texts={about} />
-      {matches
-        .filter(({ name, isFormer }) => isFormer || !about?.includes(name))
-        .map(({ name, role, isFormer }) => (
-          <p key={`${role} ${name}`}>
-            {roleOf(role)}
-            {isFormer && ` (${filter.former})`}: {name}
-          </p>
-        ))}
-      <p>
-        {[sayValue(terms, kind), sayValue(terms, day), say(terms.states, state)].filter(Boolean).join(" · ")}
-        {parcels.length > 0 && ` · ${words.search.parcels(parcels.map((parcel) => parcel.number).join(", "))}`}
-      </p>
-    </li>
   );
 }
 

@@ -1,0 +1,83 @@
+/** `attestry register appoint`: changes a register's office holders. */
+import { existsSync } from "node:fs";
+import { AttestryError, tidyText } from "@attestry/core";
+import { type Party, parseRules } from "@attestry/core/register";
+import type { Command } from "commander";
+import { action } from "../command.ts";
+import { examples } from "../help.ts";
+import { addAdministratorOptions } from "../settings/administrator.ts";
+import { plain } from "../terminal/output.ts";
+import { common, type RegisterOptions, withRole } from "./notary.ts";
+import { partyFrom } from "./party.ts";
+import { administrator, checkLock, printProposal, withoutText } from "./rules.ts";
+
+export function addAppoint(command: Command): void {
+  const appoint = addAdministratorOptions(common(command.command("appoint")));
+  appoint.argument("<office>", "officer, senior, …; or several offices at once, as office=key or office=key=name");
+  appoint.argument("[key...]", "public keys of all holders of that office");
+  appoint.description(
+    "Appoints office holders, replacing the current ones. Requires an administrator and, once the offices that " +
+      "the rules name for this are filled, their holders' approval.",
+  );
+  appoint.addHelpText(
+    "after",
+    examples(
+      [
+        "attestry register appoint land officer=ana.pem officer=ben.pem senior=eva.pem court=judge.pem",
+        "the first officers",
+      ],
+      ["attestry register appoint births 'clerk=olga.pem=Olga Reyes'", "with the public name that certificates print"],
+      [
+        "attestry register appoint land officer ana.pem carl.pem",
+        "from now on Ana and Carl; other office holders approve it",
+      ],
+    ),
+  );
+  action<RegisterOptions>(appoint, async ({ output }, options, register, office, keys) => {
+    const { officials, names } = readOfficials([office as string, ...(keys as readonly string[])]);
+    const client = withRole(options, administrator);
+    const before = parseRules((await client.rules(register as string)).text);
+    checkLock({ amend: before.amend, officials: { ...before.officials, ...officials } }, output);
+    const change = await client.proposeOfficials(register as string, officials, names);
+    const [[name, parties] = ["", []], ...others] = Object.entries(officials);
+    output.value({
+      ...(others.length === 0 ? { office: name, parties } : { officials }),
+      rules: change.inForce.hash,
+      ...(change.proposal && { proposal: withoutText(change.proposal) }),
+    });
+    if (change.proposal !== undefined) return printProposal(register as string, change.proposal, output);
+    for (const [one, held] of Object.entries(officials))
+      output.line(`In office now as ${plain(one)}: ${held.length === 1 ? "1 key" : `${held.length} keys`}.`);
+    return 0;
+  });
+}
+
+/**
+ * Parses arguments such as `officer a.pem b.pem`, or `officer=a.pem officer=b.pem 'senior=c.pem=Carl Berg'`.
+ * @throws USAGE
+ */
+function readOfficials([first = "", ...rest]: readonly string[]): {
+  readonly officials: Record<string, Party[]>;
+  readonly names?: Record<Party, string>;
+} {
+  const isPair = /^[a-z0-9][a-z0-9 -]*=./;
+  if (!isPair.test(first)) {
+    if (rest.length > 0) return { officials: { [first]: rest.map((key) => partyFrom(key, "<key>")) } };
+    throw new AttestryError("USAGE", `Specify the holders of the office "${first}": one public key or more.`);
+  }
+  const officials: Record<string, Party[]> = {};
+  const names: Record<Party, string> = {};
+  for (const pair of [first, ...rest]) {
+    if (!isPair.test(pair))
+      throw new AttestryError("USAGE", `Write each as OFFICE=KEY, like officer=ana.pem; "${pair}" is not.`);
+    const at = pair.indexOf("=");
+    const office = pair.slice(0, at);
+    const value = pair.slice(at + 1);
+    // The name of a file may itself contain "=".
+    const [, key = value, name] = existsSync(value) ? [] : (/^([^=]+)=(.+)$/.exec(value) ?? []);
+    const party = partyFrom(key, office);
+    officials[office] = [...(officials[office] ?? []), party];
+    if (name !== undefined) names[party] = tidyText(name);
+  }
+  return { officials, ...(Object.keys(names).length > 0 && { names }) };
+}

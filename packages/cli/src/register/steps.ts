@@ -1,0 +1,46 @@
+/** `attestry register steps`: shows what each step of a register may change, and who must approve it. */
+import { AttestryError } from "@attestry/core";
+import { parseRules, type Rules, type StepRule } from "@attestry/core/register";
+import type { Command } from "commander";
+import { action, type ExitCode } from "../command.ts";
+import { addAdministratorOptions } from "../settings/administrator.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import { common, type RegisterOptions, reader } from "./notary.ts";
+
+export function addSteps(command: Command): void {
+  const steps = addAdministratorOptions(common(command.command("steps"))).argument("[step]", "show only this step");
+  steps.description("Lists a register's steps, what each may change, and whose approval it needs.");
+  action<RegisterOptions>(steps, async ({ output }, options, register, step) => {
+    const rules = parseRules((await reader(options).rules(register as string)).text);
+    return showSteps(rules, step as string | undefined, output);
+  });
+}
+
+function showSteps({ steps }: Rules, name: string | undefined, output: Output): ExitCode {
+  const shown = name === undefined ? Object.entries(steps) : Object.entries(steps).filter(([one]) => one === name);
+  if (shown.length === 0)
+    throw new AttestryError("USAGE", `The register has no step "${name}". It has ${Object.keys(steps).join(", ")}.`);
+  output.value({ steps: shown.map(([step, rule]) => ({ step, ...rule })) });
+  for (const [step, rule] of shown) {
+    output.line(output.style("bold", plain(step)));
+    for (const line of stepLines(rule)) output.line(`  ${plain(line)}`);
+  }
+  return 0;
+}
+
+function stepLines({ from, to, needs, change, instrument, notice, days, ground }: StepRule): string[] {
+  const opens = from.includes("none");
+  return [
+    `${opens ? "opens a record" : `from ${from.join(" or ")}`}${to === undefined ? "" : `, then ${to}`}`,
+    `approved by: ${inWords(needs)}`,
+    `may: ${change.length === 0 ? "change nothing" : change.join(", ")}`,
+    ...(instrument ? ["requires a document: --instrument FILE"] : []),
+    ...(notice > 0 ? [`anybody may object for ${notice} working days`] : []),
+    ...(ground === undefined ? [] : [`without the adversely affected parties: ${ground}`]),
+    `${days} working days to collect the approvals`,
+  ];
+}
+
+export function inWords(needs: StepRule["needs"]): string {
+  return needs.map((words) => words.join(" or ")).join(", ");
+}
