@@ -8,6 +8,7 @@ import { useState } from "preact/hooks";
 import { timeZone } from "../../office.ts";
 import { ActionForm } from "../../parts/action-form.tsx";
 import { TextField } from "../../parts/field.tsx";
+import { Tick, toggled } from "../../parts/tick.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
 
 type Role = keyof AdminWords["roles"];
@@ -107,19 +108,11 @@ function RoleChoices({ context, roles, error, onChange }: RoleChoicesProps): VNo
     <fieldset class="choices" aria-describedby="token-roles-error">
       <legend>{words.tokens.roles}</legend>
       {(Object.keys(words.roles) as Role[]).map((role) => (
-        <label key={role}>
-          <input
-            type="checkbox"
-            name="token-roles"
-            checked={roles.includes(role)}
-            onChange={({ currentTarget: { checked } }) =>
-              onChange(checked ? [...roles, role] : roles.filter((other) => other !== role))
-            }
-          />{" "}
+        <Tick key={role} isOn={roles.includes(role)} onChange={(isOn) => onChange(toggled(roles, role, isOn))}>
           <span>
             <strong>{words.roles[role].name}</strong> {words.roles[role].may}
           </span>
-        </label>
+        </Tick>
       ))}
       <p class="field__error" id="token-roles-error" role="alert">
         {error}

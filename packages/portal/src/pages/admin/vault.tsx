@@ -1,4 +1,5 @@
 /** Retention periods, the vault's keys and their rotation, and the clean-up. Nothing here concerns a single record. */
+
 import type { RecordClass, VaultKeys } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -6,6 +7,7 @@ import { Failure } from "../../parts/failure.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { Key, Rows } from "../../parts/rows.tsx";
 import { Table } from "../../parts/table.tsx";
+import { Tick } from "../../parts/tick.tsx";
 import { useReading } from "../../remote.ts";
 import { useCount, useShell } from "../../shell.ts";
 import { ClassForm } from "./class-form.tsx";
@@ -111,12 +113,11 @@ function Keys({ context, onChange }: PartProps): VNode {
             again();
           }}
         >
-          <label class="tick">
-            <input type="checkbox" checked={forget} onChange={(event) => setForget(event.currentTarget.checked)} />{" "}
+          <Tick class="tick" isOn={forget} onChange={setForget}>
             <span>
               <strong>{words.forget}</strong> {words.forgetHint}
             </span>
-          </label>
+          </Tick>
         </Act>
       )}
     </>

@@ -1,7 +1,9 @@
 /** The list's options and states for the vault: whether files are stored there too, and the progress. */
+
 import type { VaultClient } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { ChoiceField } from "../../parts/field.tsx";
+import { Tick } from "../../parts/tick.tsx";
 import { useRemote } from "../../remote.ts";
 import type { NotarizeWords } from "./context.ts";
 import type { Item } from "./item.ts";
@@ -21,15 +23,12 @@ export function StoreFields({ words, vault, keep, onChange }: StoreFieldsProps):
   const { value: classes = [] } = useRemote(() => vault.recordClasses(), "classes");
   return (
     <div class="keep">
-      <label>
-        <input
-          type="checkbox"
-          checked={keep !== undefined}
-          aria-describedby="keep-hint"
-          onChange={(event) => onChange(event.currentTarget.checked ? {} : undefined)}
-        />{" "}
-        {words.also}
-      </label>
+      <Tick
+        label={words.also}
+        isOn={keep !== undefined}
+        describedBy="keep-hint"
+        onChange={(isOn) => onChange(isOn ? {} : undefined)}
+      />
       <p id="keep-hint">{words.hint}</p>
       {keep !== undefined && classes.length > 1 && (
         <ChoiceField

@@ -7,6 +7,7 @@ import { Submit } from "../../parts/button.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { hashDropped } from "../../parts/hash-dropped.ts";
+import { Tick } from "../../parts/tick.tsx";
 import { useShell } from "../../shell.ts";
 import type { words as en } from "../../words/en/search.ts";
 import { isHash, type SearchFields, searchHref, tidyHash } from "./query.ts";
@@ -47,14 +48,12 @@ export function SearchForm({ words, fields }: { readonly words: Words; readonly 
     />
   );
   const also = (name: "custody" | "housekeeping"): VNode => (
-    <label class="search__also">
-      <input
-        type="checkbox"
-        checked={typed[name] !== ""}
-        onChange={(event) => change({ [name]: event.currentTarget.checked ? "yes" : "" })}
-      />{" "}
-      {words[name]}
-    </label>
+    <Tick
+      class="search__also"
+      label={words[name]}
+      isOn={typed[name] !== ""}
+      onChange={(isOn) => change({ [name]: isOn ? "yes" : "" })}
+    />
   );
   return (
     // biome-ignore lint/a11y/useSemanticElements: no browser reads out <search> yet

@@ -1,9 +1,11 @@
 /** The confirmation before a record is erased: a modal dialog with the focus on "cancel". */
+
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
 import { Rows } from "../../parts/rows.tsx";
+import { Tick } from "../../parts/tick.tsx";
 import type { VaultWords } from "./context.ts";
 import { recordName } from "./state.tsx";
 
@@ -33,10 +35,7 @@ export function Confirm({ words, object, typed, onErase, onCancel }: ConfirmProp
         ]}
       />
       <p>
-        <label class="confirm__read">
-          <input type="checkbox" checked={isRead} onChange={(event) => setRead(event.currentTarget.checked)} />{" "}
-          {confirm.read}
-        </label>
+        <Tick class="confirm__read" label={confirm.read} isOn={isRead} onChange={setRead} />
       </p>
       <div class="confirm__buttons">
         <Button look="primary" label={confirm.keep} autofocus onClick={onCancel} />

@@ -1,10 +1,12 @@
 /** Who holds a register's offices, and changing that under its rules. People are picked by name. */
+
 import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import type { Party, Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ActionForm } from "../../../parts/action-form.tsx";
 import { ChoiceField } from "../../../parts/field.tsx";
+import { Tick } from "../../../parts/tick.tsx";
 import { say } from "../../registers/terms.ts";
 import { ProposalList } from "../../registers/work/proposals.tsx";
 import type { RegisterOffices } from "../../staff/registers.ts";
@@ -95,14 +97,13 @@ function Form(props: OfficesProps): VNode {
           <fieldset key={office} class="choices">
             <legend>{say(props.register.terms.needs, office)}</legend>
             {shown.map((party) => (
-              <label key={party}>
-                <input
-                  type="checkbox"
-                  checked={!own.some((one) => one.party === party && one.how === "leaves")}
-                  onChange={() => toggle({ office, party, how: "leaves" })}
-                />{" "}
+              <Tick
+                key={party}
+                isOn={!own.some((one) => one.party === party && one.how === "leaves")}
+                onChange={() => toggle({ office, party, how: "leaves" })}
+              >
                 <Name text={nameOf(props, party)} />
-              </label>
+              </Tick>
             ))}
             <ChoiceField
               id={`add-${rules.register}-${office.replaceAll(" ", "-")}`}

@@ -1,9 +1,11 @@
 /** An application's supporting documents. They are hashed here, and sent once the applicant has approved. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hashFile } from "../../../hash/hash-file.ts";
 import { Button } from "../../../parts/button.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
+import { Tick } from "../../../parts/tick.tsx";
 import { say } from "../terms.ts";
 import type { Draft } from "./draft.ts";
 import type { PartProps } from "./part.ts";
@@ -49,14 +51,11 @@ export function DocumentsPart({ words, form, draft, change, changeAfter }: PartP
       </ul>
       {draft.documents.length > 0 && (
         <div class="choices">
-          <label>
-            <input
-              type="checkbox"
-              checked={draft.sendsDocuments}
-              onChange={({ currentTarget: { checked } }) => change({ sendsDocuments: checked })}
-            />
-            {apply.sendDocuments}
-          </label>
+          <Tick
+            label={apply.sendDocuments}
+            isOn={draft.sendsDocuments}
+            onChange={(sendsDocuments) => change({ sendsDocuments })}
+          />
         </div>
       )}
     </section>

@@ -1,8 +1,10 @@
 /** Form parts for a record's entries: a new mortgage, restriction or notice, and those that end. */
+
 import { recordStateOf } from "@attestry/core/client";
 import { currencies, formatMoney, mayNameTaker, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { Tick, toggled } from "../../../parts/tick.tsx";
 import { useShell } from "../../../shell.ts";
 import { EntryLine } from "../state.tsx";
 import { say } from "../terms.ts";
@@ -104,16 +106,13 @@ export function EndPart({ words, form, record, draft, change, people }: PartWith
     <fieldset class="choices">
       <legend>{apply.end}</legend>
       {entries.map((entry) => (
-        <label key={entry.id}>
-          <input
-            type="checkbox"
-            checked={draft.end.includes(entry.id)}
-            onChange={({ currentTarget: { checked } }) =>
-              change({ end: checked ? [...draft.end, entry.id] : draft.end.filter((id) => id !== entry.id) })
-            }
-          />
+        <Tick
+          key={entry.id}
+          isOn={draft.end.includes(entry.id)}
+          onChange={(isOn) => change({ end: toggled(draft.end, entry.id, isOn) })}
+        >
           <EntryLine terms={terms} people={people} entry={entry} />
-        </label>
+        </Tick>
       ))}
     </fieldset>
   );

@@ -1,7 +1,9 @@
 /** One successor record: its number, its land, its holders, and the entries that pass on to it. */
+
 import type { VNode } from "preact";
 import { Button } from "../../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { Tick, toggled } from "../../../parts/tick.tsx";
 import { EntryLine } from "../state.tsx";
 import { say } from "../terms.ts";
 import { nobody, type ParcelTyped, type PartTyped } from "./draft.ts";
@@ -66,18 +68,13 @@ export function SuccessorFields(props: SuccessorFieldsProps): VNode {
         <fieldset class="choices">
           <legend>{succeed.passes}</legend>
           {entries.map((entry) => (
-            <label key={entry.id}>
-              <input
-                type="checkbox"
-                checked={!part.released.includes(entry.id)}
-                onChange={({ currentTarget: { checked } }) =>
-                  onChange({
-                    released: checked ? part.released.filter((id) => id !== entry.id) : [...part.released, entry.id],
-                  })
-                }
-              />
+            <Tick
+              key={entry.id}
+              isOn={!part.released.includes(entry.id)}
+              onChange={(isOn) => onChange({ released: toggled(part.released, entry.id, !isOn) })}
+            >
               <EntryLine terms={terms} people={people} entry={entry} />
-            </label>
+            </Tick>
           ))}
         </fieldset>
       )}

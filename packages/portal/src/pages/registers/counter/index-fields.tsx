@@ -1,9 +1,11 @@
 /** The part of a form in which a clerk indexes an instrument: its kind, its names and parcels, and what it refers to. */
+
 import type { IndexLine, NewInstrument, RegisterRecord } from "@attestry/core/client";
 import { bareNumber, choiceLabel, counterFields, fieldsOf, hintOf, labelOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ChoiceField, Field, TextField } from "../../../parts/field.tsx";
+import { Tick, toggled } from "../../../parts/tick.tsx";
 import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
 import { findRecord, registers } from "../api.ts";
@@ -152,26 +154,13 @@ function References({ words, desk, typed, onTyped }: IndexFieldsProps): VNode {
       </div>
       {found.includes(undefined) && (
         <Tick
+          class="counter__tick"
           label={words.refersOutside}
           isOn={typed.refersOutside}
           onChange={(refersOutside) => onTyped((last) => ({ ...last, refersOutside }))}
         />
       )}
     </>
-  );
-}
-
-interface TickProps {
-  readonly label: string;
-  readonly isOn: boolean;
-  onChange(isOn: boolean): void;
-}
-
-function Tick({ label, isOn, onChange }: TickProps): VNode {
-  return (
-    <label class="counter__tick">
-      <input type="checkbox" checked={isOn} onChange={(event) => onChange(event.currentTarget.checked)} /> {label}
-    </label>
   );
 }
 
@@ -189,10 +178,11 @@ export function Ticks({ legend, options, chosen, onChange }: TicksProps): VNode 
       <legend class="field__label">{legend}</legend>
       {options.map(([value, label]) => (
         <Tick
+          class="counter__tick"
           key={value}
           label={label}
           isOn={chosen.includes(value)}
-          onChange={(isOn) => onChange(isOn ? [...chosen, value] : chosen.filter((one) => one !== value))}
+          onChange={(isOn) => onChange(toggled(chosen, value, isOn))}
         />
       ))}
     </fieldset>

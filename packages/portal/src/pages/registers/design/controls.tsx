@@ -54,22 +54,6 @@ export function WordingField({ words, isNew, label, text, onChange }: WordingFie
   );
 }
 
-interface TickProps {
-  readonly label: string;
-  readonly isOn: boolean;
-  readonly isDisabled?: boolean;
-  onChange(isOn: boolean): void;
-}
-
-export function Tick({ label, isOn, isDisabled, onChange }: TickProps): VNode {
-  return (
-    <label>
-      <input type="checkbox" checked={isOn} disabled={isDisabled} onChange={() => onChange(!isOn)} />
-      {label}
-    </label>
-  );
-}
-
 /** A text, and a button that adds it to a list. */
 export function Adder({
   label,

@@ -6,9 +6,10 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
 import { ChoiceField } from "../../../parts/field.tsx";
+import { Tick } from "../../../parts/tick.tsx";
 import { useShell } from "../../../shell.ts";
 import { say, sayText } from "../terms.ts";
-import { Adder, type EditorProps, Panel, Tick, WordingField } from "./controls.tsx";
+import { Adder, type EditorProps, Panel, WordingField } from "./controls.tsx";
 import * as change from "./design.ts";
 
 export function Fields(props: EditorProps): VNode {

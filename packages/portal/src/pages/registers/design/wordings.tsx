@@ -5,9 +5,10 @@ import { formatMoney, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useId, useState } from "preact/hooks";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { Tick } from "../../../parts/tick.tsx";
 import { useShell } from "../../../shell.ts";
 import { say, sayText } from "../terms.ts";
-import { type EditorProps, Panel, Tick, WordingField } from "./controls.tsx";
+import { type EditorProps, Panel, WordingField } from "./controls.tsx";
 import type { Design } from "./design.ts";
 
 /** A profile's terms of each group before anything is said of them. */

@@ -1,4 +1,5 @@
 /** The page on which a registrar identifies a person or bank once, for all their titles and charges. */
+
 import { type NamedParty, recordStateOf } from "@attestry/core/client";
 import { draftIdentification, isByName, type Party, type Rules, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -10,6 +11,7 @@ import { TextField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Problem } from "../../../parts/problem.tsx";
 import { Staff } from "../../../parts/staff.tsx";
+import { Tick, toggled } from "../../../parts/tick.tsx";
 import { canSignAt, signWithPasskey } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
 import type { Session } from "../../../session.ts";
@@ -81,14 +83,9 @@ function Find(props: FindProps): VNode {
       <form class="begin" onSubmit={search}>
         <TextField id="name" label={words.name} hint={words.nameHint} value={typed} onInput={setTyped} />
         <div class="choices">
-          <label>
-            <input
-              type="checkbox"
-              checked={saysLost}
-              onChange={({ currentTarget }) => setSaysLost(currentTarget.checked)}
-            />
+          <Tick isOn={saysLost} onChange={setSaysLost}>
             <span>{words.lost}</span>
-          </label>
+          </Tick>
         </div>
         <div class="buttons">
           <Submit look="outline" label={words.search} />
@@ -168,15 +165,12 @@ function Choose({ words, register, session, rules, parties }: ChooseProps): VNod
         <legend>{words.choose}</legend>
         <p>{words.namesakes}</p>
         {parties.map(({ record, party, name, holder, entries, place, pending }) => (
-          <label key={`${record} ${party}`}>
-            <input
-              type="checkbox"
-              disabled={pending !== undefined}
-              checked={chosen.includes(party)}
-              onChange={({ currentTarget: { checked } }) =>
-                setChosen(checked ? [...chosen, party] : chosen.filter((one) => one !== party))
-              }
-            />
+          <Tick
+            key={`${record} ${party}`}
+            isDisabled={pending !== undefined}
+            isOn={chosen.includes(party)}
+            onChange={(isOn) => setChosen(toggled(chosen, party, isOn))}
+          >
             <span>
               <strong>{words.record(record)}</strong>: <bdi>{name}</bdi>
               <span class="holders__note">
@@ -190,7 +184,7 @@ function Choose({ words, register, session, rules, parties }: ChooseProps): VNod
                   .join(" · ")}
               </span>
             </span>
-          </label>
+          </Tick>
         ))}
       </fieldset>
       {isPartial && <p>{words.partial}</p>}

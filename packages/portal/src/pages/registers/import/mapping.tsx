@@ -1,9 +1,11 @@
 /** A mapping as form controls: which column has what. */
+
 import { currencies } from "@attestry/core/register";
 import { fieldNameOf } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ChoiceField, TextField, type TextFieldProps } from "../../../parts/field.tsx";
+import { Tick } from "../../../parts/tick.tsx";
 import { useShell } from "../../../shell.ts";
 import type { ImportWords } from "../context.ts";
 import { say } from "../terms.ts";
@@ -260,14 +262,12 @@ function OtherColumns({ words, read, mapping: { fields = {}, ...parts }, onChang
         const kept = Object.keys(fields).find((name) => columnsIn(fields[name]).includes(column));
         const name = kept ?? fieldNameOf(column, (one) => one in fields || !isOwn(one));
         return (
-          <label key={column}>
-            <input
-              type="checkbox"
-              checked={kept !== undefined}
-              onChange={() => onChange({ [name]: kept === undefined ? column : undefined })}
-            />
-            {words.keep(column)}
-          </label>
+          <Tick
+            key={column}
+            label={words.keep(column)}
+            isOn={kept !== undefined}
+            onChange={(isOn) => onChange({ [name]: isOn ? column : undefined })}
+          />
         );
       })}
     </fieldset>

@@ -5,6 +5,7 @@ import { Button, Submit } from "../../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { saveFile } from "../../../parts/save-file.ts";
+import { Tick } from "../../../parts/tick.tsx";
 import type { ImportWords } from "../context.ts";
 import { MappingFields } from "./mapping.tsx";
 import type { Read } from "./use-import.ts";
@@ -69,16 +70,11 @@ export function SettingsForm({
             <div class="choices">
               <p>{words.header(read.header)}</p>
               {read.header.mayBeData && <p>{words.mayBeData}</p>}
-              <label>
-                <input
-                  type="checkbox"
-                  checked={settings.headerRows === "none"}
-                  onChange={({ currentTarget }) =>
-                    onCheck({ ...settings, headerRows: currentTarget.checked ? "none" : "", mapping: "" })
-                  }
-                />
-                {words.noHeader}
-              </label>
+              <Tick
+                label={words.noHeader}
+                isOn={settings.headerRows === "none"}
+                onChange={(isOn) => onCheck({ ...settings, headerRows: isOn ? "none" : "", mapping: "" })}
+              />
             </div>
           )}
           {!read.isOwn && (

@@ -1,0 +1,34 @@
+/** A checkbox with its label. */
+import type { ComponentChildren, VNode } from "preact";
+
+export interface TickProps {
+  /** Plain text. A label with markup is given as children. */
+  readonly label?: string;
+  readonly children?: ComponentChildren;
+  readonly class?: string;
+  readonly isOn: boolean;
+  readonly isDisabled?: boolean | undefined;
+  /** The id of a hint. */
+  readonly describedBy?: string;
+  onChange(isOn: boolean): void;
+}
+
+export function Tick({ label, children, isOn, isDisabled, describedBy, onChange, ...look }: TickProps): VNode {
+  return (
+    <label {...look}>
+      <input
+        type="checkbox"
+        checked={isOn}
+        disabled={isDisabled}
+        aria-describedby={describedBy}
+        onChange={(event) => onChange(event.currentTarget.checked)}
+      />{" "}
+      {label ?? children}
+    </label>
+  );
+}
+
+/** The list with the item at its end, or without it. */
+export function toggled<T>(list: readonly T[], item: T, isIn: boolean): T[] {
+  return isIn ? [...list, item] : list.filter((other) => other !== item);
+}
