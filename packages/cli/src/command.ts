@@ -14,6 +14,13 @@ export interface Context {
   untilInterrupted(): Promise<void>;
 }
 
+/** A signal that aborts when `untilInterrupted` resolves. */
+export function interruption(context: Context): AbortSignal {
+  const stop = new AbortController();
+  void context.untilInterrupted().then(() => stop.abort());
+  return stop.signal;
+}
+
 export type ExitCode = 0 | 1 | 2 | 3;
 
 /** A command's file exports `configure`, which adds its arguments, options and help, and sets its action. */

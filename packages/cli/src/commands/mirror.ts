@@ -1,11 +1,11 @@
 /** `attestry mirror`: copies a log into static files that answer without the notary. */
 import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
+import { repeat } from "@attestry/core/internal/every";
 import { iso } from "@attestry/core/internal/report";
 import { type MirrorOptions, mirrorLog } from "@attestry/core/mirror";
-import { repeat } from "@attestry/core/internal/every";
 import type { Command } from "commander";
-import { action, type Context, type ExitCode } from "../command.ts";
+import { action, type Context, type ExitCode, interruption } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { showExamples, showExitCodes } from "../help.ts";
 import { copyPage } from "../mirror/page.ts";
@@ -13,7 +13,7 @@ import { openMirrorStore } from "../mirror/store.ts";
 import { addOptions, type OptionsOf } from "../options.ts";
 import { serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain, printError } from "../terminal/output.ts";
-import { count } from "../terminal/progress.ts";
+import { count, progressNotes } from "../terminal/progress.ts";
 import { readTrust } from "../trust/read.ts";
 import { when } from "../verify/report-text.ts";
 
@@ -30,7 +30,6 @@ const flags = {
 type Options = OptionsOf<typeof flags>;
 
 const portal = fileURLToPath(new URL("../../../portal/dist/", import.meta.url));
-const progressEvery = 10_000;
 
 export function configure(command: Command): void {
   command
@@ -52,8 +51,8 @@ export function configure(command: Command): void {
   );
 }
 
-async function mirror({ output, untilInterrupted }: Context, options: Options, address?: string): Promise<ExitCode> {
-  const { to } = options;
+async function mirror(context: Context, options: Options, address?: string): Promise<ExitCode> {
+  const [{ to }, { output }] = [options, context];
   if (!address || !to)
     throw new AttestryError("USAGE", "Name the notary, and where the copy goes: attestry mirror URL --to FOLDER");
   const url = serverUrl(address);
@@ -61,9 +60,7 @@ async function mirror({ output, untilInterrupted }: Context, options: Options, a
   const keep = wholeNumber(options.keep, "--keep", 0, 31_536_000);
   const trust = options.trust === undefined ? undefined : readTrust(options.trust);
   const store = await openMirrorStore(to);
-  const stop = new AbortController();
-  const { signal } = stop;
-  void untilInterrupted().then(() => stop.abort());
+  const signal = interruption(context);
   const pass = (): Promise<void> => copy({ url, store, keep, trust, signal }, to, output);
   if (every === undefined) return pass().then(() => 0);
   await repeat(async () => {
@@ -80,17 +77,13 @@ async function mirror({ output, untilInterrupted }: Context, options: Options, a
 }
 
 async function copy(options: MirrorOptions, location: string, output: Output): Promise<void> {
-  let [hasPage, noted] = [false, performance.now()];
+  let hasPage = false;
   const { origin, size, asOf, entries, files } = await mirrorLog({
     ...options,
     async beforePublishing(isAnew) {
       hasPage = await copyPage(portal, options.store, isAnew);
     },
-    onProgress(done, all) {
-      if (performance.now() - noted < progressEvery) return;
-      noted = performance.now();
-      output.note(`At entry ${count(done)} of ${count(all)}.`);
-    },
+    onProgress: progressNotes(output, (done, all) => `At entry ${done} of ${all}.`),
   });
   output.value({ origin, location, size, asOf: iso(asOf), entries, files, page: hasPage });
   const copied = `${count(size)} entries (${count(entries)} new), as of ${when(asOf)}`;

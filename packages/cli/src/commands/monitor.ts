@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { AttestryError, encodeNote, parseVerifierKey } from "@attestry/core";
 import { toTlogProof } from "@attestry/core/tlog";
 import { type Command, Option } from "commander";
-import { action, type Context, type ExitCode } from "../command.ts";
+import { action, type Context, type ExitCode, interruption } from "../command.ts";
 import { readProofBytes } from "../files/proof.ts";
 import { checkWritable } from "../files/writable.ts";
 import { showExamples, showExitCodes } from "../help.ts";
@@ -66,11 +66,8 @@ export function configure(command: Command): void {
   );
 }
 
-async function monitor(
-  { output, untilInterrupted }: Context,
-  options: Options,
-  address: string | undefined,
-): Promise<ExitCode> {
+async function monitor(context: Context, options: Options, address: string | undefined): Promise<ExitCode> {
+  const { output } = context;
   const { state: stateFile, reports = `${stateFile}.reports` } = options;
   if (!address || !stateFile)
     throw new AttestryError(
@@ -98,10 +95,9 @@ async function monitor(
     const signer = await openReportSigner(options, `${stateFile}.key`);
     checkWritable(join(reports, "report.txt"));
     const issuers = options.issuer ?? state.saved.log?.watched.map(({ issuer }) => issuer);
-    const stop = new AbortController();
-    void untilInterrupted().then(() => stop.abort());
+    const signal = interruption(context);
     const map = await openSavedMap(`${stateFile}.map`, signer.key);
-    const pass = { url, from, trust, policy, ledgers, issuers, map, signal: stop.signal };
+    const pass = { url, from, trust, policy, ledgers, issuers, map, signal };
     return await runMonitor({ monitor: pass, stateFile, reports, signer, webhook, every }, state, output).finally(
       map.close,
     );

@@ -4,7 +4,7 @@ import { statSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
 import type { Command } from "commander";
-import { action, type Context, type ExitCode } from "../command.ts";
+import { action, type Context, type ExitCode, interruption } from "../command.ts";
 import { onFile } from "../errors.ts";
 import { excludeFlag } from "../files/exclude.ts";
 import { reportUnmatched } from "../files/unmatched.ts";
@@ -56,8 +56,7 @@ async function watch(context: Context, options: Options, folder: string): Promis
   const quiet = wholeNumber(options.settle, "--settle", 1, 3600) * 1000;
   const server = serverUrl(options.server);
   const data = dataFolder(options.data);
-  const stop = new AbortController();
-  context.untilInterrupted().then(() => stop.abort());
+  const stop = interruption(context);
   let target = { server, origin: "the notary" };
   const connect = async (): Promise<Connection> => {
     const { notary, status } = await contactNotary(server, data);
@@ -76,7 +75,7 @@ async function watch(context: Context, options: Options, folder: string): Promis
       exclude,
       once: options.once === true,
       connect,
-      stop: stop.signal,
+      stop,
       ...(out === undefined ? {} : { out }),
     },
     {

@@ -12,7 +12,7 @@ import type { ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import type { Output } from "../terminal/output.ts";
-import { count } from "../terminal/progress.ts";
+import { progressNotes } from "../terminal/progress.ts";
 import type { SavedMap } from "./map.ts";
 import { openNotifier } from "./notify.ts";
 import { reportOf, signReport } from "./report.ts";
@@ -33,7 +33,6 @@ export const exitOf: Readonly<Record<MonitorPass["verdict"], ExitCode>> = { cons
 
 /** A service writes a report at this interval (milliseconds) even if nothing changed, to show that it runs. */
 const longestSilence = 86_400_000;
-const progressEvery = 10_000;
 
 /** @throws UNAVAILABLE_STORAGE, USAGE_FILE when a report or the state cannot be written; USAGE */
 export async function runMonitor(options: RunOptions, state: StateFile, output: Output): Promise<ExitCode> {
@@ -43,7 +42,8 @@ export async function runMonitor(options: RunOptions, state: StateFile, output: 
   let last = { summary: "", at: 0 };
 
   async function readOn(): Promise<number | undefined> {
-    const pass = await monitorLog({ ...monitor, state: state.saved.log, onProgress: progressNotes(output) });
+    const onProgress = progressNotes(output, (next, size) => `Read ${next} of ${size} entries.`);
+    const pass = await monitorLog({ ...monitor, state: state.saved.log, onProgress });
     const { size, findings, anchors, cosigned } = pass.observed;
     const summary = JSON.stringify([
       size,
@@ -96,13 +96,4 @@ async function record(pass: MonitorPass, state: StateFile, options: RunOptions, 
     lastAlarm: report.verdict === "alarm" ? name : lastAlarm,
     unsent: isNews ? [...unsent, name] : unsent,
   });
-}
-
-function progressNotes(output: Output): (next: number, size: number) => void {
-  let last = performance.now();
-  return (next, size) => {
-    if (performance.now() - last < progressEvery) return;
-    last = performance.now();
-    output.note(`Read ${count(next)} of ${count(size)} entries.`);
-  };
 }

@@ -4,7 +4,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterClient, RegisterNews } from "@attestry/core/client";
 import { repeat } from "@attestry/core/internal/every";
 import type { Command } from "commander";
-import { action, type Context, type ExitCode } from "../command.ts";
+import { action, type Context, type ExitCode, interruption } from "../command.ts";
 import { examples } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
 import { serverUrl, wholeNumber } from "../settings/settings.ts";
@@ -80,12 +80,10 @@ async function run(context: Context, options: Options, register: string, record?
   const feed = `${serverUrl(options.server)}/v1/registers/${encodeURIComponent(register)}${record === undefined ? "" : `/records/${encodeURIComponent(record)}`}/feed.atom`;
   // A feed reader cannot present a pass, so the feed would lack what only this key may see.
   output.note(`Waiting for more; Ctrl-C stops.${options.key === undefined ? ` As a feed: ${feed}` : ""}`);
-  const stop = new AbortController();
-  void context.untilInterrupted().then(() => stop.abort());
   await repeat(async () => {
     last = Math.max(last, await ask(client, register, { ...which, after: last }, output));
     return seconds * 1000;
-  }, stop.signal);
+  }, interruption(context));
   return 0;
 }
 

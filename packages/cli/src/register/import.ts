@@ -22,8 +22,8 @@ import type { ExitCode } from "../command.ts";
 import { bearerToken } from "../settings/administrator.ts";
 import { readBytes, readText, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
-import { count, createProgress } from "../terminal/progress.ts";
-import { counted, describeTable, headerInDoubt, printHeader, printRecords, printTable } from "./preview.ts";
+import { count, counted, createProgress } from "../terminal/progress.ts";
+import { describeTable, headerInDoubt, printHeader, printRecords, printTable } from "./preview.ts";
 import { printQuestions } from "./questions.ts";
 import { openDatabase } from "./sqlite.ts";
 

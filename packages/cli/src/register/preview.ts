@@ -2,7 +2,7 @@
 import type { OldRecord } from "@attestry/core/client";
 import { type GatheredRecord, type Mapping, mappingJson, sampleOf, type Table } from "@attestry/intake";
 import { type Output, plain } from "../terminal/output.ts";
-import { count } from "../terminal/progress.ts";
+import { count, counted } from "../terminal/progress.ts";
 import { moneyText } from "./money.ts";
 
 /** Says which rows name the columns, and which rows above them are not read. */
@@ -38,10 +38,6 @@ export function printTable(table: Table, mapping: Mapping, isProposed: boolean, 
   output.line("Proposed column mapping. Correct it, save it, and pass it with --mapping FILE:");
   output.line(plain(JSON.stringify(mappingJson(mapping), undefined, 2)).replaceAll("\ufffd", "\n"));
   output.line();
-}
-
-export function counted(value: number, what: "record" | "row"): string {
-  return `${count(value)} ${what}${value === 1 ? "" : "s"}`;
 }
 
 export function printRecords(records: readonly GatheredRecord[], output: Output): void {

@@ -2,6 +2,7 @@
 
 import { stat } from "node:fs/promises";
 import { every } from "@attestry/core/internal/every";
+import type { Output } from "./output.ts";
 import { isAsking } from "./prompt.ts";
 
 export interface Progress {
@@ -121,4 +122,17 @@ export function followTotals(progress: Progress, files: AsyncIterable<{ readonly
     progress.setTotal(found, bytes);
   };
   follow().catch(() => {}); // harmless: optional; without totals the line shows no remaining time
+}
+
+/** Progress for a service's log: a note every ten seconds. @param say is given the two numbers as text */
+export function progressNotes(
+  output: Output,
+  say: (done: string, all: string) => string,
+): (done: number, all: number) => void {
+  let last = performance.now();
+  return (done, all) => {
+    if (performance.now() - last < 10_000) return;
+    last = performance.now();
+    output.note(say(count(done), count(all)));
+  };
 }
