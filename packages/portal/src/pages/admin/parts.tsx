@@ -1,7 +1,7 @@
 /** Shared by the sections: actions with a confirmation, and their results. */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { Button } from "../../parts/button.tsx";
+import { Button, Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
@@ -92,13 +92,11 @@ export function Act({ words, id, label, of, title, text, ask, children, danger =
       )}
       {error && <Failure words={words} error={error} />}
       <div class="ask__buttons">
-        <button
-          type="submit"
-          class={`usa-button${danger ? " usa-button--secondary" : ""}`}
+        <Submit
+          look={danger ? "secondary" : "primary"}
           disabled={busy || (ask !== undefined && typed.trim() === "")}
-        >
-          {label}
-        </button>
+          label={label}
+        />
         <Button label={words.cancel} onClick={() => setAsking(false)} />
       </div>
     </form>

@@ -1,10 +1,12 @@
 /** What was disclosed: its list, its check in this browser, its download, and the receipt. */
+
 import { AttestryError } from "@attestry/core";
 import type { Received, ReceivedFile } from "@attestry/core/internal/disclosure";
 import type { ExhibitFile } from "@attestry/core/internal/package";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
+import { Button, type ButtonProps } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { Rows } from "../../parts/rows.tsx";
@@ -50,15 +52,10 @@ export function Contents(props: ReceiveProps & { readonly received: Received }):
     saveFile(blob, nameOf(path));
   }
 
-  const button = (label: VNode | string, act: () => Promise<unknown>, look = "outline"): VNode => (
-    <button
-      type="button"
-      class={`usa-button usa-button--${look}`}
-      disabled={busy}
-      onClick={() => void run(() => act().finally(() => setReading(undefined)))}
-    >
+  const button = (label: VNode | string, act: () => Promise<unknown>, look: ButtonProps["look"] = "outline"): VNode => (
+    <Button look={look} disabled={busy} onClick={() => void run(() => act().finally(() => setReading(undefined)))}>
       {label}
-    </button>
+    </Button>
   );
   const { facts, receipt, passkey } = words;
   return (

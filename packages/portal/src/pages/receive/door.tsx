@@ -2,7 +2,7 @@
 import type { OpenedLink, RecipientClient } from "@attestry/core/internal/disclosure";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Submit } from "../../parts/button.tsx";
+import { Button, Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { useAction } from "../../use-action.ts";
@@ -29,14 +29,7 @@ export function Door(props: ReceiveProps & { onIn(): void }): VNode {
   const [code, setCode] = useState("");
   const { busy, error, run } = useAction();
   const button = (label: string, isMain: boolean, act: () => Promise<unknown>): VNode => (
-    <button
-      type="button"
-      class={isMain ? "usa-button" : "usa-button usa-button--outline"}
-      disabled={busy}
-      onClick={() => void run(act)}
-    >
-      {label}
-    </button>
+    <Button look={isMain ? "primary" : "outline"} disabled={busy} onClick={() => void run(act)} label={label} />
   );
   const submit = (event: Event): void => {
     event.preventDefault();

@@ -1,7 +1,9 @@
 /** The records and pending applications that a search finds. */
+
 import type { FoundRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
 import { About } from "./about.tsx";
@@ -50,10 +52,7 @@ export function Found({ words, register, text, filter, isStaff }: FoundProps): V
       </p>
       {answer?.incomplete && (
         <p>
-          {search.incomplete}{" "}
-          <button type="button" class="usa-button usa-button--unstyled" onClick={() => setRound(round + 1)}>
-            {words.record.again}
-          </button>
+          {search.incomplete} <Button look="unstyled" onClick={() => setRound(round + 1)} label={words.record.again} />
         </p>
       )}
       <ul class="found">
@@ -62,13 +61,7 @@ export function Found({ words, register, text, filter, isStaff }: FoundProps): V
         ))}
       </ul>
       {answer?.more && wanted < most && (
-        <button
-          type="button"
-          class="usa-button usa-button--outline"
-          onClick={() => setWanted(Math.min(most, wanted * 4))}
-        >
-          {words.history.filter.more}
-        </button>
+        <Button onClick={() => setWanted(Math.min(most, wanted * 4))} label={words.history.filter.more} />
       )}
       <PendingFound words={words} register={register} applications={pending ?? []} />
       <p>

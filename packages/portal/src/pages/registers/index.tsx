@@ -5,6 +5,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { staffedRegisters, takesApplications } from "../../office.ts";
 import type { PageProps } from "../../page.ts";
+import { Submit } from "../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { FirstStep } from "../../parts/first-step.tsx";
 import { Problem } from "../../parts/problem.tsx";
@@ -16,9 +17,9 @@ import { fetchRules, registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
 import { CounterLinks, useCounter, WithoutCounter } from "./counter/parts.tsx";
 import { type Filter, Filters, isInOrder, readFilter } from "./filters.tsx";
+import { Found } from "./found.tsx";
 import { dayBookHref, ownHref, passkeyHref, readRoute, searchHref, workHref } from "./hrefs.ts";
 import { Identify } from "./identify.tsx";
-import { Found } from "./found.tsx";
 import { inRegister, titleOf } from "./terms.ts";
 import "../../style/registers.scss";
 
@@ -120,9 +121,7 @@ function Search({ words: own, all, given, isStaff }: SearchProps): VNode {
         filter={filter}
         onChange={(next) => setTyped({ ...typed, filter: next })}
       />
-      <button type="submit" class="usa-button">
-        {words.go}
-      </button>
+      <Submit label={words.go} />
     </form>
   );
 }

@@ -1,9 +1,11 @@
 /** The form of one act, which is carried out on each of the chosen records. One that is refused does not stop the others. */
+
 import type { AttestryError } from "@attestry/core";
 import { isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { ComponentChildren, VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
+import { Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
@@ -106,9 +108,7 @@ export function ActForm({ context, objects, act, onDone }: ActFormProps): VNode 
               <Failure words={context.words} error={cause} />
             </div>
           ))}
-          <button type="submit" class={`usa-button${name === "erase" ? " usa-button--secondary" : ""}`} disabled={busy}>
-            {label}
-          </button>
+          <Submit look={name === "erase" ? "secondary" : "primary"} disabled={busy} label={label} />
           {busy && objects.length > 1 && <p role="status">{words.progress(count, objects.length)}</p>}
         </form>
       )}

@@ -1,6 +1,8 @@
 /** The approval: one button, and the passkey that signs the step on this page. */
+
 import { type Party, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { Button } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { canSignAt, signWithPasskey } from "../../../passkeys.ts";
 import { useAction } from "../../../use-action.ts";
@@ -44,14 +46,12 @@ export function Sign({ words, shown, concerned, whoSigns, isUnseen, onSigned }: 
       <h2 id="sign">{heading}</h2>
       <p>{text}</p>
       {error && <Failure words={words} error={error} />}
-      <button
-        type="button"
-        class={whoSigns === "yours" ? "usa-button usa-button--big" : "usa-button usa-button--outline"}
+      <Button
+        look={whoSigns === "yours" ? "big" : "outline"}
         disabled={busy}
         onClick={isUnseen ? show : approve}
-      >
-        {isUnseen ? words.terms.identify.go : whoSigns === "yours" ? sign.go : sign.another}
-      </button>
+        label={isUnseen ? words.terms.identify.go : whoSigns === "yours" ? sign.go : sign.another}
+      />
     </section>
   );
 }

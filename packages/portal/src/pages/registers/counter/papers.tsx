@@ -1,6 +1,8 @@
 /** Buttons that fetch an instrument's papers and save them. */
+
 import type { CounterClient } from "@attestry/core/client";
 import type { VNode } from "preact";
+import { Button } from "../../../parts/button.tsx";
 import { saveFile } from "../../../parts/save-file.ts";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
@@ -27,14 +29,12 @@ export function Papers({ words, desk, number, kinds }: PapersProps): VNode {
     <>
       <div class="buttons">
         {kinds.map((kind, at) => (
-          <button
+          <Button
             key={kind}
-            type="button"
-            class={`usa-button${at > 0 ? " usa-button--outline" : ""}`}
+            look={at > 0 ? "outline" : "primary"}
             onClick={() => void run(() => save(kind))}
-          >
-            {words.papers[kind]}
-          </button>
+            label={words.papers[kind]}
+          />
         ))}
       </div>
       <p role="status">{busy && words.making}</p>

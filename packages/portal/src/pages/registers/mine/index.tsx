@@ -2,10 +2,12 @@
  * "My titles": the records in which a person's passkey has a right, the applications that await their approval, and
  * alerts by mail.
  */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hasLand, staffedRegisters } from "../../../office.ts";
 import type { PageProps } from "../../../page.ts";
+import { Button } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { Problem } from "../../../parts/problem.tsx";
 import { canSignAt, ownPasskeys } from "../../../passkeys.ts";
@@ -62,14 +64,12 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
       )}
       {signing && passkeys.length > 0 && canSignAt(signing.page) && (
         <div class="buttons">
-          <button
-            type="button"
-            class={pass ? "usa-button usa-button--outline" : "usa-button usa-button--big"}
+          <Button
+            look={pass ? "outline" : "big"}
             disabled={busy}
             onClick={toggle}
-          >
-            {pass ? mine.hide : terms.identify.go}
-          </button>
+            label={pass ? mine.hide : terms.identify.go}
+          />
         </div>
       )}
       <ul>

@@ -1,7 +1,9 @@
 /** The disclosures of a case or of an exhibit, each with its withdrawal. */
+
 import type { Disclosure } from "@attestry/core/internal/disclosure";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
@@ -63,14 +65,12 @@ function Item({ disclosure, onWithdrawn }: { readonly disclosure: Disclosure; on
           <p>
             {words.until} <Time at={expiresAt} />. {isAsked && words.sure}
           </p>
-          <button
-            type="button"
-            class={`usa-button usa-button--${isAsked ? "secondary" : "outline"}`}
+          <Button
+            look={isAsked ? "secondary" : "outline"}
             disabled={busy}
             onClick={isAsked ? withdraw : () => setAsked(true)}
-          >
-            {isAsked ? words.withdrawNow : words.withdraw}
-          </button>
+            label={isAsked ? words.withdrawNow : words.withdraw}
+          />
         </>
       )}
       {error && <Failure words={{ errors: {} }} error={error} />}
