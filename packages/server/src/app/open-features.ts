@@ -1,4 +1,5 @@
 /** Opens the features, each after those that it needs. */
+import { vaultUpgrade } from "./upgrade/case-labels.ts";
 import { isAttestryError, keyThumbprint } from "@attestry/core";
 import type { Logger } from "pino";
 import { type Access, openAccess } from "../access/access.ts";
@@ -32,7 +33,7 @@ export interface Features extends Required<Pick<AppOptions, "guards" | "vault" |
   readonly programs: ReturnType<typeof openPrograms>;
   readonly noRegisters: string | undefined;
   /** Completes the upgrade of an earlier version's data; undefined if there is none. */
-  readonly upgradeAccess: (() => Promise<void>) | undefined;
+  readonly upgrade: (() => Promise<void>) | undefined;
 }
 
 /** @param opening Gets whatever must be closed */
@@ -82,8 +83,17 @@ export async function openFeatures(
     passphrase,
     clock,
     logger,
+    upgrade: vaultUpgrade,
   });
   opening.defer(vault.close);
+  async function upgradeVault(): Promise<void> {
+    if (!serveOnly && (await notary.checkBehind()) === undefined) await vault.upgrade?.();
+  }
+  async function upgradeAll(): Promise<void> {
+    await upgradeAccess?.();
+    await upgradeVault().catch((err: unknown) => logger.error({ err }, "the vault's next sweep continues its upgrade"));
+  }
+  const upgrade = (upgradeAccess ?? vault.upgrade) && upgradeAll;
   const disclosing = openDisclosing({
     notary,
     access,
@@ -137,7 +147,7 @@ export async function openFeatures(
       name: agency?.name ?? notary.origin,
       now,
     });
-  return { access, guards, programs, vault, disclosing, registers, noRegisters, wallets, upgradeAccess };
+  return { access, guards, programs, vault, disclosing, registers, noRegisters, wallets, upgrade };
 }
 
 async function enrolLocalUser(

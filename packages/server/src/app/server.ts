@@ -54,7 +54,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const { securityLog: _log, backups: _plan, registers: _chosen, ...others } = options; // the app takes them opened
   const common = { ...others, notary, agency, logger, ...(rateLimits && { rateLimits }) };
   await using start = watchStart({ ...common, host, port });
-  const { upgradeAccess, ...features } = await openFeatures({ ...options, registers: chosen }, base, opening, start);
+  const { upgrade, ...features } = await openFeatures({ ...options, registers: chosen }, base, opening, start);
   const { access, programs, noRegisters } = features;
   registers = features.registers;
   const auditing = openOwnAudits(options, base, access);
@@ -85,11 +85,11 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   if (options.serveOnly !== true) registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
   const startWork = async (): Promise<void> => {
     notary.startAnchoring();
-    await upgradeAccess?.();
+    await upgrade?.();
     await Promise.all([access.start(), serveOnly || programs.start(), serveOnly || features.disclosing.start()]);
   };
   // Ledger drivers load slowly, so this is normally deferred until the server can answer its first request.
-  if (access.hasUnrecorded || upgradeAccess !== undefined) await startWork();
+  if (access.hasUnrecorded || upgrade !== undefined) await startWork();
   else setImmediate(startWork);
   peers?.offer(leading);
   // harmless: tried again; if this fails, the next heartbeat tells the other notaries

@@ -21,6 +21,8 @@ import type { Actor, Vault, VaultObject } from "./vault.ts";
 export interface ActParts extends Shared {
   readonly binding: Binding;
   readonly exhibits: Pick<Exhibits, "gather" | "releasesOf">;
+  /** Whether an upgrade has yet to reach the object. Until then, not everything that keeps it is known. */
+  awaitsUpgrade(id: string): Promise<boolean>;
 }
 
 /** The steps that acts are made of. */
@@ -57,13 +59,20 @@ export function createSteps(parts: ActParts): Steps {
       isWhole(object) && object.holds.includes(order) ? { action: "released", order } : undefined,
     ));
 
+  async function whyUnknown(objects: readonly ObjectFacts[]): Promise<AttestryError | undefined> {
+    const message = "This record is kept until it is upgraded. Run attestry vault sweep, and see the notary's log.";
+    for (const { id } of objects.filter(isWhole))
+      if (await parts.awaitsUpgrade(id)) return new AttestryError("POLICY_RETAINED", message);
+    return undefined;
+  }
+
   async function keeping(exhibit: Gathered): Promise<AttestryError | undefined> {
     const why = (one: Gathered) => whyKept(one, parts.now(), parts.unconfirmedSeconds());
-    const own = why(exhibit);
+    const own = why(exhibit) ?? (await whyUnknown(exhibit.all));
     if (own !== undefined || !isWhole(exhibit.main)) return own;
     for (const release of (await exhibits.releasesOf(exhibit.main.id)).filter(isWhole)) {
       const { all, ...gathered } = await exhibits.gather(release);
-      const kept = why({ ...gathered, all: all.filter((one) => retainsLonger(one, exhibit.longest)) });
+      const kept = (await whyUnknown(all)) ?? why({ ...gathered, all: all.filter((one) => retainsLonger(one, exhibit.longest)) });
       if (kept === undefined) continue;
       const message = `This original is needed to check its redacted copy ${release.id}, which is kept. ${kept.message}`;
       return new AttestryError("POLICY_RETAINED", message, { data: { ...kept.data, release: release.id } });

@@ -17,7 +17,7 @@ import type { Uploads } from "./uploads.ts";
 import type { Actor, Case } from "./vault.ts";
 
 /** `ids` has more than its `id` if two notaries made the case at once. */
-type CaseFile = Case & { readonly id: string; readonly ids: readonly string[] };
+type CaseFile = Case & { readonly ids: readonly string[] };
 
 /** The cases at one moment. A case whose number or newest event is lost is refused with UNAVAILABLE_MISMATCH. */
 interface CaseBook {

@@ -1,7 +1,6 @@
 /** Cases: filing exhibits in them, closing and reopening them. */
 
 import { AttestryError } from "@attestry/core";
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { closed, inCase, withSource } from "@attestry/core/internal/orders";
 import { foldCase } from "../access/case-number.ts";
 import type { Steps } from "./acts.ts";
@@ -25,34 +24,14 @@ export interface CaseParts extends Shared {
 }
 
 const maxCases = 50;
-const adopter: Actor = { who: "notary (upgrade)", purpose: "filed in this case by an earlier version" };
 
 interface Leftovers {
-  /** Turns the case numbers in the labels of earlier versions into custody events. */
-  adoptLabels(): Promise<void>;
   /** Files the releases that have become objects since `fileWith`. @param id only this one */
   finishFiling(id?: string): Promise<void>;
 }
 
 export function createCases(parts: CaseParts): Cases & Leftovers {
   const { steps, exhibits, caseFiles, members, labels } = parts;
-
-  async function file(id: string, caseId: string, actor: Actor): Promise<void> {
-    await members.add(caseId, id);
-    await steps.place(id, inCase(caseId), actor);
-  }
-
-  /** Turns the case numbers in an object's label into custody events. */
-  async function adopt(id: string): Promise<void> {
-    for (const number of await exhibits.earlierCases(id))
-      await file(id, (await caseFiles.ensure(number, adopter)).id, adopter);
-    for (const number of await labels.labelledCases(id)) await labels.unlabelCase(id, number);
-  }
-
-  async function adoptLabels(): Promise<void> {
-    for (const id of await labels.labelledWith())
-      await adopt(id).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH", "NOT_FOUND"), undefined)); // the audit names it
-  }
 
   async function addCase(ref: string, number: string, actor: Actor): Promise<void> {
     await steps.on(ref, actor, async (exhibit, named) => {
@@ -62,7 +41,8 @@ export function createCases(parts: CaseParts): Cases & Leftovers {
         throw new AttestryError("MALFORMED_REQUEST", `An object has at most ${maxCases} cases. Remove one first.`);
       const { id, isOpen } = await caseFiles.ensure(number, actor);
       if (isOpen) await steps.keep(exhibit, actor);
-      await file(exhibit.main.id, id, actor);
+      await members.add(id, exhibit.main.id);
+      await steps.place(exhibit.main.id, inCase(id), actor);
     });
   }
 
@@ -83,13 +63,11 @@ export function createCases(parts: CaseParts): Cases & Leftovers {
 
   return {
     finishFiling,
-    adoptLabels,
     addCase,
 
     async removeCase(ref, number, actor) {
       await steps.on(ref, actor, async ({ all }, named) => {
         checkWhole(named);
-        for (const { id } of all.filter(isWhole)) await adopt(id);
         for (const caseId of (await caseFiles.read()).byNumber(number)?.ids ?? [])
           for (const { id } of all) await steps.lift(id, inCase(caseId), actor);
       });
@@ -101,14 +79,7 @@ export function createCases(parts: CaseParts): Cases & Leftovers {
       await finishFiling(id);
     },
 
-    async cases() {
-      const book = await caseFiles.read();
-      const earlier = new Map<string, string>();
-      for (const id of await labels.labelledWith())
-        for (const number of await exhibits.earlierCases(id))
-          if (book.byNumber(number) === undefined) earlier.set(foldCase(number), number);
-      return [...book.all(), ...[...earlier.values()].map((number) => ({ number, isOpen: true }))];
-    },
+    cases: async () => (await caseFiles.read()).all(),
 
     async setCase(number, isOpen, actor) {
       checkActor(actor);

@@ -4,7 +4,7 @@ import { createLock } from "@attestry/core/lock";
 import { pino } from "pino";
 import { createActs, createSteps } from "./acts.ts";
 import { createCaseFiles } from "./case-files.ts";
-import { createCases } from "./cases.ts";
+import { type CaseParts, createCases } from "./cases.ts";
 import { readDeviceClass } from "./device-class.ts";
 import { createDisposal } from "./disposal.ts";
 import { createExhibits } from "./exhibits.ts";
@@ -26,6 +26,14 @@ import { createUploadReader } from "./state/uploads.ts";
 import { createUploads } from "./uploads.ts";
 import type { Vault } from "./vault.ts";
 
+/** All that knows other forms of the vault's data than today's (`app/upgrade/`). */
+export interface VaultUpgrade {
+  /** The objects that `run` has yet to change. @param id only this one */
+  findWaiting(catalogue: VaultOptions["catalogue"], id?: string): Promise<string[]>;
+  /** Safe to interrupt and to repeat. An object that fails is logged, and keeps waiting. */
+  run(parts: CaseParts): Promise<void>;
+}
+
 const defaultUploadLife = 7 * 24 * 3_600_000;
 
 /**
@@ -33,7 +41,7 @@ const defaultUploadLife = 7 * 24 * 3_600_000;
  * the catalogue and the object store.
  * @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT
  */
-export async function createVault(options: VaultOptions): Promise<Vault> {
+export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade): Promise<Vault> {
   const { catalogue, objects, issuer, saveRecordClass = async () => {} } = options;
   const ownClasses = new Map(options.recordClasses ?? defaultRecordClasses);
   const recordClasses = (): RecordClasses => new Map([...ownClasses, ...(options.loggedClasses?.() ?? [])]);
@@ -67,14 +75,17 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   const members = createMembers(reader, issuer);
   const binding = createBinding({ ...parts, reading });
   const caseFiles = createCaseFiles({ ...parts, uploads, labels });
-  const exhibits = createExhibits({ ...parts, binding, caseFiles, members, labels });
-  const steps = createSteps({ ...parts, binding, exhibits });
+  const exhibits = createExhibits({ ...parts, binding, caseFiles, members });
+  const awaitsUpgrade = async (id?: string) => ((await upgrade?.findWaiting(catalogue, id)) ?? []).length > 0;
+  const steps = createSteps({ ...parts, binding, exhibits, awaitsUpgrade });
   const acts = createActs(parts, steps);
   const casework = { ...parts, ...acts, steps, exhibits, caseFiles, members, labels };
-  const { adoptLabels, finishFiling, ...cases } = createCases(casework);
+  const { finishFiling, ...cases } = createCases(casework);
   const disposal = createDisposal(casework);
   await recorder.recover();
+  const runUpgrade = async () => upgrade?.run(casework);
   return {
+    upgrade: (await awaitsUpgrade()) ? runUpgrade : undefined,
     recordClasses,
     setRecordClass(name, retention): Promise<void> {
       // Changes run one at a time, since each reads what the previous one wrote.
@@ -108,8 +119,8 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
     rewrap: housekeeping.rewrap,
     async sweep() {
       const swept = await housekeeping.sweep();
+      await runUpgrade();
       await disposal.dispose();
-      await adoptLabels();
       await finishFiling();
       return swept;
     },

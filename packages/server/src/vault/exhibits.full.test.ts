@@ -3,11 +3,9 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
-import { encodeUtf8, sha256 } from "@attestry/core";
+import { sha256 } from "@attestry/core";
 import { createIssuer } from "../../test-kit/notary.ts";
 import { access, openTestVault, sampleContent, type TestVault } from "../../test-kit/vault/sample-vault.ts";
-import { sealLabel } from "./format/label.ts";
-import { casePart } from "./label-parts.ts";
 import type { VaultObject, VaultQuery } from "./vault.ts";
 
 const day = 86_400;
@@ -112,28 +110,6 @@ test("a case whose reopening is deleted is not closed, and the other cases go on
   const again = await vault.reopen();
   await assert.rejects(again.erase(video.id, "order 1", access), { code: "UNAVAILABLE_MISMATCH" });
   assert.equal((await again.exhibitsOf("8"))[0]?.object.id, other.id);
-});
-
-test("a case number in an earlier version's label is an open case, and becomes a custody event", async (t) => {
-  const { vault, video, proof, db, found } = await dock(t);
-  const key = await vault.keys.unwrap((await vault.catalogue.readObject(video.id))?.wrappedKey as Uint8Array, video.id);
-  const part = casePart(key, "Roe 7");
-  const label = () =>
-    vault.catalogue.addLabel(video.id, part, sealLabel(key, video.id, encodeUtf8(JSON.stringify({ [part]: "Roe 7" }))));
-  await label();
-  for (const _ of ["before the clean-up", "after it"]) {
-    assert.deepEqual(
-      (await vault.cases()).map(({ number, isOpen }) => [number, isOpen]),
-      [["Roe 7", true]],
-    );
-    assert.deepEqual(await found({ case: "roe-7" }), [video.id]);
-    await assert.rejects(vault.erase(proof.id, "order 1", access), retained);
-    await vault.sweep();
-    assert.deepEqual(db.prepare("SELECT * FROM vault_label WHERE part LIKE 'case %'").all(), []);
-  }
-  await vault.removeCase(video.id, "Roe 7", access);
-  await label();
-  assert.deepEqual(await found({ case: "roe-7" }), [], "a label that is put back does not count");
 });
 
 test("what is approved is erased after seven confirmed days, in the custodian's name", async (t) => {

@@ -6,7 +6,6 @@ import { foldCase } from "../access/case-number.ts";
 import { can, casesFor, type Permission, type Principal } from "../access/roles.ts";
 import type { CaseFiles } from "./case-files.ts";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
-import type { LabelSearch } from "./labels.ts";
 import { toVaultObject } from "./lookup.ts";
 import type { Members } from "./members.ts";
 import type { Binding, Part } from "./parts.ts";
@@ -34,15 +33,12 @@ export interface Exhibits extends Pick<Vault, "exhibit" | "exhibitsOf" | "permit
   releasesOf(id: string): Promise<ProvedObject[]>;
   /** The objects that are filed in a case, newest first. */
   filedIn(number: string): Promise<ProvedObject[]>;
-  /** The numbers that earlier versions wrote into the object's label, unless it was taken out of that case since. */
-  earlierCases(id: string): Promise<string[]>;
 }
 
 export interface ExhibitParts extends Shared {
   readonly binding: Binding;
   readonly caseFiles: CaseFiles;
   readonly members: Members;
-  readonly labels: Pick<LabelSearch, "labelledCases" | "labelledWith">;
 }
 
 /** Such an act on a part is one on every recording that has it. */
@@ -54,25 +50,11 @@ export const isWhole = ({ state }: ObjectFacts): boolean => state === "whole";
 export const isAmong = (cases: readonly Case[], folded: readonly string[]): boolean =>
   cases.some(({ number }) => folded.includes(foldCase(number)));
 
-export function createExhibits({ reader, lookUp, binding, caseFiles, members, labels }: ExhibitParts): Exhibits {
-  async function earlierCases(id: string): Promise<string[]> {
-    const numbers = await labels.labelledCases(id);
-    if (numbers.length === 0) return numbers;
-    const [book, events] = [await caseFiles.read(), await reader.events(await lookUp.latest(id))];
-    const left = events.flatMap(({ event }) => (event.action === "released" ? [event.order] : []));
-    return numbers.filter((number) => !book.byNumber(number)?.ids.some((one) => left.includes(inCase(one))));
-  }
-
+export function createExhibits({ reader, lookUp, binding, caseFiles, members }: ExhibitParts): Exhibits {
   async function casesOf(objects: readonly ObjectFacts[]): Promise<Case[]> {
     const ids = objects.flatMap((object) => filedIds(object, "in case"));
-    const earlier = (await Array.fromAsync(objects.filter(isWhole), ({ id }) => earlierCases(id))).flat();
-    if (ids.length + earlier.length === 0) return [];
-    const book = await caseFiles.read();
-    const cases = [
-      ...earlier.map((number) => book.byNumber(number) ?? { number, isOpen: true }),
-      ...ids.map(book.byId),
-    ];
-    const distinct = new Map(cases.map((one) => [foldCase(one.number), one]));
+    if (ids.length === 0) return [];
+    const distinct = new Map(ids.map((await caseFiles.read()).byId).map((one) => [foldCase(one.number), one]));
     return [...distinct.values()].sort((a, b) => (a.number < b.number ? -1 : 1));
   }
 
@@ -104,11 +86,8 @@ export function createExhibits({ reader, lookUp, binding, caseFiles, members, la
     const book = await caseFiles.read();
     const { ids = [] } = book.byNumber(number) ?? {};
     if (ids.length === 0 && !book.isComplete) throw new AttestryError("UNAVAILABLE_MISMATCH");
-    const earlier = new Set<string>();
-    for (const one of await labels.labelledWith(number))
-      if ((await earlierCases(one)).map(foldCase).includes(foldCase(number))) earlier.add(one);
-    const objects = await listed([...(await Array.fromAsync(ids, (id) => members.list(id))).flat(), ...earlier]);
-    return objects.filter((object) => earlier.has(object.id) || ids.some((id) => object.holds.includes(inCase(id))));
+    const objects = await listed((await Array.fromAsync(ids, (id) => members.list(id))).flat());
+    return objects.filter((object) => ids.some((id) => object.holds.includes(inCase(id))));
   }
 
   const releasesOf = async (id: string): Promise<ProvedObject[]> =>
@@ -137,7 +116,6 @@ export function createExhibits({ reader, lookUp, binding, caseFiles, members, la
     gather,
     releasesOf,
     filedIn,
-    earlierCases,
     exhibit: async (ref) => describe(await lookUp.latest(ref)),
     async exhibitsOf(number) {
       const exhibits = await Array.fromAsync(await filedIn(number), describe);

@@ -13,7 +13,7 @@ import { createKeyedLock } from "@attestry/core/lock";
 import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { openLabel, sealLabel } from "./format/label.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
-import { casePart, casePrefix, dayPart, notesPrefix, valuesOf } from "./label-parts.ts";
+import { datesOf, dayPart, notesPrefix } from "./label-parts.ts";
 import { unlessDamaged } from "./state/history.ts";
 import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
 import { isLabelStated } from "./state/stated.ts";
@@ -38,11 +38,8 @@ export interface Labels {
 export interface LabelSearch {
   /** What the object may be found by; `dates` in ISO 8601. */
   searchTerms(object: ProvedObject): Promise<Pick<ObjectLabel, "file" | "notes"> & { readonly dates: string[] }>;
-  /** The case numbers that earlier versions wrote into the object's label. */
-  labelledCases(id: string): Promise<string[]>;
-  /** The ids of the objects whose label may have that case number, or any. */
-  labelledWith(number?: string): Promise<string[]>;
-  unlabelCase(id: string, number: string): Promise<void>;
+  /** The decrypted parts of a label, by their names. @throws NOT_FOUND, POLICY_ERASED */
+  parts(id: string): Promise<object>;
   /** Notes in the label of an upload or object that it is still to be filed with its source. */
   addFiling(id: string, filing: Filing): Promise<void>;
   /** @param id default: of all objects and uploads */
@@ -126,13 +123,9 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
     async searchTerms(object) {
       const label = object.state === "whole" ? await open(object) : {};
       const notes = notesOf(label);
-      return { dates: valuesOf(label, "day"), ...(label.file && { file: label.file }), ...(notes && { notes }) };
+      return { dates: datesOf(label), ...(label.file && { file: label.file }), ...(notes && { notes }) };
     },
-    async labelledCases(id) {
-      if ((await catalogue.findLabels("case ", id)).length === 0) return [];
-      const key = await keyOf(id).catch(fallbackIf(hasCode("NOT_FOUND", "POLICY_ERASED"), undefined));
-      return key === undefined ? [] : valuesOf(await open(key), "case");
-    },
+    parts: (id) => keyOf(id).then(open),
     addFiling: async (id, filing) => addPart(await keyOf(id), "filing", filing),
     removeFiling: (id) => catalogue.removeLabel(id, "filing"),
     async filings(only) {
@@ -143,10 +136,6 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
         if (label?.filing !== undefined) found.push({ ...label.filing, id });
       }
       return found;
-    },
-    labelledWith: (number) => catalogue.findLabels(number === undefined ? "case " : casePrefix(number)),
-    async unlabelCase(id, number) {
-      await catalogue.removeLabel(id, await withKey(keys, await keyOf(id), (dataKey) => casePart(dataKey, number)));
     },
   };
 }

@@ -14,7 +14,7 @@ import { leading } from "../peers/peers.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import { openCatalogue } from "./catalogue/sql-catalogue.ts";
 import { readVaultConfig, writeRecordClass } from "./config.ts";
-import { createVault } from "./create-vault.ts";
+import { createVault, type VaultUpgrade } from "./create-vault.ts";
 import { openNamedStore } from "./named-store.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import { openObjectStore } from "./objects/open.ts";
@@ -39,6 +39,8 @@ export interface OpenVaultOptions extends VaultLocation {
   readonly loggedClasses?: () => RecordClasses;
   readonly clock?: (() => number) | undefined;
   readonly logger: Logger;
+  /** Needed unless this version made the vault. */
+  readonly upgrade?: VaultUpgrade;
 }
 
 /**
@@ -52,6 +54,7 @@ export async function openVault({
   loggedClasses = () => new Map(),
   clock,
   logger,
+  upgrade,
   ...location
 }: OpenVaultOptions): Promise<Vault> {
   const { peers } = notary;
@@ -83,15 +86,15 @@ export async function openVault({
   const saveRecordClass = (name: string, retention: Retention): Promise<void> =>
     writeRecordClass(vaultConfig, name, retention);
   await saveOwnKeys(location.folder, await readOwnKeys(location.folder)); // a key still counts once its file is gone
-  const unchecked = await createVault({
+  const options = {
     ...parts,
     saveRecordClass,
     restoredEntries: restoredEntries(location.folder.folder),
     ...(clock && { clock }),
     ...(peers && { loggedClasses }),
     ...(notary.unconfirmedSeconds && { unconfirmedSeconds: notary.unconfirmedSeconds }),
-  });
-  const vault = checkingFirst(unchecked, checkStore);
+  };
+  const vault = checkingFirst(await createVault(options, upgrade), checkStore);
   // `vault.json` is kept in step with the log, since a backup of this folder may be restored without a database.
   const saved = new Map(stored);
   peers?.onBeat(async () => {

@@ -95,10 +95,10 @@ export interface Case {
   /** As it was first typed. */
   readonly number: string;
   readonly isOpen: boolean;
-  /** The id under which its label is kept. A case that only the labels of an earlier version name has none yet. */
-  readonly id?: string;
+  /** The id under which its label is kept. */
+  readonly id: string;
   /** Whole seconds of Unix time. */
-  readonly openedAt?: number;
+  readonly openedAt: number;
 }
 
 /** A recording with its proof and sidecars, or a document. Its holds, retention and cases are those of all its parts. */
@@ -120,7 +120,7 @@ export interface Cases {
   /** Newest first. */
   cases(): Promise<Case[]>;
   /** Makes the case unless it exists, and closes or reopens it if `isOpen` is given. */
-  setCase(number: string, isOpen: boolean | undefined, actor: Actor): Promise<Case & { readonly id: string }>;
+  setCase(number: string, isOpen: boolean | undefined, actor: Actor): Promise<Case>;
   /** Files an exhibit in a case, which is made unless it exists. */
   addCase(ref: string, number: string, actor: Actor): Promise<void>;
   removeCase(ref: string, number: string, actor: Actor): Promise<void>;
@@ -165,6 +165,8 @@ export interface SweepSummary {
  * error contains content or a key.
  */
 export interface Vault extends Labels, Cases, Disposal {
+  /** Brings what is stored into today's form; undefined if nothing awaited that when the vault was opened. */
+  readonly upgrade: (() => Promise<void>) | undefined;
   recordClasses(): RecordClasses;
   /**
    * Adds a record class, or changes its retention for objects that are stored or moved there from now on; objects that

@@ -10,7 +10,7 @@ import { createNotary } from "../../src/notary/create-notary.ts";
 import type { Notary } from "../../src/notary/notary.ts";
 import type { Catalogue } from "../../src/vault/catalogue/catalogue.ts";
 import { openCatalogue } from "../../src/vault/catalogue/sql-catalogue.ts";
-import { createVault } from "../../src/vault/create-vault.ts";
+import { createVault, type VaultUpgrade } from "../../src/vault/create-vault.ts";
 import { encodeWrapped, type KeyWrapper, parseWrapped } from "../../src/vault/keys/key-wrapper.ts";
 import { openFsStore } from "../../src/vault/objects/fs-store.ts";
 import type { ObjectStore } from "../../src/vault/objects/object-store.ts";
@@ -46,6 +46,7 @@ export interface TestVault extends Vault {
 
 export interface TestVaultOptions extends Partial<Omit<VaultOptions, "clock" | "notary" | "issuer">> {
   readonly folder?: string;
+  readonly upgrade?: VaultUpgrade;
   readonly location?: VaultLocation;
   readonly clerk?: Issuer;
   readonly clock?: { now: number };
@@ -80,7 +81,7 @@ export async function openTestVault(t: TestContext, options: TestVaultOptions = 
     notary,
     issuer: (options.tellIssuer ?? ((issuer) => issuer))(await openNotaryIssuer({ notary, path, now })),
   };
-  const vault = await createVault({ ...options, ...parts, logger, clock: read });
+  const vault = await createVault({ ...options, ...parts, logger, clock: read }, options.upgrade);
   let isOpen = true;
   const close = async (): Promise<void> => {
     if (!isOpen) return;

@@ -1,6 +1,6 @@
 /**
  * The indexes that list objects by class and state, newest first. They are not part of the schema's version: a
- * catalogue gives the same answers without them, and an earlier program can use one that has them.
+ * catalogue gives the same answers without them.
  */
 import { type CatalogueDatabase, listingIndexes } from "./schema.ts";
 

@@ -59,7 +59,7 @@ export interface CatalogueTables {
   vault_object: ObjectTable;
   vault_custody: CustodyTable;
   vault_upload: UploadTable;
-  /** A catalogue may lack this table, since it is not part of the schema's version (see `sql-labels.ts`). */
+  /** Not part of the schema's version: it is created whenever a catalogue is opened for writing. */
   vault_label: { object_id: string; part: string; sealed: Uint8Array };
 }
 

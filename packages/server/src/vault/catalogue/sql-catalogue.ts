@@ -25,8 +25,7 @@ export async function openCatalogue(storage: Storage, options: CatalogueOptions 
   if (options.readOnly === true) return sqlCatalogue(tables);
   try {
     await addListingIndexes(tables);
-    // harmless: tried again; storing the first label tries again, and reports the error
-    await createLabelTable(tables).catch(() => {});
+    await createLabelTable(tables);
     if (options.freeLocks === true) await tables.db.updateTable("vault_upload").set({ lock_until: 0 }).execute();
     return sqlCatalogue(tables);
   } catch (error) {

@@ -6,7 +6,6 @@ import type { Catalogue, ObjectQuery, StoredObject } from "./catalogue.ts";
 import { missingIndexes } from "./listing-indexes.ts";
 import { toObject } from "./rows.ts";
 import type { CatalogueDatabase, CatalogueTables } from "./schema.ts";
-import { hasLabelTable } from "./sql-labels.ts";
 
 export function sqlObjects({
   db,
@@ -52,7 +51,7 @@ export function sqlObjects({
       if (recordClass !== undefined) query = query.where(column("record_class"), "=", recordClass);
       if (state !== undefined) query = query.where(column("state"), "=", state);
       if (below !== undefined) query = query.where("stored_index", "<", below);
-      for (const condition of await recordingConditions({ db, dialect }, wanted)) query = query.where(condition);
+      for (const condition of recordingConditions(wanted)) query = query.where(condition);
       return (await take(dialect, query, limit).execute()).map(toObject);
     },
   };
@@ -62,15 +61,10 @@ export function sqlObjects({
  * The conditions of a search for recordings. No index covers them, so rows are scanned, newest first, until the page is
  * full.
  */
-async function recordingConditions(
-  database: CatalogueDatabase,
-  { withoutProofs, device, labelPart, around, order, dueAt }: ObjectQuery,
-): Promise<Expression<SqlBool>[]> {
+function recordingConditions({ withoutProofs, device, labelPart, around, order, dueAt }: ObjectQuery): Expression<SqlBool>[] {
   const eb = expressionBuilder<CatalogueTables, "vault_object">();
   const isNamed = (pattern: string) => eb(eb.fn<string>("lower", ["subject"]), "like", pattern.toLowerCase());
   const labels = eb.selectFrom("vault_label").select("object_id");
-  const hasLabels = (labelPart ?? around) !== undefined && (await hasLabelTable(database));
-  const isAmong = (ids: typeof labels) => (hasLabels ? [eb("id", "in", ids)] : []);
   const conditions: Expression<SqlBool>[] = [];
   if (withoutProofs) {
     const type = eb.fn.coalesce("content_type", "id"); // replaces null, for which `<>` is never true
@@ -81,11 +75,11 @@ async function recordingConditions(
     conditions.push(eb("retain_until", "<=", dueAt), eb("retain_until", ">", eb.ref("stored_at")));
   if (device !== undefined)
     conditions.push(eb.or(["/%", "#%", "-________T______Z%"].map((rest) => isNamed(device + rest))));
-  if (labelPart !== undefined) conditions.push(eb.or(isAmong(labels.where("part", "like", `${labelPart}%`))));
+  if (labelPart !== undefined) conditions.push(eb("id", "in", labels.where("part", "like", `${labelPart}%`)));
   if (around !== undefined) {
     const named = around.days.map((day) => eb("subject", "like", `%-${day.replaceAll("-", "")}T______Z%`));
-    const dated = isAmong(labels.where("part", "in", around.labelParts));
-    conditions.push(eb.or([eb.between("stored_at", around.from, around.to), ...named, ...dated]));
+    const dated = eb("id", "in", labels.where("part", "in", around.labelParts));
+    conditions.push(eb.or([eb.between("stored_at", around.from, around.to), ...named, dated]));
   }
   return conditions;
 }

@@ -37,8 +37,8 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
   forbidCaching(app);
 
   const show = async ({ id, number, isOpen, openedAt }: Case) => {
-    const { notes } = id === undefined ? {} : await vault.label(id);
-    return { number, isOpen, ...(openedAt !== undefined && { openedAt: isoTime(openedAt) }), ...(notes && { notes }) };
+    const { notes } = await vault.label(id);
+    return { number, isOpen, openedAt: isoTime(openedAt), ...(notes && { notes }) };
   };
 
   app.get<{ Querystring: Static<typeof caseQuery> }>("/v1/cases", {

@@ -6,7 +6,6 @@ import { test } from "node:test";
 import { createVaultClient, type ObjectQuery } from "@attestry/core/client";
 import { randomContent, startVaultServer } from "../../../test-kit/http/vault.ts";
 import type { Role } from "../../access/roles.ts";
-import { casePrefix } from "../label-parts.ts";
 
 test("only the uploader labels an upload; a label is private, set once, and erased with its object", async (t) => {
   const server = await startVaultServer(t);
@@ -86,10 +85,8 @@ test("a reader finds recordings by device, day and case; no file of the notary c
     await assert.rejects(reader.find(query), { code: "MALFORMED_REQUEST" });
 
   const number = "Roe 26-0047";
-  const others = Array.from({ length: 100_000 }, (_, at) => `Doe ${at}`);
-  const alike = others.find((one) => casePrefix(one) === casePrefix(number)) as string;
   for (const id of [first, first, second]) await custodian.addCase(id, number);
-  await custodian.addCase(third, alike);
+  await custodian.addCase(third, "Doe 26-0047");
   await custodian.addCase(first, "7");
   assert.deepEqual((await reader.label(first)).cases, ["7", number]);
   assert.deepEqual(await found({ case: "roe 26/47" }), [1, 0]);

@@ -1,0 +1,38 @@
+/**
+ * Earlier versions wrote case numbers into an object's label, as parts named `case …`. Each becomes a custody event, and
+ * then its row is removed. A number counts only if it decrypts under the object's own key.
+ */
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { inCase } from "@attestry/core/internal/orders";
+import type { CaseParts } from "../../vault/cases.ts";
+import type { VaultUpgrade } from "../../vault/create-vault.ts";
+import type { Actor } from "../../vault/vault.ts";
+
+const prefix = "case ";
+const adopter: Actor = { who: "notary (upgrade)", purpose: "filed in this case by an earlier version" };
+
+export const vaultUpgrade: VaultUpgrade = {
+  findWaiting: (catalogue, id) => catalogue.findLabels(prefix, id),
+  async run(parts) {
+    for (const id of await parts.catalogue.findLabels(prefix))
+      await adopt(parts, id)
+        .catch(fallbackIf(hasCode("NOT_FOUND", "POLICY_ERASED"), undefined)) // the audit names such a label
+        .catch((err: unknown) => parts.logger.error({ err, id }, "an object's case numbers could not be upgraded"));
+  },
+};
+
+async function adopt(parts: CaseParts, id: string): Promise<void> {
+  const { catalogue, reader, lookUp, labels, caseFiles, members, steps } = parts;
+  for (const [part, value] of Object.entries(await labels.parts(id))) {
+    if (!part.startsWith(prefix)) continue;
+    const events = await reader.events(await lookUp.latest(id));
+    const file = await caseFiles.ensure(String(value), adopter);
+    // A row that somebody has put back must not undo that the object was taken out of the case.
+    const orders = file.ids.map(inCase);
+    if (!events.some(({ event }) => event.action === "released" && orders.includes(event.order))) {
+      await members.add(file.id, id);
+      await steps.place(id, inCase(file.id), adopter);
+    }
+    await catalogue.removeLabel(id, part);
+  }
+}
