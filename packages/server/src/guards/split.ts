@@ -10,7 +10,7 @@ const mostGroups = 10;
 
 /**
  * The findings of each alarm, in three lists: what stands out, everything else that is small, and each group of many like
- * changes. A report of an earlier version has no groups, and stays one alarm.
+ * changes. Findings that name no kind of change stay in one alarm.
  */
 export function splitFindings(findings: readonly Finding[]): Finding[][][] {
   const tiers = Map.groupBy(rankFindings(findings), tierOfFinding);

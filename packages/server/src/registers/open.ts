@@ -160,6 +160,7 @@ export async function openRegisters({
     profiles: openProfiles(access),
     issuer,
     earlierIssuers,
+    otherSearchKeys: upgrade?.otherSearchKeys,
     notaryParty,
     now,
     timeZone: notary.timeZone,

@@ -10,7 +10,7 @@ import type { AccessSources } from "./recorded.ts";
 
 type IssuerRow = Omit<IssuerTables["issuers"], "place">;
 
-async function listIssuers(tablesOf: TablesOf | undefined): Promise<Issuer[]> {
+export async function listIssuers(tablesOf: TablesOf | undefined): Promise<Issuer[]> {
   const tables = await tablesOf?.(issuersSchema);
   return tables === undefined ? [] : issuerStore(tables).list();
 }
@@ -19,13 +19,6 @@ async function listIssuers(tablesOf: TablesOf | undefined): Promise<Issuer[]> {
 async function readEnrolled({ history, mark }: AccessSources): Promise<Map<string, Pick<Issuer, "issuer">>> {
   return new Map<string, Pick<Issuer, "issuer">>([...(mark?.issuers ?? []), ...(await history()).expected.issuers]);
 }
-
-/** Whether an enrollment that nothing records may be an earlier version's. Once one row has a seal, all must have one. */
-const mayBeUnrecorded = once(async (sources: AccessSources) => {
-  for (const row of await listIssuers(sources.tables))
-    if (await sources.isSealed(issuerContent(row), row.seal)) return false;
-  return sources.storage.isShared || !(await sources.isWhole()) || sources.mark?.isWhole !== true;
-});
 
 export const issuers: Collection<IssuerRow, AccessSources> = {
   trust: "derived",
@@ -65,7 +58,8 @@ export const issuers: Collection<IssuerRow, AccessSources> = {
     }
     if (!(await readEnrolled(sources)).has(id)) {
       const finding = { problem: "extra", says: "has a row, but no administrator enrolled it" } as const;
-      return { is: "absent", finding, isTolerated: !isRunning && !stored?.seal && (await mayBeUnrecorded(sources)) };
+      const isTolerated = !stored?.seal && (await sources.mayBeUnrecorded?.(sources)) === true;
+      return { is: "absent", finding, isTolerated };
     }
     if (stored === undefined) return { is: "lost", at };
     if (idOf(toIssuer(stored)) !== id) return { is: "lost", row: {}, unfit: ["material"], at };

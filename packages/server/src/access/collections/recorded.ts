@@ -18,6 +18,8 @@ export interface HistorySources extends Sources {
 export interface AccessSources extends HistorySources, IssuerSources {
   /** The hashes of the certificates that entries name without their chains, in hexadecimal. */
   readonly certificates?: ReadonlySet<string>;
+  /** Whether an issuer's row without a seal or an action may await the upgrade. A running notary tolerates none. */
+  mayBeUnrecorded?(sources: AccessSources): Promise<boolean>;
 }
 
 export type RunningSources = AccessSources & { readonly seal: NonNullable<Sources["seal"]> };
@@ -40,7 +42,7 @@ export interface Recorded {
   readonly entries: ReadonlyMap<string, number>;
   /** The actions that are in no copy, and cannot be in the data folder of another notary. */
   readonly lost: ReadonlySet<number>;
-  /** The number of actions that an earlier version may have left in the data folder of another notary. */
+  /** The number of actions that may still be in the data folder of another notary. */
   readonly elsewhere: number;
   /** The number of actions signed by a key that is not in the data folder. They prove nothing. */
   readonly foreign: number;

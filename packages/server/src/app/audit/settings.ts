@@ -1,10 +1,11 @@
 /** Audits the declared collections, and the retention periods in `vault.json`, against the administrative actions. */
+import { describeUnproved, mayBeUnrecorded } from "../upgrade/access-audit.ts";
 import { setTimeout as sleep } from "node:timers/promises";
 import { actionContentType, actionSubject, type RecordedAction } from "../../access/action-event.ts";
 import { type AccessSources, readRecorded, withHistory } from "../../access/collections/recorded.ts";
 import { accessSchema } from "../../access/schema.ts";
 import { createSealCheck } from "../../keys/seal.ts";
-import type { Finding } from "../../log/audit/finding.ts";
+import { type Finding, someNames } from "../../log/audit/finding.ts";
 import { lacksIssuers } from "../../log/issuers/sql-store.ts";
 import { auditCollections } from "../../log/state/audit.ts";
 import { tablesIn } from "../../log/state/rows.ts";
@@ -53,7 +54,7 @@ async function compare(options: SettingsAuditOptions, count: number): Promise<Se
   await using opened = new AsyncDisposableStack();
   const access = currentStorage(storage, accessSchema);
   const tables = tablesIn(opened, (schema) => (schema === accessSchema ? access : storage), { readOnly: true });
-  const sources = withHistory({ ...options, tables, isSealed: createSealCheck(own.keys) });
+  const sources = withHistory({ ...options, tables, isSealed: createSealCheck(own.keys), mayBeUnrecorded });
   const findings: Finding[] = [];
   const lack = (what: string, more?: Partial<Finding>): void => {
     const message = `${what} Run attestry repair --from BACKUP.`;
@@ -72,32 +73,17 @@ async function compare(options: SettingsAuditOptions, count: number): Promise<Se
   }))
     findings.push(finding);
 
-  const { history, foreign, elsewhere } = await readRecorded(sources);
-  const { tokens, classes } = history.expected;
-  const early = [...tokens.values()].filter((one) => (!one.key || one.isAdopted) && one.revokedBy === undefined);
+  const { history, foreign } = await readRecorded(sources);
   // On a shared database, differences in vault.json are not findings: the classes in the log override the file, which
   // lags behind while its notary is stopped.
   const { recordClasses } = readVaultConfig(storage.folder.vaultConfig);
-  const written = checkClasses(recordClasses, classes, access.isShared ? [] : findings);
-  const why = storage.isShared
-    ? "a program may have, or another notary whose actions are still in its own data folder"
-    : "an earlier version did not record enrollments by programs";
+  const written = checkClasses(recordClasses, history.expected.classes, access.isShared ? [] : findings);
   const unknown = [
     foreign > 0 &&
       `Whether administrators created all tokens: ${foreign} stored actions are signed by no key of this notary. Review attestry token list.`,
-    elsewhere > 0 &&
-      `Administrative actions that are not ${access.isShared ? "in the database" : "in this data folder"}: ${elsewhere}. Another notary of this database has them in its own folder, until it starts with this version.`,
-    unrecorded.length > 0 &&
-      `Whether an administrator enrolled these issuers (${why}): ${names(unrecorded)}. Revoke the unknown ones.`,
-    early.length > 0 &&
-      `Whether these tokens still have their original secrets (an earlier version created them): ${names(early.map(({ name }) => name))}.`,
+    ...(await describeUnproved(sources, unrecorded, access.isShared)),
     written.length > 0 &&
-      `Whether these record classes are as the operator wrote them into vault.json, which no action records: ${names(written)}.`,
+      `Whether these record classes are as the operator wrote them into vault.json, which no action records: ${someNames(written)}.`,
   ];
   return { findings, unknown: unknown.filter((sentence) => sentence !== false), acts: history.actions };
-}
-
-function names(all: readonly string[]): string {
-  const most = 20;
-  return all.length <= most ? all.join(", ") : `${all.slice(0, most).join(", ")} and ${all.length - most} more`;
 }

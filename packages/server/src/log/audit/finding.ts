@@ -47,3 +47,9 @@ export interface Finding {
   /** A readable one-line description. */
   readonly message: string;
 }
+
+/** The first of many names, for a sentence. */
+export function someNames(all: readonly string[]): string {
+  const most = 20;
+  return all.length <= most ? all.join(", ") : `${all.slice(0, most).join(", ")} and ${all.length - most} more`;
+}

@@ -9,7 +9,6 @@ import { selectRows } from "../../db/sql/select.ts";
 import type { Expected } from "../../log/state/collection.ts";
 import { type Dependent, doubtful, type ItemPage, unaccounted } from "../../log/state/item-collections.ts";
 import type { ItemId } from "../../log/state/item-facts.ts";
-import { isOutlineField } from "../fields/places.ts";
 import {
   describeItem,
   fitsTag,
@@ -35,14 +34,14 @@ type Row = Secret & { register?: string; number?: number; owner?: Owner };
 const returned = { problem: "extra", says: "has a value that an order erased, which is stored again" } as const;
 
 /** Whether a stored value decrypts, matches its hash, and has the right search key. True if the key to decrypt is missing. */
-function isIntact({ secrets }: Examiner, { digest, sealed, look_up }: Secret): boolean {
+function isIntact({ secrets, earlier }: Examiner, { digest, sealed, look_up }: Secret): boolean {
   if (secrets === undefined) return true;
   try {
     const opening = secrets.unseal(digest, sealed);
     const { lookUp } = secrets.sealAs(digest, opening);
-    // Earlier versions stored outlines without a search key.
-    if (look_up === null || look_up.length === 0) return lookUp === undefined || isOutlineField(opening.field);
-    return [lookUp ?? [], secrets.lookUpsOf(opening.value)].flat().some((one) => equalBytes(one, look_up));
+    if (!look_up?.length) return lookUp === undefined || earlier?.mayLackSearchKey(opening.field) === true;
+    const isStored = (key: Uint8Array | undefined): boolean => key !== undefined && equalBytes(key, look_up);
+    return isStored(lookUp) || earlier?.otherSearchKeys(opening.value, secrets).some(isStored) === true;
   } catch {
     return false; // harmless: probe
   }

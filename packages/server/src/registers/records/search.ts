@@ -74,12 +74,13 @@ async function findByValue(
   { limit, mostValues, withHolders = false }: Reach,
 ): Promise<RecordState[]> {
   const secrets = await context.secrets();
-  const lookUps = texts.flatMap((text) => secrets.lookUpsOf(text));
+  const keysOf = (text: string) => [secrets.lookUpOf(text), ...(context.otherSearchKeys?.(text, secrets) ?? [])];
+  const lookUps = texts.flatMap(keysOf);
   const suggestion = await context.reader.suggest(register, lookUps, mostValues, withHolders ? limit : 0);
   const [{ hashes }, numbers] = [suggestion, [...suggestion.numbers.atLeast]];
   const suggested = (record: RecordState): Hash[] => hashesOf(record).filter((hash) => hashes.has(hash));
   const isWanted = (value: string): boolean =>
-    secrets.lookUpsOf(value).some((own) => lookUps.some((one) => equalBytes(one, own)));
+    keysOf(value).some((own) => lookUps.some((one) => equalBytes(one, own)));
   const found: RecordState[] = [];
   while (numbers.length > 0 && found.length < limit) {
     const records = await context.reader.readIntact(register, numbers.splice(0, limit));

@@ -55,8 +55,6 @@ export interface Sealer {
   unseal(digest: Uint8Array, sealed: Uint8Array, location: string): Opening;
   /** The search key of a name or place, independent of case, accents and punctuation. */
   lookUpOf(name: string): Uint8Array;
-  /** The name's current search key (`lookUpOf`), and those that earlier versions stored for it. */
-  lookUpsOf(name: string): readonly Uint8Array[];
   /** The search key of the outlines in a square of the index map. */
   lookUpOfCell(cell: string): Uint8Array;
   /** Encrypts the files of the search index. */
@@ -66,6 +64,9 @@ export interface Sealer {
   /** The id of a stored document's message. A document always gets the same one, and it looks random. */
   messageIdOf(document: string): Hash;
 }
+
+/** Search keys, other than the one that it would get now, under which a name may be stored. */
+export type OtherSearchKeys = (name: string, sealer: Pick<Sealer, "lookUpOfCell">) => Uint8Array[];
 
 /** Derives a 32-byte key for one purpose from the registers' key. */
 export function deriveKey(dataKey: Uint8Array, use: string): Uint8Array {
@@ -108,7 +109,6 @@ export function createSealer(dataKey: Uint8Array): Sealer {
     sealAs,
     unseal: (digest, sealed, location) => openSealed(sealing, digest, sealed, location),
     lookUpOf,
-    lookUpsOf: (name) => [lookUpOf(name), keyed(plainName(name))],
     lookUpOfCell: keyed,
     indexKey: createSecretKey(deriveKey(dataKey, "register index")),
     decoyOf: (item) => createHmac("sha256", deriveKey(dataKey, "register decoys")).update(item).digest("hex"),

@@ -1,4 +1,5 @@
 /** The context of all register operations. A read needs no transaction; a write does. */
+import type { OtherSearchKeys } from "../secrets/sealer.ts";
 import { AttestryError } from "@attestry/core";
 import { isForOthers, type Party, parcelsIn, recordsOf, type Step } from "@attestry/core/register";
 import type { EarlierIssuer } from "../../access/hand-over.ts";
@@ -24,6 +25,7 @@ export interface ReadContext {
   /** The remaining storage quota of strangers (people with no office and no right in the record). */
   readonly allowance: Allowance;
   readonly issuer: NotaryIssuer;
+  readonly otherSearchKeys?: OtherSearchKeys | undefined;
   /** The notary's earlier signing keys, each with the index of the log entry that replaced it. */
   readonly earlierIssuers: readonly EarlierIssuer[];
   /** The notary as a party. It holds the office that rule files call "keeper". */

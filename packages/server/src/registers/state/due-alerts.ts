@@ -38,7 +38,7 @@ export function sentContent(follow: string, { register, application, state }: Al
 
 /** Whether the row is a queued alert, or one that the notary has sealed as sent. */
 export async function isQueuedOrSent(
-  { follow, sent_at = 0, seal = "" }: RegisterTables["deliveries"], // earlier versions lack the two columns
+  { follow, sent_at, seal }: RegisterTables["deliveries"],
   event: AlertEvent,
   isSealed: IsSealed,
 ): Promise<boolean> {

@@ -1,5 +1,6 @@
 /** Start-up of the registers: finishes what a crash interrupted, and lets an upgrade bring them into today's form. */
 
+import type { OtherSearchKeys } from "../secrets/sealer.ts";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
@@ -27,6 +28,7 @@ export interface RegistersUpgrade {
   run(state: RegisterState, parts: StartParts): Promise<void>;
   /** For the audit, which may come before the upgrade. Changes nothing. */
   inspect(store: RegisterStore, own: OwnState, rules: RuleFiles): Promise<EarlierForms>;
+  readonly otherSearchKeys: OtherSearchKeys;
   /** For the repair: finishes what lost data had kept the upgrade from. Resolves to whether there was anything. */
   complete(found: Damage, stateFacts: StateFacts): Promise<boolean>;
 }
@@ -46,6 +48,9 @@ export interface EarlierForms {
   /** Whether the log has no facts about the registers yet. */
   readonly lacksFacts: boolean;
   readonly isSealed: IsSealed;
+  readonly otherSearchKeys: OtherSearchKeys;
+  /** Whether a searchable field's value may be stored without its search key. */
+  mayLackSearchKey(field: string): boolean;
   /** Whether an earlier version wrote the row, and the upgrade will take it over. */
   has(table: string, row: AnyRow, prover: Prover): Promise<boolean>;
 }

@@ -33,7 +33,7 @@ export async function readSecrets(
 }
 
 /**
- * The hashes that stand for a name, by any of its forms (`Secrets.lookUpsOf`).
+ * The hashes of the values that have one of these search keys (`Secrets.lookUpOf`).
  * @param most the most hashes to return; if more match, an arbitrary subset is returned
  */
 export async function findSecrets(

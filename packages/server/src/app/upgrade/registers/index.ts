@@ -1,5 +1,6 @@
 /** Brings the registers of any released version into today's form, at each start. */
 
+import { mayLackSearchKey, otherSearchKeys } from "./search-keys.ts";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterState } from "../../../registers/state/open.ts";
 import { createProver } from "../../../registers/state/prover.ts";
@@ -31,9 +32,12 @@ export const registersUpgrade: RegistersUpgrade = {
     await attempt((tx) => logSubscriptions({ ...sources, prover }, tx));
   },
   complete: stateDerived,
+  otherSearchKeys,
   inspect: async (store, state, rules) => ({
     lacksFacts: await needsAdoption(state, rules),
     isSealed: createEarlierSealCheck(state.keys),
+    otherSearchKeys,
+    mayLackSearchKey,
     async has(table, row, prover) {
       if (table === "extracts") return isOutdatedExtract(state, row);
       if (!["follows", "followed", "deliveries"].includes(table)) return false;
