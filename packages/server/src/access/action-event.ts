@@ -2,6 +2,7 @@
  * The event of an administrative action (docs/format/administration.md): deterministic CBOR (RFC 8949 §4.2.1), whose hash is in
  * the log.
  */
+import { v } from "@attestry/core/internal/schema";
 import { randomBytes } from "node:crypto";
 import { AttestryError, type CborMap, type CborValue, decodeCbor, encodeCbor } from "@attestry/core";
 import { encodeCounts, type MarkCounts, parseCounts } from "./notary-mark.ts";
@@ -102,25 +103,23 @@ export function encodeAction({ action, who, time, facts, details, kept }: NewAct
   );
 }
 
+const told = v.pipe(
+  v.instance(Map),
+  v.transform((map): Facts => Object.fromEntries(map)),
+);
+const members = v.object({
+  action: v.string(),
+  who: v.string(),
+  time: v.number(),
+  facts: told,
+  details: v.nullish(told, () => new Map()),
+});
+
 /** @throws FATAL_CORRUPT */
 export function parseAction({ sequence, event, entryIndex }: Action): RecordedAction {
   const map = decodeCbor(event, { code: "FATAL_CORRUPT" }) as CborMap;
-  const action = map.get("action");
-  const who = map.get("who");
-  const time = map.get("time");
-  const facts = map.get("facts");
-  const details = map.get("details") ?? new Map();
-  if (
-    typeof action !== "string" ||
-    typeof who !== "string" ||
-    typeof time !== "number" ||
-    !(facts instanceof Map) ||
-    !(details instanceof Map) ||
-    entryIndex === undefined
-  ) {
-    throw new AttestryError("FATAL_CORRUPT", "A recorded action is damaged.");
-  }
+  const { success, output } = v.safeParse(members, Object.fromEntries(map));
+  if (!success || entryIndex === undefined) throw new AttestryError("FATAL_CORRUPT", "A recorded action is damaged.");
   const kept = map.has("kept") ? parseCounts(map.get("kept")) : undefined;
-  const told = { facts: Object.fromEntries(facts), details: Object.fromEntries(details), kept };
-  return { sequence, entryIndex, event, action, who, time, ...told };
+  return { sequence, entryIndex, event, ...output, kept };
 }

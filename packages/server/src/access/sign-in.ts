@@ -3,6 +3,8 @@
  * progress is not stored: the browser carries it, signed by the notary, so any notary of the log can finish it. It
  * works once, in the same browser, within ten minutes.
  */
+import { v } from "@attestry/core/internal/schema";
+import { jsonIfValid } from "../system/stored-json.ts";
 import { AttestryError } from "@attestry/core";
 import type { Links } from "./links.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
@@ -41,14 +43,15 @@ export interface SignIn {
 }
 
 /** The content of the parameter `state`. The provider sees it, so it has no secret. */
-interface PendingSignIn {
-  readonly id: string;
-  readonly provider: string;
+const pendingSignIn = v.object({
+  id: v.string(),
+  provider: v.string(),
   /** The hash of the browser's secret. */
-  readonly browser: string;
-  readonly returnTo: string;
-  readonly until: number;
-}
+  browser: v.string(),
+  returnTo: v.string(),
+  until: v.number(),
+});
+type PendingSignIn = v.InferOutput<typeof pendingSignIn>;
 
 export interface SignInParts {
   readonly providers: readonly Provider[];
@@ -74,8 +77,8 @@ export function createSignIn({ providers, links, issuer, now }: SignInParts): Si
   async function take(state: string): Promise<PendingSignIn | undefined> {
     const [text = "", seal, ...more] = state.split(".");
     if (more.length > 0 || !(await issuer.isSealed(["sign-in", text], seal))) return undefined;
-    const way = JSON.parse(Buffer.from(text, "base64url").toString()) as PendingSignIn;
-    if (now() >= way.until || finished.has(way.id)) return undefined;
+    const way = jsonIfValid(Buffer.from(text, "base64url").toString(), pendingSignIn);
+    if (way === undefined || now() >= way.until || finished.has(way.id)) return undefined;
     if (finished.add(way.id).size > mostRemembered) finished.delete(finished.values().next().value as string);
     return way;
   }

@@ -2,6 +2,8 @@
  * Runs ffmpeg and ffprobe on media that nobody vouches for. They read it from a pipe, with a named demuxer, and may use
  * no other protocol: so it can name no address and no file, and no plain text reaches the disk.
  */
+import { type Schema, v } from "@attestry/core/internal/schema";
+import { parseStored } from "../system/stored-json.ts";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import type { Readable, Writable } from "node:stream";
@@ -143,10 +145,19 @@ export interface Probed {
   readonly side_data_list?: readonly { readonly displaymatrix?: string }[];
 }
 
+const [text, count] = [v.exactOptional(v.string()), v.exactOptional(v.number())];
+const probed: Schema<Probed> = v.object({
+  ...{ codec_type: v.optional(v.string(), "unknown"), codec_name: text, start_time: text },
+  ...{ width: count, height: count, pix_fmt: text, sample_aspect_ratio: text },
+  ...{ color_space: text, color_transfer: text, color_primaries: text },
+  ...{ sample_rate: text, channels: count },
+  side_data_list: v.exactOptional(v.array(v.object({ displaymatrix: text }))),
+});
+
 /** The input's tracks, in order. @throws as `ffmpeg` */
 export async function probeTracks(input: Input, signal?: AbortSignal): Promise<readonly Probed[]> {
   const json = await buffer(ffmpeg({ input, after: ["-show_streams", "-of", "json"], signal }, "ffprobe"));
-  return (JSON.parse(json.toString()) as { readonly streams: readonly Probed[] }).streams;
+  return parseStored(json.toString(), v.object({ streams: v.array(probed) }), "The answer of ffprobe").streams;
 }
 
 /** Regroups bytes into blocks of that length, each in memory of its own. The last may be shorter. */

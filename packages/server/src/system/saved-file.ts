@@ -1,8 +1,9 @@
 /** Saves an in-memory value to a small JSON file, and reads it back. */
 
+import { jsonIfValid } from "./stored-json.ts";
 import { readFileSync } from "node:fs";
 import { isMissing } from "@attestry/core/internal/fallback";
-import { type Schema, v } from "@attestry/core/internal/schema";
+import type { Schema } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import { replacePrivateFile } from "./private-file.ts";
@@ -10,9 +11,9 @@ import { replacePrivateFile } from "./private-file.ts";
 /** Undefined when the file is missing, or not JSON of this schema. @throws if it cannot be read */
 export function readSaved<T>(path: string, schema: Schema<T>): T | undefined {
   try {
-    return v.parse(schema, JSON.parse(readFileSync(path, "utf8")));
+    return jsonIfValid(readFileSync(path, "utf8"), schema);
   } catch (error) {
-    if (isMissing(error) || error instanceof SyntaxError || v.isValiError(error)) return undefined;
+    if (isMissing(error)) return undefined;
     throw error;
   }
 }

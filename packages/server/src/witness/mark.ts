@@ -4,6 +4,8 @@
  * mark is up to a second behind.
  */
 
+import { v } from "@attestry/core/internal/schema";
+import { parseStored } from "../system/stored-json.ts";
 import { join } from "node:path";
 import { AttestryError, type KeyHistory, keysFingerprint, type PublicKey, type Signer } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
@@ -41,6 +43,8 @@ export const unmarked: LogMark = { size: 0, keys: [""] };
 
 export const fingerprintOf = (history: KeyHistory | undefined): string => (history ? keysFingerprint(history) : "");
 
+const logMarks = v.array(v.tuple([v.string(), v.object({ size: v.number(), keys: v.array(v.string()) })]));
+
 /** The marks by log origin; undefined if there is no file. @throws FATAL_CORRUPT */
 export async function readWitnessMark(
   folder: string,
@@ -50,7 +54,7 @@ export async function readWitnessMark(
   const path = join(folder, markName);
   try {
     const text = await readMark({ path, keys: [key], earlier });
-    return text === undefined ? undefined : new Map(JSON.parse(text));
+    return text === undefined ? undefined : new Map(parseStored(text, logMarks, path));
   } catch (cause) {
     const message = `${path} cannot be read, or is not signed by the witness. Delete it if witness.db is the newest.`;
     throw new AttestryError("FATAL_CORRUPT", message, { cause });

@@ -1,5 +1,7 @@
 /** The witness's state: the latest checkpoint that it cosigned of each log. One SQLite file, every write synced. */
 
+import { type Schema, v } from "@attestry/core/internal/schema";
+import { parseStored } from "../system/stored-json.ts";
 import type { KeyHistory } from "@attestry/core";
 import { equalBytes } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
@@ -29,6 +31,18 @@ export interface WitnessState {
   putKeys(history: KeyHistory): Promise<void>;
   close(): Promise<void>;
 }
+
+const generation = v.object({
+  verifierKeys: v.array(v.string()),
+  receiptKey: v.string(),
+  lastSize: v.optional(v.number()),
+  stolenSince: v.optional(v.string()),
+});
+const keyHistory: Schema<KeyHistory> = v.object({
+  ...generation.entries,
+  origin: v.string(),
+  earlierKeys: v.optional(v.array(generation)),
+});
 
 /**
  * Opens the file, or creates it.
@@ -62,7 +76,7 @@ export async function openWitnessState(path: string): Promise<WitnessState> {
 
     readKeys(origin) {
       const history = keys.get(origin);
-      return history === undefined ? undefined : (JSON.parse(history) as KeyHistory);
+      return history === undefined ? undefined : parseStored(history, keyHistory, `The key history of ${origin}`);
     },
 
     async putKeys(given) {

@@ -4,6 +4,8 @@
  * administrative actions stay valid.
  */
 
+import { v } from "@attestry/core/internal/schema";
+import { parseStored } from "../../system/stored-json.ts";
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -94,8 +96,10 @@ export async function beginSuccessor(
 function createArchive(data: string, predecessor: string, origin: string): string {
   const all = join(data, "predecessors");
   const earlier = existsSync(all) ? readdirSync(all).filter((name) => /^\d+$/.test(name)) : [];
-  const originOf = (name: string): unknown =>
-    JSON.parse(readFileSync(join(all, name, announcementName), "utf8")).predecessor;
+  const originOf = (name: string): string => {
+    const path = join(all, name, announcementName);
+    return parseStored(readFileSync(path, "utf8"), v.object({ predecessor: v.string() }), path).predecessor;
+  };
   if ([predecessor, ...earlier.map(originOf)].includes(origin))
     throw new AttestryError("USAGE", `The log has already used the origin ${origin}. A successor needs a new one.`);
   const archive = join(all, String(Math.max(0, ...earlier.map(Number)) + 1));

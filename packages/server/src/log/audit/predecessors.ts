@@ -2,6 +2,8 @@
  * Audits the folder `predecessors/`: the log has the hash of each `succession.json`, and each `succession.json` has the
  * hash of the `heads.db` beside it.
  */
+import { v } from "@attestry/core/internal/schema";
+import { parseStored } from "../../system/stored-json.ts";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -18,6 +20,8 @@ export interface PredecessorsOptions {
   /** Whether several notaries share the log. If so, only one of them needs to have the predecessors' files. */
   readonly isShared: boolean;
 }
+
+const succession = v.object({ headsHash: v.optional(v.string()) });
 
 /** @returns what was not checked, as sentences */
 export async function* auditPredecessors(options: PredecessorsOptions): AsyncGenerator<Finding, string[]> {
@@ -37,7 +41,7 @@ export async function* auditPredecessors(options: PredecessorsOptions): AsyncGen
       yield finding(announcement);
       continue;
     }
-    const { headsHash }: { headsHash?: string } = JSON.parse(content.toString());
+    const { headsHash } = parseStored(content.toString(), succession, announcement);
     if (headsHash === undefined) limits.push(`${heads}: the version that wrote it recorded no hash of it.`);
     // harmless: reported
     else if (headsHash !== (await hashHeads(join(data, heads)).catch(() => undefined))) yield finding(heads);

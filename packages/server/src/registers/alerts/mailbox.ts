@@ -2,6 +2,8 @@
  * Encrypts subscribers' mail addresses, which are personal data, both in storage and in confirmation links. It uses
  * AES-256-GCM with a key derived from the registers' key.
  */
+import { type Schema, v } from "@attestry/core/internal/schema";
+import { jsonIfValid } from "../../system/stored-json.ts";
 import { createCipheriv, createDecipheriv, createHash, hkdfSync, randomBytes } from "node:crypto";
 import type { Party } from "@attestry/core/register";
 import type { CertificateLanguage } from "../../documents/words.ts";
@@ -21,6 +23,16 @@ export interface Mailbox {
   /** When the subscriber asked: seconds of Unix time. */
   readonly askedAt: number;
 }
+
+const form: Schema<Mailbox> = v.object({
+  address: v.string(),
+  language: v.picklist(["en", "es"]),
+  token: v.string(),
+  parties: v.array(v.string()),
+  record: v.optional(v.object({ register: v.string(), number: v.string() })),
+  name: v.optional(v.object({ register: v.string(), text: v.string() })),
+  askedAt: v.number(),
+});
 
 const scheme = "mail:";
 
@@ -54,9 +66,7 @@ export async function openMailbox(secrets: Secrets, id: string, sealed: string):
   try {
     const decipher = createDecipheriv("aes-256-gcm", key, bytes.subarray(0, 12), { authTagLength: 16 });
     decipher.setAuthTag(bytes.subarray(-16));
-    return JSON.parse(
-      Buffer.concat([decipher.update(bytes.subarray(12, -16)), decipher.final()]).toString(),
-    ) as Mailbox;
+    return jsonIfValid(Buffer.concat([decipher.update(bytes.subarray(12, -16)), decipher.final()]).toString(), form);
   } catch {
     return undefined; // harmless: probe
   }

@@ -1,6 +1,8 @@
 /**
  * Replays records' steps and compares the results with the stored records, a range of records at a time, on any thread.
  */
+import { v } from "@attestry/core/internal/schema";
+import { jsonIfValid } from "../../system/stored-json.ts";
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
 import { createReplay, parseRules, type Rules } from "@attestry/core/register";
@@ -129,18 +131,10 @@ async function checkRecord(
   const derived = replay.records.get(of.number);
   if (derived === undefined) return { problem: "extra", message: `${name} has no steps that opened it. ${cure}` };
   const text = JSON.stringify(derived);
-  if (stored !== text && !isDeepStrictEqual(parseStored(stored), JSON.parse(text)))
+  if (stored !== text && !isDeepStrictEqual(jsonIfValid(stored, v.unknown()), JSON.parse(text)))
     return {
       problem: "changed",
       message: `${name} was edited: its steps come to something else. ${cure}`,
     };
   return undefined;
-}
-
-function parseStored(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined; // harmless: probe
-  }
 }

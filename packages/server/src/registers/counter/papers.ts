@@ -1,4 +1,6 @@
 /** What goes back over the counter: the stamped instrument, a certified copy, a receipt, the notice of a rejection. */
+import { type Schema, v } from "@attestry/core/internal/schema";
+import { parseStored } from "../../system/stored-json.ts";
 import { AttestryError, sealPdf } from "@attestry/core";
 import type { HiddenArea } from "@attestry/core/client";
 import {
@@ -88,15 +90,23 @@ export async function makeSpecimen(
   return press.run("stamp", await makeSlip(facts), endorsementOf(facts, 3, [words[language].specimen]), []);
 }
 
+const [text, figure] = [v.string(), v.number()];
+const hiddenAreas = v.array(v.object({ page: figure, left: figure, top: figure, width: figure, height: figure }));
+const billForm: Schema<Bill> = v.object({
+  currency: text,
+  lines: v.array(v.object({ label: v.object({ en: text, es: v.optional(text) }), count: figure, amount: figure })),
+  total: figure,
+});
+
 /** A value that was erased must not uncover anything, so only the two public states give a copy. */
 function hiddenAreasOf({ number, values: { copy, "counter-hidden": hidden } }: PaperOrder): HiddenArea[] {
   if (copy === "whole") return [];
-  if (copy === "redacted" && hidden !== undefined) return JSON.parse(hidden) as HiddenArea[];
+  if (copy === "redacted" && hidden !== undefined) return parseStored(hidden, hiddenAreas, `The redaction of ${number}`);
   throw new AttestryError("POLICY_FORBIDDEN", `The image of ${number} is not public. Ask the office for a copy.`);
 }
 
 const billOf = ({ values: { "counter-bill": bill } }: PaperFacts): Bill | undefined =>
-  bill === undefined ? undefined : JSON.parse(bill);
+  bill === undefined ? undefined : parseStored(bill, billForm, "The stored bill");
 
 function receivedAt({ values: { recorded }, language, context: { timeZone } }: PaperFacts): string | undefined {
   return recorded && spellTime(Date.parse(recorded) / 1000, { language, timeZone });

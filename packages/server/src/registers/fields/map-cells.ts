@@ -3,6 +3,8 @@
  * outline is indexed under the square that contains its center, in the finest grid whose squares are large enough for
  * it. That square is the search key of the outline's stored value.
  */
+import { anyObject, v } from "@attestry/core/internal/schema";
+import { jsonIfValid } from "../../system/stored-json.ts";
 import { measureJson } from "../../system/json-shape.ts";
 import { maxOutlineDepth } from "./places.ts";
 
@@ -26,24 +28,27 @@ const metersPerDegree = 111_320;
  */
 const mostCells = 200;
 
+const anyGeometry = v.pipe(
+  anyObject,
+  v.check((members) => "coordinates" in members),
+);
+const rings = v.array(v.array(v.tuple([v.number(), v.number()])));
+const area = v.variant("type", [
+  v.object({ type: v.literal("Polygon"), coordinates: rings }),
+  v.object({ type: v.literal("MultiPolygon"), coordinates: v.array(rings) }),
+]);
+
 /** A GeoJSON geometry (RFC 7946); undefined for other text. */
 export function parseOutline(text: string | undefined): object | undefined {
   if (text === undefined || measureJson(text).depth > maxOutlineDepth) return undefined;
-  try {
-    const geometry: unknown = JSON.parse(text);
-    return typeof geometry === "object" && geometry !== null && "coordinates" in geometry ? geometry : undefined;
-  } catch {
-    return undefined; // harmless: probe; an imported outline may be a description in words
-  }
+  return jsonIfValid(text, anyGeometry); // an imported outline may be a description in words
 }
 
 /** Undefined unless the geometry is an area. */
-export function boxOf(geometry: object | undefined): Box | undefined {
-  const { type, coordinates } = (geometry ?? {}) as { readonly type?: unknown; readonly coordinates?: unknown };
-  if ((type !== "Polygon" && type !== "MultiPolygon") || !Array.isArray(coordinates)) return undefined;
+export function boxOf(geometry: unknown): Box | undefined {
+  if (!v.is(area, geometry)) return undefined;
   let [west, south, east, north] = [Infinity, Infinity, -Infinity, -Infinity];
-  for (const point of coordinates.flat(type === "Polygon" ? 1 : 2)) {
-    if (!Array.isArray(point) || typeof point[0] !== "number" || typeof point[1] !== "number") return undefined;
+  for (const point of geometry.type === "Polygon" ? geometry.coordinates.flat() : geometry.coordinates.flat(2)) {
     west = Math.min(west, point[0]);
     east = Math.max(east, point[0]);
     south = Math.min(south, point[1]);

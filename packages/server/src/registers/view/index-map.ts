@@ -18,7 +18,7 @@ export async function findNeighbours(
   record: RecordState,
 ): Promise<Shown<MappedRecord>[] | undefined> {
   const own = await view.mapped(record);
-  const box = boxOf(own?.outline as object | undefined);
+  const box = boxOf(own?.outline);
   if (box === undefined) return own && [];
   const around = surroundingsOf(box);
   const { atLeast: candidates } = await reader.findOutlines(record.register, cellsIn(around));
@@ -26,7 +26,7 @@ export async function findNeighbours(
   const mapped = await Promise.all(others.map((other) => view.mapped(other).catch(skipMismatch(undefined))));
   const { held } = view.rules;
   const near = mapped.flatMap((one) => {
-    const its = boxOf(one?.outline as object | undefined);
+    const its = boxOf(one?.outline);
     if (one === undefined || its === undefined || !meet(its, around)) return [];
     if (held.length > 0 && one.state !== "undisclosed" && !held.includes(one.state)) return [];
     const gaps = [its.west - box.east, box.west - its.east, its.south - box.north, box.south - its.north];

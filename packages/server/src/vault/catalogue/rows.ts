@@ -2,6 +2,8 @@
  * Converts rows of the catalogue's tables to values and back, strictly: a row that this program never writes is
  * FATAL_CORRUPT.
  */
+import { v } from "@attestry/core/internal/schema";
+import { jsonIfValid } from "../../system/stored-json.ts";
 import { Buffer } from "node:buffer";
 import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
 import type { Content, CustodyRow, ObjectFacts, StoredObject, Tail, UploadRow } from "./catalogue.ts";
@@ -35,13 +37,11 @@ function toHash(value: unknown): Uint8Array {
   throw new AttestryError("FATAL_CORRUPT", "The vault's catalogue has an invalid hash.");
 }
 
+const orders = v.array(v.string());
+
 function toHolds(value: unknown): string[] {
-  try {
-    const holds: unknown = JSON.parse(String(value));
-    if (Array.isArray(holds) && holds.every((hold) => typeof hold === "string")) return holds;
-  } catch {
-    // harmless: reported; falls through to the error below.
-  }
+  const holds = jsonIfValid(String(value), orders);
+  if (holds !== undefined) return holds;
   throw new AttestryError("FATAL_CORRUPT", "The vault's catalogue has an invalid list of holds.");
 }
 
