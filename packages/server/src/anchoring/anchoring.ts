@@ -3,6 +3,7 @@
  * supplies the anchors for proof files. Each ledger and authority has its own schedule and runs in the background:
  * registration never waits for one, nor does one wait for another.
  */
+import { within } from "../system/within.ts";
 import { isAttestryError, type KeyChange } from "@attestry/core";
 import { pause } from "@attestry/core/retry";
 import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
@@ -170,10 +171,8 @@ function anchorWith(store: AnchorStore, earlier: readonly string[], options: Anc
 
     async close(): Promise<void> {
       stopping.abort();
-      const waited = new AbortController();
       // Does not wait for slow nodes: what was sent is in the store, and the next start continues from there.
-      await Promise.race([Promise.all(running), pause(closeTimeout, { signal: waited.signal })]);
-      waited.abort();
+      await within(closeTimeout, Promise.all(running));
       await store.close();
     },
   };

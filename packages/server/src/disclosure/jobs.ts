@@ -1,4 +1,5 @@
 /** Making a package takes as long as reading its exhibits. The client repeats its request, and is told how far it is. */
+import { within } from "../system/within.ts";
 import { AttestryError } from "@attestry/core";
 import type { Progress } from "./package/examine.ts";
 
@@ -37,10 +38,8 @@ export function createJobs(): Jobs {
     has: (id) => jobs.has(id),
     async follow(id, work) {
       const { progress, done } = jobs.get(id) ?? start(id, work);
-      const late = Promise.withResolvers<Progress>();
-      using _timer = setTimeout(() => late.resolve(progress), patience);
       try {
-        return await Promise.race([done.then(() => undefined), late.promise]);
+        return await within(patience, done.then(() => undefined), () => progress);
       } catch (error) {
         jobs.delete(id);
         throw error;

@@ -2,6 +2,7 @@
  * Tells load balancers whether a statement would be registered now. This is tested with a write, because an idle notary
  * has no recent batch to judge by, and an unreachable database sends no notice.
  */
+import { within } from "../system/within.ts";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Sequencer } from "./sequencer.ts";
 
@@ -33,16 +34,9 @@ export function createReadiness(sequencer: Pick<Sequencer, "trouble" | "tryWrite
     if (sequencer.trouble !== undefined) throw withReason(sequencer.trouble);
     trial ??= start();
     const { since, outcome } = trial;
-    const timeout = Promise.withResolvers<never>();
-    const left = Math.max(0, since + patience - performance.now());
-    const timer = setTimeout(() => timeout.reject(silent()), left);
-    try {
-      await Promise.race([outcome, timeout.promise]);
-    } catch (error) {
+    await within(since + patience - performance.now(), outcome, () => Promise.reject(silent())).catch((error) => {
       throw withReason(error);
-    } finally {
-      clearTimeout(timer);
-    }
+    });
   };
 }
 

@@ -5,6 +5,7 @@
  * leader for a long time: work that runs under a duty must tolerate that.
  */
 
+import { within } from "../system/within.ts";
 import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
 import { every, type Schedule } from "@attestry/core/internal/every";
@@ -237,11 +238,8 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
       void beating.stop();
       void vacancy.stop();
       const last = Promise.all(tasks.map((task) => task.stop())).then(() => lock.run(() => own && write(own.rank)));
-      const late = Promise.withResolvers<void>();
-      const timer = setTimeout(late.resolve, longestLeaving);
       // harmless: awaited elsewhere; if it fails, the lease ends by itself
-      await Promise.race([last.catch(() => {}), late.promise]);
-      clearTimeout(timer);
+      await within(longestLeaving, last).catch(() => {});
     },
   };
 }

@@ -2,8 +2,8 @@
  * Finds the entries that a restored copy lacks, by asking the sources that have seen the log: the backup, witnesses,
  * ledgers, and clients' proofs.
  */
+import { within } from "../../system/within.ts";
 import { existsSync, readFileSync } from "node:fs";
-import { setTimeout as sleep } from "node:timers/promises";
 import { decodeHex, encodeUtf8, equalBytes, parseCheckpoint, parseNote } from "@attestry/core";
 import type { LedgerConfig } from "../../anchoring/ledger-config.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
@@ -110,8 +110,7 @@ function askLedger({ verifier: { origin, receiptKey } }: StoredLog, config: Ledg
       await opened.close?.();
     }
   };
-  const silent = sleep(patience, 0, { ref: false }).then(() => Promise.reject(new Error("It does not answer.")));
-  return Promise.race([ask(), silent]);
+  return within(patience, ask(), () => Promise.reject(new Error("It does not answer.")));
 }
 
 function isSignedBy({ verifier }: StoredLog, note: Uint8Array): boolean {

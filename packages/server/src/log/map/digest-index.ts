@@ -3,6 +3,7 @@
  * or which entry was its first, so it must not depend on the database's look-up rows. Instead, this index is built from
  * proved entries.
  */
+import { within } from "../../system/within.ts";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, concatBytes, type Signer } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
@@ -118,15 +119,9 @@ export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex 
   }
 
   async function awaitSize(wanted: number): Promise<void> {
-    if (size >= wanted) return;
-    const late = Promise.withResolvers<never>();
     const message = "The notary is still building its index of files. Try again in a minute.";
-    const timer = setTimeout(() => late.reject(new AttestryError("UNAVAILABLE_STORAGE", message)), patience);
-    try {
-      while (size < wanted) await Promise.race([catchUp(), late.promise]);
-    } finally {
-      clearTimeout(timer);
-    }
+    const late = () => Promise.reject(new AttestryError("UNAVAILABLE_STORAGE", message));
+    for (const end = performance.now() + patience; size < wanted; ) await within(end - performance.now(), catchUp(), late);
   }
 
   /** Drops the damaged block and all later ones. */

@@ -3,7 +3,7 @@
  * the log's key sign the step, and it is sent to the ledger. A step is registered once it is final there. No other
  * progress is stored, so after a crash at any point the same queries resume the work, and nothing is done twice.
  */
-import { setTimeout as sleep } from "node:timers/promises";
+import { waitFor } from "@attestry/core/internal/every";
 import { encodeHex, sha256 } from "@attestry/core";
 import {
   type Approval,
@@ -195,8 +195,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
     isOvertaken: (register, application) => overtaken.has(`${register} ${application}`),
     isBusy: (register) => waking > 0 || queue.has(register),
     async idle(longest) {
-      const end = Date.now() + longest;
-      while ((waking > 0 || queue.isSending()) && Date.now() < end) await sleep(20, undefined, { ref: false });
+      await waitFor(async () => waking === 0 && !queue.isSending(), longest, 20);
     },
     close: queue.close,
   };

@@ -5,6 +5,7 @@
  * is stored, so an interrupted change resumes.
  */
 
+import { waitFor } from "@attestry/core/internal/every";
 import { isAttestryError } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
 import { isSameAddress, newVersion, parseRules, type Rules } from "@attestry/core/register";
@@ -96,8 +97,7 @@ async function awaitStepsInFlight(
     if (isAttestryError(error) && error.data["reason"] === "other-rules") return;
     throw error;
   }
-  const end = Date.now() + longestPause;
-  while (context.ledgers.isBusy(register) && Date.now() < end && !signal.aborted) await pause(50);
+  await waitFor(async () => !context.ledgers.isBusy(register) || signal.aborted, longestPause, 50);
 }
 
 /**
