@@ -2,7 +2,8 @@
  * `@attestry/server/join`: the file with which a further notary joins a shared database (docs/several-notaries.md). It
  * has the keys and settings of a data folder, encrypted with AES-256-GCM under a key that the passphrase unlocks.
  */
-import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
+import { decrypt, encrypt } from "../keys/gcm.ts";
+import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -27,7 +28,6 @@ export interface JoinOptions {
 }
 
 const format = "attestry join 1";
-const [nonceLength, tagLength] = [12, 16];
 /** This file is written last, so a folder that has it has joined completely. */
 const logKey = "keys/log-es256.pem";
 /**
@@ -51,11 +51,10 @@ export async function writeJoinFile({ data, file, passphrase: given }: JoinOptio
   await createFileSigner(join(data, logKey), { passphrase });
   const paths = listFiles(data).filter((path) => !staysHere.test(path));
   const files = await Promise.all(paths.map(async (path) => [path, await readFile(join(data, path))] as const));
-  const [secret, nonce, lock] = [randomBytes(keyLength), randomBytes(nonceLength), newLock()];
+  const [secret, lock] = [randomBytes(keyLength), newLock()];
   const name = { id: `local:${randomBytes(8).toString("hex")}`, created: `${new Date().toISOString().slice(0, 19)}Z` };
   const keyring = sealKeyring([name], secret, lock, await unlock(lock, normalPassphrase(passphrase)));
-  const cipher = createCipheriv("aes-256-gcm", secret, nonce).setAAD(Buffer.from(format));
-  const sealed = Buffer.concat([nonce, cipher.update(encodeCbor(new Map(files))), cipher.final(), cipher.getAuthTag()]);
+  const sealed = Buffer.from(encrypt(secret, encodeCbor(new Map(files)), Buffer.from(format)));
   await replacePrivateFile(file, `${format}\n${sealed.toString("base64")}\n${keyring}`);
   return paths;
 }
@@ -109,12 +108,8 @@ async function readJoinFile(file: string, passphrase: string): Promise<Map<strin
   try {
     const keyring = parseKeyring(`${rest.join("\n")}\n`, file);
     const secret = openSeal(keyring, await unlock(keyring.lock, normalPassphrase(passphrase)));
-    const sealed = Buffer.from(body, "base64");
-    const decipher = createDecipheriv("aes-256-gcm", secret, sealed.subarray(0, nonceLength), {
-      authTagLength: tagLength,
-    });
-    decipher.setAAD(Buffer.from(first)).setAuthTag(sealed.subarray(-tagLength));
-    const content = Buffer.concat([decipher.update(sealed.subarray(nonceLength, -tagLength)), decipher.final()]);
+    const content = decrypt(secret, Buffer.from(body, "base64"), Buffer.from(first));
+    if (content === undefined) throw new RangeError("the content was changed");
     const files = decodeCbor(content, { code: "FATAL_CORRUPT" }) as Map<string, Uint8Array>;
     if ([...files.keys()].some((path) => path.split(/[\\/]/).includes("..")))
       throw new RangeError("a path leaves the folder");

@@ -2,7 +2,7 @@
  * The codes, access tokens and nonces that wallets get. Each holds its own content, encrypted and with an expiry, so
  * nothing is stored, and every notary of a database can read it. The log says which were used.
  */
-import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
+import { decrypt, encrypt } from "../keys/gcm.ts";
 import { decodeCbor, encodeCbor } from "@attestry/core";
 
 /** What a person has asked for. */
@@ -31,29 +31,17 @@ export interface Tickets {
   read<Kind extends keyof Contents>(kind: Kind, text: string): Contents[Kind] | "unknown" | "expired";
 }
 
-const [nonceLength, tagLength] = [12, 16];
-
 /** @param now whole seconds of Unix time */
 export function createTickets(secret: Uint8Array, now: () => number): Tickets {
   return {
     make(kind, content) {
-      const nonce = randomBytes(nonceLength);
-      const cipher = createCipheriv("aes-256-gcm", secret, nonce).setAAD(Buffer.from(kind));
       const plain = encodeCbor([now() + ticketSeconds, new Map(Object.entries(content))]);
-      return Buffer.concat([nonce, cipher.update(plain), cipher.final(), cipher.getAuthTag()]).toString("base64url");
+      return Buffer.from(encrypt(secret, plain, Buffer.from(kind))).toString("base64url");
     },
     read(kind, text) {
-      const bytes = Buffer.from(text, "base64url");
-      if (bytes.length <= nonceLength + tagLength) return "unknown";
-      const decipher = createDecipheriv("aes-256-gcm", secret, bytes.subarray(0, nonceLength));
-      decipher.setAAD(Buffer.from(kind)).setAuthTag(bytes.subarray(-tagLength));
-      const plain = decipher.update(bytes.subarray(nonceLength, -tagLength));
-      try {
-        decipher.final();
-      } catch {
-        return "unknown"; // harmless: probe
-      }
-      const [expires, content] = decodeCbor(new Uint8Array(plain)) as [number, Map<string, unknown>];
+      const plain = decrypt(secret, Buffer.from(text, "base64url"), Buffer.from(kind));
+      if (plain === undefined) return "unknown";
+      const [expires, content] = decodeCbor(plain) as [number, Map<string, unknown>];
       return now() >= expires ? "expired" : (Object.fromEntries(content) as Contents[typeof kind]);
     },
   };

@@ -2,9 +2,10 @@
  * Encrypts subscribers' mail addresses, which are personal data, both in storage and in confirmation links. It uses
  * AES-256-GCM with a key derived from the registers' key.
  */
+import { decrypt, encrypt } from "../../keys/gcm.ts";
 import { type Schema, v } from "@attestry/core/internal/schema";
 import { jsonIfValid } from "../../system/stored-json.ts";
-import { createCipheriv, createDecipheriv, createHash, hkdfSync, randomBytes } from "node:crypto";
+import { createHash, hkdfSync } from "node:crypto";
 import type { Party } from "@attestry/core/register";
 import type { CertificateLanguage } from "../../documents/words.ts";
 import type { Secrets } from "../secrets/secrets.ts";
@@ -54,20 +55,12 @@ async function keyOf(secrets: Secrets, id: string): Promise<Uint8Array> {
 }
 
 export async function sealMailbox(secrets: Secrets, id: string, mailbox: Mailbox): Promise<string> {
-  const nonce = randomBytes(12);
-  const cipher = createCipheriv("aes-256-gcm", await keyOf(secrets, id), nonce);
-  const text = Buffer.concat([cipher.update(JSON.stringify(mailbox)), cipher.final()]);
-  return scheme + Buffer.concat([nonce, text, cipher.getAuthTag()]).toString("base64url");
+  const sealed = encrypt(await keyOf(secrets, id), Buffer.from(JSON.stringify(mailbox)));
+  return scheme + Buffer.from(sealed).toString("base64url");
 }
 
 /** Decrypts a mailbox. Undefined unless `sealMailbox` encrypted it for the same id. */
 export async function openMailbox(secrets: Secrets, id: string, sealed: string): Promise<Mailbox | undefined> {
-  const [key, bytes] = [await keyOf(secrets, id), Buffer.from(sealed.slice(scheme.length), "base64url")];
-  try {
-    const decipher = createDecipheriv("aes-256-gcm", key, bytes.subarray(0, 12), { authTagLength: 16 });
-    decipher.setAuthTag(bytes.subarray(-16));
-    return jsonIfValid(Buffer.concat([decipher.update(bytes.subarray(12, -16)), decipher.final()]).toString(), form);
-  } catch {
-    return undefined; // harmless: probe
-  }
+  const text = decrypt(await keyOf(secrets, id), Buffer.from(sealed.slice(scheme.length), "base64url"));
+  return text && jsonIfValid(Buffer.from(text).toString(), form);
 }

@@ -5,7 +5,8 @@
  *     file = page… || directory || length of the directory (4 bytes)
  *     page = length of the list (4 bytes) || JSON list of [key, bytes of its entries] || entries (5 bytes each)
  */
-import { createCipheriv, createDecipheriv, type KeyObject, randomBytes, randomUUID } from "node:crypto";
+import { decrypt, encrypt } from "../../keys/gcm.ts";
+import { type KeyObject, randomUUID } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { writeAtomically } from "@attestry/files";
@@ -226,15 +227,12 @@ function lengthOf({ length }: Buffer): Buffer {
 }
 
 /** @param place binds the bytes to their place, so that pages cannot be exchanged */
-function seal(key: KeyObject, place: string, plain: Buffer): Buffer {
-  const nonce = randomBytes(12);
-  const cipher = createCipheriv("aes-256-gcm", key, nonce).setAAD(Buffer.from(place));
-  return Buffer.concat([nonce, cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
+function seal(key: KeyObject, place: string, plain: Buffer): Uint8Array {
+  return encrypt(key, plain, Buffer.from(place));
 }
 
 function unseal(key: KeyObject, place: string, sealed: Buffer): Buffer {
-  const decipher = createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12), { authTagLength: 16 });
-  const plain = decipher.setAAD(Buffer.from(place)).setAuthTag(sealed.subarray(-16)).update(sealed.subarray(12, -16));
-  decipher.final();
-  return plain;
+  const plain = decrypt(key, sealed, Buffer.from(place));
+  if (plain === undefined) throw new RangeError("A page of the search index is damaged.");
+  return Buffer.from(plain.buffer, plain.byteOffset, plain.length);
 }

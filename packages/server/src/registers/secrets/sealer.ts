@@ -1,14 +1,13 @@
 /** Encrypts and decrypts one name or value, and computes its search key. It needs no store, so any thread can use it. */
+import { decrypt, encrypt } from "../../keys/gcm.ts";
 import {
-  createCipheriv,
-  createDecipheriv,
   createHmac,
   createSecretKey,
   hkdfSync,
   type KeyObject,
   randomFillSync,
 } from "node:crypto";
-import { AttestryError, type CborValue, concatBytes, decodeCbor, decodeHex, encodeCbor } from "@attestry/core";
+import { AttestryError, type CborValue, decodeCbor, decodeHex, encodeCbor } from "@attestry/core";
 import { type Hash, hashOfValue, isNameField } from "@attestry/core/register";
 import { isLikenessField } from "../fields/likeness.ts";
 import { cellOf } from "../fields/map-cells.ts";
@@ -82,10 +81,8 @@ export function createSealer(dataKey: Uint8Array): Sealer {
   const random = createRandom();
 
   function sealAs(digest: Uint8Array, { salt, field, value, tag }: Opening): Secret {
-    const nonce = random(12);
-    const cipher = createCipheriv("aes-256-gcm", sealing, nonce).setAAD(digest);
-    const text = cipher.update(encodeCbor(tag === undefined ? [salt, field, value] : [salt, field, value, tag]));
-    const sealed = concatBytes(nonce, text, cipher.final(), cipher.getAuthTag());
+    const text = encodeCbor(tag === undefined ? [salt, field, value] : [salt, field, value, tag]);
+    const sealed = encrypt(sealing, text, digest, random);
     const isPartysName = salt.length === 0 && field === "name";
     return { digest, sealed, lookUp: isPartysName ? lookUpOf(value) : findableBy(field, value) };
   }
@@ -132,16 +129,13 @@ function createRandom(): (length: number) => Uint8Array {
 }
 
 function openSealed(key: KeyObject, digest: Uint8Array, sealed: Uint8Array, location: string): Opening {
-  try {
-    const decipher = createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12), { authTagLength: 16 }).setAAD(digest);
-    decipher.setAuthTag(sealed.subarray(-16));
-    const text = concatBytes(decipher.update(sealed.subarray(12, -16)), decipher.final());
-    const [salt, field, value, tag] = decodeCbor(text) as [Uint8Array, string, string, Uint8Array?] & CborValue;
-    return tag === undefined ? { salt, field, value } : { salt, field, value, tag };
-  } catch (cause) {
+  const text = decrypt(key, sealed, digest);
+  if (text === undefined) {
     const message = `A stored name or value of a register is damaged. Restore ${location} from a backup.`;
-    throw new AttestryError("FATAL_CORRUPT", message, { cause });
+    throw new AttestryError("FATAL_CORRUPT", message);
   }
+  const [salt, field, value, tag] = decodeCbor(text) as [Uint8Array, string, string, Uint8Array?] & CborValue;
+  return tag === undefined ? { salt, field, value } : { salt, field, value, tag };
 }
 
 /** Normalizes a name for searching: "Łukasz O’Neill-Weiß" becomes "lukaszoneillweiss". */

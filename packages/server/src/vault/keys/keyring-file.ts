@@ -3,15 +3,14 @@
  * scrypt or PBKDF2 derives from a passphrase. The file is lines of text, so that people can see which keys it has.
  * Layout: docs/format/vault.md.
  */
+import { decrypt, encrypt, overhead } from "../../keys/gcm.ts";
 import {
-  createCipheriv,
-  createDecipheriv,
   createHash,
   createSecretKey,
   type KeyObject,
   randomBytes,
 } from "node:crypto";
-import { AttestryError, concatBytes, decodeBase64, encodeBase64, encodeUtf8 } from "@attestry/core";
+import { AttestryError, decodeBase64, encodeBase64, encodeUtf8 } from "@attestry/core";
 import {
   type Cost,
   deriveKey,
@@ -50,8 +49,6 @@ export interface SealedKeyring {
 }
 
 const version = "attestry vault keyring 1";
-const nonceLength = 12;
-const tagLength = 16;
 // The highest scrypt cost that a file may have: 256 MiB of memory. Up to that, raising the cost needs no new format.
 const most = { N: 2 ** 18, p: 16 } as const;
 
@@ -78,9 +75,7 @@ export function sealKeyring(names: readonly KeyName[], keys: Uint8Array, lock: L
     ...names.map(({ id, created }) => `key ${id} ${created}`),
     `${derivation} ${encodeBase64(salt)}\n`,
   ].join("\n");
-  const nonce = randomBytes(nonceLength);
-  const cipher = createCipheriv("aes-256-gcm", key, nonce).setAAD(encodeUtf8(head));
-  const sealed = concatBytes(nonce, cipher.update(keys), cipher.final(), cipher.getAuthTag());
+  const sealed = encrypt(key, keys, encodeUtf8(head));
   const text = `${head}sealed ${encodeBase64(sealed)}\n`;
   return `${text}sha256 ${hexDigest(text)}\n`;
 }
@@ -103,24 +98,16 @@ export function parseKeyring(text: string, path: string): SealedKeyring {
   const names = keyLines.trimEnd().split("\n").map(parseName);
   const lock = parseScrypt(lockLine) ?? parsePbkdf2(lockLine);
   const sealed = base64OrNone(sealedText);
-  const isWhole = sealed?.length === nonceLength + names.length * keyLength + tagLength;
+  const isWhole = sealed?.length === names.length * keyLength + overhead;
   if (lock === undefined || !names.every((name) => name !== undefined) || !isWhole) throw damagedKeyring(path);
   return { names, lock, head: encodeUtf8(head), sealed };
 }
 
 /** The keys, concatenated in the order of their names. @throws USAGE_PASSPHRASE when the derived key is wrong */
 export function openSeal({ head, sealed }: SealedKeyring, key: KeyObject): Uint8Array {
-  const end = sealed.length - tagLength;
-  const nonce = sealed.subarray(0, nonceLength);
-  const decipher = createDecipheriv("aes-256-gcm", key, nonce, { authTagLength: tagLength }).setAAD(head);
-  decipher.setAuthTag(sealed.subarray(end));
-  const keys = decipher.update(sealed.subarray(nonceLength, end));
-  try {
-    decipher.final();
-  } catch {
-    throw new AttestryError("USAGE_PASSPHRASE", "The passphrase of the vault's keyring is wrong.");
-  }
-  return keys;
+  const keys = decrypt(key, sealed, head);
+  if (keys !== undefined) return keys;
+  throw new AttestryError("USAGE_PASSPHRASE", "The passphrase of the vault's keyring is wrong.");
 }
 
 function parseName(line: string): KeyName | undefined {

@@ -4,7 +4,8 @@
  * random nonces (NIST SP 800-38D §8.2.2), which is safe for up to 2^32 wrappings with one key (§8.3).
  */
 
-import { createCipheriv, createDecipheriv, createSecretKey, type KeyObject, randomBytes } from "node:crypto";
+import { decrypt, encrypt } from "../../keys/gcm.ts";
+import { createSecretKey, type KeyObject, randomBytes } from "node:crypto";
 import { AttestryError, concatBytes } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import type { PassphraseOrigin } from "../../keys/derivation.ts";
@@ -179,21 +180,11 @@ async function replace(path: string, before: string, after: string): Promise<voi
 }
 
 function seal({ id, secret }: Key, dataKey: Uint8Array, context: string): Uint8Array {
-  const nonce = randomBytes(12);
-  const cipher = createCipheriv("aes-256-gcm", secret, nonce).setAAD(encodeContext(context));
-  return encodeWrapped({ id, body: concatBytes(nonce, cipher.update(dataKey), cipher.final(), cipher.getAuthTag()) });
+  return encodeWrapped({ id, body: encrypt(secret, dataKey, encodeContext(context)) });
 }
 
 function open({ secret }: Key, body: Uint8Array, context: string): Uint8Array {
-  if (body.length !== 12 + keyLength + 16) throw damagedWrapping();
-  const nonce = body.subarray(0, 12);
-  const decipher = createDecipheriv("aes-256-gcm", secret, nonce, { authTagLength: 16 }).setAAD(encodeContext(context));
-  decipher.setAuthTag(body.subarray(-16));
-  const dataKey = decipher.update(body.subarray(12, -16));
-  try {
-    decipher.final();
-  } catch {
-    throw damagedWrapping();
-  }
-  return new Uint8Array(dataKey);
+  const dataKey = decrypt(secret, body, encodeContext(context));
+  if (dataKey?.length !== keyLength) throw damagedWrapping();
+  return dataKey;
 }

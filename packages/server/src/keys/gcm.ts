@@ -1,0 +1,40 @@
+/** AES-256-GCM with a random nonce (NIST SP 800-38D §8.2.2), stored as `nonce ‖ ciphertext ‖ tag`. */
+import { createCipheriv, createDecipheriv, type KeyObject, randomBytes } from "node:crypto";
+import { concatBytes } from "@attestry/core";
+
+type Key = KeyObject | Uint8Array;
+
+const [nonceLength, tagLength] = [12, 16];
+const none: Uint8Array = new Uint8Array();
+
+/** How much longer than its plaintext the result of `encrypt` is. */
+export const overhead: number = nonceLength + tagLength;
+
+/**
+ * @param context is authenticated but not stored, and is needed again to decrypt
+ * @param random the source of the nonce
+ */
+export function encrypt(
+  key: Key,
+  plaintext: Uint8Array,
+  context: Uint8Array = none,
+  random: (length: number) => Uint8Array = randomBytes,
+): Uint8Array {
+  const nonce = random(nonceLength);
+  const cipher = createCipheriv("aes-256-gcm", key, nonce).setAAD(context);
+  return concatBytes(nonce, cipher.update(plaintext), cipher.final(), cipher.getAuthTag());
+}
+
+/** Undefined unless `encrypt` made these bytes with this key and context. */
+export function decrypt(key: Key, sealed: Uint8Array, context: Uint8Array = none): Uint8Array | undefined {
+  if (!(sealed instanceof Uint8Array) || sealed.length < overhead) return undefined; // a damaged row may have any type
+  const decipher = createDecipheriv("aes-256-gcm", key, sealed.subarray(0, nonceLength), { authTagLength: tagLength });
+  decipher.setAAD(context).setAuthTag(sealed.subarray(-tagLength));
+  const plaintext = decipher.update(sealed.subarray(nonceLength, -tagLength));
+  try {
+    decipher.final();
+  } catch {
+    return undefined; // harmless: probe
+  }
+  return new Uint8Array(plaintext.buffer, plaintext.byteOffset, plaintext.length);
+}
