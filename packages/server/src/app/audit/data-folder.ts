@@ -3,6 +3,7 @@
  * vault against the log. It may run beside the notary, and needs the passphrase only to open the vault's content.
  */
 
+import { formerTriggers } from "../upgrade/triggers.ts";
 import { custodyContentType, encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
 import { actionContentType } from "../../access/action-event.ts";
 import type { Storage } from "../../db/storage.ts";
@@ -139,7 +140,7 @@ async function* auditAll(
   const { inherited, damage } = yield* run("files", async function* () {
     const [own, { isShared }] = [namesOf(await readOwnKeys(folder)), storage];
     const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own, isShared });
-    const damage = await checkFiles(storage, schemas);
+    const damage = await checkFiles(storage, schemas, formerTriggers);
     yield* damage;
     return { inherited, damage };
   });

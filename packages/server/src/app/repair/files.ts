@@ -1,4 +1,5 @@
 /** Repairs data other than rows: code that was put into a database, renewals, and the content of vault objects. */
+import { formerTriggers } from "../upgrade/triggers.ts";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -28,7 +29,7 @@ export async function dropPlantedCode(
   storage: Storage,
   { saveRow }: Evidence,
 ): Promise<{ mended: string[]; damaged: Set<string> }> {
-  const found = await checkFiles(storage, schemas);
+  const found = await checkFiles(storage, schemas, formerTriggers);
   const damaged = new Set(found.filter(({ problem }) => problem !== "extra").map(({ at }) => String(at["file"])));
   const mended: string[] = [];
   if (storage.database !== undefined)

@@ -42,8 +42,6 @@ export interface SqliteFile {
   readonly isExclusive?: true;
   /** Set if the store checks the file's pages itself, so that the audit of files need not. */
   readonly hasOwnCheck?: true;
-  /** The triggers that earlier releases created in this file: the SHA-256 of each trigger's text, in hexadecimal. */
-  readonly formerTriggers?: readonly string[];
 }
 
 export interface TableFacts {
@@ -59,7 +57,7 @@ export interface TableFacts {
   readonly sharedOnly?: Readonly<Record<string, string>>;
   /** The table's key is `serial`, so a shared database numbers its rows itself. */
   readonly isNumbered?: true;
-  /** The table may be missing: earlier releases did not create it, and the schema's version does not show that. */
+  /** The table may be missing: a reader may meet a copy from before it was added. */
   readonly isOptional?: true;
   /** A table for a version or a lock, which is specific to each storage. Backups and moves leave it out. */
   readonly isNotCopied?: true;

@@ -18,7 +18,11 @@ export interface DatabaseFile {
   readonly file: string;
   /** The tables that it must have; for a schema, those that its migrations create up to the file's version. */
   readonly tables: readonly string[] | Schema;
+  readonly triggers?: KnownTriggers;
 }
+
+/** The triggers that each file may have: the SHA-256 of their texts, in hexadecimal. */
+export type KnownTriggers = Readonly<Record<string, readonly string[]>>;
 
 /**
  * Checks a shared database, and each SQLite file that exists. A missing file is reported by the part of the audit that needs it.
@@ -27,6 +31,7 @@ export interface DatabaseFile {
 export async function checkFiles(
   { folder: { folder }, isShared, database }: Storage,
   schemas: readonly Schema[],
+  triggers: KnownTriggers = {},
 ): Promise<Finding[]> {
   const planted = database === undefined ? [] : await findPlanted(database);
   const found = planted.map((one): Finding => {
@@ -38,7 +43,7 @@ export async function checkFiles(
   for (const schema of schemas) {
     const file = schema.file?.name;
     if (file === undefined || (isShared && !schema.isLocal) || !existsSync(join(folder, file))) continue;
-    found.push(...(await checkFile(folder, { file, tables: schema })));
+    found.push(...(await checkFile(folder, { file, tables: schema, triggers })));
   }
   return found;
 }
@@ -55,17 +60,17 @@ export async function checkFile(folder: string, one: DatabaseFile): Promise<Find
   }
 }
 
-async function checkDatabase(database: DatabaseSync, { file, tables }: DatabaseFile): Promise<Finding[]> {
+async function checkDatabase(database: DatabaseSync, { file, tables, triggers }: DatabaseFile): Promise<Finding[]> {
   const found: Finding[] = [];
   const objects = database.prepare("SELECT lower(type) AS type, name, sql FROM sqlite_schema").all();
-  const { formerTriggers = [], hasOwnCheck } = ("migrations" in tables && tables.file) || {};
+  const { hasOwnCheck } = ("migrations" in tables && tables.file) || {};
   const wanted = "migrations" in tables ? await expectedTables(database, tables) : tables;
   const missing = wanted.filter((table) => !objects.some(({ type, name }) => type === "table" && name === table));
   if (missing.length > 0) found.push(finding(file, "missing", `lacks these tables: ${missing.join(", ")}`));
   // Triggers are reported, since one could undo a revocation later although every row is correct today.
   for (const { type, name, sql } of objects) {
     if (type !== "view" && type !== "trigger") continue;
-    if (formerTriggers.includes(createHash("sha256").update(String(sql)).digest("hex"))) continue;
+    if (triggers?.[file]?.includes(createHash("sha256").update(String(sql)).digest("hex"))) continue;
     const cure = file.includes("/") || file === "witness.db" ? "Restore it from a backup." : "Run attestry repair.";
     const message = `${file} has the ${type} "${name}", which the notary did not create. ${cure}`;
     found.push({ record: "storage", problem: "extra", at: { file, type, name: String(name) }, message });

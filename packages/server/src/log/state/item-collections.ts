@@ -25,6 +25,8 @@ export interface ItemSources extends Sources {
   settled(): Promise<void>;
   /** Whether the row has a form that an upgrade has yet to change. */
   awaitsUpgrade(table: string, row: AnyRow): Promise<boolean>;
+  /** The part of a value whose rows that table must have. Default: all of it. */
+  readonly requiredIn?: ((table: string, value: unknown) => unknown) | undefined;
 }
 
 /** Items of one kind that the log vouches for. */
@@ -95,7 +97,7 @@ function collectionOf<Given extends ItemSources>(
     async findMissing({ register, values, ...page }, sources) {
       if (page.kind !== kind) return [];
       const wanted = values.flatMap((value, at) =>
-        (of.required ?? of.rows)(value as object, register, page.ids[at] as string),
+        of.rows((sources.requiredIn?.(of.table, value) ?? value) as object, register, page.ids[at] as string),
       );
       const by: ItemRows = of.foundBy === undefined ? of : { table: of.table, id: of.foundBy };
       const ids = [...new Set(wanted.map((row) => row[by.id ?? ""]))];

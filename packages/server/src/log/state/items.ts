@@ -42,8 +42,6 @@ export interface ItemRows {
 export interface OwnRows<Value, DB = AnyTables> extends ItemRows {
   readonly key: readonly [string, ...string[]];
   rows(value: NonNullable<Value>, register: string, id: string): readonly AnyRow[];
-  /** Those of `rows` that the audit misses. Default: all. */
-  required?(value: NonNullable<Value>, register: string, id: string): readonly AnyRow[];
   /** Set if a new value removes no rows. */
   readonly isAddedOnly?: true;
   /** Whether a row that the value does not have stems from an earlier value. */

@@ -129,6 +129,7 @@ export function createExaminer(parts: ExaminerParts): Examiner {
     tables: tablesOf(store),
     older: backup && tablesOf(backup),
     awaitsUpgrade: async (table, row) => (await earlier?.has(table, row, prover)) === true,
+    requiredIn: earlier?.requiredIn,
     isPending: async (digest) => (await listPending(store)).some(({ body }) => equalBytes(sha256(body), digest)),
     async application(register, number) {
       const found = (await items("application", register, [String(number)])).get(String(number));

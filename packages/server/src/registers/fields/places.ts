@@ -50,15 +50,7 @@ export function outlinesOf({ fields }: RecordState): RecordState["fields"] {
   return field === undefined ? [] : [field];
 }
 
-/**
- * The fields that are indexed in the table `places`. The audit does not report an outline that is missing there, since
- * earlier versions indexed none.
- */
+/** The fields that are indexed in the table `places`. */
 export function filedFieldsOf(record: RecordState): RecordState["fields"] {
-  return [...soughtFieldsOf(record), ...outlinesOf(record)];
-}
-
-/** The record's searchable fields. */
-export function soughtFieldsOf(record: RecordState): RecordState["fields"] {
-  return [...placesOf(record), ...holdersNamesOf(record)];
+  return [...placesOf(record), ...holdersNamesOf(record), ...outlinesOf(record)];
 }

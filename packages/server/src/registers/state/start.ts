@@ -51,6 +51,8 @@ export interface EarlierForms {
   readonly otherSearchKeys: OtherSearchKeys;
   /** Whether a searchable field's value may be stored without its search key. */
   mayLackSearchKey(field: string): boolean;
+  /** As `ItemSources.requiredIn`. */
+  readonly requiredIn: (table: string, value: unknown) => unknown;
   /** Whether an earlier version wrote the row, and the upgrade will take it over. */
   has(table: string, row: AnyRow, prover: Prover): Promise<boolean>;
 }

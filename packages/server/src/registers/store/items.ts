@@ -15,7 +15,7 @@ import type { Item } from "../../log/state/items.ts";
 import { findByIds } from "../../log/state/items.ts";
 import { likenessOf } from "../fields/likeness.ts";
 import { othersOf } from "../fields/other-records.ts";
-import { filedFieldsOf, soughtFieldsOf } from "../fields/places.ts";
+import { filedFieldsOf } from "../fields/places.ts";
 import { afterApplication, fromApplicationRow, numbersBy, toApplicationRow } from "./application-rows.ts";
 import { listWaiting } from "./applications.ts";
 import { fromJson } from "./context.ts";
@@ -70,7 +70,6 @@ export const record: Of<RecordState> = {
       id: "record",
       foundBy: "digest",
       rows: digestRows(filedFieldsOf),
-      required: digestRows(soughtFieldsOf),
       // A record's earlier places and names stay, since they cannot be found from the record.
       isAddedOnly: true,
       isEarlier: async (on, { register, record, digest }: RegisterTables["places"]) =>

@@ -112,11 +112,6 @@ export const registersSchema: Schema<RegisterTables> = {
     // batch. Erased data must not remain in free pages.
     settings: "PRAGMA secure_delete = ON; PRAGMA cache_size = -16384; PRAGMA wal_autocheckpoint = 4000",
     hasGroupCommit: true,
-    formerTriggers: [
-      "5f8799efc8b5235ade3dd880b664c0c210e3dcb2effb1dafa84c607ad46eb6d7", // news_of_kept
-      "fc4c86177cf4d99b7fddd12a08f935d70bb2a194d570d5069a9d4652d5f3d4cf", // news_of_registered
-      "08415b20a34d40dfaa81b055632d7a4bf42f91e5945f8582fd897fd7fac4086a", // deliveries_of_news
-    ],
   },
   tables: {
     turn: { sharedName: "register_turn", may: ["UPDATE"], isNotCopied: true },

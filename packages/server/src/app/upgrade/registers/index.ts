@@ -1,6 +1,6 @@
 /** Brings the registers of any released version into today's form, at each start. */
 
-import { mayLackSearchKey, otherSearchKeys } from "./search-keys.ts";
+import { mayLackSearchKey, otherSearchKeys, requiredIn } from "./search-keys.ts";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterState } from "../../../registers/state/open.ts";
 import { createProver } from "../../../registers/state/prover.ts";
@@ -38,6 +38,7 @@ export const registersUpgrade: RegistersUpgrade = {
     isSealed: createEarlierSealCheck(state.keys),
     otherSearchKeys,
     mayLackSearchKey,
+    requiredIn,
     async has(table, row, prover) {
       if (table === "extracts") return isOutdatedExtract(state, row);
       if (!["follows", "followed", "deliveries"].includes(table)) return false;

@@ -1,4 +1,5 @@
 /** Search keys in earlier forms. They stay: only decrypting every value would show which rows have them. */
+import type { RecordState } from "@attestry/core/register";
 import { plainName } from "../../../registers/fields/plain-name.ts";
 import { isOutlineField } from "../../../registers/fields/places.ts";
 import type { OtherSearchKeys } from "../../../registers/secrets/sealer.ts";
@@ -8,3 +9,10 @@ export const otherSearchKeys: OtherSearchKeys = (name, { lookUpOfCell }) => [loo
 
 /** Outlines had no search key until there was an index map. */
 export const mayLackSearchKey: (field: string) => boolean = isOutlineField;
+
+/** Nor did they have a row in `places`. */
+export function requiredIn(table: string, value: unknown): unknown {
+  if (table !== "places") return value;
+  const record = value as RecordState;
+  return { ...record, fields: record.fields.filter(({ name }) => !isOutlineField(name)) };
+}
