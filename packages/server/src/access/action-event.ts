@@ -2,9 +2,10 @@
  * The event of an administrative action (docs/format/administration.md): deterministic CBOR (RFC 8949 §4.2.1), whose hash is in
  * the log.
  */
-import { v } from "@attestry/core/internal/schema";
+
 import { randomBytes } from "node:crypto";
 import { AttestryError, type CborMap, type CborValue, decodeCbor, encodeCbor } from "@attestry/core";
+import { v } from "@attestry/core/internal/schema";
 import { encodeCounts, type MarkCounts, parseCounts } from "./notary-mark.ts";
 import type { Principal } from "./roles.ts";
 import type { Action } from "./store.ts";

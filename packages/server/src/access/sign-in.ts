@@ -3,9 +3,9 @@
  * progress is not stored: the browser carries it, signed by the notary, so any notary of the log can finish it. It
  * works once, in the same browser, within ten minutes.
  */
-import { v } from "@attestry/core/internal/schema";
-import { jsonIfValid } from "../system/stored-json.ts";
+
 import { AttestryError } from "@attestry/core";
+import { ifValidJson, v } from "@attestry/core/internal/schema";
 import type { Links } from "./links.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import type { Provider, SignedIn } from "./provider.ts";
@@ -77,7 +77,7 @@ export function createSignIn({ providers, links, issuer, now }: SignInParts): Si
   async function take(state: string): Promise<PendingSignIn | undefined> {
     const [text = "", seal, ...more] = state.split(".");
     if (more.length > 0 || !(await issuer.isSealed(["sign-in", text], seal))) return undefined;
-    const way = jsonIfValid(Buffer.from(text, "base64url").toString(), pendingSignIn);
+    const way = ifValidJson(Buffer.from(text, "base64url"), pendingSignIn);
     if (way === undefined || now() >= way.until || finished.has(way.id)) return undefined;
     if (finished.add(way.id).size > mostRemembered) finished.delete(finished.values().next().value as string);
     return way;

@@ -3,7 +3,7 @@
  * supplies the anchors for proof files. Each ledger and authority has its own schedule and runs in the background:
  * registration never waits for one, nor does one wait for another.
  */
-import { within } from "../system/within.ts";
+
 import { isAttestryError, type KeyChange } from "@attestry/core";
 import { pause } from "@attestry/core/retry";
 import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
@@ -12,6 +12,7 @@ import type { SeenHead } from "../log/continuity.ts";
 import type { Mismatches } from "../log/map/mismatches.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import type { Peers } from "../peers/peers.ts";
+import { within } from "../system/within.ts";
 import { checkStoredProof } from "./check.ts";
 import type { LedgerConfig, LedgerDetails } from "./ledger-config.ts";
 import {

@@ -2,7 +2,7 @@
  * `@attestry/server/join`: the file with which a further notary joins a shared database (docs/several-notaries.md). It
  * has the keys and settings of a data folder, encrypted with AES-256-GCM under a key that the passphrase unlocks.
  */
-import { decrypt, encrypt } from "../keys/gcm.ts";
+
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -13,6 +13,7 @@ import { checkNoWitness, createDataFolder, dataFolder } from "../folder/data-fol
 import { databasePath } from "../folder/database-path.ts";
 import { checkRestored } from "../folder/folder-state.ts";
 import { createFileSigner } from "../keys/file-signer.ts";
+import { decrypt, encrypt } from "../keys/gcm.ts";
 import { normalPassphrase } from "../keys/passphrase-forms.ts";
 import { replacePrivateFile } from "../system/private-file.ts";
 import { systemReason } from "../system/system-reason.ts";

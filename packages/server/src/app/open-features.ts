@@ -1,5 +1,5 @@
 /** Opens the features, each after those that it needs. */
-import { vaultUpgrade } from "./upgrade/case-labels.ts";
+
 import { isAttestryError, keyThumbprint } from "@attestry/core";
 import type { Logger } from "pino";
 import { type Access, openAccess } from "../access/access.ts";
@@ -22,6 +22,7 @@ import type { LongStart } from "./long-start.ts";
 import type { Base } from "./open-base.ts";
 import type { ServerOptions } from "./server-options.ts";
 import { copyAccess, findAccessUpgrade } from "./upgrade/access.ts";
+import { vaultUpgrade } from "./upgrade/case-labels.ts";
 import { earlierNotaryMark } from "./upgrade/marks.ts";
 import { adoptFirstSigner } from "./upgrade/own-keys.ts";
 import { registersUpgrade } from "./upgrade/registers/index.ts";

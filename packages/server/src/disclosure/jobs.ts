@@ -1,6 +1,7 @@
 /** Making a package takes as long as reading its exhibits. The client repeats its request, and is told how far it is. */
-import { within } from "../system/within.ts";
+
 import { AttestryError } from "@attestry/core";
+import { within } from "../system/within.ts";
 import type { Progress } from "./package/examine.ts";
 
 export interface Jobs {
@@ -39,7 +40,11 @@ export function createJobs(): Jobs {
     async follow(id, work) {
       const { progress, done } = jobs.get(id) ?? start(id, work);
       try {
-        return await within(patience, done.then(() => undefined), () => progress);
+        return await within(
+          patience,
+          done.then(() => undefined),
+          () => progress,
+        );
       } catch (error) {
         jobs.delete(id);
         throw error;

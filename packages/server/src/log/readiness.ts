@@ -2,8 +2,9 @@
  * Tells load balancers whether a statement would be registered now. This is tested with a write, because an idle notary
  * has no recent batch to judge by, and an unreachable database sends no notice.
  */
-import { within } from "../system/within.ts";
+
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { within } from "../system/within.ts";
 import type { Sequencer } from "./sequencer.ts";
 
 /** Milliseconds: the time-out of the test write, and how long its result is reused. */

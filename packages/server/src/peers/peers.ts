@@ -5,12 +5,12 @@
  * leader for a long time: work that runs under a duty must tolerate that.
  */
 
-import { within } from "../system/within.ts";
 import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
 import { every, type Schedule } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
+import { within } from "../system/within.ts";
 import type { SealedRows } from "./sealed-rows.ts";
 import { watchVacancy } from "./vacancy.ts";
 

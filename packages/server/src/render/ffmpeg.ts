@@ -2,13 +2,14 @@
  * Runs ffmpeg and ffprobe on media that nobody vouches for. They read it from a pipe, with a named demuxer, and may use
  * no other protocol: so it can name no address and no file, and no plain text reaches the disk.
  */
-import { type Schema, v } from "@attestry/core/internal/schema";
-import { parseStored } from "../system/stored-json.ts";
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import type { Readable, Writable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { AttestryError } from "@attestry/core";
+import { type Schema, v } from "@attestry/core/internal/schema";
+import { parseStored } from "../system/stored-json.ts";
 
 /** Media in one of ffmpeg's formats, or a file that the command's own user has named. */
 export type Input =

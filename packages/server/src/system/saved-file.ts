@@ -1,9 +1,8 @@
 /** Saves an in-memory value to a small JSON file, and reads it back. */
 
-import { jsonIfValid } from "./stored-json.ts";
 import { readFileSync } from "node:fs";
 import { isMissing } from "@attestry/core/internal/fallback";
-import type { Schema } from "@attestry/core/internal/schema";
+import { ifValidJson, type Schema } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import { replacePrivateFile } from "./private-file.ts";
@@ -11,7 +10,7 @@ import { replacePrivateFile } from "./private-file.ts";
 /** Undefined when the file is missing, or not JSON of this schema. @throws if it cannot be read */
 export function readSaved<T>(path: string, schema: Schema<T>): T | undefined {
   try {
-    return jsonIfValid(readFileSync(path, "utf8"), schema);
+    return ifValidJson(readFileSync(path, "utf8"), schema);
   } catch (error) {
     if (isMissing(error)) return undefined;
     throw error;

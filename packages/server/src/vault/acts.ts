@@ -72,7 +72,8 @@ export function createSteps(parts: ActParts): Steps {
     if (own !== undefined || !isWhole(exhibit.main)) return own;
     for (const release of (await exhibits.releasesOf(exhibit.main.id)).filter(isWhole)) {
       const { all, ...gathered } = await exhibits.gather(release);
-      const kept = (await whyUnknown(all)) ?? why({ ...gathered, all: all.filter((one) => retainsLonger(one, exhibit.longest)) });
+      const kept =
+        (await whyUnknown(all)) ?? why({ ...gathered, all: all.filter((one) => retainsLonger(one, exhibit.longest)) });
       if (kept === undefined) continue;
       const message = `This original is needed to check its redacted copy ${release.id}, which is kept. ${kept.message}`;
       return new AttestryError("POLICY_RETAINED", message, { data: { ...kept.data, release: release.id } });

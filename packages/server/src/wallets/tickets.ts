@@ -2,8 +2,9 @@
  * The codes, access tokens and nonces that wallets get. Each holds its own content, encrypted and with an expiry, so
  * nothing is stored, and every notary of a database can read it. The log says which were used.
  */
-import { decrypt, encrypt } from "../keys/gcm.ts";
+
 import { decodeCbor, encodeCbor } from "@attestry/core";
+import { decrypt, encrypt } from "../keys/gcm.ts";
 
 /** What a person has asked for. */
 export interface Offer {

@@ -4,15 +4,15 @@
  * mark is up to a second behind.
  */
 
-import { v } from "@attestry/core/internal/schema";
-import { parseStored } from "../system/stored-json.ts";
 import { join } from "node:path";
 import { AttestryError, type KeyHistory, keysFingerprint, type PublicKey, type Signer } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
+import { v } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import { type EarlierMark, markWriter, readMark } from "../keys/mark.ts";
 import { createSeal } from "../keys/seal.ts";
+import { parseStored } from "../system/stored-json.ts";
 import type { WitnessState } from "./state.ts";
 
 export interface LogMark {

@@ -1,12 +1,12 @@
 /** The witness's state: the latest checkpoint that it cosigned of each log. One SQLite file, every write synced. */
 
-import { type Schema, v } from "@attestry/core/internal/schema";
-import { parseStored } from "../system/stored-json.ts";
 import type { KeyHistory } from "@attestry/core";
 import { equalBytes } from "@attestry/core";
+import { type Schema, v } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
 import { putRows } from "../db/sql/rows.ts";
 import { openSqliteTables } from "../db/sqlite/tables.ts";
+import { parseStored } from "../system/stored-json.ts";
 import { witnessSchema } from "./schema.ts";
 
 export interface WitnessedHead {

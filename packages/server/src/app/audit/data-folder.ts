@@ -3,7 +3,6 @@
  * vault against the log. It may run beside the notary, and needs the passphrase only to open the vault's content.
  */
 
-import { formerTriggers } from "../upgrade/triggers.ts";
 import { custodyContentType, encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
 import { actionContentType } from "../../access/action-event.ts";
 import type { Storage } from "../../db/storage.ts";
@@ -35,6 +34,7 @@ import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
 import type { WitnessAuditSummary } from "../../witness/audit/audit.ts";
 import { schemas } from "../schemas.ts";
 import { earlierWitnessMark } from "../upgrade/marks.ts";
+import { formerTriggers } from "../upgrade/triggers.ts";
 import { type AnchorCounts, auditAnchors } from "./anchors.ts";
 import { checkCounts, readMark } from "./counts.ts";
 import { auditPart } from "./parts.ts";

@@ -1,5 +1,5 @@
 /** Audits the declared collections, and the retention periods in `vault.json`, against the administrative actions. */
-import { describeUnproved, mayBeUnrecorded } from "../upgrade/access-audit.ts";
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { actionContentType, actionSubject, type RecordedAction } from "../../access/action-event.ts";
 import { type AccessSources, readRecorded, withHistory } from "../../access/collections/recorded.ts";
@@ -11,6 +11,7 @@ import { auditCollections } from "../../log/state/audit.ts";
 import { tablesIn } from "../../log/state/rows.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { collections } from "../collections.ts";
+import { describeUnproved, mayBeUnrecorded } from "../upgrade/access-audit.ts";
 import { currentStorage } from "../upgrade/left-files.ts";
 import { checkClasses } from "./classes.ts";
 

@@ -2,12 +2,13 @@
  * Finds the entries that a restored copy lacks, by asking the sources that have seen the log: the backup, witnesses,
  * ledgers, and clients' proofs.
  */
-import { within } from "../../system/within.ts";
+
 import { existsSync, readFileSync } from "node:fs";
 import { decodeHex, encodeUtf8, equalBytes, parseCheckpoint, parseNote } from "@attestry/core";
 import type { LedgerConfig } from "../../anchoring/ledger-config.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { readHighWaterMark } from "../../log/store/high-water.ts";
+import { within } from "../../system/within.ts";
 import { readLatest } from "../../witness/ask.ts";
 import { compareProofs, type HeldProofs, type LostProof } from "./held-proofs.ts";
 import type { Snapshot } from "./repository/snapshot.ts";

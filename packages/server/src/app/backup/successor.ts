@@ -4,8 +4,6 @@
  * administrative actions stay valid.
  */
 
-import { v } from "@attestry/core/internal/schema";
-import { parseStored } from "../../system/stored-json.ts";
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -19,6 +17,7 @@ import {
   sha256,
   signStatement,
 } from "@attestry/core";
+import { v } from "@attestry/core/internal/schema";
 import { renameFileSync } from "@attestry/files";
 import { type NotaryIssuer, openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { encodeMark, readNotaryMark } from "../../access/notary-mark.ts";
@@ -32,6 +31,7 @@ import { headColumns, toHead } from "../../log/store/rows.ts";
 import { hashHeads, successionKind } from "../../log/succession.ts";
 import { createNotary } from "../../notary/create-notary.ts";
 import { writePrivateFile } from "../../system/private-file.ts";
+import { parseStored } from "../../system/stored-json.ts";
 import { earlierNotaryMark } from "../upgrade/marks.ts";
 import { hasOwnEntries, openStoredLog, type Seen, type StoredLog } from "./stored-log.ts";
 

@@ -1,5 +1,5 @@
 /** Repairs data other than rows: code that was put into a database, renewals, and the content of vault objects. */
-import { formerTriggers } from "../upgrade/triggers.ts";
+
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -18,6 +18,7 @@ import type { KeyWrapper } from "../../vault/keys/key-wrapper.ts";
 import { openObjects, restoreRecord, storageIdOf, storeRecord } from "../backup/records.ts";
 import { segmentName } from "../backup/repository/writer.ts";
 import { schemas } from "../schemas.ts";
+import { formerTriggers } from "../upgrade/triggers.ts";
 import type { Evidence } from "./evidence.ts";
 import type { Older } from "./older.ts";
 

@@ -1,8 +1,9 @@
 /** What the audit and the repair must know of the access data of earlier versions, which proves less than today's. */
-import { someNames } from "../../log/audit/finding.ts";
+
 import { listIssuers } from "../../access/collections/issuers.ts";
 import { type AccessSources, readRecorded } from "../../access/collections/recorded.ts";
 import { issuerContent } from "../../access/state/issuers.ts";
+import { someNames } from "../../log/audit/finding.ts";
 import { once } from "../../log/state/collection.ts";
 
 /** Whether an enrollment that nothing records may be an earlier version's. Once one row has a seal, all must have one. */

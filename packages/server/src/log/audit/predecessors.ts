@@ -2,12 +2,13 @@
  * Audits the folder `predecessors/`: the log has the hash of each `succession.json`, and each `succession.json` has the
  * hash of the `heads.db` beside it.
  */
-import { v } from "@attestry/core/internal/schema";
-import { parseStored } from "../../system/stored-json.ts";
+
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { equalBytes, sha256 } from "@attestry/core";
+import { v } from "@attestry/core/internal/schema";
+import { parseStored } from "../../system/stored-json.ts";
 import type { LogStore } from "../store/log-store.ts";
 import { hashHeads, listSuccessions } from "../succession.ts";
 import type { Finding } from "./finding.ts";

@@ -3,12 +3,13 @@
  * or which entry was its first, so it must not depend on the database's look-up rows. Instead, this index is built from
  * proved entries.
  */
-import { within } from "../../system/within.ts";
+
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, concatBytes, type Signer } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { parseIfStatement } from "@attestry/core/map";
 import type { Logger } from "pino";
+import { within } from "../../system/within.ts";
 import { digestKey, issuerKey } from "../look-up-keys.ts";
 import { type AdmittedEntry, entriesPerRun, keyLength, type LookUpRange } from "../store/log-store.ts";
 import { type Block, createDigestFile, recordLength } from "./digest-file.ts";
@@ -121,7 +122,8 @@ export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex 
   async function awaitSize(wanted: number): Promise<void> {
     const message = "The notary is still building its index of files. Try again in a minute.";
     const late = () => Promise.reject(new AttestryError("UNAVAILABLE_STORAGE", message));
-    for (const end = performance.now() + patience; size < wanted; ) await within(end - performance.now(), catchUp(), late);
+    for (const end = performance.now() + patience; size < wanted; )
+      await within(end - performance.now(), catchUp(), late);
   }
 
   /** Drops the damaged block and all later ones. */

@@ -2,12 +2,12 @@
  * Encrypts subscribers' mail addresses, which are personal data, both in storage and in confirmation links. It uses
  * AES-256-GCM with a key derived from the registers' key.
  */
-import { decrypt, encrypt } from "../../keys/gcm.ts";
-import { type Schema, v } from "@attestry/core/internal/schema";
-import { jsonIfValid } from "../../system/stored-json.ts";
+
 import { createHash, hkdfSync } from "node:crypto";
+import { ifValidJson, type Schema, v } from "@attestry/core/internal/schema";
 import type { Party } from "@attestry/core/register";
 import type { CertificateLanguage } from "../../documents/words.ts";
+import { decrypt, encrypt } from "../../keys/gcm.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 
 export interface Mailbox {
@@ -62,5 +62,5 @@ export async function sealMailbox(secrets: Secrets, id: string, mailbox: Mailbox
 /** Decrypts a mailbox. Undefined unless `sealMailbox` encrypted it for the same id. */
 export async function openMailbox(secrets: Secrets, id: string, sealed: string): Promise<Mailbox | undefined> {
   const text = decrypt(await keyOf(secrets, id), Buffer.from(sealed.slice(scheme.length), "base64url"));
-  return text && jsonIfValid(Buffer.from(text).toString(), form);
+  return ifValidJson(text, form);
 }

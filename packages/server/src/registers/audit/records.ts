@@ -1,10 +1,10 @@
 /**
  * Replays records' steps and compares the results with the stored records, a range of records at a time, on any thread.
  */
-import { v } from "@attestry/core/internal/schema";
-import { jsonIfValid } from "../../system/stored-json.ts";
+
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
+import { ifValidJson, v } from "@attestry/core/internal/schema";
 import { createReplay, parseRules, type Rules } from "@attestry/core/register";
 import type { JoinBuilder } from "kysely";
 import { selectRows } from "../../db/sql/select.ts";
@@ -53,7 +53,7 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
   async function check(ahead: ReadSteps, register: string, record: string, state: string): Promise<Finding[]> {
     const of = { register, number: record };
     let problem = await checkRecord(ahead, of, state, await rulesOf(register));
-    const mayHaveChanged = problem !== undefined && parseStored(state) !== undefined;
+    const mayHaveChanged = problem !== undefined && ifValidJson(state, v.unknown()) !== undefined;
     const now = mayHaveChanged ? (await selectRows(store, "records", { register, record }))[0]?.state : undefined;
     if (now !== undefined && now !== state) {
       known.delete(register); // the record changed while its steps were read, perhaps under newer rules
@@ -131,7 +131,7 @@ async function checkRecord(
   const derived = replay.records.get(of.number);
   if (derived === undefined) return { problem: "extra", message: `${name} has no steps that opened it. ${cure}` };
   const text = JSON.stringify(derived);
-  if (stored !== text && !isDeepStrictEqual(jsonIfValid(stored, v.unknown()), JSON.parse(text)))
+  if (stored !== text && !isDeepStrictEqual(ifValidJson(stored, v.unknown()), JSON.parse(text)))
     return {
       problem: "changed",
       message: `${name} was edited: its steps come to something else. ${cure}`,

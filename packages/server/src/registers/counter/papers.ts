@@ -1,6 +1,5 @@
 /** What goes back over the counter: the stamped instrument, a certified copy, a receipt, the notice of a rejection. */
-import { type Schema, v } from "@attestry/core/internal/schema";
-import { parseStored } from "../../system/stored-json.ts";
+
 import { AttestryError, sealPdf } from "@attestry/core";
 import type { HiddenArea } from "@attestry/core/client";
 import {
@@ -12,10 +11,12 @@ import {
   type StampLayout,
   stampLines,
 } from "@attestry/core/internal/register";
+import { type Schema, v } from "@attestry/core/internal/schema";
 import { formatMoney, isGranted, logSubjectOf, type Rules } from "@attestry/core/register";
 import { type CertificateLanguage, spellTime } from "../../documents/words.ts";
 import type { Notary } from "../../notary/notary.ts";
 import type { Endorsement } from "../../pades/endorsement.ts";
+import { parseStored } from "../../system/stored-json.ts";
 import type { Press } from "./press.ts";
 import type { Desk } from "./recording.ts";
 import type { Scans } from "./scans.ts";
@@ -101,7 +102,8 @@ const billForm: Schema<Bill> = v.object({
 /** A value that was erased must not uncover anything, so only the two public states give a copy. */
 function hiddenAreasOf({ number, values: { copy, "counter-hidden": hidden } }: PaperOrder): HiddenArea[] {
   if (copy === "whole") return [];
-  if (copy === "redacted" && hidden !== undefined) return parseStored(hidden, hiddenAreas, `The redaction of ${number}`);
+  if (copy === "redacted" && hidden !== undefined)
+    return parseStored(hidden, hiddenAreas, `The redaction of ${number}`);
   throw new AttestryError("POLICY_FORBIDDEN", `The image of ${number} is not public. Ask the office for a copy.`);
 }
 

@@ -3,8 +3,7 @@
  * outline is indexed under the square that contains its center, in the finest grid whose squares are large enough for
  * it. That square is the search key of the outline's stored value.
  */
-import { anyObject, v } from "@attestry/core/internal/schema";
-import { jsonIfValid } from "../../system/stored-json.ts";
+import { anyObject, ifValidJson, v } from "@attestry/core/internal/schema";
 import { measureJson } from "../../system/json-shape.ts";
 import { maxOutlineDepth } from "./places.ts";
 
@@ -41,7 +40,7 @@ const area = v.variant("type", [
 /** A GeoJSON geometry (RFC 7946); undefined for other text. */
 export function parseOutline(text: string | undefined): object | undefined {
   if (text === undefined || measureJson(text).depth > maxOutlineDepth) return undefined;
-  return jsonIfValid(text, anyGeometry); // an imported outline may be a description in words
+  return ifValidJson(text, anyGeometry); // an imported outline may be a description in words
 }
 
 /** Undefined unless the geometry is an area. */

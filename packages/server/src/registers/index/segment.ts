@@ -5,11 +5,12 @@
  *     file = page… || directory || length of the directory (4 bytes)
  *     page = length of the list (4 bytes) || JSON list of [key, bytes of its entries] || entries (5 bytes each)
  */
-import { decrypt, encrypt } from "../../keys/gcm.ts";
+
 import { type KeyObject, randomUUID } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { writeAtomically } from "@attestry/files";
+import { decrypt, encrypt } from "../../keys/gcm.ts";
 
 /** The entries ascend, at least those in the segment's own span. */
 export type Item = readonly [key: string, entries: Buffer];
@@ -227,12 +228,12 @@ function lengthOf({ length }: Buffer): Buffer {
 }
 
 /** @param place binds the bytes to their place, so that pages cannot be exchanged */
-function seal(key: KeyObject, place: string, plain: Buffer): Uint8Array {
-  return encrypt(key, plain, Buffer.from(place));
+function seal(key: KeyObject, place: string, plain: Buffer): Buffer {
+  return Buffer.from(encrypt(key, plain, Buffer.from(place)));
 }
 
 function unseal(key: KeyObject, place: string, sealed: Buffer): Buffer {
   const plain = decrypt(key, sealed, Buffer.from(place));
-  if (plain === undefined) throw new RangeError("A page of the search index is damaged.");
+  if (plain === undefined) throw new Error("A page of the search index does not authenticate.");
   return Buffer.from(plain.buffer, plain.byteOffset, plain.length);
 }

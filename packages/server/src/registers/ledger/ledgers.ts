@@ -3,8 +3,9 @@
  * the log's key sign the step, and it is sent to the ledger. A step is registered once it is final there. No other
  * progress is stored, so after a crash at any point the same queries resume the work, and nothing is done twice.
  */
-import { waitFor } from "@attestry/core/internal/every";
+
 import { encodeHex, sha256 } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
 import {
   type Approval,
   type Decision,

@@ -79,8 +79,7 @@ async function findByValue(
   const suggestion = await context.reader.suggest(register, lookUps, mostValues, withHolders ? limit : 0);
   const [{ hashes }, numbers] = [suggestion, [...suggestion.numbers.atLeast]];
   const suggested = (record: RecordState): Hash[] => hashesOf(record).filter((hash) => hashes.has(hash));
-  const isWanted = (value: string): boolean =>
-    keysOf(value).some((own) => lookUps.some((one) => equalBytes(one, own)));
+  const isWanted = (value: string): boolean => keysOf(value).some((own) => lookUps.some((one) => equalBytes(one, own)));
   const found: RecordState[] = [];
   while (numbers.length > 0 && found.length < limit) {
     const records = await context.reader.readIntact(register, numbers.splice(0, limit));

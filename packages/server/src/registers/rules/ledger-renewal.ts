@@ -5,8 +5,8 @@
  * is stored, so an interrupted change resumes.
  */
 
-import { waitFor } from "@attestry/core/internal/every";
 import { isAttestryError } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
 import { createKeyedLock } from "@attestry/core/lock";
 import { isSameAddress, newVersion, parseRules, type Rules } from "@attestry/core/register";
 import { backOff, pause, retry } from "@attestry/core/retry";

@@ -1,14 +1,9 @@
 /** Encrypts and decrypts one name or value, and computes its search key. It needs no store, so any thread can use it. */
-import { decrypt, encrypt } from "../../keys/gcm.ts";
-import {
-  createHmac,
-  createSecretKey,
-  hkdfSync,
-  type KeyObject,
-  randomFillSync,
-} from "node:crypto";
+
+import { createHmac, createSecretKey, hkdfSync, type KeyObject, randomFillSync } from "node:crypto";
 import { AttestryError, type CborValue, decodeCbor, decodeHex, encodeCbor } from "@attestry/core";
 import { type Hash, hashOfValue, isNameField } from "@attestry/core/register";
+import { decrypt, encrypt } from "../../keys/gcm.ts";
 import { isLikenessField } from "../fields/likeness.ts";
 import { cellOf } from "../fields/map-cells.ts";
 import { isOutlineField, isPlaceField } from "../fields/places.ts";

@@ -1,10 +1,11 @@
 /** The context of all register operations. A read needs no transaction; a write does. */
-import type { OtherSearchKeys } from "../secrets/sealer.ts";
+
 import { AttestryError } from "@attestry/core";
 import { isForOthers, type Party, parcelsIn, recordsOf, type Step } from "@attestry/core/register";
 import type { EarlierIssuer } from "../../access/hand-over.ts";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { RegisterLedgers } from "../ledger/ledgers.ts";
+import type { OtherSearchKeys } from "../secrets/sealer.ts";
 import type { Allowance } from "./allowance.ts";
 import type { LikenessIndex } from "./likeness-index.ts";
 import type { Profiles } from "./profile.ts";

@@ -1,6 +1,5 @@
 /** Start-up of the registers: finishes what a crash interrupted, and lets an upgrade bring them into today's form. */
 
-import type { OtherSearchKeys } from "../secrets/sealer.ts";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
@@ -9,6 +8,7 @@ import { hasRows } from "../../db/sql/select.ts";
 import type { IsSealed } from "../../keys/seal.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
 import type { ItemId } from "../../log/state/item-facts.ts";
+import type { OtherSearchKeys } from "../secrets/sealer.ts";
 import type { RegisterStore } from "../store.ts";
 import type { RegisterState } from "./open.ts";
 import type { Prover } from "./prover.ts";

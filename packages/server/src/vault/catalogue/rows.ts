@@ -2,10 +2,10 @@
  * Converts rows of the catalogue's tables to values and back, strictly: a row that this program never writes is
  * FATAL_CORRUPT.
  */
-import { v } from "@attestry/core/internal/schema";
-import { jsonIfValid } from "../../system/stored-json.ts";
+
 import { Buffer } from "node:buffer";
 import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
+import { ifValidJson, v } from "@attestry/core/internal/schema";
 import type { Content, CustodyRow, ObjectFacts, StoredObject, Tail, UploadRow } from "./catalogue.ts";
 import type { CustodyTable, ObjectTable, UploadTable } from "./schema.ts";
 
@@ -40,7 +40,7 @@ function toHash(value: unknown): Uint8Array {
 const orders = v.array(v.string());
 
 function toHolds(value: unknown): string[] {
-  const holds = jsonIfValid(String(value), orders);
+  const holds = ifValidJson(String(value), orders);
   if (holds !== undefined) return holds;
   throw new AttestryError("FATAL_CORRUPT", "The vault's catalogue has an invalid list of holds.");
 }

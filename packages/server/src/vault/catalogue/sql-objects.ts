@@ -61,7 +61,14 @@ export function sqlObjects({
  * The conditions of a search for recordings. No index covers them, so rows are scanned, newest first, until the page is
  * full.
  */
-function recordingConditions({ withoutProofs, device, labelPart, around, order, dueAt }: ObjectQuery): Expression<SqlBool>[] {
+function recordingConditions({
+  withoutProofs,
+  device,
+  labelPart,
+  around,
+  order,
+  dueAt,
+}: ObjectQuery): Expression<SqlBool>[] {
   const eb = expressionBuilder<CatalogueTables, "vault_object">();
   const isNamed = (pattern: string) => eb(eb.fn<string>("lower", ["subject"]), "like", pattern.toLowerCase());
   const labels = eb.selectFrom("vault_label").select("object_id");

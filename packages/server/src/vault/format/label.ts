@@ -2,9 +2,10 @@
  * The parts of an object's label: AES-256-GCM with random nonces, under a key derived from the object's data key, so
  * that erasure destroys them too (docs/format/vault.md).
  */
-import { decrypt, encrypt } from "../../keys/gcm.ts";
+
 import { hkdfSync } from "node:crypto";
 import { AttestryError } from "@attestry/core";
+import { decrypt, encrypt } from "../../keys/gcm.ts";
 import { dataKeyLength } from "./stream.ts";
 
 /** `nonce ‖ ciphertext ‖ tag` */

@@ -3,9 +3,10 @@
  * with the object's stream, whose nonces are counters: it uses AES-256-GCM with its own key (HKDF, RFC 5869 §2) and
  * random nonces (NIST SP 800-38D §8.2.2).
  */
-import { decrypt, encrypt } from "../../keys/gcm.ts";
+
 import { createSecretKey, hkdfSync, type KeyObject } from "node:crypto";
 import { AttestryError, encodeUtf8 } from "@attestry/core";
+import { decrypt, encrypt } from "../../keys/gcm.ts";
 import { dataKeyLength } from "./stream.ts";
 
 /**

@@ -3,13 +3,8 @@
  * scrypt or PBKDF2 derives from a passphrase. The file is lines of text, so that people can see which keys it has.
  * Layout: docs/format/vault.md.
  */
-import { decrypt, encrypt, overhead } from "../../keys/gcm.ts";
-import {
-  createHash,
-  createSecretKey,
-  type KeyObject,
-  randomBytes,
-} from "node:crypto";
+
+import { createHash, createSecretKey, type KeyObject, randomBytes } from "node:crypto";
 import { AttestryError, decodeBase64, encodeBase64, encodeUtf8 } from "@attestry/core";
 import {
   type Cost,
@@ -19,6 +14,7 @@ import {
   type PassphraseOrigin,
   pbkdf2Iterations,
 } from "../../keys/derivation.ts";
+import { decrypt, encrypt, overhead } from "../../keys/gcm.ts";
 
 /** Length of a key-encryption key. */
 export const keyLength = 32;

@@ -4,11 +4,11 @@
  * random nonces (NIST SP 800-38D §8.2.2), which is safe for up to 2^32 wrappings with one key (§8.3).
  */
 
-import { decrypt, encrypt } from "../../keys/gcm.ts";
 import { createSecretKey, type KeyObject, randomBytes } from "node:crypto";
 import { AttestryError, concatBytes } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import type { PassphraseOrigin } from "../../keys/derivation.ts";
+import { decrypt, encrypt } from "../../keys/gcm.ts";
 import { normalPassphrase, passphraseForms } from "../../keys/passphrase-forms.ts";
 import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../../system/private-file.ts";
 import {

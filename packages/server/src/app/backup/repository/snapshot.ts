@@ -3,9 +3,8 @@
  * last, so it lists only data that is already in the backup.
  */
 
-import { jsonIfValid } from "../../../system/stored-json.ts";
 import { AttestryError, encodeUtf8 } from "@attestry/core";
-import { type Schema, v, wholeNumber } from "@attestry/core/internal/schema";
+import { ifValidJson, type Schema, v, wholeNumber } from "@attestry/core/internal/schema";
 import type { Repository } from "./repository.ts";
 
 export interface Snapshot {
@@ -76,7 +75,7 @@ export function writeSnapshot(repository: Repository, snapshot: Snapshot): Promi
 export async function readSnapshot(repository: Repository, number: number): Promise<Snapshot | undefined> {
   const bytes = await repository.read(snapshotName(number));
   if (bytes === undefined) return undefined;
-  const snapshot = jsonIfValid(new TextDecoder().decode(bytes), form);
+  const snapshot = ifValidJson(bytes, form);
   if (snapshot !== undefined) return snapshot;
   const message = `Snapshot ${number} has a format that this version does not support. Use the version that made it.`;
   throw new AttestryError("FATAL_VERSION", message);

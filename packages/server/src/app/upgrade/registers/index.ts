@@ -1,6 +1,5 @@
 /** Brings the registers of any released version into today's form, at each start. */
 
-import { mayLackSearchKey, otherSearchKeys, requiredIn } from "./search-keys.ts";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterState } from "../../../registers/state/open.ts";
 import { createProver } from "../../../registers/state/prover.ts";
@@ -8,6 +7,7 @@ import type { LoggedRules } from "../../../registers/state/rule-files.ts";
 import { checkRuleFiles, type RegistersUpgrade, type StartParts } from "../../../registers/state/start.ts";
 import { adoptRegisters, needsAdoption } from "./adopt.ts";
 import { createEarlierSealCheck, isOutdatedExtract, removeOutdatedExtracts, renewSeals } from "./rows.ts";
+import { mayLackSearchKey, otherSearchKeys, requiredIn } from "./search-keys.ts";
 import { logSubscriptions, readEarlierSubscription, sealSubscriptions } from "./subscriptions.ts";
 import { stateDerived } from "./underived.ts";
 

@@ -1,7 +1,7 @@
 /** Search keys in earlier forms. They stay: only decrypting every value would show which rows have them. */
 import type { RecordState } from "@attestry/core/register";
-import { plainName } from "../../../registers/fields/plain-name.ts";
 import { isOutlineField } from "../../../registers/fields/places.ts";
+import { plainName } from "../../../registers/fields/plain-name.ts";
 import type { OtherSearchKeys } from "../../../registers/secrets/sealer.ts";
 
 /** The first builds of 0.1.0 kept a name's spaces and punctuation. */
