@@ -8,9 +8,10 @@ import { pause, retry } from "../async/retry.ts";
 import { encodeHex } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
 import { fallbackIf } from "../fallback.ts";
+import { v } from "../schema.ts";
 import { type Reached, reachWatched } from "./check-notary.ts";
 import { createSend, type Send } from "./http.ts";
-import { getList, type NotaryClientOptions } from "./notary-client.ts";
+import { getJson, type NotaryClientOptions } from "./notary-client.ts";
 import { watchAnswers } from "./signed-answers.ts";
 
 /** An item of `GET /v1/entry-states`. */
@@ -76,7 +77,8 @@ function gatherStates(send: Send): (index: number) => Promise<EntryState | undef
 /** Returns an empty list if the request fails, as it does with an older notary that lacks this route. */
 function fetchStates(send: Send, indexes: readonly number[]): Promise<readonly EntryState[]> {
   const path = `/v1/entry-states?indexes=${indexes.join(",")}`;
-  return withinRate(() => getList<EntryState>(send, path, "entries")).catch(fallbackIf(isAttestryError, []));
+  const ask = (): Promise<{ entries: EntryState[] }> => getJson(send, path, { entries: v.array(v.unknown()) });
+  return withinRate(ask).then(({ entries }) => entries, fallbackIf(isAttestryError, []));
 }
 
 function createQueue(): <T>(request: () => Promise<T>) => Promise<T> {

@@ -265,7 +265,7 @@ export async function getJson<T>(send: Send, path: string, members: Members): Pr
 
 /** Requests the list that is this member of a JSON object. @throws as `getJson` */
 export async function getList<Item>(send: Send, path: string, member: string): Promise<Item[]> {
-  return (await getJson<Record<string, Item[]>>(send, path, { [member]: v.array(v.unknown()) }))[member] as Item[];
+  return (await getJson<Record<string, Item[]>>(send, path, [member]))[member] as Item[];
 }
 
 /** Leaves out what is undefined. */
