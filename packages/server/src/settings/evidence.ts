@@ -94,7 +94,7 @@ export const anchoring: SettingGroup = {
     },
     anchorEvery: {
       flags: "--anchor-every <seconds>",
-      description: "anchor and stamp at this interval while the log grows (default: 60; 30 on the local chain)",
+      description: "anchor and stamp at this interval while the log grows (default: 60; local chain: 30; Fabric: 600)",
       example: "60",
       form: number(1, 86_400),
     },

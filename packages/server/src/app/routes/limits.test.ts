@@ -127,7 +127,12 @@ test("the manual's tables have exactly the limits of the code", () => {
       rate(requests, count),
       rate(bytes, size),
     ]),
-    ["a witness", size(witnessLimits.body), rate(witnessLimits.requests, count), rate(witnessLimits.bytes, size)],
+    [
+      "requests to a witness server",
+      size(witnessLimits.body),
+      rate(witnessLimits.requests, count),
+      rate(witnessLimits.bytes, size),
+    ],
     ["an import by a registrar; the portal and the commands split larger tables", size(maxImportBytes), "", ""],
     ["what", "limit"],
     ["nesting of JSON", `${depth} levels`],

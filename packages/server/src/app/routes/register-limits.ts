@@ -17,7 +17,7 @@ export const registerLimits: LimitTable<Group> = {
     applies: "strangers",
   },
   sign: {
-    what: "approvals, refusals, withdrawals, requests for more, ending a subscription",
+    what: "approving, refusing or withdrawing an application; asking for documents; ending a subscription",
     routes: post(
       ...["approvals", "refusal", "withdrawal", "requests"].map((act) => `${application}/${act}`),
       `${register}/orders/:number/withdrawal`,
@@ -42,7 +42,7 @@ export const registerLimits: LimitTable<Group> = {
   },
   // Each document is rendered on the one thread that staff use too, and adds entries to the log.
   document: {
-    what: "one's own extracts, certificates and offers for wallets; certified copies",
+    what: "a citizen's extracts, certificates and wallet credentials; certified copies",
     routes: post(
       ...["own-extract", "certificate", "wallet-offer", "certified-copy"].map(
         (kind) => `${register}/records/:number/${kind}`,
@@ -64,7 +64,7 @@ export const registerLimits: LimitTable<Group> = {
   },
   // Each answer stays in memory for a while, so one network can take only a small part of the room.
   introduce: {
-    what: "answers to invitations to be named in a form",
+    what: "accepting an invitation to be a party to an application",
     routes: post("/v1/introductions/:id"),
     body: 4 * KiB,
     requests: rate(0.2, 50),
@@ -73,7 +73,7 @@ export const registerLimits: LimitTable<Group> = {
   },
   // Each request makes the notary call an address that the client chose.
   follow: {
-    what: "subscribing a webhook, with its challenge, or a mail address",
+    what: "subscribing to alerts by webhook or mail",
     routes: post(`${register}/follows`, `${register}/mail-alerts`, "/v1/mail-alerts/confirmation"),
     body: 16 * KiB,
     requests: rate(0.2, 50),
