@@ -51,3 +51,15 @@ const kinds: Readonly<Record<OptionKind, Schema<unknown>>> = {
 };
 
 export const notaryOptions = { server: "string", data: "string" } as const;
+
+/** The options of every call that signs files. */
+export const signingOptions = {
+  server: "string",
+  data: "string",
+  key: "object",
+  subject: "string",
+  issuer: "string",
+  chain: "string",
+  out: "string",
+  force: "boolean",
+} as const;

@@ -7,7 +7,7 @@ import { checkManifestFolder, startManifest } from "../notarize/manifest.ts";
 import { notarizeFiles, type Outcome } from "../notarize/notarize.ts";
 import { identityOf } from "../settings/identity.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
-import { checkOptions, checkString, defined, keyOf, notaryOptions } from "./arguments.ts";
+import { checkOptions, checkString, defined, keyOf, signingOptions } from "./arguments.ts";
 import { notarizedOf } from "./notarize.ts";
 import type { NotarizedFolder, NotarizeFolderOptions } from "./types.ts";
 
@@ -47,13 +47,7 @@ export async function notarizeFolder(folder: string, options: NotarizeFolderOpti
 function checkUse(folder: string, options: NotarizeFolderOptions): void {
   checkString(folder, "The folder's path");
   checkOptions(options, {
-    ...notaryOptions,
-    key: "object",
-    subject: "string",
-    issuer: "string",
-    chain: "string",
-    out: "string",
-    force: "boolean",
+    ...signingOptions,
     reason: "string",
     exclude: "string[]",
   });

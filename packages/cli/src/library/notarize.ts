@@ -13,7 +13,7 @@ import { openJournal } from "../notarize/uploads.ts";
 import { bearerToken } from "../settings/administrator.ts";
 import { identityOf } from "../settings/identity.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
-import { checkOptions, checkString, defined, keyOf, notaryOptions } from "./arguments.ts";
+import { checkOptions, checkString, defined, keyOf, signingOptions } from "./arguments.ts";
 import type { Notarized, NotarizeOptions } from "./types.ts";
 
 export async function notarize(path: string, options: NotarizeOptions): Promise<Notarized> {
@@ -60,15 +60,9 @@ async function* only(path: string): AsyncGenerator<FoundFile> {
 function checkUse(path: string, options: NotarizeOptions): void {
   checkString(path, "The file's path");
   checkOptions(options, {
-    ...notaryOptions,
-    key: "object",
-    subject: "string",
+    ...signingOptions,
     type: "string",
-    issuer: "string",
-    chain: "string",
-    out: "string",
     supersedes: "object",
-    force: "boolean",
     store: "boolean",
     recordClass: "string",
     purpose: "string",

@@ -7,7 +7,7 @@ import { sealedName, sealFile } from "../notarize/seal.ts";
 import { identityOf } from "../settings/identity.ts";
 import { openPdfCertificate } from "../settings/pdf-certificate.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
-import { checkOptions, checkString, defined, keyOf, notaryOptions } from "./arguments.ts";
+import { checkOptions, checkString, defined, keyOf, signingOptions } from "./arguments.ts";
 import type { Sealed, SealOptions } from "./types.ts";
 
 export async function seal(path: string, options: SealOptions): Promise<Sealed> {
@@ -32,13 +32,7 @@ export async function seal(path: string, options: SealOptions): Promise<Sealed> 
 function checkUse(path: string, options: SealOptions): void {
   checkString(path, "The file's path");
   checkOptions(options, {
-    ...notaryOptions,
-    key: "object",
-    subject: "string",
-    issuer: "string",
-    chain: "string",
-    out: "string",
-    force: "boolean",
+    ...signingOptions,
     printAddress: "string",
     pdfCertificate: "string",
     pdfKey: "object",

@@ -92,17 +92,7 @@ function Work({ words: usual, route }: PageProps<Words>): VNode {
         {!page && !problem && words.loading}
         {page?.applications.length === 0 && words.nothing}
       </p>
-      <ul class="found">
-        {page?.applications.map((application) => (
-          <One
-            key={application.application}
-            words={words}
-            register={register}
-            rules={rules}
-            application={application}
-          />
-        ))}
-      </ul>
+      <Listed words={words} register={register} rules={rules} all={page?.applications} />
       {page?.next !== undefined && (
         <p>
           <a
@@ -124,6 +114,19 @@ function Work({ words: usual, route }: PageProps<Words>): VNode {
   );
 }
 
+function Listed({
+  all,
+  ...props
+}: Omit<OneProps, "application"> & { all: readonly ApplicationSummary[] | undefined }): VNode {
+  return (
+    <ul class="found">
+      {all?.map((one) => (
+        <One key={one.application} {...props} application={one} />
+      ))}
+    </ul>
+  );
+}
+
 /** Applications that are not in the public list, because their signers have no right in the record. */
 function Unlisted({ words, register, rules }: Omit<OneProps, "application">): VNode | null {
   const [before, setBefore] = useState<number>();
@@ -137,17 +140,7 @@ function Unlisted({ words, register, rules }: Omit<OneProps, "application">): VN
     <section aria-labelledby="unlisted">
       <h2 id="unlisted">{words.unlisted.heading}</h2>
       <p>{words.unlisted.text}</p>
-      <ul class="found">
-        {page.applications.map((application) => (
-          <One
-            key={application.application}
-            words={words}
-            register={register}
-            rules={rules}
-            application={application}
-          />
-        ))}
-      </ul>
+      <Listed words={words} register={register} rules={rules} all={page.applications} />
       {page.next !== undefined && <Button label={words.older} onClick={() => setBefore(page.next)} />}
     </section>
   );
