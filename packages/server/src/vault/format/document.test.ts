@@ -36,7 +36,8 @@ const content = encodeUtf8(`${row("content")}\n`);
 
 test("the document's numbers match the program's", () => {
   const text = page.replaceAll(",", "");
-  for (const number of [segmentLength, firstPlaintextLength, plaintextLength]) assert.ok(text.includes(` ${number} `));
+  for (const number of [segmentLength, firstPlaintextLength, plaintextLength])
+    assert.match(text, new RegExp(`\\b${number}\\b`));
   assert.deepEqual([headerLength, tagLength, maxSegments], [1 + 32 + 7, 16, 2 ** 32]);
 });
 
