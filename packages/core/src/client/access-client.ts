@@ -9,7 +9,7 @@ import type {
   PortalSession,
 } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
-import { getJson, getList, postJson } from "./notary-client.ts";
+import { getJson, getList, postJson } from "./json.ts";
 
 export interface NewAccessToken {
   readonly name: string;

@@ -14,6 +14,7 @@ import { emptyTrust, type Trust } from "../trust.ts";
 import type { EnrolledIssuer, PaperStep } from "./api-types.ts";
 import { showsTrustedKeys } from "./ask-later.ts";
 import { createSend } from "./http.ts";
+import { getJson } from "./json.ts";
 import {
   followPin,
   keysBeside,
@@ -27,7 +28,7 @@ import {
   sameKeys,
   showsPin,
 } from "./known-logs.ts";
-import { createNotaryClient, getJson, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
+import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 import type { MirrorCopy, NotaryStatus } from "./resources.ts";
 import { type AnswerWatch, type WatchedFetch, watchAnswers } from "./signed-answers.ts";
 

@@ -4,7 +4,7 @@ import { encodeCoseKey } from "../cose/key.ts";
 import type { PublicKey } from "../crypto/index.ts";
 import type { DeviceCode, DeviceReport, DeviceState, EnrolledDevice } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
-import { getList, postJson } from "./notary-client.ts";
+import { getList, postJson } from "./json.ts";
 
 export interface DeviceClient {
   /** Makes a code for a new device (role administrator). @throws CONFLICT_EXISTS when the name is in use */

@@ -3,7 +3,7 @@ import type { PackageList } from "../document/package.ts";
 import { AttestryError } from "../errors.ts";
 import type { CourtPackage, Disclosure, PackingProgress } from "./api-types.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
-import { getJson, postJson } from "./notary-client.ts";
+import { getJson, postJson } from "./json.ts";
 import { type SignWithPasskey, signInHash } from "./staff-client.ts";
 
 export type { CourtPackage, Disclosure, PackingProgress };

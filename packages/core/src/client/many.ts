@@ -11,7 +11,8 @@ import { fallbackIf } from "../fallback.ts";
 import { v } from "../schema.ts";
 import { type Reached, reachWatched } from "./check-notary.ts";
 import { createSend, type Send } from "./http.ts";
-import { getJson, type NotaryClientOptions } from "./notary-client.ts";
+import { getJson } from "./json.ts";
+import type { NotaryClientOptions } from "./notary-client.ts";
 import { watchAnswers } from "./signed-answers.ts";
 
 /** An item of `GET /v1/entry-states`. */

@@ -3,7 +3,7 @@
  * (`answer.ts`), and can be verified like any other.
  */
 
-import { decodeBase64, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
+import { decodeBase64, encodeBase64Url, encodeHex } from "../bytes.ts";
 import { encodeCbor } from "../cose/cbor.ts";
 import { encodeCoseKey, keyThumbprint, parseKeySet, thumbprintUri } from "../cose/key.ts";
 import type { PublicKey } from "../crypto/index.ts";
@@ -11,7 +11,7 @@ import { AttestryError, isAttestryError } from "../errors.ts";
 import { fallbackIf, hasCode } from "../fallback.ts";
 import type { RecordName } from "../map/status-proof.ts";
 import type { QuotedCheckpoint } from "../note/quoted.ts";
-import { ifValidJson, integer, v } from "../schema.ts";
+import { integer, v } from "../schema.ts";
 import { maxNoteLength } from "../statement/evidence.ts";
 import { maxProofFileLength } from "../statement/proof-file.ts";
 import { type Registration, readAnswer, readCheckpoint, type ShownCheckpoint } from "./answer.ts";
@@ -24,6 +24,7 @@ import type {
   StatusHistory,
 } from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
+import { getJson, getList, postJson } from "./json.ts";
 import { createKeyring, type ShownKeys } from "./keyring.ts";
 import type { HistorySpan, NotaryStatus } from "./resources.ts";
 import { withEarlierKeys } from "./shown-keys.ts";
@@ -250,42 +251,4 @@ function encodeQuery(query: EntryQuery): string {
   if (query.limit) parameters.set("limit", String(query.limit));
   if (query.cursor) parameters.set("cursor", query.cursor);
   return parameters.toString();
-}
-
-/** The members that an answer must have: their names, or a schema for each. */
-type Members = readonly string[] | v.ObjectEntries;
-
-/**
- * Requests a JSON object with these members.
- * @throws as `Send`; UNAVAILABLE_SERVER when the answer is something else
- */
-export async function getJson<T>(send: Send, path: string, members: Members): Promise<T> {
-  return readJson<T>(await send({ path }), members);
-}
-
-/** Requests the list that is this member of a JSON object. @throws as `getJson` */
-export async function getList<Item>(send: Send, path: string, member: string): Promise<Item[]> {
-  return (await getJson<Record<string, Item[]>>(send, path, [member]))[member] as Item[];
-}
-
-/** Leaves out what is undefined. */
-export function queryOf(query: object): URLSearchParams {
-  const given = Object.entries(query).filter(([, value]) => value !== undefined);
-  return new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
-}
-
-/** @throws as `getJson` */
-export async function postJson<T>(send: Send, path: string, body: unknown): Promise<T> {
-  const bytes = encodeUtf8(JSON.stringify(body));
-  return readJson<T>(await send({ path, method: "POST", body: bytes, contentType: "application/json" }), []);
-}
-
-/** The server's own answers are not evidence, so only their shape is checked. */
-export function readJson<T>(bytes: Uint8Array, members: Members): T {
-  const value = ifValidJson(bytes, v.unknown());
-  if (value === undefined)
-    throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not JSON. Check the notary's address.");
-  const entries = Array.isArray(members) ? Object.fromEntries(members.map((name) => [name, v.unknown()])) : members;
-  if (v.is(v.object(entries as v.ObjectEntries), value)) return value as T;
-  throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not a notary's. Check the address.");
 }

@@ -31,7 +31,7 @@ import type {
   VersionStatus,
 } from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
-import { getJson, getList, postJson, queryOf } from "./notary-client.ts";
+import { getJson, getList, postJson, queryOf } from "./json.ts";
 import { type CaseworkClient, createCaseworkClient } from "./register-casework-client.ts";
 import type { CertificateDraft, NewCourtOrder, SignedAnswer } from "./register-resources.ts";
 
