@@ -19,8 +19,8 @@ test("when a notary moves, the keys are transferred separately and only the new 
   const backup = ["backup", "--data", old.data, "--to", "backup", "--keys", "safe", "--scratch", "scratch"];
   const restore = ["restore", "--from", "backup", "--keys", "safe", "--data", "new"];
   const passphrase = ["--passphrase-file", "pass"];
-  assert.match((await run(backup, { home })).stderr, /anyone who can read safe has the notary's keys/);
-  assert.match((await run([...restore, "--prepare"], { home })).stdout, /^Prepared snapshot 1 /);
+  await run([...backup, ...passphrase], { home });
+  assert.match((await run([...restore, ...passphrase, "--prepare"], { home })).stdout, /^Prepared snapshot 1 /);
   await old.close();
   const final = await runJson([...backup, ...passphrase, "--final", "--reread", "--keep", "1"], { home });
   assert.equal(final.values[0].protected, true);
@@ -40,6 +40,29 @@ test("when a notary moves, the keys are transferred separately and only the new 
   const stale = await run([...restore.with(-1, "stale"), ...passphrase], { home });
   assert.match(stale.stdout, /registers nothing/);
   await assert.rejects((await startCopy(t, { data: join(home, "stale") })).notary.register(statements), /was moved/);
+});
+
+test("a passphrase never adopts the key of an unprotected backup, which anybody can put there", async (t) => {
+  const home = temporaryHome(t);
+  const { data } = await startTestServer(t);
+  writeFileSync(join(home, "pass"), "a long passphrase");
+  const backup = ["backup", "--data", data, "--to", "backup"];
+  const passphrase = ["--passphrase-file", "pass"];
+  assert.match((await run(backup, { home })).stderr, /anyone who can read backup has the notary's keys/);
+  const files = () => globSync(`${home}/backup/**`).sort();
+  const before = files();
+
+  const refused = await run([...backup, ...passphrase], { home });
+  assert.notEqual(refused.code, 0);
+  assert.match(refused.stderr, /has no passphrase.*new location/s);
+  assert.deepEqual(files(), before);
+
+  const restore = (from: string) => run(["restore", "--from", from, "--data", `${from}-copy`, ...passphrase], { home });
+  assert.match((await restore("backup")).stderr, /your passphrase does not protect this backup/);
+  assert.equal((await runJson([...backup.with(-1, "new"), ...passphrase], { home })).values[0].protected, true);
+  const restored = await restore("new");
+  assert.equal(restored.code, 0);
+  assert.doesNotMatch(restored.stderr, /does not protect/);
 });
 
 test("after a restore from a backup that lacks the newest entries", async (t) => {

@@ -24,6 +24,10 @@ export function printRestored(result: RestoreResult, options: RestoreOptions, ou
       : [...missingLines(result), ...recordLines(result), "", ...nextLines(result, options)]),
   ];
   for (const line of lines) output.line(plain(line));
+  if (options.passphrase !== undefined && !result.isProtected)
+    output.note(
+      "Warning: your passphrase does not protect this backup. If it should, somebody has replaced the backup: do not start this copy.",
+    );
 }
 
 function* missingLines(result: RestoreResult): Generator<string> {

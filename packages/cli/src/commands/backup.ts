@@ -84,7 +84,7 @@ async function backup({ output }: Context, options: Options): Promise<ExitCode> 
   if (!isProtected) {
     const where = plain(settings.keysLocation ?? settings.location);
     output.note(
-      `Warning: anyone who can read ${where} has the notary's keys. Set a passphrase: --passphrase-file FILE.`,
+      `Warning: anyone who can read ${where} has the notary's keys. Back up to a new location with a passphrase: --passphrase-file FILE.`,
     );
   }
   return ok ? 0 : 1;

@@ -54,6 +54,8 @@ export interface RestoreResult {
   readonly problems: readonly string[];
   /** Whether `vault.json` named an object store, and no longer does. */
   readonly hasLeftObjectStore: boolean;
+  /** False if the backup has no passphrase, so that anybody could have made it. */
+  readonly isProtected: boolean;
   /** This member and the following ones are undefined after a run with `prepare`. */
   readonly missing?: Missing;
   readonly successor?: Successor | undefined;
@@ -98,7 +100,8 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const { erased, problems } = await restoreRecords(repository, newest, options);
   erased.push(...eraseValuesAgain(data, newest.erased, snapshot.treeSize));
   problems.push(...snapshot.problems, ...unread);
-  const result = { snapshot, erasuresUntil: newest.time, erased, problems, hasLeftObjectStore };
+  const { isProtected } = repository;
+  const result = { snapshot, erasuresUntil: newest.time, erased, problems, hasLeftObjectStore, isProtected };
   if (options.prepare === true) return result;
 
   const missing = await compare(newest, options);

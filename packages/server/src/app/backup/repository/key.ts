@@ -10,7 +10,7 @@ const passphraseName = "keys/backup.passphrase";
 
 export interface BackupKey {
   readonly secret: Uint8Array;
-  /** False when its passphrase is stored next to it. */
+  /** False when its passphrase is stored next to it. Whoever can write there may have chosen such a key. */
   readonly isProtected: boolean;
 }
 
@@ -19,12 +19,12 @@ export async function readKey(store: BackupStore, given: string | undefined): Pr
   const text = await readText(store, keyringName);
   if (text === undefined) return undefined;
   const keyring = parseKeyring(text, keyringName);
-  const beside = await readText(store, passphraseName);
-  for (const passphrase of [beside?.trim(), given]) {
+  const beside = (await readText(store, passphraseName))?.trim();
+  for (const passphrase of [beside, given]) {
     if (!passphrase) continue;
     const key = await unlock(keyring.lock, passphrase.normalize("NFKC"));
     try {
-      return { secret: openSeal(keyring, key), isProtected: beside === undefined };
+      return { secret: openSeal(keyring, key), isProtected: passphrase !== beside };
     } catch {
       // harmless: tried again; the other passphrase may be the right one.
     }
@@ -36,12 +36,9 @@ export async function readKey(store: BackupStore, given: string | undefined): Pr
   throw new AttestryError("USAGE_PASSPHRASE", message);
 }
 
-/** Stores a key, by default a new one. */
-export async function writeKey(
-  store: BackupStore,
-  given: string | undefined,
-  secret: Uint8Array = randomBytes(keyLength),
-): Promise<BackupKey> {
+/** Stores a new key. */
+export async function writeKey(store: BackupStore, given: string | undefined): Promise<BackupKey> {
+  const secret = randomBytes(keyLength);
   const passphrase = given?.normalize("NFKC") ?? randomBytes(32).toString("base64url");
   if (given === undefined) await store.put(passphraseName, encodeUtf8(`${passphrase}\n`));
   const lock = newLock();

@@ -40,9 +40,14 @@ export async function openRepository(where: BackupLocation, use: "read" | "write
     const message = `${keysLocation} lacks keys/backup.keyring. Name the location of the backup's keys: --keys LOCATION.`;
     throw new AttestryError("USAGE_FILE", message);
   }
-  if (use === "write") await checkPair(data, keys, keysLocation);
-  if (use === "write" && (key === undefined || (!key.isProtected && passphrase !== undefined)))
-    key = await writeKey(keys, passphrase, key?.secret);
+  if (use === "write") {
+    if (key?.isProtected === false && passphrase !== undefined) {
+      const message = `The backup in ${location} has no passphrase, so others may know its key. Back up to a new location. If this backup had a passphrase before, somebody has replaced it.`;
+      throw new AttestryError("USAGE_PASSPHRASE", message);
+    }
+    await checkPair(data, keys, keysLocation);
+    key ??= await writeKey(keys, passphrase);
+  }
   if (key === undefined) throw noBackup(location);
   return encrypted(key, (name) => (name.startsWith("keys") ? keys : data));
 }
