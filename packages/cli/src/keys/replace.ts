@@ -96,14 +96,14 @@ const unlessThiefs =
 
 const afterPlan = [
   "Pins, trust files and Attestry's witnesses update automatically. Give other witnesses the verifier key.",
-  "If it anchors in a consortium's contract: attestry ledger rotate-log-key, with keys/previous-log-es256.pem.",
+  "If it anchors in a contract outside its built-in chain: attestry ledger rotate-log-key, with keys/previous-log-es256.pem.",
   "Delete keys/previous-log-es256.pem.",
 ];
 
 const afterTheft = [
   "Publish the fingerprint where the thief cannot change it. Verifiers confirm it: attestry key accept.",
   "Give all witnesses the verifier key.",
-  "If it anchors in a consortium's contract, the members vote: attestry ledger propose set-log-key.",
+  "If it anchors in a contract outside its built-in chain, the members vote: attestry ledger propose set-log-key.",
   "Replace the other keys of this folder too.",
 ];
 
