@@ -68,7 +68,8 @@ const places: Readonly<Record<string, Place>> = {
     await ((await again.count()) > 0 ? again.click() : page.goto(server.url));
     const files = [testFile(name, bytes), ...(proof ? [testFile(`${name}.proof`, proof)] : [])];
     await page.locator(".verify > .file-drop input").setInputFiles(files);
-    return (await page.locator("[data-outcome]").getAttribute("data-outcome")) ?? "";
+    const outcome = page.locator("[data-outcome]").getAttribute("data-outcome");
+    return (await outcome.catch(() => page.locator("main").innerText())) ?? ""; // without a verdict, what it shows instead
   },
   async "entry's page"(made, scene) {
     if (!isOfEntry(made, scene)) return undefined;
