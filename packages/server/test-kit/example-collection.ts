@@ -6,6 +6,7 @@ import { type DerivedCollection, derived } from "../src/log/state/derived.ts";
 export const addStaff: Migration = {
   up: ({ createTable }) =>
     createTable("staff", { columns: { id: "id", office: "name", since: "integer" }, key: ["id"] }),
+  isOptionalForReaders: true, // an audit still opens a database without it
 };
 
 export const staff: DerivedCollection<{ id: string; office: string; since: number }> = derived({

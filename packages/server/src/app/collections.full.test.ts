@@ -21,7 +21,7 @@ import { collections } from "./collections.ts";
 import { repair } from "./repair/repair.ts";
 
 // What a feature does in its schema and in the list of collections.
-Object.assign(accessSchema.tables, { staff: { may: ["UPDATE", "DELETE"] } });
+Object.assign(accessSchema.tables, { staff: { may: ["UPDATE", "DELETE"], isOptional: true } });
 Object.assign(accessSchema, { migrations: [...accessSchema.migrations, addStaff] });
 (collections as unknown[]).push(staff);
 
