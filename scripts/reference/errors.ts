@@ -1,10 +1,17 @@
-/** Generates the reference page of error codes from `errorCatalogue`. */
+/** Generates the reference page of error codes from `errorCatalogue`, and from the reasons of a register's decisions. */
 import { errorCatalogue } from "@attestry/core";
+import { refusals, waits } from "@attestry/core/register";
 
 const rows = Object.entries(errorCatalogue).map(
   ([code, { status, retry, exit, meaning }]) =>
     `| \`${code}\` | ${status} | ${retry ? "yes" : "no"} | ${exit} | ${meaning} |`,
 );
+
+function reasonTable(heading: string, reasons: Readonly<Record<string, string>>): string {
+  const rows = Object.entries(reasons).map(([code, meaning]) => `| \`${code}\` | ${meaning} |`);
+  return [`| ${heading} | meaning |`, "|---|---|", ...rows].join("\n");
+}
+
 export const errorsPage: string = `# Errors
 
 Every error that Attestry raises on purpose has one of these codes; programs match on the code, never on the text. Over HTTP it
@@ -14,4 +21,15 @@ the same request may succeed later, \`exit\` is the command's exit code.
 | code | HTTP | retry | exit | meaning |
 |---|---|---|---|---|
 ${rows.join("\n")}
+
+## Why a step is refused or waits
+
+When a register [decides](format/register.md#decision) on a step, it gives one of these codes as the reason. A refused
+application is closed, and must be made again.
+
+${reasonTable("refused", refusals)}
+
+An application that waits is decided again when something changes.
+
+${reasonTable("waits", waits)}
 `;

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { AttestryError, errorCatalogue } from "./errors.ts";
+import { refusals, waits } from "./register/reasons.ts";
 
 const page = readFileSync(join(import.meta.dirname, "../../../docs/errors.md"), "utf8");
 
@@ -15,6 +16,11 @@ test("docs/errors.md describes every code as the catalogue does, and no other co
     ]),
   );
   assert.deepEqual(written, { ...errorCatalogue });
+});
+
+test("docs/errors.md lists every reason of a register's decision with its meaning, and no others", () => {
+  const rows = [...page.matchAll(/^\| `([A-Z_]+)` \| ([^|]+) \|$/gm)];
+  assert.deepEqual(Object.fromEntries(rows.map(([, code, meaning]) => [code, meaning])), { ...refusals, ...waits });
 });
 
 test("an error without a message of its own says what its code means", () => {

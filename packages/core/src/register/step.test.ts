@@ -9,7 +9,6 @@ import { decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
 import { isAttestryError } from "../errors.ts";
 import { fieldDigest } from "./field.ts";
-import { refusals, waits } from "./reasons.ts";
 import { isByName, partyByName } from "./record.ts";
 import { type Change, encodeStep, parseStep, type Step, stepHash } from "./step.ts";
 
@@ -101,11 +100,6 @@ test("the example in docs/format/register.md is correct", { skip: noPage }, () =
   assert.ok(isByName(party));
   for (const value of [fieldDigest(salt, "name", "A. Moreau"), party])
     assert.match(written, new RegExp(`\n${value}\n`));
-});
-
-test("docs/format/register.md lists every reason with its meaning, and no others", { skip: noPage }, () => {
-  const rows = [...readFileSync(page, "utf8").matchAll(/^\| `([A-Z_]+)` \| (.+) \|$/gm)];
-  assert.deepEqual(Object.fromEntries(rows.map(([, code, meaning]) => [code, meaning])), { ...refusals, ...waits });
 });
 
 test("a missing, extra or malformed member of a step is refused by name", () => {
