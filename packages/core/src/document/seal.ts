@@ -1,4 +1,13 @@
-/** Sealed PDFs: the original, byte for byte, followed by its proof (docs/format/sealed-pdf.md). */
+/**
+ * Sealed PDFs: the original, byte for byte, followed by its proof (docs/format/sealed-pdf.md).
+ *
+ * The proof is a PDF comment. It cannot be an attachment: validators of PDF signatures report an attachment as a
+ * forbidden change, and PDF/A-2 allows only PDF/A attachments. Nor can it be a PDF string, which holds only 32,767
+ * bytes, too few for the history in a register's extract.
+ *
+ * The comment is hexadecimal, so PDF readers cannot mistake it for a keyword. It comes after the PDF's signatures, so
+ * the proof covers them, and updating the proof changes no signed byte.
+ */
 import { concatBytes, equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";

@@ -74,7 +74,7 @@ async function readStored(
       next = fetch(index + 1); // fetched while this one is hashed and used
       hash.memory.set(opened.plaintext);
       await Promise.all([hash.update(opened.plaintext.length), take(index, opened.plaintext)]);
-      // Frees the buffer at once, which is safe since nothing else holds it (docs/decisions/vault.md)
+      // Nothing else holds the buffer, so it is safe to free. Garbage collection would cost more than hashing it.
       (opened.plaintext.buffer as ArrayBuffer).transfer(0);
       continue;
     }

@@ -1,6 +1,16 @@
 /**
  * Creates Kysely for one schema on one kind of database. Its compiler maps table and column names to those used in that
  * database.
+ *
+ * Queries go through Kysely, and tables are created by numbered migrations. SQL is written by hand only for:
+ *
+ * - the log's store, for speed;
+ * - the map's file and the replay of registers, because both derive from the log and are read synchronously;
+ * - locks and settings, which Kysely cannot express;
+ * - backup and restore, which must not migrate their copy;
+ * - the file of a renewal, which is written once;
+ * - a recording device's queue, a database guard's state, and `anchors.db`, because the code that uses them must run
+ *   without the server.
  */
 import {
   type ColumnNode,
