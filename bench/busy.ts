@@ -2,6 +2,13 @@
  * Measures what long work costs everybody else: the wait for a record's page and for a verdict while an import, an audit,
  * a backup or a rendering runs; the disk that an audit takes during an import; and how an audit's time and memory grow
  * with the data. The rendering needs ffmpeg.
+ *
+ * What limits the figures:
+ *
+ * - An import is limited by the notary's main thread, which registers a thousand records at a time. Other requests wait
+ *   behind it. With smaller batches, those requests still waited over eight times as long as on an idle notary.
+ * - An audit's extra disk space is SQLite's write-ahead file, which grows while a large table is checked. Once that
+ *   file exceeds 160 MiB, each request of an import waits up to ten seconds for the audit.
  */
 import { cpSync, readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
 import { join } from "node:path";

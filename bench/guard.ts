@@ -1,6 +1,8 @@
 /**
  * Times a guard's scans of a ten-column table, run as whole commands, against a program that only reads the rows with
  * the same driver. The source is PostgreSQL if it is installed, and SQLite otherwise.
+ *
+ * A scan computes about fifteen hashes for each row, and starts that work only after reading the table.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

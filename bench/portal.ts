@@ -1,6 +1,8 @@
 /**
  * The portal: hashing a file in the page compared with hash-wasm alone in a worker, the memory for a large file, and
  * the size and time of the first load. Without Chromium it measures nothing and says so.
+ *
+ * Hashing shares the cores with the browser's reading of the file. On two busy cores the ratio falls to 0.65.
  */
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";

@@ -2,6 +2,8 @@
  * Measures a search by name in a recorder's index at two sizes, ten times apart: the first after a start, and the next.
  * One register grows from the smaller size to the larger. Only what is missing is imported, so with `--keep=DIR` the
  * next run takes seconds. ATTESTRY_BENCH_INSTRUMENTS sets the larger size.
+ *
+ * The first search spends two fifths of its time compiling the route's schemas.
  */
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";

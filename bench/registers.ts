@@ -2,6 +2,13 @@
  * Measures three tasks of a notary's registers, with durable writes to the log: importing records from an older
  * register, registering steps that four people approve, and the audit's replay of those steps. Each rate is compared
  * with that of checking only the signatures, on all cores.
+ *
+ * What limits the figures:
+ *
+ * - A step with four approvals is five durable changes, of some fifteen SQL statements each. Those statements take most
+ *   of the time. Caching made no difference.
+ * - The audit's replay is measured with parties who sign often, since reading a new key costs as much as checking a
+ *   signature. The figure leaves out the comparison with the log.
  */
 
 import { dirname, join } from "node:path";

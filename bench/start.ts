@@ -1,6 +1,8 @@
 /**
  * The processor time that an installed notary takes to start. The benchmark builds `dist/` first, as an installation
  * does.
+ *
+ * Half of the time goes into loading the program, and a fifth into setting up routes. The log's size does not matter.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";

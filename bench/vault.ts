@@ -1,6 +1,8 @@
 /**
  * The vault: storing one large object, compared with SHA-256, AES-256-GCM and the disk, each alone in the same run; and
  * reading 1 MB from its middle.
+ *
+ * Storing keeps both cores busy, while the limit that we compare it with uses one core. SHA-256 is half of the work.
  */
 
 import { createCipheriv, createHash, randomBytes, randomFillSync } from "node:crypto";

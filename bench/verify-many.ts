@@ -1,4 +1,8 @@
-/** Verifying a folder with the notary's help and offline, compared with notarizing it. */
+/**
+ * Verifying a folder with the notary's help and offline, compared with notarizing it.
+ *
+ * A folder takes twice as long if its files were notarized one at a time, since they share no checkpoint.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,7 @@
 /**
  * Times offline verification in a warmed-up process, against its signature checks alone, and the command's cold start.
+ *
+ * Verifying takes four signature checks, and a third more time for parsing and hashing.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
