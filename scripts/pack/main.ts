@@ -3,6 +3,9 @@
  * runs it in both cases: as `preprepare` in its own clone, and as `prepack`. (`prepare` would serve both, but npm shows
  * a warning for it during installation.) Everything is bundled except the add-ons (`attestry install`), so an
  * installation needs no other package.
+ *
+ * Node does not run TypeScript inside `node_modules`, so we must compile anyway, and the libraries would take 200 MB
+ * without bundling. Only `@attestry/core` is compiled file by file (core.ts), for others to read and bundle.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";

@@ -1,5 +1,8 @@
 // `npm test` and `npm run test:full`: runs the test files, and prints each one's result and processor
 // time as soon as it ends. CONTRIBUTING.md explains the tiers.
+//
+// Tests run on Node's own runner, which needs no dependency and transforms no code, though it starts a few seconds
+// slower than others.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";

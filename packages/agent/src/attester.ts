@@ -1,4 +1,9 @@
-/** The interface through which a recorder gets hardware evidence for its signing key. */
+/**
+ * The interface through which a recorder gets hardware evidence for its signing key.
+ *
+ * The evidence covers the key, not the recording, so signing a segment never waits for a slow report from the hardware.
+ * If there is no evidence, the recorder goes on, since a recording without evidence is better than none.
+ */
 import type { PublicKey } from "@attestry/core";
 
 /** When collateral is fetched: at a recording's start, and before and after its last statement is registered. */

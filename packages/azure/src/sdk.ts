@@ -1,4 +1,8 @@
-/** Microsoft's libraries, which `attestry install azure` (or `npm run setup:azure`) installs, loaded on first use. */
+/**
+ * Microsoft's libraries, which `attestry install azure` (or `npm run setup:azure`) installs, loaded on first use.
+ *
+ * They are not bundled, because they are larger than all of Attestry's other parts together.
+ */
 import { findAddOn, loadAddOn } from "@attestry/server/add-ons";
 
 /**

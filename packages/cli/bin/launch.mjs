@@ -1,5 +1,9 @@
 // What the launchers of a clone and of an installed package share. Plain JavaScript, since it must run on old versions
 // of Node.
+//
+// There are two launchers. One is a Node program, since npm on Windows can start nothing else. It may then have to
+// start the right version of Node. The other is a shell script, which starts Node only once, and lets a supervisor's
+// signals reach the notary. Outside Windows, the first run switches to the script if the installation is writable.
 import { createRequire } from "node:module";
 
 // Importing Node's modules would load all of their lazy parts, such as the streams of `fs`.
@@ -9,7 +13,10 @@ const { dirname, relative } = require("node:path");
 
 const longLived = ["up", "record", "demo", "guard", "audit"];
 
-/** Node's options for a command: those that live long trade a little work for less memory. */
+/**
+ * Node's options for a command: those that live long trade a little work for less memory. The smaller heap of
+ * `up.options` saves a notary 140 MiB. It costs 9 % of the rate of registration in batches, and 17 % one by one.
+ */
 export function optionsFor(command) {
   if (!longLived.includes(command)) return [];
   return readFileSync(new URL(`${command}.options`, import.meta.url), "utf8")

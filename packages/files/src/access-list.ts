@@ -1,6 +1,9 @@
 /**
  * Windows' access lists, through its own program `icacls`. Lists are read in the Security Descriptor Definition
  * Language (MS-DTYP §2.5.1), since what `icacls` prints depends on the system's language.
+ *
+ * Node cannot set access lists, and a native library would have to be installed before the first key file could be
+ * protected.
  */
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, rmSync } from "node:fs";

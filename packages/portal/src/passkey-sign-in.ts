@@ -1,4 +1,7 @@
-/** A staff member's passkey: it signs them in, and is their key in the registers. */
+/**
+ * A staff member's passkey: it signs them in, and is their key in the registers. So there is no second key to link to
+ * their account.
+ */
 import { createStaffClient, type SignWithPasskey, type StaffClient } from "@attestry/core/internal/staff-client";
 import { type Party, writeApproval } from "@attestry/core/register";
 import { makePasskey, rememberPasskey, signAsOwner, signWithPasskey } from "./passkeys.ts";

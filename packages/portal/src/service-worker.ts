@@ -2,6 +2,10 @@
  * Caches the portal on the device, so that it opens and verifies proofs without a network (Service Workers,
  * https://www.w3.org/TR/service-workers/). It never answers for the notary: everything but the portal's files goes to
  * the network.
+ *
+ * Once loaded, a page checks files of up to 16 MiB without the network. The code for larger files, anchors, extracts
+ * and recordings is not in the first load: this worker fetches it in the background. Over plain HTTP there is no
+ * service worker.
  */
 
 interface LifecycleEvent extends Event {

@@ -1,4 +1,9 @@
-/** Reads a finished video file for signing: computes the file's hash and indexes its frames. */
+/**
+ * Reads a finished video file for signing: computes the file's hash and indexes its frames.
+ *
+ * The file is not divided into segments. It is already hashed whole and by frames, and hashing segments too would be
+ * too slow on two cores.
+ */
 
 import { type FileHandle, open } from "node:fs/promises";
 import { setImmediate as nextTurn } from "node:timers/promises";

@@ -1,6 +1,9 @@
 /**
  * `attestry` in Node: everything of `@attestry/core`, and a call for each everyday task. The calls run the code of the
  * commands, which is loaded at the first call, so that a program that only verifies bytes starts quickly.
+ *
+ * So the library and the commands cannot differ in a check or a verdict. The price is that the library runs only in
+ * Node. Unlike a command, it changes nothing global: it asks for no passphrase, and chooses no proxy.
  */
 import { AttestryError, type Signer } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";

@@ -1,6 +1,9 @@
 /**
  * Anchor proofs: they show that a ledger stores a log's checkpoint. Each kind of ledger has its own folder and an entry
  * in `kinds`; the rest of the code uses this module only.
+ *
+ * If a ledger signs its blocks, the anchor carries those signatures, so a verifier needs no access to a private
+ * network.
  */
 import { asMap, type CborValue, decodeCbor } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";

@@ -1,5 +1,7 @@
 /**
  * Input checks shared by all providers. Their libraries differ in which bad input they throw on and which they accept.
+ *
+ * We refuse whatever either `node:crypto` or noble would refuse, so browser and notary always agree on a proof.
  */
 import { isOnEd25519, isStrongEd25519 } from "./ed25519.ts";
 import { type CryptoProvider, isRsa, isRsaModulus, type PublicKey, publicKeyLength, signatureLength } from "./port.ts";

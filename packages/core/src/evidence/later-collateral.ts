@@ -2,6 +2,9 @@
  * Later collateral: certificates, revocation lists and the like that a recorder obtained only when it registered a
  * recording, because the collateral from the recording's start was missing or had expired. The signed start mark cannot
  * refer to later collateral, and need not, since the collateral is signed by its own issuers (docs/format/evidence.md).
+ *
+ * This is needed because a revocation list can expire while a camera is offline, and AMD limits how often its
+ * collateral can be fetched.
  */
 import { isAttestryError } from "../errors.ts";
 import type { Appraisal } from "./appraisal.ts";

@@ -1,4 +1,9 @@
-/** The trust file's `evidence` entries: the code that may sign recordings (docs/format/evidence.md). */
+/**
+ * The trust file's `evidence` entries: the code that may sign recordings (docs/format/evidence.md).
+ *
+ * Valid evidence says only that some code ran. So evidence affects a verdict only if the verifier lists which code to
+ * accept.
+ */
 
 import { list, object, orUndefined, table, textThat, v, wholeNumber } from "../schema.ts";
 import { checkMember, refuse, roots, text } from "../trust-members.ts";

@@ -1,4 +1,9 @@
-/** The parts of a redacted file that replace runs of the recording. */
+/**
+ * The parts of a redacted file that replace runs of the recording.
+ *
+ * The redactor names the seconds to replace. Finding them by comparison would be unsafe: if it missed a small blur, the
+ * original frames would be released with the face visible.
+ */
 import { AttestryError } from "../errors.ts";
 import type { Frame, Interval, Media, Track } from "../media/media.ts";
 import { hasUserData, isSameSettings } from "../media/nal.ts";

@@ -1,4 +1,11 @@
-/** Groups a video's frames into runs, and makes the marks that a device signs. */
+/**
+ * Groups a video's frames into runs, and makes the marks that a device signs.
+ *
+ * A byte range cut from an ordinary MP4 does not play, and repackaging a video changes every offset. So the signature
+ * also covers this second tree, built from the frames without their container. Frames are hashed in runs, since a hash
+ * for each frame would make the proof of a one-hour video 9 MB. Their times are listed rather than hashed, because
+ * containers round them differently.
+ */
 import { sha256 } from "../crypto/index.ts";
 import type { Flaws, Read } from "../media/media.ts";
 import { openVideo } from "../media/open.ts";

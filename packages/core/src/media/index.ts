@@ -1,4 +1,10 @@
-/** `@attestry/core/internal/media`: the parts of containers, for this project's recorder and player. It promises nothing. */
+/**
+ * `@attestry/core/internal/media`: the parts of containers, for this project's recorder and player. It promises
+ * nothing.
+ *
+ * We read containers ourselves, because a verifier must refuse a file that players could read differently. The
+ * libraries mp4box and mediabunny do the opposite: they play whatever they can.
+ */
 
 export { box, boxAt, boxesFrom, boxesIn, boxHeader, readHeader } from "./boxes.ts";
 export { klv, klvItemsOf } from "./klv.ts";

@@ -1,4 +1,8 @@
-/** The interface shared by the writers of MP4 and of transport streams. */
+/**
+ * The interface shared by the writers of MP4 and of transport streams.
+ *
+ * A writer's output must never change, since verifiers rebuild existing clips with it (rewrite.ts).
+ */
 import type { Frame } from "./media.ts";
 
 /**

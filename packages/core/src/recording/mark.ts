@@ -2,6 +2,10 @@
  * The marks of a recording, which are the leaves of its tree: where it starts, each segment's hash, each gap, and its
  * end (docs/format/recording.md). Times are milliseconds since the start by a monotonic clock; positions are bytes of
  * the content.
+ *
+ * The marks form a tree, not a chain, so that a clip proves its own segments and reveals nothing of the others. Gaps
+ * are signed, so that a verifier can tell a full disk from footage that was cut out. The start names the device's
+ * previous recording, so that a removed one is noticed.
  */
 import { asArray, asBytes, asInteger, asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";

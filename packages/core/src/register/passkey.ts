@@ -1,6 +1,8 @@
 /**
  * Approvals by passkey (Web Authentication Level 3, §7.2): a citizen's phone signs the step's hash as its challenge, on
  * the register's own page and after verifying the user. Anybody can check the stored approval offline, decades later.
+ *
+ * WebAuthn's attestation and signature counter are not used, since synced passkeys have neither.
  */
 import { concatBytes, decodeHex, decodeUtf8, encodeBase64Url, encodeUtf8, equalBytes } from "../bytes.ts";
 import { type PublicKey, sha256, verifySignature } from "../crypto/index.ts";

@@ -2,6 +2,9 @@
  * Steps that a clerk or conveyancer takes for people without a key, on a signed paper or a power of attorney
  * (docs/format/register.md). The `ground` in the step's rule replaces the approval of those people only; parties with a
  * key must still approve.
+ *
+ * These are ordinary steps. Signing on somebody's behalf would be a new kind of approval, which older verifiers and the
+ * ledger's contract could not check.
  */
 import type { Missing, Signing } from "./needs.ts";
 import { refuse } from "./reasons.ts";

@@ -1,6 +1,9 @@
 /**
  * Who sees what in a register: the member `visibility` of a rule file (docs/format/register.md). Each audience has a
  * list of grants. What is not listed is hidden.
+ *
+ * This is part of the rules so that an administrator alone cannot widen access, where changes of rules need officials'
+ * approval.
  */
 import { checkJson, object, orUndefined, v } from "../schema.ts";
 import { name, named, names, refuseRules, rulesRefusal } from "./rules-json.ts";

@@ -1,4 +1,9 @@
-/** Changes that a contract's members decide together: members, writers, and keys of logs. */
+/**
+ * Changes that a contract's members decide together: members, writers, and keys of logs.
+ *
+ * Registering a log takes a vote too. If names were first come, first served, one stolen account could take and block
+ * the name of somebody else's log.
+ */
 import type { PublicKey, Signer } from "@attestry/core";
 import { type ContractEventName, decodeFunctionData, encodeEventTopics, parseEventLogs } from "viem";
 import { abi } from "./abi.ts";

@@ -1,5 +1,8 @@
 /**
  * JSON-RPC 2.0 requests to an Ethereum node (https://ethereum.github.io/execution-apis/), with errors mapped to ours.
+ *
+ * The library viem only encodes and signs. We avoid its network client, which might retry unasked, or put the node's
+ * full URL into an error.
  */
 
 import { AttestryError } from "@attestry/core";

@@ -2,6 +2,9 @@
  * Checks a token against the `admin.token` of this data folder, and against the admin tokens of the other running
  * notaries on its database. The log records when an admin token is replaced, so that a copy of the old token in another
  * folder or in a join file stops working too.
+ *
+ * The token has every role. Whoever can read the data folder also has the notary's key files, so restricting the token
+ * would protect nothing.
  */
 
 import { isAttestryError } from "@attestry/core";

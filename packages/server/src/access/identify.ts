@@ -1,6 +1,10 @@
 /**
  * Identifies who makes a request, in this order: bearer token, session cookie, client certificate. Credentials that
  * browsers send by themselves count only for requests from the notary's own pages.
+ *
+ * That holds for reads too, since a read is recorded in a file's chain of custody. Old browsers may not say which site
+ * caused a request. There the CSRF token and SameSite cookies still protect sessions, but nothing protects
+ * certificates.
  */
 import type { TLSSocket } from "node:tls";
 import { AttestryError } from "@attestry/core";

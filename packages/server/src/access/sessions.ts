@@ -1,6 +1,9 @@
 /**
  * Sessions of users at the portal: a random id in a cookie, stored as its hash; they end after inactivity, at a maximum
  * age, and by signing out.
+ *
+ * A passkey's session holds no roles. They are looked up on each request, so a person who leaves loses access at once.
+ * A session from OpenID Connect or a one-time link keeps the roles that it started with, until it ends.
  */
 
 import { AttestryError } from "@attestry/core";

@@ -19,7 +19,10 @@ export interface StoredAnchorsOptions {
 }
 
 export interface StoredAnchors {
-  /** For each ledger: the first valid, final anchor that covers the entry. Grouped by head, the smallest first. */
+  /**
+   * For each ledger: the first valid, final anchor that covers the entry, since that proves the earliest time. Grouped
+   * by head, the smallest first.
+   */
   firstCovering(index: number): Promise<AnchoredHead[]>;
   /** For each ledger: the first anchor that covers the entry, final or not. */
   covering(index: number): Promise<CoveringAnchor[]>;

@@ -2,6 +2,8 @@
  * Writes batches of entries to the log, one at a time: gives each entry its index, extends the tree, signs the head and
  * makes all of it durable. If other processes write to the same log, it shares a lock with them, and follows their
  * heads while it has nothing to write.
+ *
+ * Each head is written before the next is signed. Otherwise a failed write would force a rollback.
  */
 
 import { AttestryError, encodeHex, equalBytes, isAttestryError } from "@attestry/core";

@@ -1,4 +1,9 @@
-/** Covers parts of decoded pictures. The encoder gets only the result, so it cannot leak what was there. */
+/**
+ * Covers parts of decoded pictures. The encoder gets only the result, so it cannot leak what was there.
+ *
+ * ffmpeg only decodes and encodes. Between those steps the pictures are bare pixels, which carry no metadata that could
+ * leak.
+ */
 import type { RecipeBox, Rectangle } from "@attestry/core";
 import { coveredIn } from "@attestry/core/internal/rendering";
 

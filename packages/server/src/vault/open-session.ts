@@ -1,6 +1,9 @@
 /**
  * Resumes an upload from storage by reading and hashing what is stored. If an earlier writer may have encrypted
  * segments that were not stored, the content is copied under a new header, so that no nonce is used twice.
+ *
+ * The copy costs time and space only for interrupted uploads. Storing each segment's authentication tag beforehand
+ * would slow every upload, and re-encrypting in place would lose data if it were interrupted.
  */
 import { ifValid } from "@attestry/core/internal/fallback";
 import type { LockedUpload, Tail, UploadRow } from "./catalogue/catalogue.ts";

@@ -61,6 +61,7 @@ export async function openVault({
   const { vaultConfig } = location.folder;
   const stored = readVaultConfig(vaultConfig).recordClasses;
   const recordClasses = peers === undefined ? provedClasses(stored, loggedClasses(), issuer) : stored;
+  // The vault has connections of its own, since its large segments would delay the log on shared ones.
   const storage = await openStorage(location.folder, database);
   await using opening = new AsyncDisposableStack();
   const { catalogue, objects } = await openVaultStorage(storage, location.folder).finally(() => storage.close());

@@ -2,6 +2,9 @@
  * Evidence for a key in Windows' virtualization-based security: a token of Azure Attestation, which checks the TPM's
  * measured boot and the secure kernel's claim on the key. Microsoft's library (NuGet: Microsoft.Attestation.Client) makes
  * the messages, as in microsoft/Attestation-Client-Samples; the layouts are those of its att_manager_api_tpm.h.
+ *
+ * Only the key is protected, not the program, since Node cannot run in a VBS enclave. We do not check the claim on the
+ * key ourselves, because its format is unpublished.
  */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";

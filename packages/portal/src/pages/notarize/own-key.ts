@@ -1,6 +1,9 @@
 /**
  * The user's signing key: P-256, created by the browser (Web Cryptography API) so that no script can read its private
  * half, and stored on this device.
+ *
+ * A compromised page can misuse the key while the page is open, but cannot export it. The price is that a clerk who
+ * loses the device must enroll a new key.
  */
 import { keyThumbprint, type PublicKey, publicKey, type Signer } from "@attestry/core";
 import type { Database } from "./database.ts";

@@ -1,4 +1,9 @@
-/** Exports a copy from the vault: downloads it, checks its hash, and only then lets the browser save it. */
+/**
+ * Exports a copy from the vault: downloads it, checks its hash, and only then lets the browser save it.
+ *
+ * Meanwhile the copy takes up browser storage. A plain download would avoid that, but would save the file unchecked,
+ * and would need the CSRF token in a URL or form.
+ */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";

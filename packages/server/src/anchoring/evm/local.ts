@@ -1,4 +1,8 @@
-/** The local chain as a ledger: started with the notary, and stored in its data folder. */
+/**
+ * The local chain as a ledger: started with the notary, and stored in its data folder.
+ *
+ * It is the default, so that even a first run shows how anchoring works.
+ */
 
 import { randomBytes } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";

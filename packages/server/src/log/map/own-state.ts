@@ -5,6 +5,10 @@
  * A fact is a named value that changes over time, such as the hash of a row. In the log each version has a one-time
  * name and a masked value. Name and mask come from a hash with a secret, so readers of the log cannot link two
  * versions, or guess a row.
+ *
+ * If a fact kept its name, readers could see which record is being worked on. A one-time name also makes every write a
+ * compare-and-swap, since only one writer can use the name. The price is a leaf in the map for each version, and an
+ * entry in the log whenever a signed application to a register is changed.
  */
 
 import { hash, randomBytes } from "node:crypto";

@@ -1,6 +1,8 @@
 /**
  * The part of admission that needs only a statement's bytes and its issuer's key: parsing, hashing, checking the
  * signature. It is most of the work and can run on any thread; whether the issuer may register is decided later.
+ *
+ * That decision is made on the main thread, so that revoking a key takes effect at once.
  */
 
 import { ownerOf } from "@attestry/core/internal/owners";

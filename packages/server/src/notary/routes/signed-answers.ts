@@ -1,4 +1,8 @@
-/** Signs the answers that carry no proof, if the verifier sends a challenge (docs/format/answers.md). */
+/**
+ * Signs the answers that carry no proof, if the verifier sends a challenge (docs/format/answers.md).
+ *
+ * A temporary key signs them. So a key vault that holds the log's key signs once an hour, however many people verify.
+ */
 import { sign } from "node:crypto";
 import { encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import { answerHeaders, answerToBeSigned, certifyAnswerKey, signedRoutes } from "@attestry/core/answers";

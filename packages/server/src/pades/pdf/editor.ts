@@ -1,4 +1,9 @@
-/** Adds revisions to a PDF. It can only append: the original's bytes are never written again. */
+/**
+ * Adds revisions to a PDF. It can only append: the original's bytes are never written again.
+ *
+ * The library `@libpdf/core` 0.5 loads the whole file for each revision. It also rewrites a damaged file, which
+ * destroys earlier signatures. The price of only appending is that encrypted and damaged files are refused.
+ */
 import {
   type Dictionary,
   damaged,

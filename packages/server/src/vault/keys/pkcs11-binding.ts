@@ -1,6 +1,8 @@
 /**
  * The part of the package `pkcs11js` that is used here, a binding of PKCS#11 v2.40 (OASIS, 2015). It is compiled during
  * installation, so it is an optional add-on, loaded on demand.
+ *
+ * The alternative, `node:ffi`, is experimental, and a wrongly declared C structure there would crash the notary.
  */
 import { AttestryError } from "@attestry/core";
 import { loadAddOn } from "../../system/add-ons.ts";

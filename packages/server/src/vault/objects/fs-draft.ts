@@ -85,7 +85,10 @@ async function openDraft(paths: DraftPaths, settle: Settler): Promise<Draft & { 
   const putCached = ({ index, segment }: Piece) => lock.run(() => writeAll(data, segment, index * segmentLength));
   const putDirect = direct && inRuns((run) => writeDirect(direct, run, putCached));
 
-  /** Bypasses the page cache if possible: that is less work, and a long recording does not evict other cached data. */
+  /**
+   * Bypasses the page cache if possible: that saves a copy, and a long recording does not evict other cached data. The
+   * price is that the first read comes from the disk.
+   */
   const put = (piece: Piece) =>
     putDirect !== undefined && piece.segment.length === segmentLength ? putDirect(piece) : putCached(piece);
 

@@ -3,7 +3,8 @@ import { createLock } from "@attestry/core/lock";
 
 /**
  * Group commit: one call of `act` serves all waiting callers, and callers that arrive while it runs are served by the
- * next call. So each segment is durable when it is acknowledged, and concurrent segments share a sync.
+ * next call. So each segment is durable when it is acknowledged, and concurrent segments share a sync. Syncing once per
+ * request would be cheaper, but a crash would lose the whole request.
  */
 export function inGroups<T = void>(act: (group: readonly T[]) => Promise<void>): (item: T) => Promise<void> {
   const lock = createLock();

@@ -28,6 +28,10 @@ export interface UploadParams {
 }
 export const uploadParams: TSchema = Type.Object({ id }, strict);
 
+/**
+ * A read's purpose is in its URL, because a browser's media player cannot send it in a header. Pre-signed links would
+ * let anybody who has one read the file, and downloading the whole file before playing it would prevent seeking.
+ */
 export interface PurposeQuery {
   readonly purpose?: string;
 }

@@ -2,6 +2,9 @@
  * Resumable uploads, which survive lost connections and restarts of client and server: tus 1.0.0
  * (https://tus.io/protocols/resumable-upload) with creation, creation-defer-length, expiration and termination, over
  * the vault. The signed statement then turns the upload into an object.
+ *
+ * We implement tus ourselves, since it has only five methods. The usual library brings its own streams, locks and
+ * errors, and has no notion of who is calling.
  */
 
 import { AttestryError, encodeHex } from "@attestry/core";

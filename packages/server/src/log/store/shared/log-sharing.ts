@@ -13,7 +13,8 @@ import type { LogSql } from "./log-sql.ts";
 
 /**
  * The write lock is a session lock: granted in the order of requests, and released when the process ends. Without it
- * the process that has just written would usually win the next write too.
+ * the process that has just written would usually win the next write too. The lock is only for fairness, so after
+ * waiting three seconds a process goes on without it.
  */
 export function createLogLock(database: Database, sql: LogSql): SharedLog["withWriteLock"] {
   return (write) =>
@@ -58,7 +59,10 @@ export async function readSize(querier: Querier, sql: LogSql): Promise<number> {
   return size;
 }
 
-/** Milliseconds between polls for what other processes have written. */
+/**
+ * Milliseconds between polls for what other processes have written. We poll because a connection that listens for
+ * notifications could die unnoticed.
+ */
 const interval = 200;
 
 export function watchSize(database: Database, sql: LogSql): { watch: SharedLog["watch"]; stop(): void } {

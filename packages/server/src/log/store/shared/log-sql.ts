@@ -1,6 +1,10 @@
 /**
  * The SQL of the log's store that differs by kind of database. A comment of the form "a, b → c" lists a statement's
  * parameters and then its result columns, in order.
+ *
+ * Each database has its own SQL, because nearly every line differs, and a common layer would hide the locks. Writing a
+ * batch takes one round trip, so a hung client cannot hold a lock. For SQL Server we avoid MERGE, which has race
+ * conditions.
  */
 import type { AttestryError } from "@attestry/core";
 import type { Statement } from "../../../db/shared/database.ts";
