@@ -85,6 +85,7 @@ export const commands: readonly Entry[] = [
   { name: "backup", summary: "back up a notary while it runs", load: () => import("./commands/backup.ts") },
   { name: "restore", summary: "restore or move a notary from its backup", load: () => import("./commands/restore.ts") },
   { name: "join", summary: "add a notary to a shared database", load: () => import("./commands/join.ts") },
+  { name: "grant", summary: "give a database's roles their rights", load: () => import("./commands/grant.ts") },
   { name: "resubmit", summary: "register lost entries again", load: () => import("./commands/resubmit.ts") },
   { name: "audit", summary: "check everything that a notary stores", load: () => import("./commands/audit.ts") },
   { name: "repair", summary: "mend stored data from the log and a backup", load: () => import("./commands/repair.ts") },

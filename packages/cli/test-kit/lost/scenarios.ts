@@ -22,10 +22,10 @@ export const repeating: Readonly<Record<string, string>> = { "guard run": "guard
 
 const below = (group: string, names: string): string[] => names.split(" ").map((name) => `${group} ${name}`);
 
-/** They only read from a notary, or work on files, a data folder or a ledger. */
+/** They only read from a notary, or work on files, a data folder, a database or a ledger. */
 export const sendingNoChange: readonly string[] = [
   ..."anchors audit backup custody demo doctor find init inspect install join mirror monitor repair restore".split(" "),
-  ..."container status up verify".split(" "),
+  ..."container grant status up verify".split(" "),
   ...below("devices", "list"),
   ...below("guard", "add changes list release status"),
   ...below("issuer", "list"),

@@ -1,10 +1,9 @@
-/** The list of tables is complete, and the manual's grants follow from it. */
+/** The list of tables is complete, and the roles' rights follow from it. */
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
+import { recordGrant } from "../../test-kit/sqlserver/grant-statements.ts";
 import { allStatements } from "../../test-kit/sqlserver/statements.ts";
 import { anchorRows } from "../anchoring/collection.ts";
 import { migrate } from "../db/sql/migrate.ts";
@@ -67,18 +66,21 @@ test("no statement of a running notary needs a privilege that the list lacks", (
   assert.deepEqual(lacking.map(([text]) => text), []); // biome-ignore format: one line
 });
 
-test("the manual grants exactly what the list declares, on PostgreSQL and on SQL Server", () => {
-  const page = readFileSync(join(import.meta.dirname, "../../../../docs/databases.md"), "utf8");
-  const wanted = [...rightsIn(sharedSchemas)].flatMap(([table, may]) => may.map((verb) => `${verb} ON ${table}`));
-  const sections = page.split(/^## /m).filter((section) => section.includes("GRANT "));
-  assert.equal(sections.length, 2);
-  for (const section of sections) {
-    const granted = [...section.matchAll(/^GRANT ([A-Z, ]+) ON (attestry\.[^;]+) TO attestry;/gm)].flatMap(
-      ([, verbs = "", tables = ""]) =>
-        tables
-          .split(/,\s+/)
-          .flatMap((table) => verbs.split(", ").map((verb) => `${verb} ON ${table.replace("attestry.", "")}`)),
-    );
-    assert.deepEqual(granted.sort(), wanted.sort(), section.slice(0, section.indexOf("\n")));
-  }
+test("on SQL Server, one transaction grants exactly what the list declares", async () => {
+  const rights = rightsIn(sharedSchemas);
+  const { sent, script } = await recordGrant([...rights.keys()], { notary: "no]tary", auditor: "audit" });
+  const grants = [
+    "GRANT SELECT, INSERT ON SCHEMA::attestry TO [no]]tary]",
+    "GRANT EXECUTE ON TYPE::attestry.list TO [no]]tary]",
+    ...[...rights].flatMap(([table, may]) =>
+      may.length === 0 ? [] : `GRANT ${may.join(", ")} ON attestry.${table} TO [no]]tary]`,
+    ),
+    "GRANT SELECT ON SCHEMA::attestry TO [audit]",
+    "GRANT EXECUTE ON TYPE::attestry.list TO [audit]",
+    "GRANT VIEW DEFINITION TO [audit]",
+  ];
+  const transaction = ["BEGIN TRANSACTION", ...grants, "COMMIT TRANSACTION"];
+  assert.deepEqual(sent.filter((text) => !text.startsWith("SELECT")), transaction); // biome-ignore format: one line
+  assert.deepEqual(script, ["SET XACT_ABORT ON", ...transaction].map((text) => `${text};`)); // biome-ignore format: one line
+  assert.doesNotMatch(script.join("\n"), /attestry\.(entry|head) /);
 });

@@ -1,5 +1,5 @@
 /**
- * Every table that a notary has. Backup, moves between storages, the audit of files and the manual's grants are derived
+ * Every table that a notary has. Backup, moves between storages, the audit of files and the roles' rights are derived
  * from this list.
  */
 import { accessSchema } from "../access/schema.ts";

@@ -1,9 +1,10 @@
-/** The database roles in docs/databases.md have the privileges that are needed, and no more. */
+/** `attestry grant` gives the roles of docs/databases.md the privileges that are needed, and no more. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
+import { type Ran, run, temporaryHome } from "../../../../cli/test-kit/program.ts";
 import { appendEntries } from "../../../test-kit/log/log-store.contract.ts";
 import { collectAudit, openSequencer, origin, sampleEntries } from "../../../test-kit/log/sample-log.ts";
 import { createIssuer, refusal } from "../../../test-kit/notary.ts";
@@ -14,12 +15,14 @@ import { storeObject } from "../../../test-kit/vault/segments.ts";
 import { anchorsSchema } from "../../anchoring/schema.ts";
 import { openDatabase } from "../../db/postgres/database.ts";
 import type { Database } from "../../db/shared/database.ts";
+import { prepareTables } from "../../db/shared/tables.ts";
 import { type Storage, storageOf } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createIssuers } from "../../log/issuers/issuers.ts";
 import { openIssuerStore } from "../../log/issuers/sql-store.ts";
 import { openLogIn } from "../../log/store/open.ts";
+import { logSchema } from "../../log/store/schema.ts";
 import { peersSchema } from "../../peers/schema.ts";
 import { replaceKey } from "../../registers/store/secrets.ts";
 import { scanEntries } from "../../registers/store/steps.ts";
@@ -27,9 +30,12 @@ import { openRegisterStore } from "../../registers/store.ts";
 import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { newObjectId } from "../../vault/objects/object-store.ts";
 import { openObjectStore } from "../../vault/objects/open.ts";
+import { storageChecks } from "../doctor/folder.ts";
+import { sharedSchemas } from "../schemas.ts";
 import { openAccessStore } from "../upgrade/left-files.ts";
 
 const postgres = postgresForTests();
+const skip = postgres.skip ?? false;
 const page = readFileSync(join(import.meta.dirname, "../../../../../docs/databases.md"), "utf8");
 
 const storageOn = (database: Database): Storage => storageOf(dataFolder("no-data-folder"), database);
@@ -43,15 +49,42 @@ function documented(name: string): string {
   return marked[1];
 }
 
-test("the documented privileges are sufficient for a notary and an audit, and allow no more", {
-  skip: postgres.skip ?? false,
-}, async (t) => {
+const grant = (t: TestContext, url: string, ...args: string[]): Promise<Ran> =>
+  run(["grant", ...args], { home: temporaryHome(t), env: { ATTESTRY_DATABASE: url } });
+
+async function granted(running: Promise<Ran>): Promise<string> {
+  const { code, stdout, stderr } = await running;
+  assert.equal(code, 0, stderr);
+  return stdout;
+}
+
+/** A new database, in which its owner has created the tables of these schemas. */
+async function databaseWith(schemas: typeof sharedSchemas): Promise<string> {
+  const url = await (await postgres.server()).createDatabase();
+  const database = await openDatabase(url);
+  await Array.fromAsync(schemas, (schema) => prepareTables(database, schema)).finally(database.close);
+  return url;
+}
+
+/** All that the role was granted in the schema `attestry`, such as "SELECT entry". */
+async function rightsOf(url: string, role: string): Promise<string[]> {
+  const rows = await (await postgres.server()).sql(
+    url,
+    `SELECT pg_get_userbyid(grantee), privilege_type || ' ' || name FROM (
+      SELECT relname AS name, relacl AS acl FROM pg_class WHERE relnamespace = 'attestry'::regnamespace
+      UNION ALL SELECT nspname, nspacl FROM pg_namespace WHERE nspname = 'attestry') AS objects, aclexplode(acl)`,
+  );
+  return rows.flatMap(([to, right]) => (to === role ? String(right) : [])).sort();
+}
+
+test("the granted privileges are sufficient for a notary and an audit, and allow no more", { skip }, async (t) => {
   const server = await postgres.server();
   for (const statement of documented("roles").trim().split("\n")) {
     await server.sql("postgres://x/postgres", statement.replace("…", server.password));
   }
+  const address = (role: string): string => `postgres://${role}:${server.password}@127.0.0.1:${server.port}/attestry`;
   const connect = async (role: string): Promise<Database> => {
-    const database = await openDatabase(`postgres://${role}:${server.password}@127.0.0.1:${server.port}/attestry`);
+    const database = await openDatabase(address(role));
     t.after(() => database.close());
     return database;
   };
@@ -73,12 +106,16 @@ test("the documented privileges are sufficient for a notary and an audit, and al
 
   const notary = await connect("attestry");
   await assert.rejects(openLogIn(notary, { origin }), refusal("USAGE"), "it makes no tables");
-  await open(await connect("attestry_owner"));
-  await assert.rejects(openLogIn(notary, { origin }), refusal("USAGE"), "it was granted nothing yet");
-  await server.sql("postgres://x/attestry", documented("log"));
-  await server.sql("postgres://x/attestry", documented("vault"));
-  await assert.rejects(openRegisterStore(storageOn(notary)), refusal("USAGE"), "it may not change them yet");
-  await server.sql("postgres://x/attestry", documented("registers"));
+  const owner = await connect("attestry_owner");
+  const grantAll = () =>
+    granted(grant(t, address("attestry_owner"), "--to", "attestry", "--auditor", "attestry_audit"));
+  const needsGrant = { code: "USAGE", message: /attestry grant/ };
+  await prepareTables(owner, logSchema);
+  await assert.rejects(openLogIn(notary, { origin }), needsGrant, "it was granted nothing yet");
+  await grantAll();
+  await open(owner);
+  await assert.rejects(openRegisterStore(storageOn(notary)), needsGrant, "their tables are newer than the grant");
+  await grantAll();
 
   const { store, issuers, objects, catalogue, registers, access } = await open(notary);
   await access.removeAction(await access.addAction(new Uint8Array(1)));
@@ -141,4 +178,76 @@ test("the documented privileges are sufficient for a notary and an audit, and al
   assert.equal((await scanEntries(audited[2], -1, 9)).length, 1);
   assert.deepEqual((await collectAudit(audit)).findings, []);
   await assert.rejects(appendEntries(audit, sampleEntries(1, "forbidden")), refusal("UNAVAILABLE_STORAGE"));
+});
+
+test("roles of any name get exactly what the schemas declare, from the command or its SQL", { skip }, async (t) => {
+  const server = await postgres.server();
+  const [notary, auditor] = [`County's "Notary"; --`, "Prüfer $1"];
+  await server.sql("postgres://x/postgres", `CREATE ROLE "County's ""Notary""; --"; CREATE ROLE "Prüfer $1"`);
+  const tables = sharedSchemas
+    .flatMap((schema) => Object.entries(schema.tables))
+    .map(([name, { may, sharedName = name }]) => ({ name: sharedName, may }))
+    .concat({ name: "part", may: [] });
+  const reading = ["USAGE attestry", ...tables.map(({ name }) => `SELECT ${name}`)];
+  const writing = tables.flatMap(({ name, may }) => ["INSERT", ...may].map((verb) => `${verb} ${name}`));
+  const wanted = [[...reading, ...writing].sort(), reading.toSorted()];
+  const rights = async (url: string) => [await rightsOf(url, notary), await rightsOf(url, auditor)];
+  const roles = ["--to", notary, "--auditor", auditor];
+
+  const direct = await databaseWith(sharedSchemas);
+  for (const time of ["first", "second"]) {
+    await granted(grant(t, direct, ...roles));
+    assert.deepEqual(await rights(direct), wanted, time);
+  }
+
+  const byHand = await databaseWith(sharedSchemas);
+  const stranger = Object.assign(new URL(byHand), { username: new URL(direct).username }).href;
+  const script = await granted(grant(t, byHand, ...roles, "--dry-run"));
+  assert.equal(await granted(grant(t, stranger, ...roles, "--dry-run")), script);
+  assert.deepEqual(await rights(byHand), [[], []]);
+  await server.sql(byHand, script);
+  assert.deepEqual(await rights(byHand), wanted);
+});
+
+test("a grant that cannot be completed says why, and gives nothing", { skip }, async (t) => {
+  const server = await postgres.server();
+  const [empty, url] = [await databaseWith([]), await databaseWith([logSchema])];
+  const [other, owner] = [new URL(empty).username, new URL(url).username];
+  const refused = async (address: string, args: readonly string[], said: RegExp): Promise<void> => {
+    const { code, stderr } = await grant(t, address, "--to", "clerk", ...args);
+    assert.equal(code, 2, stderr);
+    assert.match(stderr, said);
+    assert.deepEqual(await rightsOf(url, "clerk"), []);
+  };
+  await server.sql(url, `CREATE ROLE clerk; CREATE ROLE deputy NOINHERIT IN ROLE ${owner}; CREATE ROLE editor`);
+  await server.sql(url, "GRANT UPDATE (entry) ON attestry.entry TO editor");
+  await refused(empty, [], /no tables .* Start a notary once/);
+  for (const missing of ["nobody", "public", "Clerk"])
+    await refused(url, ["--auditor", missing], new RegExp(`no role "${missing}".* CREATE ROLE "${missing}"`));
+  for (const mighty of [owner, "admin", "deputy", "editor"])
+    await refused(url, ["--auditor", mighty], /can change or delete the log's entries/);
+  // With these rights, PostgreSQL would answer each GRANT with a warning only.
+  await granted(grant(t, url, "--auditor", other));
+  await refused(Object.assign(new URL(url), { username: other }).href, [], /does not own .* --dry-run/);
+
+  // The server fails the last statement.
+  await server.sql(
+    url,
+    `CREATE FUNCTION fail() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN
+      IF current_query() LIKE 'GRANT SELECT ON ALL%' THEN RAISE EXCEPTION 'failed'; END IF; END $$;
+    CREATE EVENT TRIGGER failing ON ddl_command_end EXECUTE FUNCTION fail()`,
+  );
+  assert.notEqual((await grant(t, url, "--to", "clerk", "--auditor", other)).code, 0);
+  assert.deepEqual(await rightsOf(url, "clerk"), []);
+});
+
+test("the doctor names the statements with which the owner adds missing indexes", { skip }, async (t) => {
+  const database = await openDatabase(await databaseWith(sharedSchemas));
+  t.after(() => database.close());
+  const indexes = () => database.query("SELECT indexdef FROM pg_indexes WHERE tablename = 'vault_object' ORDER BY 1");
+  const before = await indexes();
+  await database.query("DROP INDEX vault_object_by_state, vault_object_by_record_class_state");
+  const said = JSON.stringify(await storageChecks["indexes"]?.(storageOn(database)));
+  for (const [statement] of said.matchAll(/CREATE INDEX CONCURRENTLY [^;]+/g)) await database.query(statement);
+  assert.deepEqual(await indexes(), before);
 });

@@ -5,7 +5,9 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
+import { recordGrant } from "../../../test-kit/sqlserver/grant-statements.ts";
 import { allStatements } from "../../../test-kit/sqlserver/statements.ts";
+import { indexStatements } from "../../vault/catalogue/listing-indexes.ts";
 
 const statements = await allStatements();
 
@@ -19,6 +21,15 @@ test("every statement is valid T-SQL", (t) => {
   );
   assert.ok(!problems.slice(statements.length).includes(""), "it takes what is no T-SQL");
   t.diagnostic(`${statements.length} statements`);
+});
+
+test("the statements that grant rights, and those shown to an administrator, are valid T-SQL", async (t) => {
+  const python = findSqlfluff();
+  if (python === undefined) return t.skip("needs sqlfluff (.ci/tools installs it, or: pip install sqlfluff==4.5.0)");
+  const roles = { notary: "COUNTY\\notary", auditor: "audit@county.example" };
+  const { sent, script } = await recordGrant(["entry", "log", "peer", "vault_label"], roles);
+  const texts = [...sent, script.join("\n"), ...indexStatements({ kind: "sqlserver" }, ["vault_object_by_state"])];
+  assert.deepEqual(parse(python, texts).filter(Boolean), []);
 });
 
 const others = [

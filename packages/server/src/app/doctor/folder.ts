@@ -18,6 +18,7 @@ import { readKey } from "../../registers/store/secrets.ts";
 import { openRegisterStore } from "../../registers/store.ts";
 import { everyPicture } from "../../render/ffmpeg.ts";
 import { openSettings } from "../../settings/file.ts";
+import { indexStatements } from "../../vault/catalogue/listing-indexes.ts";
 import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
@@ -147,9 +148,10 @@ export const storageChecks: Checks<Storage> = {
     const catalogue = await openCatalogue(storage, { readOnly: true });
     const missing = await catalogue.missingIndexes().finally(catalogue.close);
     if (missing.length === 0) return pass("The vault's catalogue has its indexes.");
-    const cure = storage.isShared
-      ? "Add them as the database's owner (docs/databases.md)."
-      : "Restart the notary: it adds them.";
+    const cure =
+      storage.database === undefined
+        ? "Restart the notary: it adds them."
+        : `As the database's owner, run each statement by itself: ${indexStatements(storage.database, missing).join(" ")}`;
     return warn(`The vault's listings are slow without these indexes: ${missing.join(", ")}.`, cure);
   },
 

@@ -4,6 +4,7 @@
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
 import type { DatabaseErrors } from "../shared/database.ts";
+import { lacksPrivilege } from "../shared/rights.ts";
 import { unreachableDatabase, withConnectionAdvice } from "../shared/unreachable.ts";
 
 const messages = {
@@ -43,7 +44,7 @@ export function translateOpenError(error: unknown): AttestryError {
     : sqlState === "3D000"
       ? "The server has no such database. Create it, then start again."
       : sqlState === "42501" || sqlState === "3F000" // a schema without permission is reported as missing
-        ? "The database user lacks a privilege. docs/databases.md lists the required ones."
+        ? lacksPrivilege
         : isTlsError(error)
           ? "The server's TLS certificate cannot be verified. Name the authority that issued it: sslrootcert=FILE."
           : undefined;

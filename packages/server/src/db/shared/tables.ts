@@ -98,6 +98,6 @@ async function lock(schema: Schema, on: Sql<AnyTables>): Promise<void> {
 }
 
 function needsOwner({ name, migrations }: Schema, found: number, cause?: unknown): AttestryError {
-  const message = `The database's part "${name}" has version ${found}, and this program needs ${migrations.length}. Start a notary once as the database's owner, then grant the privileges again (docs/databases.md).`;
+  const message = `The database's part "${name}" has version ${found}, and this program needs ${migrations.length}. Start a notary once as the database's owner, then run attestry grant (docs/databases.md).`;
   return new AttestryError("USAGE", message, { cause, data: { found, known: migrations.length } });
 }

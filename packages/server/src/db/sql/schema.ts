@@ -1,5 +1,5 @@
 /**
- * How a feature declares its tables. Opening, migrating, backup, the audit of files and the manual's grants all follow
+ * How a feature declares its tables. Opening, migrating, backup, the audit of files and `attestry grant` all follow
  * from this declaration.
  */
 import type { Kysely } from "kysely";

@@ -5,6 +5,7 @@
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
 import type { DatabaseErrors } from "../shared/database.ts";
+import { lacksPrivilege } from "../shared/rights.ts";
 import { unreachableDatabase, withConnectionAdvice } from "../shared/unreachable.ts";
 import type { ConnectionError } from "./driver.ts";
 
@@ -84,7 +85,7 @@ function adviceFor(error: unknown, sqlError: number | undefined): string | undef
     return "The server has no such database for this user. Create it, then start again.";
   if (sqlError === 40615) return "The server's firewall blocks this machine. Add a rule for its address.";
   const isDenied = [229, 230, 262, 297, 300, 916, 2760, 15247].includes(sqlError);
-  return isDenied ? "The database user lacks a privilege. docs/databases.md lists the required ones." : undefined;
+  return isDenied ? lacksPrivilege : undefined;
 }
 
 /** Whether a failed statement may nevertheless have been executed, or may still be running. */

@@ -2,6 +2,7 @@
  * The indexes that list objects by class and state, newest first. They are not part of the schema's version: a
  * catalogue gives the same answers without them.
  */
+import type { Database } from "../../db/shared/database.ts";
 import { type CatalogueDatabase, listingIndexes } from "./schema.ts";
 
 export async function missingIndexes({
@@ -22,4 +23,12 @@ export async function addListingIndexes(database: CatalogueDatabase): Promise<vo
     // Ignored, since the next start tries again. The database user may not own the table, the disk may be full, or
     // another process may have created the index first.
   }
+}
+
+/** The statements with which an administrator builds these indexes. In PostgreSQL, notaries can write meanwhile. */
+export function indexStatements({ kind }: Pick<Database, "kind">, names: readonly string[]): string[] {
+  const create = kind === "postgres" ? "CREATE INDEX CONCURRENTLY" : "CREATE INDEX";
+  return listingIndexes
+    .filter(({ name }) => names.includes(name))
+    .map(({ name, columns }) => `${create} ${name} ON attestry.vault_object (${columns.join(", ")});`);
 }

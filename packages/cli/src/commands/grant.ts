@@ -1,0 +1,62 @@
+/** `attestry grant`: gives the roles of a shared database the rights that notaries and audits need. */
+import { AttestryError } from "@attestry/core";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { showExamples } from "../help.ts";
+import { addOptions, type OptionsOf } from "../options.ts";
+import { databaseUrl } from "../settings/settings.ts";
+import { plain } from "../terminal/output.ts";
+
+const flags = {
+  "--database <url>": "the notary's database, with its owner as the user (or set ATTESTRY_DATABASE)",
+  "--to <role>": "the role of the notaries, which cannot change or delete an entry of the log",
+  "--auditor <role>": "the role for audits, which can only read",
+  "--dry-run": "print the SQL and change nothing; the user need not be the owner",
+  "--json": "print one JSON object with granted and sql",
+};
+
+type Options = OptionsOf<typeof flags>;
+
+export function configure(command: Command): void {
+  command.description(
+    "Gives roles in PostgreSQL, or users in SQL Server, the rights that notaries and audits need. It gives all of them " +
+      "or none, and takes no right away. It covers the tables that exist, so repeat it after each upgrade " +
+      "(docs/databases.md).",
+  );
+  addOptions(command, flags);
+  showExamples(command, {
+    "attestry grant --to attestry --auditor attestry_audit": "with the owner's address in ATTESTRY_DATABASE",
+    "attestry grant --to attestry --dry-run": "prints the SQL, for the database's administrator",
+  });
+  action<Options>(command, grant);
+}
+
+async function grant({ output }: Context, options: Options): Promise<ExitCode> {
+  const { to: notary, auditor, dryRun: isDryRun = false } = options;
+  checkRoles(options);
+  const url = databaseUrl(options.database);
+  if (url === undefined) {
+    const cure = "Set ATTESTRY_DATABASE or --database, with its owner as the user. The built-in SQLite has no roles.";
+    throw new AttestryError("USAGE", `No database is named. ${cure}`);
+  }
+  const { grantRights, openSharedDatabase } = await import("@attestry/server/internal/grant");
+  const database = await openSharedDatabase(url);
+  const sql = await grantRights(database, { notary, auditor, isDryRun }).finally(database.close);
+  output.value({ granted: !isDryRun, sql });
+  if (isDryRun) {
+    output.line(sql.join("\n"));
+    return 0;
+  }
+  if (notary !== undefined) output.line(`The role ${plain(notary)} has the rights that a notary needs.`);
+  if (auditor !== undefined) output.line(`The role ${plain(auditor)} has the rights that an audit needs.`);
+  return 0;
+}
+
+function checkRoles({ to, auditor }: Options): void {
+  if (to === undefined && auditor === undefined)
+    throw new AttestryError("USAGE", "Name the notaries' role with --to, the role for audits with --auditor, or both.");
+  if ([to, auditor].some((name) => name !== undefined && !/^\P{Cc}+$/u.test(name)))
+    throw new AttestryError("USAGE", "--to and --auditor take a role's name: not empty, without control characters.");
+  if (to === auditor)
+    throw new AttestryError("USAGE", "--to and --auditor name the same role. Give audits their own, which only reads.");
+}

@@ -1,0 +1,31 @@
+/** What giving rights to a role needs from each kind of database. */
+
+export const lacksPrivilege =
+  "The database user lacks a privilege. Run attestry grant as the database's owner (docs/databases.md).";
+
+/** The roles to give rights to. SQL Server calls them users. */
+export interface Roles {
+  /** The role of running notaries. */
+  readonly notary?: string | undefined;
+  /** The role of audits, which only read. */
+  readonly auditor?: string | undefined;
+}
+
+export interface RightsSql {
+  /** A query with one row for each table of the schema `attestry`: its name. */
+  readonly listTables: string;
+  /** A query with one row: 1 if this login may give every right, else 0. */
+  readonly mayGrant: string;
+  /** A query with a role's name as its value. No row if there is no such role; 1 if it can change entries, else 0. */
+  readonly findRole: string;
+  /** The statements around a script that has its whole effect or none. */
+  readonly transaction: { readonly begin: readonly string[]; readonly commit: string };
+  /** A role's name as an identifier. */
+  quote(name: string): string;
+  /** The statement that creates a role. This and the functions below take the quoted name. */
+  createRole(role: string): string;
+  /** The statements that let a role read every table and add rows to it. */
+  forNotary(role: string): string[];
+  /** The statements that let a role audit. */
+  forAuditor(role: string): string[];
+}
