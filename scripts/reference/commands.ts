@@ -1,11 +1,10 @@
 /** Generates the reference page of commands from their help texts. */
 import { Command } from "commander";
-import { commands } from "../../packages/cli/src/program.ts";
+import { addCommand, commands } from "../../packages/cli/src/program.ts";
 
 export async function commandsPage(): Promise<string> {
   const program = new Command("attestry");
-  for (const { name, summary, load } of commands)
-    (await load()).configure(program.command(name).summary(summary).helpCommand(false));
+  for (const entry of commands) await addCommand(program, entry);
   const rows = commands.map(({ name, summary }) => `| [${name}](#attestry-${name}) | ${summary} |`);
   return `# Commands
 

@@ -11,6 +11,7 @@ import { asAttestryError } from "./errors.ts";
 import { addExamples } from "./examples.ts";
 import { tour } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
+import { addNotes } from "./notes/notes.ts";
 import { useProxyFromEnvironment } from "./settings/proxy.ts";
 import { createOutput, plain, printError, writeOut } from "./terminal/output.ts";
 import { program as running } from "./terminal/program.ts";
@@ -191,12 +192,14 @@ function createProgram(): Command {
   return program;
 }
 
-async function addCommand(program: Command, entry: Entry): Promise<void> {
+/** Adds a command with its whole help. */
+export async function addCommand(program: Command, entry: Entry): Promise<void> {
   const command = program.command(entry.name).summary(entry.summary).helpCommand(false);
   if (entry.alias !== undefined) command.alias(entry.alias);
   command.showHelpAfterError(`(attestry ${entry.name} --help shows how it is used)`);
   (await entry.load()).configure(command);
   addExamples(command, entry.name);
+  addNotes(command, entry.name);
   for (const one of command.commands)
     one.showHelpAfterError(`(attestry ${entry.name} ${one.name()} --help shows how it is used)`);
 }
