@@ -15,9 +15,8 @@ const tables = Object.values(settingGroups).map(({ title, rows }) => {
 
 export const settingsPage: string = `# Change a setting
 
-A notary's settings are in \`settings.yaml\` in its data folder. Edit the file, and restart the notary
-([a service](deploy.md) must be installed again if you name other files or another port). \`npm run docs\` writes
-this page.
+The settings of a notary (Attestry's server) are in \`settings.yaml\` in its data folder. Edit the file, and restart the notary.
+If you change a path or the port, [install the service](deploy.md) again. \`npm run docs\` writes this page.
 
 \`\`\`yaml
 publicUrl: https://records.example.gov
@@ -27,14 +26,12 @@ agency:
   name: 'Precinct #4'
 \`\`\`
 
-- Each option of \`attestry up\` is a setting: \`--public-url\` is \`publicUrl\`. An option takes precedence over the
-  environment, and both over the file.
+- Indent with spaces. Use single quotes around a value that contains \` #\` or \`: \`.
+- A relative path starts at the data folder.
+- \`!file PATH\` reads a value from another file, such as a secret.
+- Each setting is also an option of \`attestry up\`: \`publicUrl\` is \`--public-url\`. Options override environment variables,
+  which override the file.
 - The sections [\`agency\`](portal.md#name-your-agency), [\`notices\`](notices.md), [\`portal\`](sign-in.md) and
-  [\`vault\`](storage.md#vaultjson) hold what the JSON files of those names hold. The files still work; a member may be in
-  only one of the two places.
-- Values need no quotes, paths of Windows included. Put one with \` #\` or \`: \` in it into single quotes. Indent with spaces.
-- A relative path starts at the data folder. \`!file PATH\` takes any value from another file, which keeps a secret out of this one.
-- An unknown or wrong setting stops the start, with its line.
-- A command with \`--data\` takes the notary's address, passphrase file and database from the file.
+  [\`vault\`](storage.md#vaultjson) can also be JSON files, such as \`vault.json\`. Write each value in only one place.
 
 ${tables.join("\n")}`;

@@ -32,7 +32,7 @@ export const anchoring: SettingGroup = {
   rows: {
     ledger: {
       flags: "--ledger <url...>",
-      description: "anchor on the ledger of this node (Ethereum, Quorum, Besu: JSON-RPC); may be repeated",
+      description: "anchor through this JSON-RPC node of Ethereum, Quorum or Besu; may be repeated",
       orFalse: "anchor on no ledger (default: on a local Ethereum chain in the data folder)",
       example: "[https://node.example.org]",
       form: address,
@@ -40,7 +40,7 @@ export const anchoring: SettingGroup = {
     },
     contract: {
       flags: "--contract <address...>",
-      description: "the AttestryAnchors contract there, one for each --ledger",
+      description: "the address of Attestry's contract on each ledger",
       example: "[0x5FbDB2315678afecb367f032d93F642f64180aa3]",
     },
     fabric: {
@@ -51,7 +51,7 @@ export const anchoring: SettingGroup = {
     },
     corda: {
       flags: "--corda <url=token...>",
-      description: "anchor through the bridge of a Corda node; token: a file with the bridge's token",
+      description: "anchor through a Corda node's bridge: its address, =, and a file with its token",
       example: "[https://bridge.example.org=corda.token]",
       form: addressAndFile,
       path: "after =",
@@ -64,37 +64,36 @@ export const anchoring: SettingGroup = {
     },
     member: {
       flags: "--member <name>",
-      description: "this notary's member of that network (default: the first with its keys here)",
+      description: "your agency's name in that network (default: the first member whose keys are here)",
       example: "kent",
     },
     ledgerKey: {
       flags: "--ledger-key <file>",
-      description: "key of the sending account (default: keys/ledger.key in the data folder)",
+      description: "key of the account that sends anchors (default: keys/ledger.key in the data folder)",
       example: "keys/ledger.key",
       path: "whole",
     },
     finality: {
       flags: "--finality <blocks>",
-      description: "confirmations until an anchor is final (default: the chain's own finality, which some chains lack)",
+      description: "blocks to wait until an anchor is final, for a chain without finality of its own",
       example: "12",
       form: number(0, 1_000_000),
     },
     ledgerRegisters: {
       flags: "--ledger-registers <name...>",
-      description:
-        "run these registers (e.g. land) as contracts on the first ledger; a change takes effect once the contract accepts it",
+      description: "let a contract on the first ledger enforce these registers' rules",
       example: "[land]",
     },
     tsa: {
       flags: "--tsa <url=roots...>",
-      description: "request time stamps from this RFC 3161 authority; roots: a PEM file",
+      description: "get RFC 3161 time stamps: the authority's address, =, and its root certificates (PEM)",
       example: "[https://tsa.example.org=tsa-roots.pem]",
       form: addressAndFile,
       path: "after =",
     },
     anchorEvery: {
       flags: "--anchor-every <seconds>",
-      description: "anchor and stamp at this interval while the log grows (default: 60; local chain: 30; Fabric: 600)",
+      description: "seconds between anchors and time stamps (default: 60; local chain: 30; Fabric: 600)",
       example: "60",
       form: number(1, 86_400),
     },
@@ -106,7 +105,7 @@ export const pdf: SettingGroup = {
   rows: {
     pdfCertificate: {
       flags: "--pdf-certificate <file>",
-      description: "sign PDFs (PAdES) with this certificate; the file also has its issuers'",
+      description: "sign PDFs (PAdES) with this certificate chain",
       example: "agency.pem",
       path: "whole",
     },

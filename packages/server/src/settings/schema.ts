@@ -22,7 +22,7 @@ const office: SettingGroup = {
     },
     timeZone: {
       flags: "--time-zone <name>",
-      description: "the agency's time zone, for pages and papers",
+      description: "the agency's time zone, for web pages and printed documents",
       question: "In which time zone is the agency?",
       example: "America/Los_Angeles",
     },
@@ -36,7 +36,7 @@ const office: SettingGroup = {
     },
     origin: {
       flags: "--origin <name>",
-      description: "the log's permanent name, at its first start (default: derived from its key)",
+      description: "the log's name, which cannot change after the first start (default: derived from its key)",
       example: "notary.example.gov/log",
     },
   },
@@ -60,7 +60,7 @@ const serving: SettingGroup = {
     },
     tlsCert: {
       flags: "--tls-cert <file>",
-      description: "PEM certificate chain: serve HTTPS; a renewed file is noticed",
+      description: "serve HTTPS with this certificate chain (PEM)",
       example: "/etc/ssl/notary/cert.pem",
       path: "whole",
       replaces: ["tlsPfx", "tlsPasswordFile"],
@@ -73,7 +73,7 @@ const serving: SettingGroup = {
     },
     tlsPfx: {
       flags: "--tls-pfx <file>",
-      description: "certificate and key in one .pfx or .p12 file, in place of those two",
+      description: "certificate and key in one .pfx or .p12 file, instead of two PEM files",
       example: String.raw`C:\Certificates\notary.pfx`,
       path: "whole",
       replaces: ["tlsCert", "tlsKey"],
@@ -94,7 +94,7 @@ const serving: SettingGroup = {
     },
     passphrase: {
       flags: "--no-passphrase",
-      description: "leave the keys unencrypted although others can reach the address",
+      description: "leave the keys unencrypted, even if other machines can reach the server",
       example: "false",
       replaces: ["passphraseFile"],
     },
@@ -113,21 +113,21 @@ const backups: SettingGroup = {
   rows: {
     backupTo: {
       flags: "--backup-to <location>",
-      description: "the notary backs itself up to this folder, s3://BUCKET/FOLDER, or container in Blob Storage",
+      description: "where backups go: a folder, s3://BUCKET/FOLDER, or a container in Blob Storage",
       question: "Where do backups go? Best is a folder on another machine's storage.",
       example: "/mnt/backup/attestry",
       path: "whole",
     },
     backupEvery: {
       flags: "--backup-every <hours>",
-      description: "at this interval; off: only on request",
+      description: "hours between backups, or off",
       example: "24",
       usual: "1",
       form: number(1, 8760, "off"),
     },
     backupKeep: {
       flags: "--backup-keep <n>",
-      description: "remove all but the newest n snapshots (default: keep all)",
+      description: "how many snapshots to keep (default: all)",
       example: "168",
       form: number(1, 1_000_000),
     },
@@ -139,8 +139,7 @@ const backups: SettingGroup = {
     },
     backupScratch: {
       flags: "--backup-scratch <dir>",
-      description:
-        "folder for the temporary copies of a backup, and of a trial of a restore (default: the data folder)",
+      description: "temporary folder for backups and trial restores (default: the data folder)",
       example: "/var/tmp/attestry",
       path: "whole",
     },
@@ -160,20 +159,19 @@ const clients: SettingGroup = {
     },
     clientCa: {
       flags: "--client-ca <file>",
-      description: "PEM authorities of accepted client certificates (enroll each: attestry token add)",
+      description: "accept client certificates from these authorities (PEM), once enrolled with attestry token add",
       example: "client-ca.pem",
       path: "whole",
     },
     securityLog: {
       flags: "--security-log <file>",
-      description: "sign-ins and refusals; - is standard error (default: DIR/security.log)",
+      description: "file for sign-ins and refusals, or - for standard error (default: security.log in the data folder)",
       example: "/var/log/attestry/security.log",
       path: "whole",
     },
     alertsWithin: {
       flags: "--alerts-within <addresses>",
-      description:
-        "also send alerts of registers to these private networks: IP addresses or CIDR ranges, separated by commas",
+      description: "private networks that webhooks may be in: IP addresses or CIDR ranges, separated by commas",
       example: "10.0.0.0/8",
       form: ipRange,
       list: "commas",
@@ -186,7 +184,7 @@ const storage: SettingGroup = {
   rows: {
     database: {
       flags: "--database <url>",
-      description: "PostgreSQL or SQL Server for all that is stored, shared by notaries",
+      description: "address of a PostgreSQL or SQL Server database",
       example: "!file /etc/attestry/database",
       variable: "ATTESTRY_DATABASE",
     },
@@ -199,7 +197,7 @@ const storage: SettingGroup = {
     },
     auditEvery: {
       flags: "--audit-every <hours>",
-      description: "audit everything that is stored at this interval; off: only on request",
+      description: "hours between audits, or off",
       example: "24",
       usual: "24",
       form: number(1, 8760, "off"),
@@ -217,14 +215,13 @@ const exceptions: SettingGroup = {
     },
     clockIsRight: {
       flags: "--clock-is-right",
-      description:
-        "confirm this machine's clock: after a long stop, or although the last checkpoint is from the future",
+      description: "confirm this machine's clock, when the notary doubts it",
       example: "true",
       isForOneStart: true,
     },
     endPendingApplications: {
       flags: "--end-pending-applications",
-      description: "move registers to this address or ledger although that ends what is pending",
+      description: "accept that a new address or ledger ends the pending applications",
       example: "true",
       isForOneStart: true,
     },
