@@ -111,7 +111,7 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
       manual: tusHeaders.append,
       summary: "Add content at an offset (tus)",
       description:
-        "After a lost connection, resume at the offset that was stored. The response to the last part has the content's SHA-256 in `Attestry-Content-Hash`.",
+        "After a lost connection, resume at the offset that was stored. The response to the last part has the content's SHA-256 in `Attestry-Content-Hash`. A client that cannot send PATCH may use POST with `X-HTTP-Method-Override`.",
       consumes: ["application/offset+octet-stream"],
       params: uploadParams,
     },
