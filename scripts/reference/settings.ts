@@ -31,6 +31,7 @@ agency:
 - \`!file PATH\` reads a value from another file, such as a secret.
 - Each setting is also an option of \`attestry up\`: \`publicUrl\` is \`--public-url\`. Options override environment variables,
   which override the file.
+- A command with \`--data\` takes the notary's address, passphrase file and database from the file.
 - The sections [\`agency\`](portal.md#name-your-agency), [\`notices\`](notices.md), [\`portal\`](sign-in.md) and
   [\`vault\`](storage.md#vaultjson) can also be JSON files, such as \`vault.json\`. Write each value in only one place.
 

@@ -17,8 +17,8 @@ export const filesNotes: Readonly<Record<string, string>> = {
       status is cached for an hour.
     * To validate a PDF from Word with pyHanko, turn off its strict parsing.`,
   verify: `
-    * A camera's ONVIF or Axis signature covers the first video track, but not sound or times. Axis's first format,
-      and hashes other than SHA-256, stay "open". AV1 is not read.
+    * A camera's ONVIF or Axis signature covers the first video track, but not sound or times. An Axis signature stays
+      "open" if it has the first format, or a hash other than SHA-256. AV1 is not read.
     * C2PA is read in MP4, HEIC and JPEG. It stays "open" if it only extends an earlier signature, or hashes each
       fragment separately.
     * For --original, use the version of ffmpeg that made the copy. Another version misses very faint changes, and

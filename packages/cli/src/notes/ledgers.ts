@@ -24,8 +24,7 @@ export const ledgersNotes: Readonly<Record<string, string>> = {
       trial on one machine, repeat "install corda" and "network up".`,
   "ledger deploy": `
     * If the node needs a password, put it into the node's URL.
-    * A notary calls the node four times a minute, and every two seconds while an anchor waits. --finality applies to
-      all of a notary's ledgers.
+    * A notary calls the node four times a minute, and every two seconds while an anchor waits.
     * A notary refuses a contract with other code. In a clone, "node packages/ledger/src/evm/compile.ts" reproduces
       the bytecode.
     * To keep registers on the ledger, a Reth node needs --rpc.eth-proof-window 256.`,
@@ -45,12 +44,14 @@ export const ledgersNotes: Readonly<Record<string, string>> = {
     * To pull images from your own copy of Docker Hub, set your member's "registry" in the plan. The files do not log
       in there.
     * After a change, restart containers with Compose's --force-recreate, or with "kubectl rollout restart".
+    * With fewer than seven nodes, one stopped node prevents the others' backups. An alert comes after 26 hours
+      without a backup.
     * In a cluster, each node gets a load balancer. The pods meet the Pod Security level "restricted".
     * Besu's host names need an IPv4 address. Its limits are fixed: 60 million gas a block, and ten seconds a round,
       or two block periods if that is longer.
     * On Azure, a node that has a "host" gets no machine. Private addresses are in 10.RANGE.0.0/16, with the member's
-      "range" in the plan. Each machine's Prometheus posts alerts to the parameter alertWebhook, in Alertmanager's
-      format.`,
+      "range" in the plan. A backup disk is four times the size of the data disk. Each machine's Prometheus, at
+      127.0.0.1:9090, posts alerts to the parameter alertWebhook, in Alertmanager's format.`,
   "network new": `
     * The plan's chainId, blockPeriod, consensus and channel cannot change once the network is created.
     * For --consensus stake, first run "scripts/get-geth.sh current" and scripts/get-lodestar.sh in a clone. That

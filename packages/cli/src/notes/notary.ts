@@ -68,7 +68,8 @@ export const notaryNotes: Readonly<Record<string, string>> = {
     * Once a week it acts as with --reread. After an interruption, run it again.
     * On a shared database, one notary's backup covers all, and needs only SELECT.`,
   restore: `
-    * If it finds no missing entries, a successor gives no warning about lost revocations.
+    * A successor ends all disclosure links. Disclose again.
+    * If the restore finds no missing entries, a successor gives no warning about lost revocations.
     * Verdicts also say "revocation not checked" while a verifier's trust file lacks the successor, and after a theft
       of keys.
     * To fetch proofs of the old log, restore the same backup without --successor, and run "attestry up --serve-only"

@@ -5,19 +5,31 @@ export const recordsNotes: Readonly<Record<string, string>> = {
     * A record whose class has no retention period never becomes due. Nor does an original, while a hold, an open
       case, a disclosure or a longer retention keeps a redacted copy that was made at the portal.
     * Days on which the notary was off may not count toward the seven (docs/operate.md).
-    * attestry restore cancels all approvals, since a backup lacks later decisions. A copy of the notary that was made
-      in any other way keeps them, and erases overdue records as soon as it starts.`,
+    * attestry restore cancels all approvals, since a backup lacks later decisions.`,
   "vault rotate": `
     * Only one notary may be running. If the keys are in the data folder, join the other notaries again afterwards.
-    * With Key Vault, first create the new key there, and restart the notary. Leave out --forget, and delete old keys
-      in Key Vault itself.`,
+    * With Key Vault, first create the new key there, and restart the notary. --forget does not delete keys in Key
+      Vault: delete them there.`,
   "vault set-class": `
     * The class is saved in vault.json. If somebody edits it there afterwards, the audit reports the edit.`,
   "register erase": `
     * --all keeps the name of a party with a key who has a right in another record. While the notary looks for such
       rights, it registers no changes.
     * For a party with a key, --holder erases the name from their other records too.
+    * A name leaves search results at once, and the index's files afterward. Erasing a court order's field
+      Confidential hides the whole order.
     * If it fails with UNAVAILABLE_MISMATCH, nothing was erased.`,
+  "register import": `
+    * It reads a cell's stored value, not the rounded one that Excel shows. Hidden rows are read, and comments are
+      not. A cell that is merged across rows applies to each.
+    * NULL, N/A and a dash mean an empty cell, and so do the dates 0001-01-01, 1753-01-01 and 1899-12-30. A date with
+      a UTC time other than midnight is rejected; any other time of day is dropped.
+    * Areas are rounded to square meters. "C/O …" among holders' names becomes the field "care of". An entry that is
+      repeated on each holder's row counts once.
+    * A header of several rows is joined, as in "Child Surname". A column without a header is called "(column D)". If
+      --parcels repeats a column NAME, that one is called "parcels: NAME".
+    * A record's page draws up to 200 nearby parcels, from an index that the audit does not check. If a parcel from an
+      earlier version is not drawn, set its outline again.`,
   "register order": `
     * To release a title that was split from a frozen one, use this command, also if the court's own register froze
       it.`,

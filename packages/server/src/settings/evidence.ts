@@ -75,7 +75,7 @@ export const anchoring: SettingGroup = {
     },
     finality: {
       flags: "--finality <blocks>",
-      description: "blocks to wait until an anchor is final, for a chain without finality of its own",
+      description: "blocks to wait until an anchor is final, on every ledger (default: the chain's own finality)",
       example: "12",
       form: number(0, 1_000_000),
     },
@@ -93,7 +93,8 @@ export const anchoring: SettingGroup = {
     },
     anchorEvery: {
       flags: "--anchor-every <seconds>",
-      description: "seconds between anchors and time stamps (default: 60; local chain: 30; Fabric: 600)",
+      description:
+        "seconds between anchors and time stamps, while the log grows (default: 60; local chain: 30; Fabric: 600)",
       example: "60",
       form: number(1, 86_400),
     },

@@ -171,7 +171,8 @@ const clients: SettingGroup = {
     },
     alertsWithin: {
       flags: "--alerts-within <addresses>",
-      description: "private networks that webhooks may be in: IP addresses or CIDR ranges, separated by commas",
+      description:
+        "allow subscribers' and vendors' webhooks in these private networks: IP addresses or CIDR ranges, separated by commas",
       example: "10.0.0.0/8",
       form: ipRange,
       list: "commas",
