@@ -183,7 +183,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   addBehindHook(app, notary);
   addAnswerSigning(app, notary);
   addRouteLimits(app, rateLimits !== undefined, options.registers);
-  await openApi(app);
+  await openApi(app, rateLimits);
   for (const [tag, all] of Object.entries(groups))
     for (const routes of all) await app.register(withTag(tag, routes), context);
   await app.register(docsRoutes);

@@ -23,7 +23,10 @@ export interface Printer {
   close(): Promise<void>;
 }
 
-export function createPrinter(longestQueue = 16): Printer {
+/** The places in the queue, and how many of them one network of strangers may take. */
+export const printQueue = { places: 16, shareOfNetwork: 0.25 } as const;
+
+export function createPrinter(longestQueue: number = printQueue.places): Printer {
   const thread = createPool<PrintOrder, Uint8Array>(new URL("./worker.ts", import.meta.url), { depth: 1, idle: 0 });
   const waiting: (string | undefined)[] = [];
   let closed = false;
@@ -32,7 +35,8 @@ export function createPrinter(longestQueue = 16): Printer {
     async print(order: PrintOrder, stranger?: string): Promise<Uint8Array> {
       const alike = waiting.filter((other) => (other === undefined) === (stranger === undefined));
       const own = stranger === undefined ? [] : alike.filter((other) => other === stranger);
-      if (alike.length >= longestQueue || own.length >= longestQueue / 4) throw new AttestryError("PUSHBACK");
+      if (alike.length >= longestQueue || own.length >= longestQueue * printQueue.shareOfNetwork)
+        throw new AttestryError("PUSHBACK");
       if (closed) throw new AttestryError("UNAVAILABLE_STOPPING");
       waiting.push(stranger);
       return thread.ask(order).finally(() => waiting.splice(waiting.indexOf(stranger), 1));

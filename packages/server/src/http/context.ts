@@ -24,8 +24,10 @@ export interface HttpContext {
 
 declare module "fastify" {
   interface FastifyContextConfig {
-    /** Requests to this route do not count towards the read limit. */
+    /** Requests to this route do not count towards the general rate limit. */
     unlimited?: boolean;
+    /** The handler charges its statements to `registering`. The route's description then states that limit. */
+    countsStatements?: boolean;
     /** The body may take any time, as long as data keeps arriving. */
     longBody?: boolean;
     /** The agency must not learn of a request to this route: no log has a line about it, and no metric counts it. */

@@ -28,6 +28,9 @@ import { type Tls, tlsOptions } from "./tls.ts";
 // An `import` would read all the module's properties and so load Node's WebSocket client: 3% of the start-up time.
 const { STATUS_CODES } = process.getBuiltinModule("node:http");
 
+/** The size limit of the routes that have none of their own, in bytes. */
+export const defaultBodyLimit: number = 64 * 1024;
+
 export interface HttpOptions {
   /** If set, the server accepts HTTPS only. */
   readonly tls?: Tls;
@@ -112,7 +115,7 @@ function createFastify({ logger, trustProxy, tls, headersTimeout, requestTimeout
     requestTimeout: timeouts.requestTimeout,
     connectionTimeout: 60_000, // disconnects a client that neither sends nor reads
     keepAliveTimeout: 72_000,
-    bodyLimit: 64 * 1024,
+    bodyLimit: defaultBodyLimit,
     return503OnClosing: false, // replaced by a problem document
     routerOptions: { maxParamLength: 200 },
     rewriteUrl: overrideMethod,

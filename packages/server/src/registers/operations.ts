@@ -94,6 +94,7 @@ export function createRegisters(
     checkPass: (register, pass) =>
       checkPass(pass, { origin: notary.origin, now: Date.now() / 1000, page: book.current(register).rules.page }),
     findKnown: (register, parties) => findKnown(context, register, parties),
+    strangerLimits: context.allowance.limits,
     list: (viewer) => Promise.all(book.registers.map((register) => view(register, viewer).summary())),
     allRules: () => new Map(book.registers.map((register) => [register, book.current(register).rules])),
     title: (register) => book.current(register).rules.title,

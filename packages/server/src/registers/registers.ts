@@ -2,6 +2,7 @@
  * The registers of a notary: the operations behind its HTTP routes. All that they return about records, applications
  * and orders is filtered for the viewer, and has the type `Shown`.
  */
+
 import type {
   ApplicationState,
   CourtOrder,
@@ -40,6 +41,7 @@ import type { ExportOptions } from "./import/export.ts";
 import type { Imported, ImportOptions } from "./import/import.ts";
 import type { NewOrder } from "./orders/orders.ts";
 import type { Erase } from "./records/erase.ts";
+import type { StrangerLimits } from "./state/allowance.ts";
 import type { OwnRecords } from "./view/own.ts";
 import type { PaperSteps } from "./view/papers.ts";
 import type { ApplicationQuery, NewsQuery, ShownPage } from "./view/queries.ts";
@@ -66,6 +68,7 @@ export interface Registers extends OwnRecords {
   checkPass(register: string, pass: string): Promise<Party[]>;
   /** The first of these parties that holds an office in the register, or a right in one of its records. */
   findKnown(register: string, parties: readonly Party[]): Promise<Party | undefined>;
+  readonly strangerLimits: StrangerLimits;
   list(viewer: Viewer): Promise<Shown<RegisterSummary>[]>;
   /** Each register's rules in force, by its name. */
   allRules(): Map<string, Rules>;

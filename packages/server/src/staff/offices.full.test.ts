@@ -80,7 +80,7 @@ test("on every route, a role for one register counts there as the whole role doe
   };
   const guarded = Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods).flatMap(([method, { description = "" }]) => {
-      const [, allowed] = /Role: (.*)\.$/.exec(description) ?? [];
+      const [, allowed] = /Role: (.*)\.$/m.exec(description) ?? [];
       return allowed === undefined ? [] : [{ path, method: method.toUpperCase(), allowed: allowed.split(" or ") }];
     }),
   );

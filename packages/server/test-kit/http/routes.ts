@@ -1,5 +1,6 @@
-/** Finds the routes that `/openapi.json` leaves out, such as the portal's. */
+/** For tests that try every route: finds those that `/openapi.json` leaves out, and probes their size limits. */
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import { request } from "node:http";
 import type { FastifyInstance } from "fastify";
 
 export interface HiddenRoute {
@@ -21,4 +22,13 @@ export async function withHiddenRoutes<T>(start: () => Promise<T>): Promise<[T, 
   } finally {
     unsubscribe("fastify.initialization", watch);
   }
+}
+
+/** The status for a POST request that declares a Content-Length but sends no body. */
+export function statusOfAnnounced(url: string, given: object, length: number): Promise<number | undefined> {
+  const headers = { ...given, "content-length": length };
+  const { promise, resolve, reject } = Promise.withResolvers<number | undefined>();
+  const sent = request(url, { method: "POST", headers, agent: false }, ({ statusCode }) => resolve(statusCode));
+  sent.on("error", reject).flushHeaders();
+  return promise.finally(() => sent.destroy());
 }

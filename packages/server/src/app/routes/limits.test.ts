@@ -1,16 +1,13 @@
-// Every route without a sign-in has limits of size and rate, and the manual states them.
+// Every route without a sign-in has limits of size and rate. The manual states those that /docs does not.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { request } from "node:http";
 import { join } from "node:path";
 import { test } from "node:test";
 import { smallPortal } from "../../../test-kit/http/portal.ts";
-import { withHiddenRoutes } from "../../../test-kit/http/routes.ts";
+import { statusOfAnnounced, withHiddenRoutes } from "../../../test-kit/http/routes.ts";
 import { postJson, startTestServer, type TestServer } from "../../../test-kit/notary.ts";
-import { jsonLimits } from "../../http/json.ts";
+import { formatCount, formatSize } from "../../http/limit-words.ts";
 import type { RateLimit } from "../../http/rate-limit.ts";
-import { maxOutlineDepth } from "../../registers/fields/places.ts";
-import { maxImportBytes } from "../../registers/routes/duties.ts";
 import { strangerLimits } from "../../registers/state/allowance.ts";
 import { witnessLimits } from "../../witness/http.ts";
 import { limitOf, routeLimits } from "./limits.ts";
@@ -19,6 +16,9 @@ interface Operation {
   readonly security?: readonly object[];
   readonly requestBody?: { readonly content: object };
 }
+
+/** Whether /openapi.json leaves out this route of the table. */
+const isHidden = (route: string): boolean => / \/(auth|receive)\//.test(route);
 
 async function listOpenRoutes(server: TestServer): Promise<{ method: string; url: string; type: string }[]> {
   const { paths } = (await (await server.fetch("/openapi.json")).json()) as { paths: Record<string, object> };
@@ -43,9 +43,7 @@ test("every open route refuses a large body, too many requests and too many byte
     startTestServer(t, { rateLimits, trustProxy: true, ...smallPortal(t) }),
   );
   const routes = await listOpenRoutes(server);
-  const named = Object.values(routeLimits).flatMap((limit) =>
-    limit.routes.filter((one) => !/ \/(auth|receive)\//.test(one)),
-  );
+  const named = Object.values(routeLimits).flatMap((limit) => limit.routes.filter((one) => !isHidden(one)));
   assert.deepEqual(routes.map(({ method, url }) => `${method} ${url}`).sort(), named.sort(), "routeLimits names each");
 
   let clients = 0;
@@ -70,7 +68,8 @@ test("every open route refuses a large body, too many requests and too many byte
     if (method === "GET") continue;
     assert.equal((await send([1000, 1000])).indexOf(429), 1, `${url}: bytes`);
     assert.equal((await send([1000, 1000], true)).indexOf(429), 1, `${url}: bytes without a declared length`);
-    assert.equal(await statusOfAnnounced(server, url.replace(/:\w+/g, "1"), type, limit.body + 1, ++clients), 413, url);
+    const headers = { "content-type": type, "x-forwarded-for": `2001:db8:${++clients}::1` };
+    assert.equal(await statusOfAnnounced(server.url + url.replace(/:\w+/g, "1"), headers, limit.body + 1), 413, url);
   }
   assert.ok(hidden.some(({ url }) => url === "/seal"));
   for (const { method, url } of hidden) {
@@ -84,15 +83,6 @@ test("every open route refuses a large body, too many requests and too many byte
     assert.equal(status, 429, `${url}, which is not in /openapi.json`);
   }
 });
-
-/** The status for a request that declares a Content-Length but sends no body. */
-async function statusOfAnnounced({ url }: TestServer, path: string, type: string, length: number, client: number) {
-  const headers = { "content-type": type, "content-length": length, "x-forwarded-for": `2001:db8:${client}::1` };
-  const { promise, resolve, reject } = Promise.withResolvers<number | undefined>();
-  const sent = request(url + path, { method: "POST", headers, agent: false }, ({ statusCode }) => resolve(statusCode));
-  sent.on("error", reject).flushHeaders();
-  return promise.finally(() => sent.destroy());
-}
 
 test("JSON with too many values or levels is refused before it is parsed", async (t) => {
   const server = await startTestServer(t);
@@ -112,58 +102,43 @@ test("JSON with too many values or levels is refused before it is parsed", async
   assert.equal(inText.status, 200, "brackets in a text do not count");
 });
 
-test("the manual's tables have exactly the limits of the code", () => {
-  const count = (value: number): string => value.toLocaleString("en");
-  const size = (bytes: number): string => (bytes < 2 ** 20 ? `${bytes / 1024} KiB` : `${bytes / 2 ** 20} MiB`);
+test("/docs shows the limits, with this notary's settings and quotas", async (t) => {
+  const rates = { register: routeLimits.batch.requests, read: { perSecond: 7, burst: 70 } };
+  const options = { rateLimits: rates, maxBatchBytes: 5000, strangerLimits: { ...strangerLimits, objections: 99 } };
+  const page = await (await (await startTestServer(t, options)).fetch("/docs")).text();
+  const about = (route: string): string => page.split("<dt>").find((one) => one.startsWith(`<code>${route}<`)) ?? "";
+  const objecting = about("POST /v1/registers/{register}/applications/{application}/objections");
+  for (const words of [
+    "<br>Size limit: 64 KiB.<br>Rate limit: 6 requests a minute, with bursts of 100. Bodies: 1 KiB a second, with bursts of 256 KiB.",
+    "shows a pass is counted by key",
+    "<br>General rate limit: 7 requests a second, with bursts of 70.<br>",
+    "objections: 99 to one application",
+  ])
+    assert.ok(objecting.includes(words), `${words} in ${objecting}`);
+  assert.match(about("POST /v1/entries"), /Size limit: 5,000 bytes\..*at most 8,192 statements/);
+  assert.doesNotMatch(about("POST /v1/mail-alerts/end"), /shows a pass/, "its address names no register");
+});
+
+test("the manual has the limits of the code, and all that /docs cannot state", () => {
   const rate = (limit: RateLimit | undefined, unit: (value: number) => string): string =>
     limit === undefined ? "" : `${unit(limit.perSecond)} (${unit(limit.burst)})`;
-  const { unlistedBytes, listedBytes, changeBytes, waitingOnRecord, objections, follows, followsOfRecord } =
-    strangerLimits;
-  const { depth, bytesPerContainer, bytesPerValue } = jsonLimits;
-  const rows = [
-    ...Object.values(routeLimits).map(({ what, body, requests, bytes }) => [
-      what,
-      body === 0 ? "" : size(body),
-      rate(requests, count),
-      rate(bytes, size),
-    ]),
-    [
-      "requests to a witness server",
-      size(witnessLimits.body),
-      rate(witnessLimits.requests, count),
-      rate(witnessLimits.bytes, size),
-    ],
-    ["an import by a registrar; the portal and the commands split larger tables", size(maxImportBytes), "", ""],
-    ["what", "limit"],
-    ["nesting of JSON", `${depth} levels`],
-    ["objects and lists in JSON", `one per ${bytesPerContainer} bytes of the request's size limit`],
-    ["values in JSON", `one per ${bytesPerValue} bytes of the request's size limit`],
-    ["nesting of a parcel's outline", `${maxOutlineDepth} levels`],
-    ["what", "quota"],
-    [
-      "unlisted applications, in total",
-      `${size(unlistedBytes)}; each network's newest ${size(strangerLimits.unlistedBytesOfNetwork)} are always kept`,
-    ],
-    [
-      "strangers' listed applications in one register",
-      `${size(listedBytes)} a day, and ${size(strangerLimits.listedBytesOfNetwork)} per network; each counts as its size plus ${size(changeBytes)} per signer`,
-    ],
-    [
-      "strangers' documents",
-      `${size(strangerLimits.documentBytes)} a day, and ${size(strangerLimits.documentBytesOfNetwork)} per network; each counts as at least 1 MiB`,
-    ],
-    ["strangers' listed applications that wait on one public record", count(waitingOnRecord)],
-    [
-      "strangers' objections to one application",
-      `${count(objections)}; then one for each further network, up to ${count(strangerLimits.objectionsInAll)}`,
-    ],
-    ["mails that ask to confirm an address", `${count(strangerLimits.mailsOfNetwork)} a day per network`],
-    ["webhooks", `${count(follows)} in total, and ${count(followsOfRecord)} per record`],
-  ];
-  const page = readFileSync(join(import.meta.dirname, "../../../../../docs/limits.md"), "utf8");
-  const stated = page.split("\n").filter((line) => line.startsWith("| "));
-  assert.deepEqual(
-    stated.slice(1),
-    rows.map((row) => `| ${row.join(" | ")} |`.replace(/ +/g, " ")),
+  const { read, batch, search, apply, attach } = routeLimits;
+  const hidden = Object.values(routeLimits).filter(({ routes }) => routes.length === 0 || routes.some(isHidden));
+  const witness = { what: "requests to a witness server", ...witnessLimits };
+  const rows = [read, batch, search, apply, attach, ...hidden, witness].map(({ what, body, requests, bytes }) =>
+    `| ${what} | ${body === 0 ? "" : formatSize(body)} | ${rate(requests, formatCount)} | ${rate(bytes, formatSize)} |`.replace(
+      / +/g,
+      " ",
+    ),
   );
+  const page = readFileSync(join(import.meta.dirname, "../../../../../docs/limits.md"), "utf8");
+  const stated = page.split("\n").filter((line) => line.startsWith("| ") && !line.startsWith("| what |"));
+  assert.deepEqual(stated.sort(), rows.sort());
+  const { listedBytesOfNetwork, documentBytesOfNetwork, follows } = strangerLimits;
+  for (const words of [
+    `${formatSize(listedBytesOfNetwork)} of listed applications`,
+    `${formatSize(documentBytesOfNetwork)} of documents`,
+    `${formatCount(follows)} webhooks`,
+  ])
+    assert.ok(page.replaceAll("\n", " ").includes(` ${words}`), words);
 });

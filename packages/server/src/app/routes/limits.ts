@@ -1,4 +1,4 @@
-/** The size and rate limits of every route that needs no sign-in (docs/limits.md). */
+/** The size and rate limits of every route that needs no sign-in. `/docs` states them; see also docs/limits.md. */
 import { programLimits } from "../../programs/routes/schemas.ts";
 import { application, register, registerLimits } from "./register-limits.ts";
 import { get, KiB, type LimitTable, MiB, post, type RouteLimit, rate } from "./route-limit.ts";
@@ -27,7 +27,7 @@ type Group =
 
 export const routeLimits: LimitTable<Group | keyof typeof registerLimits> = {
   read: {
-    what: "reading, such as records and status proofs; every other request counts here too, except statements, health checks and the portal's files",
+    what: "the general rate",
     routes: [
       ...get("/v1/status", "/v1/history", "/v1/anchors", "/v1/issuers", "/v1/session"),
       ...get("/tsa/certificates", "/tsa/crl"),
@@ -96,7 +96,7 @@ export const routeLimits: LimitTable<Group | keyof typeof registerLimits> = {
   },
   // The portal's files are served from memory, and one page needs many of them.
   pages: {
-    what: "the portal's files: pages, manual, fonts and the agency's seal",
+    what: "the portal's files",
     routes: [],
     body: 0,
     requests: rate(1000, 10_000),

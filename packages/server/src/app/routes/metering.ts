@@ -7,6 +7,9 @@ import { findKnownSender } from "../../registers/routes/access.ts";
 import { limitOf, routeLimits } from "./limits.ts";
 import type { RouteLimit } from "./route-limit.ts";
 
+/** @param isShared as for `addRouteLimits` */
+export const isMetered = (limit: RouteLimit, isShared: boolean): boolean => isShared || limit.applies === "always";
+
 /**
  * Call it after the access hook and before the routes are added. `createHttp` enforces the rate of `routeLimits.read`.
  * @param isShared Whether anybody but this machine's user can reach the notary
@@ -18,7 +21,7 @@ export function addRouteLimits(app: FastifyInstance, isShared: boolean, register
   });
   const meters = new Map<RouteLimit | undefined, Meter>();
   for (const limit of Object.values(routeLimits))
-    if (limit !== routeLimits.read && (isShared || limit.applies === "always")) meters.set(limit, createMeter(limit));
+    if (limit !== routeLimits.read && isMetered(limit, isShared)) meters.set(limit, createMeter(limit));
   app.addHook("preParsing", (request, reply, body, done) => {
     const { url, config } = request.routeOptions;
     if (config.permission !== undefined) return done(null, body);

@@ -49,8 +49,8 @@ test("the OpenAPI document", async (t) => {
     assert.deepEqual(named("registerStatement").requestBody?.content, bytes);
     assert.equal(named("registerStatement").security, undefined);
     assert.deepEqual(named("getContent").security, [{ token: [] }]);
-    assert.match(named("getContent").description ?? "", /Role: reader or custodian\.$/);
-    assert.match(named("postTokensRevoke").description ?? "", /Role: administrator\.$/);
+    assert.match(named("getContent").description ?? "", /Role: reader or custodian\.$/m);
+    assert.match(named("postTokensRevoke").description ?? "", /Role: administrator\.$/m);
   });
 
   await t.test("objects have names, whole numbers 64 bits, and nothing is there that generators cannot make", () => {

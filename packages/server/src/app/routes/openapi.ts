@@ -1,7 +1,7 @@
 /**
  * The OpenAPI 3.1 document, for generators of clients. A route gets its operation id from its method and address, its
- * roles from its permission, and its errors from this file. Bodies that are not JSON come from `consumes` and
- * `produces`.
+ * roles from its permission, its limits from what the server enforces, and its errors from this file. Bodies that are
+ * not JSON come from `consumes` and `produces`.
  */
 
 import swagger from "@fastify/swagger";
@@ -12,10 +12,11 @@ import { problemSchema } from "../../http/schemas.ts";
 import { version } from "../../system/version.ts";
 import type { RouteContext } from "./context.ts";
 import { capitalized, nameSchemas, type Schema } from "./openapi-schemas.ts";
+import { type RateLimits, stateLimits } from "./stated-limits.ts";
 
 declare module "fastify" {
   interface FastifySchema {
-    /** Statuses and headers that the handler handles itself. They are documented, but not validated. */
+    /** Statuses, headers and limits that the handler handles itself. They are documented, but not validated. */
     manual?: {
       /** The statuses of success. Default: 200. */
       readonly statuses?: readonly number[];
@@ -23,12 +24,14 @@ declare module "fastify" {
       readonly headers?: object;
       /** The answer's headers: a schema for each name. */
       readonly answerHeaders?: Readonly<Record<string, object>>;
+      /** A paragraph for each limit, made from the values that are enforced. */
+      readonly limits?: readonly string[];
     };
   }
 }
 
 /** Builds the document from the routes that are registered after it. */
-export async function openApi(app: FastifyInstance): Promise<void> {
+export async function openApi(app: FastifyInstance, rateLimits: RateLimits): Promise<void> {
   await app.register(swagger, {
     openapi: {
       openapi: "3.1.0",
@@ -42,7 +45,7 @@ export async function openApi(app: FastifyInstance): Promise<void> {
         securitySchemes: { token: { type: "http", scheme: "bearer", description: "From `attestry token add`" } },
       },
     },
-    transform: ({ schema, url, route }) => ({ url, schema: describe(schema ?? {}, url, route) }),
+    transform: ({ schema, url, route }) => ({ url, schema: describe(schema ?? {}, url, route, rateLimits) }),
     transformObject(document) {
       if (!("openapiObject" in document)) return document.swaggerObject;
       const { paths, components = {} } = document.openapiObject;
@@ -64,7 +67,12 @@ export function withTag(tag: string, routes: Routes): Routes {
   };
 }
 
-function describe({ manual = {}, ...schema }: FastifySchema, url: string, route: RouteOptions): FastifySchema {
+function describe(
+  { manual = {}, ...schema }: FastifySchema,
+  url: string,
+  route: RouteOptions,
+  rateLimits: RateLimits,
+): FastifySchema {
   const { consumes, produces, body = consumes && bodyOf(consumes) } = schema;
   const declared = Object.entries(schema.response ?? {}).filter(([status]) => !/^[45]xx$/.test(status));
   const answer = {
@@ -72,12 +80,14 @@ function describe({ manual = {}, ...schema }: FastifySchema, url: string, route:
     description: "Success",
     headers: manual.answerHeaders,
   };
+  const { description, ...access } = accessOf(schema, route.config?.permission);
   return {
     operationId: operationIdOf(String(route.method), url),
     // Generators cannot write a wildcard, and skip what has this mark. `getTile` describes the same addresses.
     ...(url.includes("*") && { "x-internal": true }),
     ...schema,
-    ...accessOf(schema, route.config?.permission),
+    ...access,
+    description: [description, ...stateLimits(route, rateLimits)].filter(Boolean).join("\n\n"),
     headers: manual.headers ?? schema.headers,
     body,
     response: Object.fromEntries(
@@ -102,7 +112,7 @@ function operationIdOf(method: string, url: string): string {
 }
 
 function accessOf({ description = "" }: FastifySchema, permission: Permission | undefined): FastifySchema {
-  if (permission === undefined) return {};
+  if (permission === undefined) return { description };
   const allowed = roles.filter((role) => can({ roles: new Set([role]) }, permission));
   return { security: [{ token: [] }], description: `${description} Role: ${allowed.join(" or ")}.`.trim() };
 }

@@ -3,7 +3,7 @@ import type { MeterLimits } from "../../http/meter.ts";
 import type { RateLimit } from "../../http/rate-limit.ts";
 
 export interface RouteLimit extends MeterLimits {
-  /** A description for the manual. */
+  /** Names the group, in its routes' descriptions and in the manual. */
   readonly what: string;
   readonly routes: readonly string[];
   /** The largest request body, in bytes; 0 for routes that read none. */

@@ -1,11 +1,14 @@
 /** An entry's certificate for people, as a PDF. */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { printQueue } from "../../documents/printer.ts";
 import { networkOf } from "../../http/rate-limit.ts";
 import { isLoopback } from "../../system/loopback.ts";
 import { type CertificateIssuer, createCertificateSealer } from "../certificate-sealer.ts";
 import type { NotaryRouteContext } from "./context.ts";
 import { type CertificateQuery, certificateQuery, type IndexParams, indexParams } from "./entry-schemas.ts";
+
+const queueLimit = `Anonymous requests wait in a queue of ${printQueue.places} places, of which one client can take ${printQueue.places * printQueue.shareOfNetwork}.`;
 
 export async function certificateRoutes(
   app: FastifyInstance,
@@ -23,6 +26,7 @@ export async function certificateRoutes(
       summary: "An entry's certificate, for printing",
       description:
         "Describes what the proof file shows, as a tagged PDF with a QR code to the entry's page. It is sealed for those who are signed in.",
+      manual: { limits: [queueLimit] },
       params: indexParams,
       querystring: certificateQuery,
     },

@@ -5,6 +5,7 @@
 import { AttestryError, CborWriter, decodeCbor, encodeCbor } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { statementTypes, takeBytes } from "../../http/body.ts";
+import { formatCount } from "../../http/limit-words.ts";
 import { toRefusal } from "../../http/problem.ts";
 import { logRefusals } from "../../http/security-hook.ts";
 import type { Registered } from "../registration.ts";
@@ -20,7 +21,7 @@ export async function batchRoutes(app: FastifyInstance, context: NotaryRouteCont
   takeBytes(app, ["application/cbor"], context.intake);
   app.post("/v1/entries", {
     bodyLimit: context.limits.batchBytes,
-    config: { unlimited: true },
+    config: { unlimited: true, countsStatements: true },
     schema: {
       operationId: "registerBatch",
       produces: ["application/cbor"],
@@ -28,6 +29,7 @@ export async function batchRoutes(app: FastifyInstance, context: NotaryRouteCont
       description:
         "Body: CBOR array of byte strings. Response: `{checkpoints: [bstr], entries: [{index, leafHash, receipt, checkpoint, isNew} or {error: {code, detail}}]}` in the order of the statements.",
       consumes: ["application/cbor"],
+      manual: { limits: [`A batch has at most ${formatCount(context.limits.batchStatements)} statements.`] },
     },
     async handler(request: FastifyRequest, reply: FastifyReply): Promise<Uint8Array> {
       const statements = readBatch(request.body, context.limits.batchStatements);
@@ -46,7 +48,7 @@ export async function statementRoutes(app: FastifyInstance, context: NotaryRoute
   takeBytes(app, statementTypes, context.intake);
   const register = groupStatements(context.notary);
   app.post("/entries", {
-    config: { unlimited: true },
+    config: { unlimited: true, countsStatements: true },
     schema: {
       operationId: "registerStatement",
       produces: ["application/cose"],

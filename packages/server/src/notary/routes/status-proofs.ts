@@ -15,7 +15,8 @@ interface Age {
 }
 
 export async function statusProofRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  const common = { produces: ["application/cbor"] };
+  const limit = `All requests for status proofs together add at most one entry to the log every ${leastAge} seconds, unless a requested status is new or has changed.`;
+  const common = { produces: ["application/cbor"], manual: { limits: [limit] } };
 
   app.get<{ Params: IndexParams; Querystring: Age }>("/v1/entries/:index/status", {
     schema: {

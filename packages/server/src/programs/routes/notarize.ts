@@ -10,6 +10,7 @@ import {
 } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest, FastifySchema } from "fastify";
 import { principalOf } from "../../access/hook.ts";
+import { formatByteRate, formatCount } from "../../http/limit-words.ts";
 import { createMeter } from "../../http/meter.ts";
 import { toRefusal } from "../../http/problem.ts";
 import type { Asking, Described, Notarized } from "../signing.ts";
@@ -22,6 +23,7 @@ import {
   notarizeBody,
   notarized,
   parsePdf,
+  pdfLimit,
   programLimits,
   type RevokeBody,
   revokeBody,
@@ -31,11 +33,16 @@ import {
   takeJson,
 } from "./schemas.ts";
 
-/** The requests count towards the limit on statements, and not that on reading. */
-const config = { permission: "entry:notarize", unlimited: true } as const;
+const config = { permission: "entry:notarize", unlimited: true, countsStatements: true } as const;
 
-function schemaOf(operationId: string, summary: string, body: object, answer: object = notarized): FastifySchema {
-  const manual = { headers: idempotencyHeader };
+function schemaOf(
+  operationId: string,
+  summary: string,
+  body: object,
+  answer: object = notarized,
+  limits: readonly string[] = [],
+): FastifySchema {
+  const manual = { headers: idempotencyHeader, limits };
   return { operationId, summary, body, manual, response: { 200: answer } };
 }
 
@@ -63,7 +70,9 @@ export async function notarizeRoutes(app: FastifyInstance, context: ProgramRoute
     config,
     bodyLimit: 2048 * programLimits.batchFiles,
     schema: {
-      ...schemaOf("notarizeBatch", "Notarize many files by their hashes", batchBody, batchResults),
+      ...schemaOf("notarizeBatch", "Notarize many files by their hashes", batchBody, batchResults, [
+        `A batch has at most ${formatCount(programLimits.batchFiles)} files. Each counts as a statement.`,
+      ]),
       description: "The results are in the order of the files. A file that is refused does not affect the others.",
     },
     async handler(request) {
@@ -93,12 +102,16 @@ export async function notarizeRoutes(app: FastifyInstance, context: ProgramRoute
   });
 
   const room = 4 * programLimits.pdfBody;
-  const meter = createMeter({ bytes: { perSecond: room, burst: room }, underWay: room });
+  const bytes = { perSecond: room, burst: room };
+  const meter = createMeter({ bytes, underWay: room });
   app.post<{ Body: { readonly pdf: string; readonly subject?: string } }>("/v1/seal", {
     config,
     bodyLimit: programLimits.pdfBody,
     preParsing: async (request, reply, body) => meter(request, reply, body),
-    schema: schemaOf("seal", "Notarize a PDF, and put its proof inside", sealBody, sealed),
+    schema: schemaOf("seal", "Notarize a PDF, and put its proof inside", sealBody, sealed, [
+      `Bodies: ${formatByteRate(bytes)}.`,
+      pdfLimit,
+    ]),
     async handler(request) {
       const [asked, pdf] = [await asking(request), parsePdf(request.body.pdf)];
       await checkPdf(pdf);

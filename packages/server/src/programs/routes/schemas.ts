@@ -2,6 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest, HookHandlerDoneFunction } from "fastify";
 import { type TSchema, Type } from "typebox";
+import { formatSize } from "../../http/limit-words.ts";
 import { strict, time, uint } from "../../http/schemas.ts";
 import { eventTypes } from "../events.ts";
 
@@ -12,6 +13,7 @@ export const programLimits: Readonly<Record<"batchFiles" | "pdfBytes" | "pdfBody
   pdfBody: 28 * MiB,
   proofBody: 2 * MiB,
 };
+export const pdfLimit: string = `The PDF itself has at most ${formatSize(programLimits.pdfBytes)}.`;
 
 const words = (description: string, example: string): TSchema =>
   Type.String({ minLength: 1, maxLength: 512, description, examples: [example] });

@@ -9,11 +9,13 @@ import { describeAnswer, reportJson } from "@attestry/core/internal/report";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import type { ProgramRouteContext } from "./context.ts";
-import { parseBase64, parsePdf, takeJson, verdictSchema, verifyBody, verifyPdfBody } from "./schemas.ts";
+import { parseBase64, parsePdf, pdfLimit, takeJson, verdictSchema, verifyBody, verifyPdfBody } from "./schemas.ts";
 
 type Body = { readonly proof?: string };
 
+const ownReading = "What the notary reads for a verdict also counts toward the general rate: usually four requests.";
 const common = {
+  manual: { limits: [ownReading] },
   description: "It is the notary's word: docs/vendors.md says how to check without it.",
   response: { 200: verdictSchema },
 };
@@ -50,6 +52,7 @@ export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: 
       operationId: "verifyPdf",
       summary: "The verdict on a PDF, sealed or not",
       body: verifyPdfBody,
+      manual: { limits: [ownReading, pdfLimit] },
     },
     handler(request) {
       const pdf = parsePdf(request.body.pdf);

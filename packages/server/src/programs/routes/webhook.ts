@@ -3,6 +3,7 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../access/hook.ts";
 import type { Principal } from "../../access/roles.ts";
+import { formatRate } from "../../http/limit-words.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { createRateLimiter } from "../../http/rate-limit.ts";
 import { type EventType, eventTypes } from "../events.ts";
@@ -11,12 +12,13 @@ import { takeJson, webhookBody, webhookSchema } from "./schemas.ts";
 
 const config = { permission: "entry:notarize" } as const;
 const response = { 200: webhookSchema };
+/** Each subscription calls an address that the program chose, and is an action that stays in the log. */
+const subscriptions = { perSecond: 1 / 60, burst: 20 };
 
 export async function webhookRoutes(app: FastifyInstance, { programs }: ProgramRouteContext): Promise<void> {
   if (programs === undefined) return;
   const { keys, webhooks } = programs;
-  // Each subscription calls an address that the program chose, and is an action that stays in the log.
-  const subscribing = createRateLimiter({ perSecond: 1 / 60, burst: 20 });
+  const subscribing = createRateLimiter(subscriptions);
   forbidCaching(app);
   takeJson(app);
 
@@ -32,6 +34,7 @@ export async function webhookRoutes(app: FastifyInstance, { programs }: ProgramR
       summary: "Subscribe to the events of the program's entries",
       description: "A program has one webhook: this replaces the address of an earlier one.",
       body: webhookBody,
+      manual: { limits: [`Each program: ${formatRate(subscriptions, "request")}.`] },
       response,
     },
     async handler(request) {

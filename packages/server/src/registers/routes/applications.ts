@@ -3,6 +3,7 @@
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationQuery } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
+import { maxOutlineDepth } from "../fields/places.ts";
 import type { Registers } from "../registers.ts";
 import type { StoredApproval } from "../store.ts";
 import { viewerOf } from "./access.ts";
@@ -18,9 +19,11 @@ import {
   type LodgeBody,
   lodgeBody,
 } from "./application-schemas.ts";
+import { stateQuotas } from "./quotas.ts";
 import { type RegisterParams, registerParams } from "./values.ts";
 
 export function addRegisterApplications(app: FastifyInstance, registers: Registers): void {
+  const quotas = stateQuotas(registers.strangerLimits);
   type Body = LodgeBody & { readonly assign?: boolean };
   app.post<{ Params: RegisterParams; Body: Body }>("/v1/registers/:register/applications", {
     schema: {
@@ -28,6 +31,7 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
       description: "Returns the application's number and the bytes to sign. An unsigned application blocks nothing.",
       params: registerParams,
       body: lodgeBody,
+      manual: { limits: [`A parcel's outline may be nested ${maxOutlineDepth} levels deep.`, ...quotas.apply] },
       response: { 200: applicationSchema },
     },
     async handler(request) {
@@ -94,6 +98,7 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
           description: `${description} Takes a signature over the answer (docs/format/register.md).`,
           params: applicationParams,
           body: answerBody,
+          manual: { limits: path === "objections" ? quotas.object : quotas.withdraw },
           response: { 200: applicationSchema },
         },
         async handler(request) {

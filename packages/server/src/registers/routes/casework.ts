@@ -10,6 +10,7 @@ import type { Registers } from "../registers.ts";
 import { accountOf, viewerOf } from "./access.ts";
 import { type ApplicationParams, applicationParams, applicationSchema } from "./application-schemas.ts";
 import { searchAnswer } from "./history-schemas.ts";
+import { stateQuotas } from "./quotas.ts";
 import {
   behind,
   hash,
@@ -195,6 +196,7 @@ function addStoring(app: FastifyInstance, registers: Registers, casework: Casewo
         summary: "Add a document to an application",
         description:
           "Body: the file. Whoever has one that the step names may add it; parties and registrars add others.",
+        manual: { limits: stateQuotas(registers.strangerLimits).attach },
         security: optionalToken,
         params: applicationParams,
         querystring: Type.Object({ name: Type.Optional(fileName) }, strict),

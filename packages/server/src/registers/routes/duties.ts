@@ -25,7 +25,7 @@ import type { RegisterRouteContext } from "./context.ts";
 import { type ImportBody, importAnswer, importBody } from "./schemas.ts";
 import { type RegisterParams, registerParams } from "./values.ts";
 
-export const maxImportBytes: number = 8 * 1024 * 1024;
+const maxImportBytes = 8 * 1024 * 1024;
 
 export function addRegisterDuties(app: FastifyInstance, registers: Registers, { access }: RegisterRouteContext): void {
   app.post<{ Params: RegisterParams; Body: ImportBody }>("/v1/registers/:register/import", {
@@ -33,7 +33,8 @@ export function addRegisterDuties(app: FastifyInstance, registers: Registers, { 
     config: { permission: "register:decide" },
     schema: {
       summary: "Import records from an older register",
-      description: "Identical existing records are skipped, so an import can be repeated safely.",
+      description:
+        "Identical existing records are skipped, so an import can be repeated safely. The portal and the commands split a large table into several requests.",
       params: registerParams,
       body: importBody,
       response: { 200: importAnswer },

@@ -5,6 +5,7 @@ import { resource } from "../../http/resource.ts";
 import type { MailRequest } from "../alerts/mail.ts";
 import type { Registers } from "../registers.ts";
 import { viewerOf } from "./access.ts";
+import { stateQuotas } from "./quotas.ts";
 import { number, type RegisterParams, registerParams, strict } from "./values.ts";
 
 const requestBody = Type.Object(
@@ -27,6 +28,7 @@ const response = { 200: Type.Object({}) };
 
 export function addMailAlerts(app: FastifyInstance, registers: Registers): void {
   const { mailAlerts } = registers;
+  const quotas = stateQuotas(registers.strangerLimits);
   app.post<{ Params: RegisterParams; Body: Partial<MailRequest> & Pick<MailRequest, "address"> }>(
     "/v1/registers/:register/mail-alerts",
     {
@@ -34,6 +36,7 @@ export function addMailAlerts(app: FastifyInstance, registers: Registers): void 
         summary: "Ask for alerts by mail",
         description:
           "Mails a link that confirms the address. Follows one public record, one `name` or, without either, whatever concerns the key in the header `x-attestry-pass`, in every register.",
+        manual: { limits: quotas.mail },
         params: registerParams,
         body: requestBody,
         response,
@@ -61,7 +64,12 @@ export function addMailAlerts(app: FastifyInstance, registers: Registers): void 
   });
 
   app.post<{ Body: { readonly token: string } }>("/v1/mail-alerts/confirmation", {
-    schema: { summary: "Confirm an address for alerts by mail", body: tokenBody, response },
+    schema: {
+      summary: "Confirm an address for alerts by mail",
+      body: tokenBody,
+      response,
+      manual: { limits: quotas.confirm },
+    },
     async handler({ body, ip }) {
       await mailAlerts.confirm(body.token, ip);
       return {};

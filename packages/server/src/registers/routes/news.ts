@@ -12,6 +12,7 @@ import { mostNews } from "../view/queries.ts";
 import { viewerOf } from "./access.ts";
 import { doubtList } from "./behind.ts";
 import type { RegisterRouteContext } from "./context.ts";
+import { stateQuotas } from "./quotas.ts";
 import {
   behind,
   name,
@@ -148,6 +149,7 @@ export function addRegisterNews(
         "Standard Webhooks 1.0 and retried for three days. Status 410 ends the subscription.",
       params: registerParams,
       body: followBody,
+      manual: { limits: stateQuotas(registers.strangerLimits).follow },
       response: { 200: newFollow },
     },
     async handler(request) {

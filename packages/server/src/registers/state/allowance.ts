@@ -65,6 +65,9 @@ export const strangerLimits: StrangerLimits = {
   followsOfRecord: 1000,
 };
 
+/** What a document counts as at least, since it also adds entries to the log. */
+export const leastDocumentBytes: number = MiB;
+
 export interface Unlisted {
   readonly register: string;
   readonly number: number;
@@ -184,7 +187,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
       charge(siteOf(address), limits.changeBytes) && tryTake(ofSubscriptions, register, limits.changeBytes),
     admitMail: (address = "") => isLoopback(address) || tryTake(mails, siteOf(address), 1),
     admitDocument(bytes, address = "") {
-      const cost = Math.max(bytes, MiB); // a document costs at least 1 MiB, since it also adds entries to the log
+      const cost = Math.max(bytes, leastDocumentBytes);
       return (
         (isLoopback(address) || tryTake(documentsOfNetwork, siteOf(address), cost)) && tryTake(documents, "", cost)
       );
