@@ -44,9 +44,10 @@ export async function checkVault(report: Report, python: Toolset, work: string):
     for (const file of files) checkTheirs(folder, file.replace(".tink", ""));
     return `${files.length} objects, refused under another name`;
   });
-  const page = join(import.meta.dirname, "../../../docs/format/vault.md");
-  await report.check(pinned("cryptography"), "the decrypter of docs/format/vault.md", python, async (commandOf) =>
-    printed(await run([...commandOf("vault_example.py"), page])),
+  const root = join(import.meta.dirname, "../../..");
+  const paths = [join(root, "docs/format/vault.md"), join(root, "examples/decrypt.py"), folder];
+  await report.check(pinned("cryptography"), "examples/decrypt.py opens the vault", python, async (commandOf) =>
+    printed(await run([...commandOf("vault_example.py"), ...paths])),
   );
 }
 

@@ -1,6 +1,8 @@
 /**
  * The names of a label's parts. The day of the file's date is put in a part's name so that it can be searched for: only
  * the name is not encrypted (docs/format/vault.md, "Labels").
+ *
+ * The part `filing` is `{source, actor}`: the object is still to be filed with the recording `source`.
  */
 
 /** @param time ISO 8601, in UTC */

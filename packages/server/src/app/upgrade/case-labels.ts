@@ -1,6 +1,11 @@
 /**
  * Earlier versions wrote case numbers into an object's label, as parts named `case …`. Each becomes a custody event, and
- * then its row is removed. A number counts only if it decrypts under the object's own key.
+ * then its row is removed. A number counts only if it decrypts under the object's own key. Until then the object
+ * cannot be erased.
+ *
+ * A part's name is `case BUCKET TAG`, both from the folded case number. BUCKET is the first three hexadecimal digits of
+ * its SHA-256. TAG is the first 32 of its HMAC-SHA-256, under HKDF of the data key with an empty salt and the info
+ * `attestry/vault-case`.
  */
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { inCase } from "@attestry/core/internal/orders";

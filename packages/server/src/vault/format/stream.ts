@@ -2,6 +2,9 @@
  * The format of stored objects: Tink's streaming AEAD AES256-GCM-HKDF-1MB, byte for byte
  * (https://developers.google.com/tink/streaming-aead/aes_gcm_hkdf_streaming, called "Tink" below; HKDF: RFC 5869,
  * AES-GCM: NIST SP 800-38D). Functions on single segments over `node:crypto`, independent of the storage.
+ *
+ * A data key serves one object only. A caller that is unsure what it sealed under a header must make a new header, and
+ * seal all segments again. Otherwise it might reuse a nonce.
  */
 import { createCipheriv, createDecipheriv, createSecretKey, hkdfSync, randomBytes } from "node:crypto";
 import { AttestryError, encodeUtf8, equalBytes } from "@attestry/core";
