@@ -1,6 +1,21 @@
 /**
  * Searches a video for the signed frames, wherever they are in the file, and reports what differs, in seconds of the
  * original recording.
+ *
+ * A file is a remux (docs/format/recording.md) if it has no change of `playback`, and all of this holds:
+ * - It is undamaged, and has every run of picture and sound once and in order. It may lack whole tracks of data, a
+ *   channel's trimmed last runs, and those runs before time 0 that a decoder does not need.
+ * - It shows every frame that the recording shows. A frame hidden by an edit list or a wrong description index is not
+ *   shown. The first 300 ms of sound are exempt, and so is a partial frame at either end of trimmed uncompressed sound.
+ * - Times match within `toleranceOf` and `drift`. A track's first frame may be 300 ms longer or shorter. If that frame
+ *   is hidden and forms a run by itself, it may have any length.
+ *
+ * A remux is not recognized in these cases:
+ * - sound that containers pack or describe differently, such as E-AC-3, Opus, ADPCM, Blu-ray's uncompressed sound, and
+ *   AAC in ffmpeg's `.m2ts`;
+ * - a signed transport stream whose frames of MP2, MP3 or AC-3 reach from one PES packet into the next;
+ * - oblong pixels that only one of the two containers declares, for codecs other than H.264 and H.265;
+ * - a file that ends within a run, as when ffmpeg remuxes a trimmed video that an earlier version signed.
  */
 import {
   type Differences,

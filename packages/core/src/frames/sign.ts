@@ -42,7 +42,10 @@ export interface Prefixes {
   readonly digests: readonly Uint8Array[];
 }
 
-/** The longest run in milliseconds, where the frames allow it: a second, also at 29.97 frames a second. */
+/**
+ * The longest run in milliseconds, where the frames allow it: a second, also at 29.97 frames a second. Runs are longer
+ * in videos of over about four hours.
+ */
 const second = 1010;
 /** The most frames that may be out of order. No encoder reorders more, so a video that seems to has wrong times. */
 const maxReordered = 600;

@@ -85,7 +85,8 @@ function runsOf(segments: readonly SegmentMark[]): [number, number][] {
 /** Splits the whole content into pieces: known segments, and other data. */
 async function findSegments(segments: readonly SegmentMark[], content: Content): Promise<Found[]> {
   const pieces: Found[] = [];
-  // The bytes hashed in failed comparisons are limited, so that a crafted proof cannot take forever.
+  // The bytes hashed in failed comparisons are limited, so that a crafted proof cannot take forever. Beyond the limit,
+  // the remaining segments are reported as missing or altered.
   const effort = { left: 4 * content.size + 64 * block };
   const search = createSearch(segments, content);
   const add = (segment: number | undefined, length: number): void => void pieces.push({ segment, length });

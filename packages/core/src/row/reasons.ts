@@ -1,4 +1,14 @@
-/** The reasons of a guard's alarms and notices (docs/format/guard.md), in English. */
+/**
+ * The reasons of a guard's alarms and notices (docs/format/guard.md), in English. A reason is an alarm, except:
+ *
+ * - `table-added`, `column-added`, `partition-added`, `partition-removed`, `source-restored`, `table-unfollowed`,
+ *   `table-keyless`, `rule-idle`, `slot-unbounded` and `undelivered` are notices.
+ * - `gap-slot-waiting` is a notice while the guard is waiting for its first slot.
+ * - `column-withheld` and `content-unreadable` are notices if the column or content was not guarded before.
+ * - `table-unreadable` is a notice if the table has been unreadable ever since `guard add`.
+ * - `definition-…` is a notice for constraints, defaults, a new view, and a function that starts or stops being called.
+ *   It is an alarm for policies, triggers, rules, existing views, the functions that these call, and a `search_path`.
+ */
 
 import type { Finding } from "./report.ts";
 

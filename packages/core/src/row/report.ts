@@ -16,7 +16,7 @@ export type ChangeKind = "added" | "changed" | "removed";
 
 /** Findings of one kind in one table. */
 export interface Finding {
-  /** A code from docs/format/guard.md. Readers show an unknown code unchanged. */
+  /** A code from `reasons.ts`. Readers show an unknown code unchanged. */
   readonly reason: string;
   /** Null if it concerns the whole guard. */
   readonly table: string | null;

@@ -1,4 +1,8 @@
-/** One table during a step: whether a value is the stored one, and whether the rules allow each row's change. */
+/**
+ * One table during a step: whether a value is the stored one, and whether the rules allow each row's change.
+ *
+ * A new table or column does not make rows count as changed, but the rows of a new partition do count.
+ */
 import type { TableDescription } from "@attestry/core/row";
 import { type Findings, finding, isReplaced } from "../catalogue/differences.ts";
 import type { GuardedColumn, Layout } from "../catalogue/layout.ts";

@@ -1,4 +1,10 @@
-/** Which tables the stream has covered since the last step, and what happened to them that it cannot show. */
+/**
+ * Which tables the stream has covered since the last step, and what happened to them that it cannot show.
+ *
+ * A table has a gap if it was altered, even temporarily. That includes its columns, enum labels, policies and views, and
+ * the functions that these call. `CREATE TABLE … PARTITION OF` is not a gap. Nor is `VACUUM FULL`, if the partition has
+ * rows from before the previous scan.
+ */
 import { AttestryError } from "@attestry/core";
 import type { Surveyed } from "../catalogue/survey.ts";
 import type { Mark } from "../sources/source.ts";

@@ -24,7 +24,13 @@ export interface Place extends Covering {
   readonly done: string;
 }
 
-/** Why changes may be missing from the stream (docs/format/guard.md). */
+/**
+ * Why changes may be missing from the stream (docs/format/guard.md).
+ * - `slot-lost`: the slot was dropped, or exceeded `max_slot_wal_keep_size`.
+ * - `slot-moved`: somebody else advanced the slot, or the server was restored.
+ * - `publication`: the publication leaves something out, or was changed, even temporarily.
+ * - `late`: an asynchronous commit reached the disk after the previous scan had read the stream.
+ */
 export type Gap = "slot-lost" | "slot-moved" | "publication" | "late";
 
 export type Streamed = Extract<Message, { kind: "relation" | "row" | "truncate" }>;

@@ -129,6 +129,7 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
     const guard = await meet(reported);
     const before = summaries.all.get(idOf(guard));
     if (before !== undefined && entry.index <= before.entry) return before;
+    // A report counts only for a first scan, or for the scan that follows the last accepted one.
     if (scan.number > 1 && scan.previous !== before?.hash) return before;
     const awaited = await scansAfter(notary, guard, before?.entry);
     if (!awaited.includes(entry.index)) throw refusal(`Entry ${entry.index} repeats an earlier statement.`);

@@ -1,4 +1,11 @@
-/** `@attestry/server/pades`: the additions to a PDF before it is registered and sealed (docs/format/sealed-pdf.md). */
+/**
+ * `@attestry/server/pades`: the additions to a PDF before it is registered and sealed (docs/format/sealed-pdf.md).
+ *
+ * The address is printed on a strip that enlarges the first page. In that page's dictionary, `/AttestryAddress` refers
+ * to the strip's content stream. In the stream's dictionary, it is the address itself.
+ *
+ * The signature's hash is SHA-256, or SHA-384 for a P-384 key. RSA signatures use PKCS #1 v1.5.
+ */
 import { encodeHex } from "@attestry/core";
 import { openEditor } from "./pdf/editor.ts";
 import { hasOnlyUsageRights, isSigned } from "./signature-field.ts";

@@ -39,7 +39,10 @@ export function defaultVisibility({
   };
 }
 
-/** The steps called `certify` or `certify-…` give their signers a certificate of the declared fields. */
+/**
+ * The steps called `certify` or `certify-…` give their signers a certificate of the declared fields. For `births`,
+ * `defaults.json` lists the fields. An imported record's certificate also has its `date-of-registration`.
+ */
 export function defaultCertificates({ register, steps, fields }: Pick<Rules, "register" | "steps" | "fields">): object {
   const certifying = Object.keys(steps).filter((step) => /^certify(-|$)/.test(step));
   const certified = defaultsOf(register)?.certified ?? Object.keys(fields);

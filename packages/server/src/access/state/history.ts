@@ -24,6 +24,7 @@ export interface History {
   readonly lost: readonly number[];
   /**
    * The index of the newest missing action that states no facts (the first releases stated none); -1 if there is none.
+   * It may have been a revocation. So every earlier token is refused, and every earlier issuer whose row has no seal.
    * Its content is unknown, so it may have revoked anything that was added before it. An action counts as missing here
    * even if it may still be in another notary's folder.
    */

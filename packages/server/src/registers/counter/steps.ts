@@ -1,4 +1,12 @@
-/** The steps that the notary takes for a clerk at the counter, as the register's keeper (docs/format/register.md). */
+/**
+ * The steps that the notary takes for a clerk at the counter, as the register's keeper (docs/format/register.md). Besides
+ * `clerk`, they set these fields:
+ * - `record`: those that the profile lists for this step; `recorded`, `pages`, `fee`, `copy`, `protected` (names),
+ *   `counter-scan` (the scan's id), and as JSON `counter-bill` and `counter-hidden` (the black areas).
+ * - `reject`: `recorded` and `reason`.
+ * - `correct-index`: `note`, the corrected fields, and `counter-wrong`. It also ends and adds entries for indexed names.
+ * - `shield`: `copy`, `counter-hidden` and `protected`. The protected names are then erased.
+ */
 import { AttestryError, tidyText } from "@attestry/core";
 import type { IndexLine } from "@attestry/core/client";
 import { type ChangeDraft, draftChange } from "@attestry/core/internal/draft";

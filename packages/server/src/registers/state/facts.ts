@@ -1,4 +1,7 @@
-/** The facts that the log holds about registers, besides those of items (docs/format/map.md). */
+/**
+ * The facts that the log holds about registers, besides those of items (docs/format/map.md). Each item of
+ * `store/items.ts` has one fact. An application that no concerned party has signed has a seal instead.
+ */
 import { equalBytes } from "@attestry/core";
 import { type Hash, isByName, type RecordState } from "@attestry/core/register";
 import type { Fact } from "../../log/map/own-state.ts";
