@@ -71,7 +71,7 @@ function rowOf([number, name, known]: (typeof criteria)[number]): string {
   const remarks = [
     known?.[1],
     passed > 0 && `Checks passed: ${passed}.`,
-    undecided > 0 && `Tested views in which a person should review some elements: ${undecided}.`,
+    undecided > 0 && `Views that need a manual check: ${undecided}.`,
   ];
   const level = known?.[0] ?? (passed > 0 ? "Supports" : "Not Evaluated");
   return `| ${number} ${name} | ${level} | ${remarks.filter(Boolean).join(" ")} |`;

@@ -29,7 +29,7 @@ const office: SettingGroup = {
     registers: {
       flags: "--registers <names>",
       description:
-        "the registers that the office keeps, separated by commas, or none (unset: land, births, court-orders)",
+        "the registers that the office keeps, separated by commas, or none (default: land, births, court-orders)",
       question: "Which registers does it keep?",
       example: "land, births, court-orders",
       list: "commas",
@@ -159,7 +159,8 @@ const clients: SettingGroup = {
     },
     clientCa: {
       flags: "--client-ca <file>",
-      description: "accept client certificates from these authorities (PEM), once enrolled with attestry token add",
+      description:
+        "accept client certificates from these authorities (PEM); enroll each client with attestry token add",
       example: "client-ca.pem",
       path: "whole",
     },
@@ -222,7 +223,7 @@ const exceptions: SettingGroup = {
     },
     endPendingApplications: {
       flags: "--end-pending-applications",
-      description: "accept that a new address or ledger ends the pending applications",
+      description: "start even though a new address or ledger cancels the pending applications",
       example: "true",
       isForOneStart: true,
     },
