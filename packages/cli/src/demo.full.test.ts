@@ -9,7 +9,7 @@ import { type TestContext, test } from "node:test";
 import { hasGeth } from "@attestry/network/internal/geth";
 import type { Locator, Page } from "playwright-core";
 import { buildIfNeeded } from "../../portal/build.ts";
-import { checkNoSideways, look, openPage, screenshot, widths } from "../../portal/test-kit/browser.ts";
+import { checkFocusShows, look, openPage, screenshot, widths } from "../../portal/test-kit/browser.ts";
 import { startDemo, type TestDemo } from "../test-kit/demo.ts";
 import { collect } from "../test-kit/hosts.ts";
 import { environment, start, temporaryHome } from "../test-kit/program.ts";
@@ -67,8 +67,11 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.getByLabel("New price").fill("1");
   await take("deed/change", /^Altered/);
 
+  await page.locator("#sale").evaluate((sale) => scrollBy(0, sale.getBoundingClientRect().top - 300));
   await take("sale/apply", /Still to sign: Sam Okafor, Ruth Chen/);
-  await take("sale/accept", /Still to sign: Ruth Chen/);
+  assert.deepEqual(await foldedChapters(page), [], "a finished chapter stays open while it is in sight");
+  await checkStaysInPlace(page, "sale", () => take("sale/accept", /Still to sign: Ruth Chen/));
+  assert.deepEqual(await foldedChapters(page), ["deed"]);
   await take("sale/register", /^Registered/);
   await page.locator(".title__owner").getByText("Sam Okafor").waitFor();
   const outcomes = await page.locator(".outcome").allTextContents();
@@ -78,6 +81,8 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.context().clearCookies();
   await page.getByRole("link", { name: "Back to the tour" }).click();
   await page.locator(".title__owner").waitFor();
+  assert.deepEqual(await foldedChapters(page), ["deed"], "the folds outlast the page");
+  await page.getByRole("link", { name: "Forge a deed" }).click();
   await page.locator("del").getByText("$285,000").waitFor();
   assert.deepEqual(await page.locator(".outcome").allTextContents(), outcomes, "the results outlast the page");
   await page.getByRole("button", { name: "Sell it back" }).click();
@@ -85,7 +90,9 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
 
   const follow = page.locator('[data-step="follow"] .terminal__commands');
   const beforeRestart = await follow.getByText("--ledger").locator("..").textContent();
-  await take("insider/edit", /The database took it/);
+  await page.evaluate(() => document.body.style.setProperty("overflow-anchor", "none")); // as in browsers that lack it
+  await checkStaysInPlace(page, "insider", () => take("insider/edit", /The database took it/));
+  assert.deepEqual(await foldedChapters(page), ["deed", "sale"]);
   await take("insider/ask", /^Refused.*record \d+ of the register "land"/);
   await take("insider/repair", /^Repaired.*Eleanor Whitfield/);
 
@@ -113,7 +120,7 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.locator("#network .terminal__commands").getByText("usgovarizona").waitFor();
   await take("network/plan", /^It can lose 1 nodeIt stops if its largest region is lost/);
   assert.equal(await page.locator(".region").count(), 3);
-  await take("network/files", /^\d+ files written/);
+  await checkStaysInPlace(page, "network", () => take("network/files", /^\d+ files written/));
   const lastStep = page.locator('#network [data-step="run"]');
   if (await hasGeth()) await take("network/run", /^4 nodes made blocks/);
   else {
@@ -122,13 +129,20 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   }
   await page.locator('.contents [href="#network"][data-done="true"]').waitFor();
   assert.equal(await page.locator('.contents [data-done="true"]').count(), 7);
+  await checkHeight(page, 4000);
   await look(page, "tour-desktop");
 
   await page.setViewportSize(widths.phone);
   await page.getByRole("button", { name: "Español" }).click();
+  await page.getByText("La prueba valió sin el servicio.").click();
   await take("offline/start", /vuelve a estar en marcha/);
-  await checkNoSideways(page);
-  await screenshot(page, "tour-phone");
+  await take("network/files", /^(Los|\d+) archivos/);
+  await checkHeight(page, 5500);
+  await look(page, "tour-phone");
+  await reloadAndUnfold(page);
+  await look(page, "tour-phone-unfolded");
+  await page.setViewportSize(widths.desktop);
+  await look(page, "tour-desktop-unfolded");
 
   await page.getByRole("button", { name: "Un nacimiento" }).click();
   await page.getByText("Larkspur County Hospital").waitFor(); // only staff can see this
@@ -141,6 +155,43 @@ async function takeStep(page: Page, name: string, outcome: RegExp): Promise<void
   await item.locator('button[type="submit"]').click();
   assert.match((await item.locator(".outcome").textContent()) ?? "", outcome, name);
   assert.match((await item.locator(".terminal__commands").textContent()) ?? "", /^(cd .*\n)(\.\/[a-z-]+\b.*\n)+$/);
+}
+
+function foldedChapters(page: Page): Promise<string[]> {
+  return page.locator(".chapter:has(> details:not([open]))").evaluateAll((all) => all.map(({ id }) => id));
+}
+
+async function checkHeight(page: Page, most: number): Promise<void> {
+  const height = await page.evaluate(() => document.documentElement.scrollHeight);
+  assert.ok(height <= most, `the finished tour is ${height} pixels long`);
+}
+
+/** Scrolls to the chapter, and checks that `act` does not move it on the screen. */
+async function checkStaysInPlace(page: Page, name: string, act: () => Promise<void>): Promise<void> {
+  const chapter = page.locator(`#${name}`);
+  await chapter.evaluate((element) => element.scrollIntoView());
+  await act();
+  const top = await chapter.evaluate((element) => element.getBoundingClientRect().top);
+  assert.ok(Math.abs(top) < 2, `the chapter moved by ${top} pixels`);
+}
+
+/** After a reload the same chapters are folded, even before the demo answers, and the keyboard opens each of them. */
+async function reloadAndUnfold(page: Page): Promise<void> {
+  const folded = await foldedChapters(page);
+  assert.deepEqual(folded, ["deed", "sale", "insider", "guard", "video", "offline"]);
+  const answer = Promise.withResolvers<void>();
+  await page.route("**/tour/api/demo", (route) => answer.promise.then(() => route.continue()));
+  await page.reload();
+  assert.deepEqual(await foldedChapters(page), folded);
+  answer.resolve();
+  await page.getByRole("heading", { name: /^Corte cuatro segundos de un vídeo ?, hecho$/ }).waitFor();
+  await page.locator("#network > details > summary").focus();
+  for (const _ of folded) {
+    await page.keyboard.press("Shift+Tab");
+    await checkFocusShows(page);
+    await page.keyboard.press("Enter");
+  }
+  assert.deepEqual(await foldedChapters(page), []);
 }
 
 /** The cut copy plays, shows where its gap is, and has pictures again after it. */

@@ -6,6 +6,7 @@ import { chapters } from "./chapters/chapters.ts";
 import { County } from "./county.tsx";
 import { Explore } from "./explore.tsx";
 import { ask, TourContext, useRemote } from "./parts/api.ts";
+import { Chapter, Numbered, unfold } from "./parts/chapter.tsx";
 import { Icon } from "./parts/icon.tsx";
 import { firstLanguage, type Language, LanguageContext, languages, saveLanguage } from "./parts/language.ts";
 import { useSavedFor } from "./parts/use-saved.ts";
@@ -19,7 +20,6 @@ const en = {
   intro:
     "Attestry keeps public records so that nobody can change them unnoticed. This county is invented, but its notary is real and runs on your computer. Each button runs the commands below it.",
   chapters: "Chapters",
-  done: "done",
   stopped: "The notary is stopped.",
   start: "Start it",
   gone: "The demo does not answer. Start it again in your terminal.",
@@ -34,7 +34,6 @@ const es: typeof en = {
   intro:
     "Attestry guarda los documentos públicos de modo que nadie pueda cambiarlos sin que se note. El condado es inventado, pero su servicio notarial es real y funciona en su equipo. Cada botón ejecuta las órdenes que tiene debajo.",
   chapters: "Capítulos",
-  done: "hecho",
   stopped: "El servicio está detenido.",
   start: "Iniciarlo",
   gone: "La demo no responde. Iníciela de nuevo en su terminal.",
@@ -81,10 +80,8 @@ function App(): VNode {
                 <ol class="contents">
                   {chapters.map(({ name, words: own }, at) => (
                     <li key={name}>
-                      <a href={`#${name}`} data-done={finished.includes(name)}>
-                        <span class="number">{finished.includes(name) ? <Icon name="check" size={18} /> : at + 1}</span>
-                        {own[language].short}
-                        {finished.includes(name) && <span class="unseen">, {words.done}</span>}
+                      <a href={`#${name}`} data-done={finished.includes(name)} onClick={() => unfold(name)}>
+                        <Numbered number={at + 1} isFinished={finished.includes(name)} text={own[language].short} />
                       </a>
                     </li>
                   ))}
@@ -95,16 +92,8 @@ function App(): VNode {
           <div class="sheet">
             <County />
           </div>
-          {chapters.map(({ name, words: own, Body }, at) => (
-            <section key={name} id={name} class="chapter" aria-labelledby={`${name}-title`}>
-              <div class="sheet">
-                <h2 id={`${name}-title`}>
-                  <span class="number">{at + 1}</span> {own[language].title}
-                </h2>
-                <p class="intro">{own[language].promise}</p>
-                <Body />
-              </div>
-            </section>
+          {chapters.map((page, at) => (
+            <Chapter key={page.name} page={page} number={at + 1} isFinished={finished.includes(page.name)} />
           ))}
           <Explore />
           <div class="notice" role="status">

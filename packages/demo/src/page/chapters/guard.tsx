@@ -15,6 +15,7 @@ const en = {
   short: "Guard a database",
   title: "Guard a database that you already have",
   promise: "The assessor’s old system stays as it is. A guard only reads its tables, and names every row that changes.",
+  outcome: "You proved what the row was.",
   begin: { title: "Set a rule: no value may change", button: "Scan the table" },
   edit: { title: "Lower a friend’s taxes", button: "Edit a row, and scan" },
   acknowledge: { title: "Now be the officer on duty", button: "Acknowledge the alarm" },
@@ -41,6 +42,7 @@ const es: typeof en = {
   title: "Vigile una base de datos que ya tiene",
   promise:
     "El viejo sistema del tasador queda como está. Un vigilante solo lee sus tablas, y señala cada fila que cambia.",
+  outcome: "Usted probó cómo era la fila.",
   begin: { title: "Fije una regla: ningún valor puede cambiar", button: "Revisar la tabla" },
   edit: { title: "Bájele los impuestos a una amiga", button: "Editar una fila y revisar" },
   acknowledge: { title: "Ahora sea quien está de guardia", button: "Dar la alarma por atendida" },

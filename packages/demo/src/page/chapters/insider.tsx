@@ -16,6 +16,7 @@ const en = {
   title: "Be the insider",
   promise:
     "You run the county’s database, and you want a house. But the notary checks every row against its signed log.",
+  outcome: "Your edit was found and repaired.",
   edit: { title: "Make yourself the owner", button: "Edit the database" },
   ask: { title: "Look the house up", button: "Ask the register" },
   repair: { title: "Now be the operator", button: "Repair from the log" },
@@ -39,6 +40,7 @@ const es: typeof en = {
   title: "Actúe desde dentro",
   promise:
     "Usted administra la base de datos del condado y quiere una casa. Pero el servicio coteja cada fila con su bitácora firmada.",
+  outcome: "Su cambio se detectó y se reparó.",
   edit: { title: "Póngase como titular", button: "Editar la base de datos" },
   ask: { title: "Consulte la casa", button: "Preguntar al registro" },
   repair: { title: "Ahora sea quien opera el servicio", button: "Reparar desde la bitácora" },

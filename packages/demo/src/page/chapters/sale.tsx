@@ -16,6 +16,7 @@ const en = {
   short: "Sell a house",
   title: "Sell a house",
   promise: "A title moves only when seller, buyer and registrar have each signed with their own key. Be all three.",
+  outcome: "Three signatures moved the title.",
   apply: { title: (name: string) => `You are ${name}, the seller`, button: "Apply and sign" },
   accept: { title: (name: string) => `You are ${name}, the buyer`, button: "Sign as the buyer" },
   register: { title: (name: string) => `You are ${name}, the registrar`, button: "Approve the sale" },
@@ -39,6 +40,7 @@ const es: typeof en = {
   title: "Venda una casa",
   promise:
     "Un título solo cambia de manos cuando quien vende, quien compra y el registro firman, cada cual con su clave. Sea los tres.",
+  outcome: "Tres firmas traspasaron el título.",
   apply: { title: (name) => `Usted es ${name}, que vende`, button: "Solicitar y firmar" },
   accept: { title: (name) => `Usted es ${name}, que compra`, button: "Firmar la compra" },
   register: { title: (name) => `Usted es ${name}, la registradora`, button: "Aprobar la venta" },

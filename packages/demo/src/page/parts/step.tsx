@@ -13,6 +13,8 @@ export interface ChapterWords {
   readonly short: string;
   readonly title: string;
   readonly promise: string;
+  /** What the finished chapter has shown, in one line. It stands below the title while the chapter is folded. */
+  readonly outcome: string;
 }
 
 /** A chapter of the tour, as the page sees it. `name` matches the chapter's server-side code in `src/chapters/`. */

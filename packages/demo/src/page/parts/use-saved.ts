@@ -5,14 +5,20 @@ import { withStorage } from "./language.ts";
 
 export type Saved<T> = readonly [value: T, update: (change: (before: T) => T) => void];
 
+const countyKey = "attestry.tour county";
+const lastCounty = withStorage(() => sessionStorage.getItem(countyKey));
+
 /** As `useState`, for values that JSON can hold. The name must be unique in the tour. */
 export function useSaved<T>(name: string, initial: T): Saved<T> {
   return useSavedFor(useTour().demo?.county, name, initial);
 }
 
-/** @param county undefined until the server has answered */
+/**
+ * @param county undefined until the server has answered. Until then the tab's last county is assumed, so that a
+ * reloaded page does not first appear blank and unfolded.
+ */
 export function useSavedFor<T>(county: string | undefined, name: string, initial: T): Saved<T> {
-  const key = `attestry.tour ${county} ${name}`;
+  const key = `attestry.tour ${county ?? lastCounty} ${name}`;
   const saved = useMemo(
     () => withStorage(() => JSON.parse(sessionStorage.getItem(key) ?? "") as { value: T }) ?? { value: initial },
     [key],
@@ -22,9 +28,10 @@ export function useSavedFor<T>(county: string | undefined, name: string, initial
     (change) => {
       saved.value = change(saved.value);
       withStorage(() => sessionStorage.setItem(key, JSON.stringify(saved)));
+      if (county !== undefined) withStorage(() => sessionStorage.setItem(countyKey, county));
       render({});
     },
-    [key, saved],
+    [county, key, saved],
   );
   return [saved.value, update];
 }
