@@ -51,14 +51,14 @@ export const anchoring: SettingGroup = {
     },
     corda: {
       flags: "--corda <url=token...>",
-      description: "anchor through a Corda node's bridge: its address, =, and a file with its token",
+      description: "anchor through a Corda node's bridge, given as ADDRESS=TOKEN_FILE",
       example: "[https://bridge.example.org=corda.token]",
       form: addressAndFile,
       path: "after =",
     },
     network: {
       flags: "--network <dir>",
-      description: "anchor on the network in this folder, which attestry network up started",
+      description: "anchor on the ledger network that is kept in this folder",
       example: "/srv/network",
       path: "whole",
     },
@@ -86,7 +86,7 @@ export const anchoring: SettingGroup = {
     },
     tsa: {
       flags: "--tsa <url=roots...>",
-      description: "get RFC 3161 time stamps: the authority's address, =, and its root certificates (PEM)",
+      description: "get time stamps from an RFC 3161 authority, given as ADDRESS=ROOT_CERTIFICATES",
       example: "[https://tsa.example.org=tsa-roots.pem]",
       form: addressAndFile,
       path: "after =",
