@@ -61,14 +61,14 @@ export const notaryNotes: Readonly<Record<string, string>> = {
     * It does not check the unused pages of a SQLite file over 32 MiB. SQLite's integrity_check does.
     * With the built-in database, an audit or a backup slows imports into registers.
     * The notary's own daily audit resumes after an interruption of up to a week.
-    * It can end an alarm only if this command raised it. No audit ends an alarm about a record that differs from its
-      ledger.`,
+    * A clean result ends only an alarm that an earlier run of this command raised. No audit ends an alarm about a
+      record that differs from its ledger.`,
   backup: `
     * It deletes no snapshot during an alarm, or if it finds damage in the notary's data.
     * Once a week it acts as with --reread. After an interruption, run it again.
     * On a shared database, one notary's backup covers all, and needs only SELECT.`,
   restore: `
-    * A successor ends all disclosure links. Disclose again.
+    * With --successor, links that were sent to hand over evidence stop working. Custodians must send new ones.
     * If the restore finds no missing entries, a successor gives no warning about lost revocations.
     * Verdicts also say "revocation not checked" while a verifier's trust file lacks the successor, and after a theft
       of keys.
