@@ -92,7 +92,7 @@ slow overloaded: sluggish lag hang
 performance: speed fast throughput latency benchmark scale per-second
 requirements memory cores: hardware capacity specs ram cpu prerequisites
 disk: space drive storage
-large size: big huge
+large size: big bigger biggest larger largest huge
 limit: maximum max throttle quota cap
 settings: configuration config configure
 monitor healthz: health uptime nagios zabbix
