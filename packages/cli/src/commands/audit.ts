@@ -1,4 +1,5 @@
 /** `attestry audit`: derives everything that a notary stores from its entries again, and reports each difference. */
+import { existsSync } from "node:fs";
 import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
 import { iso } from "@attestry/core/internal/report";
 import type { DataAuditSummary, Finding } from "@attestry/server";
@@ -51,6 +52,11 @@ const partNames = {
 
 async function audit({ output }: Context, options: Options): Promise<ExitCode> {
   const data = dataFolder(options.data);
+  // With the slash, a file of that name does not count.
+  if (!existsSync(`${data}/`)) {
+    const message = `There is no folder ${data}, or it cannot be read. Name a notary's data folder with --data. Even with a database, an audit needs the keys in that folder.`;
+    throw new AttestryError("USAGE_FILE", message, { data: { path: data } });
+  }
   let [progress, done] = [createProgress("Auditing", false), 0];
   function reach(count: number): void {
     progress.addFiles(count - done);
