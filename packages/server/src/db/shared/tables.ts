@@ -98,6 +98,8 @@ async function lock(schema: Schema, on: Sql<AnyTables>): Promise<void> {
 }
 
 function needsOwner({ name, migrations }: Schema, found: number, cause?: unknown): AttestryError {
-  const message = `The database's part "${name}" has version ${found}, and this program needs ${migrations.length}. Start a notary once as the database's owner, then run attestry grant (docs/databases.md).`;
+  const missing = `The database has no tables yet${name === "log" ? "" : ` for its part "${name}"`}.`;
+  const old = `The database's part "${name}" has version ${found}, and this program needs ${migrations.length}.`;
+  const message = `${found === 0 ? missing : old} Start a notary once as the database's owner, then run attestry grant (docs/databases.md).`;
   return new AttestryError("USAGE", message, { cause, data: { found, known: migrations.length } });
 }
