@@ -9,6 +9,13 @@ objects/, and OUT a new file for the content. WRAPPED_KEY is in hexadecimal:
 
     sqlite3 vault.db "SELECT hex(wrapped_key) FROM vault_object WHERE id = 'NAME'"
 
+If the notary uses PostgreSQL, the first command below prints WRAPPED_KEY, and the second writes the file OBJECT.
+ADDRESS is the database's address. The role for audits is enough.
+
+    psql ADDRESS -XAtc "SELECT encode(wrapped_key, 'hex') FROM attestry.vault_object WHERE id = 'NAME'"
+    psql ADDRESS -XAt -v FETCH_COUNT=16 -c "SELECT encode(bytes, 'hex') FROM attestry.segment WHERE id =
+        (SELECT coalesce(place, id) FROM attestry.vault_object WHERE id = 'NAME') ORDER BY idx" | xxd -r -p > OBJECT
+
 Keys in a PKCS #11 device or in Azure Key Vault are not supported. No custody event records this reading.
 """
 
@@ -79,7 +86,7 @@ def open_object(file: BinaryIO, data_key: bytes, name: bytes) -> Iterator[bytes]
     """The content, segment by segment."""
     header = file.read(HEADER)
     if len(header) != HEADER or header[0] != HEADER:
-        raise ValueError("OBJECT is not an object of a vault. Use the file below objects/.")
+        raise ValueError("OBJECT is not an object of a vault. See --help for how to get it.")
     salt, prefix = header[1:33], header[33:]
     cipher = AESGCM(HKDF(SHA256(), 32, salt, name).derive(data_key))
     segment = file.read(SEGMENT - HEADER)
