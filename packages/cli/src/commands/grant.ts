@@ -9,18 +9,20 @@ import { plain } from "../terminal/output.ts";
 
 const flags = {
   "--database <url>": "the notary's database, with its owner as the user (or set ATTESTRY_DATABASE)",
+  "--data <dir>": "take the database from this folder's settings (default: $ATTESTRY_DATA or ~/.attestry)",
   "--to <role>": "the role of the notaries, which cannot change or delete an entry of the log",
   "--auditor <role>": "the role for audits, which can only read",
   "--dry-run": "print the SQL and change nothing; the user need not be the owner",
-  "--json": "print one JSON object with granted and sql",
+  "--json": "print one JSON object with granted, revoked and sql",
 };
 
 type Options = OptionsOf<typeof flags>;
 
 export function configure(command: Command): void {
   command.description(
-    "Gives roles in PostgreSQL, or users in SQL Server, the rights that notaries and audits need. It gives all of them " +
-      "or none, and takes no right away. It covers the tables that exist, so repeat it after each upgrade " +
+    "Gives roles in PostgreSQL, or users in SQL Server, exactly the rights that notaries and audits need. It takes away " +
+      "their other rights on Attestry's tables, and says which. If a role would still have more, for example as a member " +
+      "of another role, nothing is changed. It covers the tables that exist, so repeat it after each upgrade " +
       "(docs/databases.md).",
   );
   addOptions(command, flags);
@@ -37,14 +39,22 @@ async function grant({ output }: Context, options: Options): Promise<ExitCode> {
   const url = databaseUrl(options.database);
   if (url === undefined) {
     const cure = "Set ATTESTRY_DATABASE or --database, with its owner as the user. The built-in SQLite has no roles.";
-    throw new AttestryError("USAGE", `No database is named. ${cure}`);
+    throw new AttestryError("USAGE", `No database is named, here or in the data folder's settings. ${cure}`);
   }
-  const { grantRights, openSharedDatabase } = await import("@attestry/server/internal/grant");
+  const { describeRights, grantRights, openSharedDatabase } = await import("@attestry/server/internal/grant");
   const database = await openSharedDatabase(url);
-  const sql = await grantRights(database, { notary, auditor, isDryRun }).finally(database.close);
-  output.value({ granted: !isDryRun, sql });
+  const { script, revoked } = await grantRights(database, { notary, auditor, isDryRun }).finally(database.close);
+  output.value({ granted: !isDryRun, revoked, sql: script });
+  for (const [role, rights] of Map.groupBy(revoked, ({ role }) => role)) {
+    const lines = [`${isDryRun ? "Takes" : "Took"} from ${role}: ${describeRights(rights)}.`];
+    if (role === auditor && rights.some(({ right }) => right === "INSERT"))
+      lines.push(
+        `A notary that runs as ${role} can no longer register. If one does, name that role with --to instead.`,
+      );
+    for (const line of lines) output.line(`${isDryRun ? "-- " : ""}${plain(line)}`);
+  }
   if (isDryRun) {
-    output.line(sql.join("\n"));
+    output.line(script.join("\n"));
     return 0;
   }
   if (notary !== undefined) output.line(`The role ${plain(notary)} has the rights that a notary needs.`);

@@ -84,3 +84,17 @@ test("on SQL Server, one transaction grants exactly what the list declares", asy
   assert.deepEqual(script, ["SET XACT_ABORT ON", ...transaction].map((text) => `${text};`)); // biome-ignore format: one line
   assert.doesNotMatch(script.join("\n"), /attestry\.(entry|head) /);
 });
+
+test("on SQL Server, a right that is too much is revoked, or refused if it comes from a role", async () => {
+  const { sent } = await recordGrant(["entry"], { auditor: "audit" }, [
+    ["SELECT", null, "owner", "audit"],
+    ["INSERT", null, "owner", "audit"],
+    ["DELETE", "peer", "owner", "audit"],
+  ]);
+  assert.deepEqual(
+    sent.filter((text) => text.startsWith("REVOKE")),
+    ["REVOKE INSERT ON SCHEMA::attestry FROM [audit]", "REVOKE DELETE ON attestry.[peer] FROM [audit]"],
+  );
+  const refused = recordGrant(["entry"], { notary: "notary" }, [["DELETE", "entry", "member", "staff"]]);
+  await assert.rejects(refused, { code: "USAGE", message: /DELETE on attestry.entry. It is a member of \[staff\]/ });
+});

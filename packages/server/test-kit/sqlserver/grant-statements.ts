@@ -1,22 +1,31 @@
 /** What `attestry grant` sends to a SQL Server whose owner asks, and whose users exist. */
 import { type GrantOptions, grantRights } from "../../src/app/databases/grant.ts";
+import type { HeldRight } from "../../src/db/shared/rights.ts";
 import { sqlServerRights } from "../../src/db/sqlserver/rights.ts";
 import type { NamedStatement } from "./named-statement.ts";
 import { recordingDatabase } from "./recorder.ts";
 
-/** @param tables those that the database has */
+/**
+ * @param tables those that the database has
+ * @param held each user's rights, until a REVOKE is sent
+ */
 export async function recordGrant(
   tables: readonly string[],
   options: GrantOptions,
+  held: readonly HeldRight[] = [],
 ): Promise<{ sent: string[]; script: string[] }> {
   const made = new Map<string, NamedStatement>();
-  const answers = {
+  const answers: Record<string, readonly Record<string, unknown>[]> = {
     [sqlServerRights.listTables]: tables.map((name) => ({ name })),
     [sqlServerRights.mayGrant]: [{ mayGrant: 1 }],
     [sqlServerRights.findRole]: [{ canChangeEntries: 0 }],
+    [sqlServerRights.listRights]: held.map(([right, table, source, other]) => ({ right, table, source, other })),
   };
-  const database = await recordingDatabase("grant", made, (text) => answers[text] ?? []);
+  const database = await recordingDatabase("grant", made, (text) => {
+    if (text.startsWith("REVOKE")) answers[sqlServerRights.listRights] = [];
+    return answers[text] ?? [];
+  });
   made.clear(); // the statements of connecting
-  const script = await grantRights(database, options).finally(database.close);
+  const { script } = await grantRights(database, options).finally(database.close);
   return { sent: [...made.keys()], script };
 }

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import { postgresRights } from "../../db/postgres/rights.ts";
 import type { Database, Querier } from "../../db/shared/database.ts";
-import type { RightsSql, Roles } from "../../db/shared/rights.ts";
+import type { HeldRight, RightsSql, Roles, Source } from "../../db/shared/rights.ts";
 import { sqlServerRights } from "../../db/sqlserver/rights.ts";
 import { sharedSchemas } from "../schemas.ts";
 
@@ -13,55 +13,136 @@ export interface GrantOptions extends Roles {
   readonly isDryRun?: boolean | undefined;
 }
 
+export interface Right {
+  /** Such as INSERT. */
+  readonly right: string;
+  /** Null for the schema. */
+  readonly table: string | null;
+}
+
+export interface Granted {
+  /** The statements, as a script that an administrator can run. */
+  readonly script: string[];
+  /** The rights that the statements take away. */
+  readonly revoked: (Right & { readonly role: string })[];
+}
+
 /**
- * Gives the roles their rights on the tables that exist, all or none. It takes no right away.
- * @returns The statements, as a script that an administrator can run.
- * @throws USAGE when there are no tables, the login is not their owner, or a role is missing or can change entries;
+ * Leaves the roles with exactly their rights on the tables that exist, or changes nothing.
+ * @throws USAGE when there are no tables, the login is not their owner, or a role is missing or would keep too much;
  *   UNAVAILABLE_STORAGE
  */
-export function grantRights(database: Database, options: GrantOptions): Promise<string[]> {
+export function grantRights(database: Database, options: GrantOptions): Promise<Granted> {
   const { notary, auditor, isDryRun = false } = options;
   const sql = database.kind === "postgres" ? postgresRights : sqlServerRights;
   return database.transaction(async (on) => {
     const tables = (await on.query(sql.listTables)).map(([name]) => String(name));
     if (!tables.includes("entry")) throw new AttestryError("USAGE", noTables);
     if (!isDryRun && (await on.query(sql.mayGrant))[0]?.[0] !== 1) throw new AttestryError("USAGE", notOwner);
-    const grants: string[] = [];
-    if (notary !== undefined) {
-      const role = await findRole(on, sql, notary);
-      grants.push(...sql.forNotary(role), ...forChanges(tables, role));
+    const roles = [notary, auditor].filter((role) => role !== undefined);
+    const statements: string[] = [];
+    const revoked: Granted["revoked"] = [];
+    for (const role of roles) {
+      await checkRole(on, sql, role);
+      const quoted = sql.quote(role);
+      for (const { right, table } of await findExcess(on, sql, role, role === notary)) {
+        revoked.push({ role, right, table });
+        statements.push(
+          `REVOKE ${right} ON ${table === null ? sql.schema : `attestry.${sql.quote(table)}`} FROM ${quoted}`,
+        );
+      }
+      if (role === notary) statements.push(...sql.forNotary(quoted), ...forChanges(tables, quoted));
+      else statements.push(...sql.forAuditor(quoted));
     }
-    if (auditor !== undefined) grants.push(...sql.forAuditor(await findRole(on, sql, auditor)));
-    if (!isDryRun) for (const grant of grants) await on.query(grant);
-    return [...sql.transaction.begin, ...grants, sql.transaction.commit].map((statement) => `${statement};`);
+    // The rights that the auditor would get this way may not exist yet.
+    if (
+      notary !== undefined &&
+      auditor !== undefined &&
+      (await on.query(sql.isMember, [auditor, notary]))[0]?.[0] === 1
+    )
+      throw keepsTooMuch(sql.quote(auditor), "a notary's rights", cures.member(sql.quote(notary)));
+    if (!isDryRun) {
+      for (const statement of statements) await on.query(statement);
+      // A REVOKE that does not match the grantor succeeds, and takes nothing away.
+      for (const role of roles) {
+        const left = await findExcess(on, sql, role, role === notary);
+        if (left.length > 0) throw keepsTooMuch(sql.quote(role), describeRights(left), cures.owner(""));
+      }
+    }
+    const script = [...sql.transaction.begin, ...statements, sql.transaction.commit].map((text) => `${text};`);
+    return { script, revoked };
   });
+}
+
+/** Such as "DELETE on attestry.peer; INSERT on 12 tables". */
+export function describeRights(rights: readonly Right[]): string {
+  const described = [...Map.groupBy(rights, ({ right }) => right)].map(([right, all]) => {
+    const tables = all.map(({ table }) => table);
+    if (tables.includes(null)) return `${right} on the schema attestry`;
+    return `${right} on ${tables.length > 1 ? `${tables.length} tables` : `attestry.${tables[0]}`}`;
+  });
+  return described.join("; ");
 }
 
 const noTables =
   "This user finds no tables of a notary in the database. Start a notary once as the database's owner, which creates them. Then run attestry grant as the owner.";
 const notOwner =
-  "This user does not own the schema attestry and all its tables. Put the database's owner into the address. Or add --dry-run, and give the SQL to the database's administrator.";
+  "This user does not own the schema attestry and all its tables. Put an address with the owner's login into ATTESTRY_DATABASE, which overrides a folder's settings. Or add --dry-run, and give the SQL to the database's administrator.";
 
-/** The role's name, quoted. @throws USAGE */
-async function findRole(on: Querier, sql: RightsSql, name: string): Promise<string> {
+const cures: Readonly<Record<Source, (other: string) => string>> = {
+  owner: () => "Have the database's administrator revoke that.",
+  member: (other) => `It is a member of ${other}. Have the database's administrator end that membership.`,
+  public: () => "That was granted to PUBLIC, which means every role. Revoke it from PUBLIC.",
+  option: (other) =>
+    `The role ${other} may pass that on. Revoke it from ${other}, with CASCADE, which also takes it from those who got it that way.`,
+  database: () => "That was granted on the whole database. Revoke it there.",
+};
+
+function keepsTooMuch(role: string, rights: string, cure: string): AttestryError {
+  return new AttestryError(
+    "USAGE",
+    `Nothing was changed, because the role ${role} would still have ${rights}. ${cure}`,
+  );
+}
+
+/** @throws USAGE when the role is missing, or is owner or administrator */
+async function checkRole(on: Querier, sql: RightsSql, name: string): Promise<void> {
   const role = sql.quote(name);
   const [found] = await on.query(sql.findRole, [name]);
   if (found === undefined) {
     const cure = `Check the spelling, or have the administrator create it: ${sql.createRole(role)}`;
     throw new AttestryError("USAGE", `The database has no role ${role}. ${cure}`);
   }
-  if (found[0] === 0) return role;
-  const cure = "Name a role that is neither owner nor administrator, or revoke its rights on attestry.entry.";
+  if (found[0] === 0) return;
+  const cure = "Name a role that is neither owner nor administrator, nor a member of such a role.";
   throw new AttestryError("USAGE", `The role ${role} can change or delete the log's entries. ${cure}`);
 }
 
-/** The statements that let the notary change the rows that may change. */
-function forChanges(existing: readonly string[], role: string): string[] {
-  return sharedSchemas
+/** The rights that the role has and does not need. @throws USAGE when the owner cannot simply revoke one of them */
+async function findExcess(on: Querier, sql: RightsSql, role: string, isNotary: boolean): Promise<Right[]> {
+  const excess = ((await on.query(sql.listRights, [role])) as HeldRight[])
+    .map(([right, table, source, other]) => ({ right, table, source, cure: cures[source](sql.quote(other)) }))
+    .filter((held) => !isNeeded(held, isNotary));
+  const cure = excess.find(({ source }) => source !== "owner")?.cure;
+  if (cure === undefined) return excess;
+  throw keepsTooMuch(sql.quote(role), describeRights(excess.filter((held) => held.cure === cure)), cure);
+}
+
+/** What a notary may do to each table's rows, besides reading and adding them. */
+const changes: ReadonlyMap<string | null, readonly string[]> = new Map(
+  sharedSchemas
     .flatMap(({ tables }) => Object.entries(tables))
-    .flatMap(([name, { may, sharedName = name }]) =>
-      may.length > 0 && existing.includes(sharedName)
-        ? `GRANT ${may.join(", ")} ON attestry.${sharedName} TO ${role}`
-        : [],
-    );
+    .map(([name, { may, sharedName = name }]) => [sharedName, may]),
+);
+
+function isNeeded({ right, table }: Right, isNotary: boolean): boolean {
+  const writing = isNotary ? ["INSERT", ...(changes.get(table) ?? [])] : [];
+  return ["USAGE", "SELECT", ...writing].includes(right);
+}
+
+/** The statements that let the notary change the rows that may change. */
+function forChanges(existing: readonly (string | null)[], role: string): string[] {
+  return [...changes].flatMap(([table, may]) =>
+    may.length > 0 && existing.includes(table) ? `GRANT ${may.join(", ")} ON attestry.${table} TO ${role}` : [],
+  );
 }

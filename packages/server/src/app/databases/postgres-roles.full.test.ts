@@ -219,12 +219,11 @@ test("a grant that cannot be completed says why, and gives nothing", { skip }, a
     assert.match(stderr, said);
     assert.deepEqual(await rightsOf(url, "clerk"), []);
   };
-  await server.sql(url, `CREATE ROLE clerk; CREATE ROLE deputy NOINHERIT IN ROLE ${owner}; CREATE ROLE editor`);
-  await server.sql(url, "GRANT UPDATE (entry) ON attestry.entry TO editor");
+  await server.sql(url, `CREATE ROLE clerk; CREATE ROLE deputy NOINHERIT IN ROLE ${owner}`);
   await refused(empty, [], /no tables .* Start a notary once/);
   for (const missing of ["nobody", "public", "Clerk"])
     await refused(url, ["--auditor", missing], new RegExp(`no role "${missing}".* CREATE ROLE "${missing}"`));
-  for (const mighty of [owner, "admin", "deputy", "editor"])
+  for (const mighty of [owner, "admin", "deputy"])
     await refused(url, ["--auditor", mighty], /can change or delete the log's entries/);
   // With these rights, PostgreSQL would answer each GRANT with a warning only.
   await granted(grant(t, url, "--auditor", other));

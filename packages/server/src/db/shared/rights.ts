@@ -11,13 +11,28 @@ export interface Roles {
   readonly auditor?: string | undefined;
 }
 
+/**
+ * Where a role's right comes from: the `owner`, who can revoke it; a role of which it is a `member`; `public`; a role
+ * with the `option` to pass the right on; or a grant on the whole `database`.
+ */
+export type Source = "owner" | "member" | "public" | "option" | "database";
+
+/** A row of `listRights`. `table` is null for the schema; `other` names the role behind `member` and `option`. */
+export type HeldRight = readonly [right: string, table: string | null, source: Source, other: string];
+
 export interface RightsSql {
   /** A query with one row for each table of the schema `attestry`: its name. */
   readonly listTables: string;
   /** A query with one row: 1 if this login may give every right, else 0. */
   readonly mayGrant: string;
-  /** A query with a role's name as its value. No row if there is no such role; 1 if it can change entries, else 0. */
+  /** A query with a role's name as its value. No row if there is no such role; 1 if it is owner or administrator, else 0. */
   readonly findRole: string;
+  /** A query with two roles' names as its values, and one row: 1 if the first is a member of the second. */
+  readonly isMember: string;
+  /** A query with a role's name as its value: a `HeldRight` for each of its rights on the schema and its tables. */
+  readonly listRights: string;
+  /** The schema `attestry`, as GRANT and REVOKE name it. */
+  readonly schema: string;
   /** The statements around a script that has its whole effect or none. */
   readonly transaction: { readonly begin: readonly string[]; readonly commit: string };
   /** A role's name as an identifier. */
