@@ -136,7 +136,7 @@ test("the manual has the limits of the code, and all that /docs cannot state", (
   assert.deepEqual(stated.sort(), rows.sort());
   const { listedBytesOfNetwork, documentBytesOfNetwork, follows } = strangerLimits;
   for (const words of [
-    `${formatSize(listedBytesOfNetwork)} of listed applications`,
+    `${formatSize(listedBytesOfNetwork)} of applications to the public list`,
     `${formatSize(documentBytesOfNetwork)} of documents`,
     `${formatCount(follows)} webhooks`,
   ])
