@@ -23,7 +23,6 @@ export const filesNotes: Readonly<Record<string, string>> = {
       fragment separately.
     * For --original, use the version of ffmpeg that made the copy. Another version misses very faint changes, and
       wrongly reports a copy with data tracks as different.
-    * It does not validate a PDF's own signatures.
     * If a sealed PDF is packed inside a file that has its own proof, only the outer file is checked.
     * A file that was registered over 1,024 times needs its proof. Of a PDF without a proof, the last eight revisions
       are looked up too.

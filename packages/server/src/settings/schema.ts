@@ -29,7 +29,7 @@ const office: SettingGroup = {
     registers: {
       flags: "--registers <names>",
       description:
-        "the registers that the office keeps, separated by commas, or none (default: land, births, court-orders)",
+        "the registers that the office keeps, separated by commas, or none (without this setting: land, births, court-orders)",
       question: "Which registers does it keep?",
       example: "land, births, court-orders",
       list: "commas",

@@ -114,7 +114,8 @@ async function checkRole(on: Querier, sql: RightsSql, name: string): Promise<voi
     throw new AttestryError("USAGE", `The database has no role ${role}. ${cure}`);
   }
   if (found[0] === 0) return;
-  const cure = "Name a role that is neither owner nor administrator, nor a member of such a role.";
+  const cure =
+    "Name a role that is neither owner nor administrator, nor a member of such a role. A role that may create roles counts as an administrator.";
   throw new AttestryError("USAGE", `The role ${role} can change or delete the log's entries. ${cure}`);
 }
 

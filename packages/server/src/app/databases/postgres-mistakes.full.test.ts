@@ -68,7 +68,8 @@ test("a grant takes away what is too much, and says so", { skip }, async (t) => 
 });
 
 test("a role that would keep too much is refused with the cure, and nothing changes", { skip }, async (t) => {
-  const { notary, auditor, sql, rights, attestry, grant } = await setUp(t);
+  const { url, notary, auditor, sql, rights, attestry, grant } = await setUp(t);
+  const { pathname, username } = new URL(url);
   await sql(`GRANT ${notary} TO ${auditor}`);
   assert.match(await attestry(2, [...grant, "--dry-run"]), /would still have a notary's rights/);
   await sql(`REVOKE ${notary} FROM ${auditor}`);
@@ -89,6 +90,17 @@ test("a role that would keep too much is refused with the cure, and nothing chan
       `REVOKE pg_write_all_data FROM ${auditor}`,
     ],
     [`GRANT chief TO ${auditor}`, "can change or delete the log's entries", `REVOKE chief FROM ${auditor}`],
+    [`ALTER ROLE ${auditor} CREATEROLE`, "may create roles", `ALTER ROLE ${auditor} NOCREATEROLE`],
+    [
+      `GRANT pg_write_server_files TO ${notary}`,
+      "can change or delete the log's entries",
+      `REVOKE pg_write_server_files FROM ${notary}`,
+    ],
+    [
+      `ALTER DATABASE ${pathname.slice(1)} OWNER TO ${auditor}`,
+      "can change or delete the log's entries",
+      `ALTER DATABASE ${pathname.slice(1)} OWNER TO ${username}`,
+    ],
     [
       "GRANT DELETE ON attestry.head TO PUBLIC",
       "DELETE on attestry.head.* PUBLIC",

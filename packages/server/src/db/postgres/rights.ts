@@ -31,9 +31,11 @@ export const postgresRights: RightsSql = {
   // Asked beforehand, because a GRANT by somebody who may not give the right can end with a mere warning.
   mayGrant: `SELECT bool_and(pg_has_role(c.relowner, 'USAGE') AND has_schema_privilege(n.oid, 'USAGE WITH GRANT OPTION'))::int
     FROM ${tables}`,
+  // Before PostgreSQL 16, a role that may create roles can make itself a member of the owner.
   // Compared as text: the type `name` would cut the value to 63 bytes, and so match another role.
   findRole: `SELECT EXISTS (SELECT FROM pg_catalog.pg_roles m, ${tables} AND pg_has_role(r.oid, m.oid, 'MEMBER')
-      AND (m.rolsuper OR m.oid IN (c.relowner, n.nspowner)))::int
+      AND (m.rolsuper OR m.rolcreaterole OR m.rolname IN ('pg_write_server_files', 'pg_execute_server_program')
+        OR m.oid IN (c.relowner, n.nspowner, (SELECT datdba FROM pg_catalog.pg_database WHERE datname = current_database()))))::int
     FROM pg_catalog.pg_roles r WHERE r.rolname::text = $1`,
   isMember: "SELECT pg_has_role($1::name, $2::name, 'MEMBER')::int",
   listRights,
