@@ -373,7 +373,7 @@ test("an audit started from the page passes, and a later one reports tampering w
   );
   issuers.close();
   await page.getByRole("button", { name: "Run an audit" }).click();
-  await page.getByText("3 inconsistencies").waitFor();
+  await page.getByRole("heading", { name: "3 inconsistencies" }).waitFor();
   const added = row(page, "https://fraud.example");
   await added.getByText("Issuer: should not be there").waitFor();
   assert.match(await added.innerText(), /no administrator enrolled it.*attestry repair/);
