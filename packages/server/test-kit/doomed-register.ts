@@ -1,28 +1,29 @@
 /**
- * A notary that is killed just before or after it sends a sale to the ledger. With `answered`, the notary and its
- * blockchain node are both killed after the client has the answer. Usage: `node doomed-register.ts DATA
- * before|after|answered`.
+ * A notary that is killed just before it sends a sale to the ledger, or just after the ledger takes it. With
+ * `answered`, the notary and its blockchain node are both killed after the client has the answer. Usage: `node
+ * doomed-register.ts DATA before|after|answered`.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { ledgerName } from "@attestry/core/register";
 import { localLedger } from "../src/anchoring/evm/local.ts";
 import { startServer } from "../src/app/server.ts";
-import { awaitLedger, sellTitle } from "./register-sale.ts";
+import { awaitLedger, hasSale, sellTitle } from "./register-sale.ts";
 
 const [data = "", moment] = process.argv.slice(2);
 const place = localLedger({ folder: join(data, "ledger") });
 const chainFile = join(data, "ledger", "chain.json");
 let chainWhenSent = "";
-let sent = 0;
 const registers = place.registers?.then((host) => ({
   openRegister: async (...where: Parameters<typeof host.openRegister>) => {
     const ledger = await host.openRegister(...where);
-    const send: typeof ledger.send = async (...steps) => {
-      sent += 1;
-      if (sent === 2 && moment === "before") process.kill(process.pid, "SIGKILL");
-      await ledger.send(...steps);
+    const isSold = async (): Promise<boolean> =>
+      (await ledger.read(ledgerName({ register: "land", number: "4711" }), 3)) !== undefined;
+    const send: typeof ledger.send = async (rules, steps, log) => {
+      if (hasSale(steps) && moment === "before") process.kill(process.pid, "SIGKILL");
+      await ledger.send(rules, steps, log);
       if (moment === "answered") chainWhenSent = readFileSync(chainFile, "utf8");
-      if (sent === 2 && moment === "after") process.kill(process.pid, "SIGKILL");
+      if (moment === "after" && (await isSold())) process.kill(process.pid, "SIGKILL");
     };
     return { ...ledger, send };
   },

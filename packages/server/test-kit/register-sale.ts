@@ -8,13 +8,19 @@ import {
   type RegisterClient,
   type RegisterRecord,
 } from "@attestry/core/client";
-import { type Change, encodeStep, type Party, partyOf, signApproval } from "@attestry/core/register";
+import { type Change, encodeStep, type Party, parseStep, partyOf, signApproval } from "@attestry/core/register";
+import type { SentStep } from "@attestry/ledger";
 import { signerOf } from "./notary.ts";
 import { hashOf, type Person } from "./register.ts";
 
 export interface Sale {
   readonly url: string;
   readonly token: string;
+}
+
+/** Counting sends would not tell: a step is sent again if the chain's clock is behind, as anvil's is on some starts. */
+export function hasSale(steps: readonly SentStep[]): boolean {
+  return steps.some(({ step }) => parseStep(step).name === "transfer");
 }
 
 /** Polls until the register's rules name its ledger. */

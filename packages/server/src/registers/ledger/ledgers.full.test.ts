@@ -15,7 +15,14 @@ import { nodeOptions } from "../../../../../scripts/test/node-options.ts";
 import { testSigner } from "../../../../core/test-kit/log.ts";
 import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
 import { person, startRegister } from "../../../test-kit/register.ts";
-import { awaitConnected, awaitLedger, moveTitle, partiesOfSale, sellTitle } from "../../../test-kit/register-sale.ts";
+import {
+  awaitConnected,
+  awaitLedger,
+  hasSale,
+  moveTitle,
+  partiesOfSale,
+  sellTitle,
+} from "../../../test-kit/register-sale.ts";
 import { localLedger } from "../../anchoring/evm/local.ts";
 import type { LedgerConfig } from "../../anchoring/ledger-config.ts";
 import { appliedContentType } from "./admissions.ts";
@@ -81,15 +88,13 @@ test("a sale that is being sent to the ledger can no longer be refused, and is r
   const data = temporaryFolder(t);
   const [sending, release] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   t.after(() => release.resolve());
-  let sent = 0;
   const anchoring = localLedgerWith(data, (ledger) => ({
-    async send(...steps) {
-      sent += 1;
-      if (sent === 2) {
+    async send(rules, steps, log) {
+      if (hasSale(steps)) {
         sending.resolve();
         await release.promise;
       }
-      await ledger.send(...steps);
+      await ledger.send(rules, steps, log);
     },
   }));
   const stage = await startRegister(t, { data, anchoring, ledgerRegisters: ["land"] });
@@ -120,17 +125,18 @@ test("a sale that is being sent to the ledger can no longer be refused, and is r
 // sooner.
 test("a sale that came too early by the ledger's clock is sent again", { timeout: 300_000 }, async (t) => {
   const data = temporaryFolder(t);
-  let sent = 0;
+  let dropped = 0;
   const anchoring = localLedgerWith(data, (ledger) => ({
-    async send(...steps) {
-      sent += 1;
-      if (sent !== 2 && sent !== 3) await ledger.send(...steps);
+    async send(rules, steps, log) {
+      if (hasSale(steps) && dropped < 2) dropped += 1;
+      else await ledger.send(rules, steps, log);
     },
-    ask: async (...step) => (sent === 2 ? "NOTICE" : ledger.ask(...step)),
+    ask: async (...step) => (dropped === 1 ? "NOTICE" : ledger.ask(...step)),
   }));
   const server = await startTestServer(t, { data, anchoring, ledgerRegisters: ["land"] });
   await awaitLedger(server.url);
   assert.equal((await sellTitle(server)).state, "registered");
+  assert.equal(dropped, 2);
 });
 
 async function sellAndDie(data: string, moment: string): Promise<void> {
