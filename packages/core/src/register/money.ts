@@ -32,7 +32,7 @@ function withDecimals(count: number, currencies: string): Record<string, number>
 }
 
 /** The number of decimal places. */
-function decimalPlacesOf(currency: string): number {
+export function decimalPlacesOf(currency: string): number {
   return Object.hasOwn(nonStandardDecimals, currency) ? (nonStandardDecimals[currency] as number) : 2;
 }
 

@@ -48,7 +48,7 @@ export function zoneNameAt(
   seconds: number,
   timeZone: string,
   locale: string,
-  style: "short" | "long" = "short",
+  style: "short" | "long" | "longGeneric" = "short",
 ): string {
   const parts = new Intl.DateTimeFormat(locale, { timeZone, timeZoneName: style }).formatToParts(seconds * 1000);
   return parts.find(({ type }) => type === "timeZoneName")?.value ?? timeZone;

@@ -1,0 +1,48 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { formatAmount } from "./format-amount.ts";
+import {
+  formatArea,
+  formatClockTime,
+  formatDay,
+  formatExactArea,
+  formatIsoDate,
+  formatTime,
+  formatTimeZone,
+} from "./office-format.ts";
+
+const chicago = { language: "en", timeZone: "America/Chicago" };
+
+test("dollars have their sign in both languages, and other currencies their code", () => {
+  assert.equal(formatAmount({ amount: 1000, currency: "USD" }, "en"), "$10.00");
+  assert.equal(formatAmount({ amount: 25_000_007, currency: "USD" }, "es"), "$250,000.07");
+  assert.equal(formatAmount({ amount: -850, currency: "USD" }, "en"), "-$8.50");
+  assert.equal(formatAmount({ amount: 1000, currency: "CAD" }, "en"), "CAD 10.00");
+  assert.equal(formatAmount({ amount: 1000, currency: "JPY" }, "en"), "JPY 1,000");
+  assert.equal(formatAmount({ amount: 1000 }, "en"), "1,000");
+});
+
+test("land is measured in acres, and a small lot in square feet", () => {
+  assert.equal(formatArea(4994, "en"), "1.23 acres");
+  assert.equal(formatArea(1012, "en"), "0.25 acres");
+  assert.equal(formatArea(660, "en"), "7,100 sq ft");
+  assert.equal(formatArea(660, "es"), "7,100 pies²");
+  assert.equal(formatExactArea(4994, "es"), "1.23 acres (4,994 m²)");
+});
+
+test("days and times are those of the agency's zone, which a time names", () => {
+  const seconds = Date.parse("2026-12-31T03:13:05Z") / 1000;
+  assert.equal(formatDay(seconds, chicago), "December 30, 2026");
+  assert.equal(formatTime(seconds, chicago), "December 30, 2026 at 9:13:05 PM CST");
+  assert.equal(formatClockTime(seconds, { language: "en" }), "3:13:05 AM UTC");
+  assert.match(formatTime(seconds, { ...chicago, language: "es" }), /^30 de diciembre de 2026.* 9:13:05 p\. ?m\. CST$/);
+  assert.equal(formatDay(Number.MAX_SAFE_INTEGER, chicago), "December 31, 9999");
+  assert.equal(formatTimeZone(chicago), "Central Time");
+});
+
+test("a calendar day stays that day in every zone, and other text is no date", () => {
+  assert.equal(formatIsoDate("2026-03-01", chicago), "March 1, 2026");
+  assert.equal(formatIsoDate("2026-03", chicago), "March 2026");
+  assert.equal(formatIsoDate("2026-03-01T00:00:00Z", chicago), "February 28, 2026 at 6:00:00 PM CST");
+  for (const text of ["2026-02-30", "2026-000002", "soon"]) assert.equal(formatIsoDate(text, chicago), undefined);
+});

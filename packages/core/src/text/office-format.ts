@@ -1,0 +1,92 @@
+/**
+ * Numbers, areas, days and times as an American office writes them, in English or Spanish. Pages, papers and mails all
+ * use these functions, so that a receipt reads like the screen. For money, see `format-amount.ts`.
+ */
+import { zoneNameAt } from "./time-zone.ts";
+
+/** Who reads a time, and where the office is. */
+export interface TimeStyle {
+  /** "en" or "es". */
+  readonly language: string;
+  /** The agency's time zone. Default: UTC. */
+  readonly timeZone?: string | undefined;
+}
+
+const squareMetersPerAcre = 4046.8564224;
+const squareMetersPerSquareFoot = 0.09290304;
+
+/** The last second of the year 9999. */
+const maxSeconds = 253_402_300_799;
+
+/** The American locale of a language. Spain's would write 1.234,50 for 1,234.50. */
+export function localeOf(language: string): string {
+  return language === "es" ? "es-US" : "en-US";
+}
+
+/** "12,345.6" */
+export function formatNumber(value: number, language: string, options?: Intl.NumberFormatOptions): string {
+  return value.toLocaleString(localeOf(language), options);
+}
+
+/**
+ * "1.23 acres", or "7,100 sq ft" below a quarter of an acre. Registers keep whole square meters, so square feet are
+ * rounded to tens.
+ */
+export function formatArea(squareMeters: number, language: string): string {
+  const acres = squareMeters / squareMetersPerAcre;
+  if (acres >= 0.25) {
+    return `${formatNumber(acres, language, { minimumFractionDigits: 2, maximumFractionDigits: 2 })} acres`;
+  }
+  const squareFeet = Math.round(squareMeters / squareMetersPerSquareFoot / 10) * 10;
+  return `${formatNumber(squareFeet, language)} ${language === "es" ? "pies²" : "sq ft"}`;
+}
+
+/** "1.23 acres (4,994 m²)": with the figure that the register keeps, for what somebody signs or certifies. */
+export function formatExactArea(squareMeters: number, language: string): string {
+  return `${formatArea(squareMeters, language)} (${formatNumber(squareMeters, language)} m²)`;
+}
+
+/** "December 30, 2026" @param seconds of Unix time */
+export function formatDay(seconds: number, style: TimeStyle): string {
+  return formatDateParts(seconds, style, { dateStyle: "long" });
+}
+
+/** "December 30, 2026 at 3:13:05 PM CST". Seconds count, since they decide the order of recording. */
+export function formatTime(seconds: number, style: TimeStyle): string {
+  return formatDateParts(seconds, style, { dateStyle: "long", timeStyle: "long" });
+}
+
+/** "3:13:05 PM CST", where the day is known. */
+export function formatClockTime(seconds: number, style: TimeStyle): string {
+  return formatDateParts(seconds, style, { timeStyle: "long" });
+}
+
+/** Some parts of a time, as for the axis of a chart. Spaces are plain ones, which every font has. */
+export function formatDateParts(
+  seconds: number,
+  { language, timeZone = "UTC" }: TimeStyle,
+  parts: Intl.DateTimeFormatOptions,
+): string {
+  const format = new Intl.DateTimeFormat(localeOf(language), { ...parts, timeZone });
+  return format.format(Math.min(seconds, maxSeconds) * 1000).replaceAll(/\s/g, " ");
+}
+
+/** An ISO 8601 month, day, or time with its offset, in words. Undefined for any other text. */
+export function formatIsoDate(text: string, style: TimeStyle): string | undefined {
+  const [isDate, day, time] = /^\d{4}-\d\d(-\d\d(T[\d:]{8}(?:Z|[+-]\d\d:\d\d))?)?$/.exec(text) ?? [];
+  const date = new Date(text);
+  if (!isDate || Number.isNaN(date.getTime())) return undefined;
+  const seconds = date.getTime() / 1000;
+  if (time) return formatTime(seconds, style);
+  if (!date.toISOString().startsWith(text)) return undefined; // February 30
+  // A calendar day is the same in every zone.
+  const calendarStyle = { language: style.language };
+  return day
+    ? formatDay(seconds, calendarStyle)
+    : formatDateParts(seconds, calendarStyle, { year: "numeric", month: "long" });
+}
+
+/** "Central Time": the zone's name in summer and winter alike. */
+export function formatTimeZone({ language, timeZone = "UTC" }: TimeStyle): string {
+  return zoneNameAt(Date.now() / 1000, timeZone, localeOf(language), timeZone === "UTC" ? "long" : "longGeneric");
+}
