@@ -28,12 +28,13 @@ import { createSend, type HttpOptions, type Send } from "./http.ts";
 import { getJson, getList, postJson } from "./json-requests.ts";
 import { createKeyring, type StatusWithKeys } from "./keyring.ts";
 import type { HistorySpan, NotaryStatus } from "./notary-status.ts";
-import {
-  type CheckpointWithNote,
-  type Registration,
-  readCheckpoint,
-  readRegistrationResponse,
-} from "./registration-response.ts";
+import type { CheckpointWithNote, Registration } from "./registration-response.ts";
+
+/**
+ * A page that only verifies does not need this code. It is loaded after the notary has answered, so that a page that is
+ * offline gets the request's error.
+ */
+const loadResponseReaders = () => import("./registration-response.ts");
 
 export interface EntryQuery {
   /** SHA-256 of the file. */
@@ -154,6 +155,7 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
     receiptKey: async () => (await keyring.keys()).receiptKey,
     async newestCheckpoint() {
       const note = await send({ path: "/log/checkpoint", maxResponseBytes: maxNoteLength });
+      const { readCheckpoint } = await loadResponseReaders();
       // Checked, since an invalid checkpoint would make the proofs that carry it invalid.
       const newest = await keyring.withKeys((keys) => readCheckpoint(note, keys));
       lastCheckpoint = newest.checkpoint.size === 0 ? undefined : newest;
@@ -165,6 +167,7 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
       const quotedCheckpoint = lastCheckpoint;
       const body = encodeCbor([...statements]);
       const response = await send({ path: "/v1/entries", method: "POST", body, contentType: "application/cbor" });
+      const { readRegistrationResponse } = await loadResponseReaders();
       const registrations = await keyring.withKeys((keys) =>
         readRegistrationResponse(response, statements, keys, quotedCheckpoint),
       );

@@ -25,7 +25,6 @@ import {
 } from "../check-notary.ts";
 import { isInLog } from "../fetch-later-statements.ts";
 import { keysOfReceipt, type LogKeys, proofItself } from "../known-logs.ts";
-import { queryLedgers } from "../ledger-nodes.ts";
 import { type Judgement, lookUp } from "../look-up.ts";
 import {
   fetchNotaryEntryStatus,
@@ -275,6 +274,7 @@ async function gatherTrust(
   const extended =
     trustFile === undefined && takesKeysOfProofs ? addProofKeysToTrust(proof, trust, histories) : { trust, keys: [] };
   if (ledgerNodes === undefined) return { trust: extended.trust, newKeys: extended.keys, warnings };
+  const { queryLedgers } = await import("../ledger-nodes.ts"); // a page asks no node, and so need not load it
   const ledgerResults = await queryLedgers(ledgerNodes, proof);
   warnings.push(...ledgerResults.warnings.map((detail) => ({ kind: "ledger", detail }) as const));
   const ledgers = [...trust.ledgers, ...ledgerResults.ledgers];
