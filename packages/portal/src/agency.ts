@@ -8,7 +8,7 @@ export interface Agency {
   readonly website?: string;
 }
 
-const agencyJson = document.querySelector<HTMLMetaElement>("meta[name=agency]")?.content;
+const agencyJson = globalThis.document?.querySelector<HTMLMetaElement>("meta[name=agency]")?.content;
 
 /** Undefined when none is configured. */
 export const agency: Agency | undefined = agencyJson === undefined ? undefined : JSON.parse(agencyJson);

@@ -24,7 +24,7 @@ test("the start page leads to each task, help is on every page, and empty pages 
     ["Land and other public records", "Registers"],
     ["Documents, by their number", "Search the log"],
     ["See what awaits your approval", /passkey/],
-    ["Sign and register files", "Notarize files"],
+    ["Sign and register files", "Seal a file"],
     ["Accessibility", "Accessibility"],
     ["Privacy", "Privacy"],
     ["How to apply", "Help"],
@@ -44,7 +44,7 @@ test("the start page leads to each task, help is on every page, and empty pages 
   for (const path of ["/registers", "/search", "/status", "/vault"]) {
     await page.locator(`.site-header__nav [href="${path}"]`).click();
     await page.locator(".first-step a").click();
-    await heading(page, path === "/registers" ? /regist/i : "Notarize files");
+    await heading(page, path === "/registers" ? /regist/i : "Seal a file");
   }
   await page.getByRole("button", { name: "Copy for the administrator" }).waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /[\w-]{40}/, "no key is in view");

@@ -27,7 +27,7 @@ test("an office without registers offers none, and its own chain is not called i
   await server.batch([await server.issuer.statement()]);
   await page.goto(`${server.url}/status`);
   await page.getByText("No independent ledger or authority confirms its age.").waitFor();
-  await page.getByText("Only by the notary").waitFor();
+  await page.getByText("Only by this system").waitFor();
   await look(page, "police-status-phone");
 });
 

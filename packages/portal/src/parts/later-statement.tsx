@@ -5,6 +5,7 @@ import type { VNode } from "preact";
 import { isMirror } from "../mirror.ts";
 import { Time } from "./time.tsx";
 import type { VerdictWords } from "./verdict-banner.tsx";
+import { isKeyName } from "./verification-facts.tsx";
 
 interface LaterStatementNoteProps {
   readonly words: VerdictWords;
@@ -18,9 +19,10 @@ export function LaterStatementNote({
   signer,
 }: LaterStatementNoteProps): VNode {
   const { facts } = words;
+  const name = isKeyName(issuer) ? facts.unnamedSigner : issuer;
   return (
     <p>
-      {facts.later[kind]} {issuer === signer ? facts.later.self : issuer}, <Time at={issuedAt} />. {facts.reason}:{" "}
+      {facts.later[kind]} {issuer === signer ? facts.later.self : name}, <Time at={issuedAt} />. {facts.reason}:{" "}
       <strong>{reason}</strong>
       <br />
       {!isMirror && <a href={`/entry/${index}`}>{facts.later.show}</a>}

@@ -6,6 +6,7 @@ import type { verdicts } from "../words/en/verdicts.ts";
 import { Icon, type IconName } from "./icons.tsx";
 import { signerLabelOf } from "./signer-label.ts";
 import { Time } from "./time.tsx";
+import { describeBasis } from "./verdict-basis.ts";
 import { verdictHeadlineOf } from "./verdict-headline.ts";
 import { describeSigner } from "./verification-facts.tsx";
 
@@ -40,6 +41,8 @@ export interface VerdictBannerProps {
   readonly title?: string | undefined;
   /** If nothing is wrong, it says who stands behind the document, and who vouches for that. */
   readonly report?: Report | undefined;
+  /** The agency that registered the document, from `keeperNameOf`. */
+  readonly keeperName?: string | undefined;
   /** The first check that prevents a better verdict. */
   readonly reason?: Check | undefined;
   /** Receives the focus when the verdict is new. */
@@ -54,6 +57,7 @@ export function VerdictBanner({
   title,
   sentence,
   report,
+  keeperName,
   reason,
   headingRef,
   children,
@@ -76,19 +80,14 @@ export function VerdictBanner({
         )}
         <p>{sentence ?? defaultSentence}</p>
         {vouchedBy !== undefined && (
-          <ul class="verdict__grade">
-            <li data-signer={vouchedBy.signer}>{words.vouched.signer[vouchedBy.signer]}</li>
-            <li data-time={vouchedBy.time}>{words.vouched.time[vouchedBy.time]}</li>
-            {report?.confirmedBy?.map(({ organizations, since }) => (
-              <li key={organizations[0]}>
-                {words.vouched.others(organizations.join(", "))} <Time at={since} />
-              </li>
-            ))}
-            {report?.notAfter?.independent === false && report.notAfter.source !== "log" && (
-              <li>{words.vouched.nobodyElse}</li>
-            )}
-          </ul>
+          <p class="verdict__basis">{describeBasis(words.vouched, vouchedBy, report?.notAfter, keeperName)}</p>
         )}
+        {vouchedBy !== undefined &&
+          report?.confirmedBy?.map(({ organizations, since }) => (
+            <p key={organizations[0]} class="verdict__basis">
+              {words.vouched.others(organizations.join(", "))} <Time at={since} />
+            </p>
+          ))}
         {children}
       </div>
     </section>

@@ -10,6 +10,7 @@ import { signerLabelOf } from "./signer-label.ts";
 import { Time } from "./time.tsx";
 import { useBlobUrl } from "./use-blob-url.ts";
 import type { VerdictWords } from "./verdict-banner.tsx";
+import { isInThisLog } from "./verdict-basis.ts";
 import { describeSigner } from "./verification-facts.tsx";
 
 export interface VerdictSummaryProps {
@@ -38,7 +39,7 @@ export function extractOf(
 
 export function VerdictSummary({ words, result, file, proofName }: VerdictSummaryProps): VNode {
   const { language } = useShell();
-  const { report, record, outcome, contact, warnings, proof } = result;
+  const { report, record, outcome, proof } = result;
   const { facts, summary } = words;
   const checkedAt = useMemo(() => new Date().toISOString(), [result]);
   const caption = captions[outcome];
@@ -46,7 +47,7 @@ export function VerdictSummary({ words, result, file, proofName }: VerdictSummar
   const isOwnEntry = result.behindSteps === undefined; // a step's signer and certificate are not those of its paper
   // The PDF certificate is fetched by entry index, so it is offered only if the entry is in this notary's log. In
   // another log, or a rewritten one, that index would be a different entry.
-  const isInThisLog = caption === undefined && contact === "reached" && warnings.length === 0 && !isMirror;
+  const hasCertificate = caption === undefined && isInThisLog(result) && !isMirror;
   return (
     <>
       <div class="summary">
@@ -64,7 +65,7 @@ export function VerdictSummary({ words, result, file, proofName }: VerdictSummar
               <dd>{report.notAfter === undefined ? facts.noTime : <Time at={report.notAfter.time} />}</dd>
             </dl>
             <p class="buttons">
-              {isInThisLog && isOwnEntry && report.entry !== undefined && (
+              {hasCertificate && isOwnEntry && report.entry !== undefined && (
                 <a
                   class="usa-button"
                   href={`/v1/entries/${report.entry.index}/certificate.pdf?lang=${language}`}

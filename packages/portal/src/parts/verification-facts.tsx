@@ -37,7 +37,7 @@ export function describeSigner(
 }
 
 /** Whether an issuer's name is only its key's thumbprint (RFC 9679). */
-function isKeyName(issuer: string): boolean {
+export function isKeyName(issuer: string): boolean {
   return issuer.startsWith("urn:ietf:params:oauth:ckt:");
 }
 
@@ -95,6 +95,7 @@ function TimeFacts({ words, report: { statement, notAfter, notBefore } }: Verifi
             {words.sources[notAfter.source]}
             {notAfter.source === "log" ? "" : `: ${notAfter.names.join(", ")}`}
           </dd>
+          {!notAfter.independent && notAfter.source !== "log" && <dd>{words.nobodyElse}</dd>}
         </>
       )}
       {notBefore !== undefined && statement?.after !== undefined && (

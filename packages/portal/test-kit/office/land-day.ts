@@ -267,7 +267,7 @@ async function freeze(day: Day, extract: readonly TestFile[]): Promise<void> {
   await sees(page, "Transfer");
   assert.doesNotMatch(await page.locator("main").innerText(), /Moreau|Müller|Okafor/);
   await page.locator("input[type=file]").setInputFiles(deed);
-  await sees(page, "This notary has issued no such file.");
+  await sees(page, "has issued no such file.");
   await page.locator("input[type=file]").setInputFiles(extract.slice(0, 1));
   await sees(page, "Genuine.");
   await look(page, "extract-phone");

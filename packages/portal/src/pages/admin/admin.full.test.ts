@@ -543,5 +543,5 @@ test("without a sign-in or the role the page says so and shows nothing else", as
   }
   await page.route("**/v1/issuers", (route) => route.abort());
   await page.goto(`${server.url}/admin/issuers`);
-  await page.getByText("The notary cannot be reached.").waitFor();
+  await page.getByText("The system cannot be reached.").waitFor();
 });

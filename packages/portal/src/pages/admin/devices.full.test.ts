@@ -36,12 +36,12 @@ test("a code enrolls a recorder, the one with a problem comes first, and a lost 
   const page = await openPage(t, server.makePortalLink());
   assert.ok(page);
   await page.goto(`${server.url}/admin/devices`);
-  await page.getByText("There are no recorders yet.").waitFor();
+  await page.getByText("There are no cameras or other devices yet.").waitFor();
   await look(page, "admin-devices-none");
-  await page.getByText("Enroll a new recorder").click();
+  await page.getByText("Enroll a new device").click();
   await page.getByRole("button", { name: "Create a code" }).click();
   await page.locator("#device-name:focus[aria-invalid=true]").waitFor();
-  await page.getByLabel("Name of the recorder").fill("cam-7");
+  await page.getByLabel("Name of the device").fill("cam-7");
   await page.getByRole("button", { name: "Create a code" }).click();
   const command = (await page.locator(".secret .key").textContent()) ?? "";
   const [, code = "", url = ""] = /^attestry devices enroll (atd_[\w-]+) --server (\S+)$/.exec(command) ?? [];
@@ -59,7 +59,7 @@ test("a code enrolls a recorder, the one with a problem comes first, and a lost 
   const other = await createDeviceClient({ url, token: server.token }).invite("drone-2");
   const lost = await enrol(other.code, { diskFree: 1, problems: ["The disk is almost full."] });
   await page.reload();
-  await page.getByText("Recorders: 2. With a problem: 1.").waitFor();
+  await page.getByText("Devices: 2. With a problem: 1.").waitFor();
   const [first = "", second = ""] = await page.locator(".fleet tbody tr").allInnerTexts();
   assert.match(first, /^drone-2\s+Has a problem.*Nothing.*Its disk is almost full\. Connect it so that/s);
   assert.match(second, /^cam-7\s+Records.*Recordings to upload: 2 \(340 MB\).*None/s);
@@ -93,7 +93,7 @@ test("a code enrolls a recorder, the one with a problem comes first, and a lost 
   const { id = "" } = server.notary.issuers.list().find(({ issuer }) => issuer === "cam-7") ?? {};
   await server.notary.issuers.revoke(id, "lost");
   await page.reload();
-  await page.getByText("Revocar un grabador perdido").click();
+  await page.getByText("Revocar un dispositivo perdido").click();
   await page.locator("#device-which").selectOption("cam-7");
   await page.getByLabel("Perdido desde").fill("2020-01-02T16:00");
   await page.getByLabel("Motivo").fill("perdido");

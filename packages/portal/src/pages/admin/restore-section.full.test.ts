@@ -27,7 +27,7 @@ test("the page lists who would come back, ends them again, and reopens the notar
 
   const visitor = await openPage(t, `${copy.url}/registers?lang=es`, { width: "phone" });
   assert.ok(visitor);
-  await visitor.getByText("Este servicio se restauró de una copia de seguridad.").waitFor();
+  await visitor.getByText("Este sistema se restauró de una copia de seguridad.").waitFor();
   const page = await openPage(t, `${copy.url}/`, { signInLink: copy.makePortalLink() });
   assert.ok(page);
   await page.getByRole("link", { name: "Review and reopen" }).click();

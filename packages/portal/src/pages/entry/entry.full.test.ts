@@ -103,7 +103,7 @@ test("an entry shows its whole chain, verified in the browser, with its proof an
     "CN=Kent County Root",
     "log.kent.example.gov",
     "county.example.gov/w1",
-    "Valid, under the key that the notary names",
+    "Valid, under the key that this site names",
     "Chain 1337",
     "Block 4711",
     "The log has none that replaces or revokes this registration.",

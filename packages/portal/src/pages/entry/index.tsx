@@ -10,6 +10,7 @@ import { LaterStatementNote } from "../../parts/later-statement.tsx";
 import { Panel } from "../../parts/panel.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { VerdictBanner } from "../../parts/verdict-banner.tsx";
+import { keeperNameOf } from "../../parts/verdict-basis.ts";
 import { isTooNew } from "../../parts/verdict-headline.ts";
 import { VerdictSummary } from "../../parts/verdict-summary.tsx";
 import { VerificationFacts } from "../../parts/verification-facts.tsx";
@@ -98,6 +99,7 @@ function EntryResult({ words, index, state, result, onFiles }: EntryResultProps)
         outcome={outcome}
         {...headline}
         report={report}
+        keeperName={keeperNameOf(result)}
         reason={reason}
         headingRef={heading}
       >

@@ -168,7 +168,7 @@ test("closing the tab midway loses nothing: signed statements are registered exa
     });
   });
   await drop(page, testFile("one.txt", Buffer.from("1")), testFile("two.txt", Buffer.from("2")));
-  await page.getByText("The notary cannot be reached.").waitFor();
+  await page.getByText("The system cannot be reached.").waitFor();
   await page.locator(".items__one[data-state=signed]").nth(1).waitFor();
   await checkAccessibility(page);
   // The answer to the first request is lost with the tab: the notary has the entries, but the page does not know.
@@ -180,7 +180,7 @@ test("closing the tab midway loses nothing: signed statements are registered exa
   await page.goto(`${server.url}/notarize`);
   await page.getByText("2 of 2 registered").waitFor();
   assert.equal(server.notary.status.head.size, registered, "nothing was entered twice");
-  assert.ok(await state(page, "one.txt").getByText("Was already in the log").isVisible());
+  assert.ok(await state(page, "one.txt").getByText("Was already registered").isVisible());
   await page.getByRole("button", { name: "Clear the list" }).click();
   assert.equal(await page.locator(".items__one").count(), 0);
   await page.reload();
@@ -208,19 +208,19 @@ test("an open page reports changed log keys, keeps signed statements, and contin
   }
   const noted = await page.evaluate(() => localStorage.getItem("attestry.known-logs"));
   await drop(page, testFile("after.txt", Buffer.from("2")));
-  await page.getByText("The keys of this notary are not the ones that this browser knows.").waitFor();
+  await page.getByText("The keys of this site are not the ones that this browser knows.").waitFor();
   await state(page, "after.txt").getByText("Signed, being registered").waitFor();
   await checkAccessibility(page);
   await screenshot(page, "notarize-other-keys");
   assert.equal(await page.evaluate(() => localStorage.getItem("attestry.known-logs")), noted);
   const { size } = other.notary.status.head;
   await page.reload();
-  await page.getByText("The keys of this notary are not the ones that this browser knows.").waitFor();
+  await page.getByText("The keys of this site are not the ones that this browser knows.").waitFor();
   assert.equal(other.notary.status.head.size, size, "nothing is sent to a notary with other keys");
   await page.evaluate(() => localStorage.removeItem("attestry.known-logs"));
   await page.reload();
   await page.getByText("2 of 2 registered").waitFor();
-  await state(page, "after.txt").getByText("Was already in the log").waitFor();
+  await state(page, "after.txt").getByText("Was already registered").waitFor();
 });
 
 test("fifty scans with a reload half way: the page names the missing files, and the same folder completes them", async (t) => {

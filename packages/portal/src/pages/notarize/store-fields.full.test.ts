@@ -217,9 +217,9 @@ test("work continues while other pages of the portal are open, which link to it"
   await drop(page, ...onDisk(t, testFile("one.txt", Buffer.from("1")), testFile("two.bin", randomBytes(5_000_000))));
   await page.locator(".items__one[data-state=reading]").waitFor();
   await page.getByRole("link", { name: "Search" }).click();
-  const note = page.getByRole("link", { name: "2 files are still being notarized" });
+  const note = page.getByRole("link", { name: "2 files are still being sealed" });
   await note.waitFor();
-  await page.getByRole("status").getByText("Notarizing continues while you look at this page.").waitFor();
+  await page.getByRole("status").getByText("Sealing continues while you look at this page.").waitFor();
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "notarize-goes-on");

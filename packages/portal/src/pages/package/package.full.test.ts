@@ -101,7 +101,7 @@ test("a package for a court", async (t) => {
     assert.ok(custodian);
     await disclose(custodian, { "Recipient’s name": "D. Counsel", "Days until": "0" });
     await custodian.getByText("Write a number from 1 to 365.").waitFor();
-    await custodian.getByText("This notary sends no mail").waitFor();
+    await custodian.getByText("This system sends no mail").waitFor();
     await look(custodian, "disclose-form");
     await custodian.getByLabel("Days until").fill("7");
     await custodian.getByLabel("What it is for").fill("Discovery");

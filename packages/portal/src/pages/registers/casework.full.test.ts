@@ -94,7 +94,7 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   const fullDisk = { status: 503, contentType: "application/problem+json", json: { code: "UNAVAILABLE_STORAGE" } };
   await counter.route(/\/documents\?name=/, (route) => route.fulfill(fullDisk));
   await press(counter, "Approve with your passkey");
-  await counter.getByText("The notary cannot save anything right now.").waitFor();
+  await counter.getByText("The system cannot save anything right now.").waitFor();
   await counter.getByRole("heading", { name: "the office lacks your documents" }).waitFor();
   await look(counter, "casework-unsent");
   await counter.unrouteAll();

@@ -154,7 +154,7 @@ test("a log with invalid signatures, or an unreachable one, never looks healthy"
   await page.getByText("Not valid").waitFor();
   await screenshot(page, "status-forged");
   await page.route("**/v1/status", (route) => route.abort());
-  await page.getByText("The notary cannot be reached.").waitFor();
+  await page.getByText("The system cannot be reached.").waitFor();
   await checkAccessibility(page);
 });
 
@@ -180,11 +180,11 @@ test("anybody sees that data needs repair, and an administrator sees which data,
   await page.getByText("Stored data needs repair.").waitFor();
   assert.equal(await page.getByText("record <b>4711</b>").count(), 0);
   await page.goto(server.makePortalLink());
-  await page.getByText("Differs from the log: record <b>4711</b>").waitFor();
+  await page.getByText("Differs from the audit trail: record <b>4711</b>").waitFor();
   await checkAccessibility(page);
   await screenshot(page, "repair-notice");
   await page.getByRole("button", { name: "Español" }).click();
-  await page.getByText("No concuerda con la bitácora: inscripción <b>4711</b> en «land»").waitFor();
+  await page.getByText("No concuerda con el historial de auditoría: inscripción <b>4711</b> en «land»").waitFor();
 });
 
 test("the page of a refused record says why, and does not call the notary unreachable", async (t) => {
@@ -197,7 +197,7 @@ test("the page of a refused record says why, and does not call the notary unreac
   edit(join(server.data, "registers.db"), "UPDATE records SET state = json_set(state, '$.holders', json('[]'))");
   const page = await openPage(t, `${server.url}/registers/land/records/1`);
   assert.ok(page);
-  assert.match(await page.getByRole("alert").innerText(), /differs from its log/);
+  assert.match(await page.getByRole("alert").innerText(), /differs from the audit trail/);
   await page.goto(`${server.url}/registers/land/extracts/1?version=1`);
-  assert.match(await page.getByRole("alert").first().innerText(), /differs from its log/);
+  assert.match(await page.getByRole("alert").first().innerText(), /differs from the audit trail/);
 });

@@ -75,7 +75,7 @@ test("a recording is found by record number, by the file itself, by state, and b
   await page.getByRole("button", { name: "Find" }).click();
   await page.getByText("The vault has no matching records.").waitFor();
   await page.getByRole("link", { name: "Clear" }).click();
-  await page.getByLabel("SHA-256 hash of the file").fill("12ab");
+  await page.getByLabel("Digital fingerprint of the file (SHA-256)").fill("12ab");
   await page.getByRole("button", { name: "Find" }).click();
   await page.locator(".field__error", { hasText: "has 64 digits" }).waitFor();
   await page.locator("#hash:focus").waitFor();
@@ -220,7 +220,7 @@ test("videos and pictures are displayed; types that may contain scripts are only
 
   await page.goto(`${server.url}/vault/${vector.id}`);
   await page.getByRole("button", { name: "Download to view" }).waitFor();
-  assert.match(await page.title(), /^Custody and vault/);
+  assert.match(await page.title(), /^Evidence/);
 });
 
 test("an export is verified before it is saved, and recorded; a damaged one is not saved", async (t) => {
@@ -254,7 +254,7 @@ test("an export is verified before it is saved, and recorded; a damaged one is n
   await page.unroute("**/export");
   await page.route("**/export", (route) => route.abort());
   await exporting.click();
-  await page.getByText("The notary cannot be reached.").waitFor();
+  await page.getByText("The system cannot be reached.").waitFor();
   assert.equal(downloads.length, 0);
   assert.equal(await act(page, "exported").count(), 2, "the one that was damaged left the vault all the same");
 });
@@ -389,8 +389,8 @@ test("the browser reports events that a notary edited or left out", async (t) =>
   held.event = edited.toString("base64");
   await page.route(/\/v1\/objects\/\w+\/custody/, (route) => route.fulfill({ json: custody }));
   await page.reload();
-  await agreement(page, "broken").getByText("1 action below does not match the log.").waitFor();
-  await act(page, "held").getByText("It was edited: the log has something else.").waitFor();
+  await agreement(page, "broken").getByText("1 action below does not match the audit trail.").waitFor();
+  await act(page, "held").getByText("It was edited: the audit trail has something else.").waitFor();
   await page.locator(".timeline__one[data-status=holds]").nth(1).waitFor();
   await checkAccessibility(page);
   await screenshot(page, "vault-edited-desktop");
@@ -564,5 +564,5 @@ test("an unreachable notary, an ended session and damaged content have their own
   await checkAccessibility(page);
   await page.route("**/v1/**", (route) => route.abort());
   await page.getByRole("button", { name: "Export a copy" }).click();
-  await page.getByText("The notary cannot be reached.").waitFor();
+  await page.getByText("The system cannot be reached.").waitFor();
 });

@@ -56,7 +56,7 @@ test("changes to a recording are shown with their time ranges, and distinguished
   await page.getByText(/The device began to sign it on \w+ \d+, \d{4} at .* by its own clock\./).waitFor();
   const whole = await told(page);
   assert.equal(whole["outcome"], "verified");
-  assert.match(whole["gap"] ?? "", /^0:04 to 0:07\. The recorder did not run/);
+  assert.match(whole["gap"] ?? "", /^0:04 to 0:07\. The device did not record/);
   assert.deepEqual(Object.keys(whole), ["outcome", "gap"]);
 
   const other = new Uint8Array(randomBytes(5000));

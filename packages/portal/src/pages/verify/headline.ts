@@ -5,6 +5,7 @@ import { formatBytes } from "../../parts/format-bytes.ts";
 import { differenceKinds, formatTimecode, matchesNoSegment } from "../../parts/recording/positions.ts";
 import { type Headline, verdictHeadlineOf } from "../../parts/verdict-headline.ts";
 import { extractOf } from "../../parts/verdict-summary.tsx";
+import { describeSigner } from "../../parts/verification-facts.tsx";
 import type { RecordingReport } from "../../verify/describe-recording.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import type { VerifyWords } from "./verify-words.ts";
@@ -38,11 +39,14 @@ export function headlineOf(
   }
   if (result.row !== undefined && (outcome === "verified" || outcome === "altered"))
     return { ...defaultHeadline, sentence: words.row[outcome] };
-  const { recipe, redaction, issuer = "" } = report?.statement ?? {};
-  if (outcome === "verified" && recipe !== undefined)
+  const { recipe, redaction } = report?.statement ?? {};
+  if (outcome === "verified" && report !== undefined && recipe !== undefined)
     return {
       title: words.recipe.title,
-      sentence: words.recipe.sentence(redaction?.subject ?? "", recipe.by ?? issuer),
+      sentence: words.recipe.sentence(
+        redaction?.subject ?? "",
+        recipe.by ?? describeSigner(words.verdicts.facts, report),
+      ),
     };
   if (recording === undefined) return defaultHeadline;
   if (outcome === "altered" && recording.isRemux) return words.remuxed;

@@ -2,6 +2,7 @@
 
 import { encodeHex } from "@attestry/core";
 import { type ComponentChildren, Fragment, type Ref, type VNode } from "preact";
+import { useMemo } from "preact/hooks";
 import { Alert } from "../../parts/alert.tsx";
 import { Button } from "../../parts/button.tsx";
 import { CheckList } from "../../parts/check-list.tsx";
@@ -10,8 +11,9 @@ import { formatBytes } from "../../parts/format-bytes.ts";
 import { HashText } from "../../parts/hash-text.tsx";
 import { saveFile } from "../../parts/save-file.ts";
 import { VerdictBanner } from "../../parts/verdict-banner.tsx";
+import { keeperNameOf } from "../../parts/verdict-basis.ts";
 import { VerdictSummary } from "../../parts/verdict-summary.tsx";
-import { VerificationFacts } from "../../parts/verification-facts.tsx";
+import { describeSigner, isKeyName, VerificationFacts } from "../../parts/verification-facts.tsx";
 import { useShell } from "../../shell.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { FileRecipe, FileRecording, SameNameRecordings } from "./file-recording.tsx";
@@ -41,6 +43,7 @@ export function VerificationResult({
   const proofName = `${file?.name ?? (link !== undefined && "index" in link ? `entry-${link.index}` : "file")}.proof`;
   const verdictWords = words.verdicts;
   const { title, sentence } = headlineOf(words, result, useShell().language);
+  const recording = useMemo(() => withNamedSigners(words, result), [words, result]);
   return (
     <>
       <VerdictBanner
@@ -49,6 +52,7 @@ export function VerificationResult({
         title={title}
         sentence={sentence}
         report={report}
+        keeperName={keeperNameOf(result)}
         headingRef={headingRef}
       >
         <VerdictNotes words={words} result={result} />
@@ -74,11 +78,24 @@ export function VerificationResult({
       />
       {result.credential !== undefined && <CredentialClaims words={words} credential={result.credential} />}
       {outcome === "verified" && report?.statement?.recipe && <FileRecipe recipe={report.statement.recipe} />}
-      {result.recording !== undefined && subject.file !== undefined && (
-        <FileRecording recording={result.recording} content={subject.file.content} />
+      {recording !== undefined && subject.file !== undefined && (
+        <FileRecording recording={recording} content={subject.file.content} />
       )}
     </>
   );
+}
+
+/** The recording's report, with a name in place of each key that signed a redacted file or its source. */
+function withNamedSigners(words: VerifyWords, { recording, report }: VerifyResult): VerifyResult["recording"] {
+  if (recording?.redacted === undefined) return recording;
+  const { facts } = words.verdicts;
+  const nameOf = (issuer: string, signed: VerifyResult["report"]): string => {
+    if (!isKeyName(issuer)) return issuer;
+    return signed === undefined ? facts.unnamedSigner : describeSigner(facts, signed);
+  };
+  const redactedBy = nameOf(recording.redacted.redactedBy, report);
+  const recordedBy = nameOf(recording.redacted.recordedBy, report?.source);
+  return { ...recording, redacted: { ...recording.redacted, redactedBy, recordedBy } };
 }
 
 /** Offers to save the registered revision of a PDF: the file without the bytes that were appended later. */

@@ -236,7 +236,7 @@ test("an unreachable notary: no verdict without a proof; with one the file is ve
   await examine(page, "unreachable");
   await drop(page, proof);
   await page.locator('.verdict[data-outcome="verified"]').waitFor();
-  assert.match((await verdict(page)).words, /notary cannot be reached/);
+  assert.match((await verdict(page)).words, /system cannot be reached/);
   await examine(page, "verified-offline");
   await page.getByRole("button", { name: "Start over" }).click();
   await drop(page, flipByte(file, 0), proof);

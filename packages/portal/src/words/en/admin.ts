@@ -25,7 +25,7 @@ export const words = {
     people: "People",
     tokens: "Roles and tokens",
     sessions: "Who is signed in",
-    devices: "Recorders",
+    devices: "Cameras",
     places: "Witnesses and ledgers",
     networks: "Ledger network",
     vault: "Retention and keys",
@@ -103,17 +103,17 @@ export const words = {
     add: "Enroll an issuer",
     credential: "Key or certificate",
     credentialHint:
-      "A program’s public key, or one root certificate (PEM). For a clerk, just open the link from their Notarize page.",
+      "A program’s public key, or one root certificate (PEM). For a clerk, just open the link from their “Seal a file” page.",
     request: {
       heading: "A request to sign for this agency, from",
       compare: (code: string): string =>
-        `Anybody can make such a link. Enroll it only if that person tells you that their Notarize page shows ${code}.`,
+        `Anybody can make such a link. Enroll it only if that person tells you that their “Seal a file” page shows ${code}.`,
       nameHint: "Everybody who verifies their files sees it, for good. It can also be the name of an office.",
       broken: "This link is incomplete. Ask for it again.",
     },
     drop: "Have the root certificate as a file (.cer, .crt, .pem, .p7b)? Drop it here, or",
     choose: "choose it",
-    credentialInvalid: "This is neither a key from the Notarize page nor a certificate in PEM.",
+    credentialInvalid: "This is neither a key from the “Seal a file” page nor a certificate in PEM.",
     name: "Name in the statements",
     nameHint:
       "An address of the office, such as https://deeds.example.gov. If empty: the key itself is the name, or for a root any name in its certificates.",
@@ -182,7 +182,7 @@ export const words = {
     registrar: { name: "Registrar", may: "reads registers with their names, imports records, refuses applications" },
   },
   /** This role is granted only by enrollment, so it is not among the roles to choose from. */
-  deviceRole: { name: "Recorder" },
+  deviceRole: { name: "Device" },
   sessions: {
     intro:
       "People who are signed in at this portal. A session ends after half an hour without use, and after 12 hours.",
@@ -381,8 +381,8 @@ export const words = {
       "class-added": "Record class added",
       "class-changed": "Record class changed",
       "office-recovered": "An officer’s lost passkey replaced without its approval",
-      "device-invited": "Code for a recorder made",
-      "device-class-set": "Recorder’s record class set",
+      "device-invited": "Code for a device made",
+      "device-class-set": "Device’s record class set",
       "audit-started": "Audit begun",
       "audit-ended": "Audit ended",
       "records-imported": "Records imported into a register",

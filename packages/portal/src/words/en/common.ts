@@ -1,5 +1,6 @@
 /** English words that every page shares. */
 import type { Alarm } from "@attestry/core/client";
+import { office } from "./office-name.ts";
 
 export const words = {
   skip: "Skip to main content",
@@ -34,52 +35,51 @@ export const words = {
       POLICY_SIGN_IN: "The sign-in took too long, or was refused. Try again.",
     },
     local:
-      "New staff get a link from an administrator. The operator can open the link that the notary printed when it started. This command prints a new one:",
+      "New staff get a link from an administrator. The operator can open the link that the system printed when it started. This command prints a new one:",
     useLocalhost: "If you signed in already, or have a passkey, continue at",
   },
   signOut: "Sign out",
   signOutFailed: "The sign-out failed. Try again.",
   notarizing: {
     count: (files: number): string =>
-      files === 1 ? "1 file is still being notarized" : `${files} files are still being notarized`,
-    continues: "Notarizing continues while you look at this page. Keep this tab open until it is done.",
+      files === 1 ? "1 file is still being sealed" : `${files} files are still being sealed`,
+    continues: "Sealing continues while you look at this page. Keep this tab open until it is done.",
   },
   problem: {
-    unreachable: "The notary cannot be reached.",
+    unreachable: "The system cannot be reached.",
     mismatch:
-      "What the notary has stored about this differs from its log, so it is neither shown nor acted on. The notary’s operator can mend it: ask the agency.",
-    storage: "The notary cannot save anything right now. Keep this page open and try again later, or tell the agency.",
+      "What is stored about this differs from the audit trail, so it is neither shown nor acted on. The agency’s IT staff can fix it: ask the agency.",
+    storage: "The system cannot save anything right now. Keep this page open and try again later, or tell the agency.",
     closed: "This is closed for now. Try again later, or ask the agency.",
     rate: "Too many requests. Wait a few seconds.",
-    refused: "The notary could not answer this.",
+    refused: "The system could not answer this.",
     dataAsOf: "What you see is as of",
   },
-  mirror: "This is a mirror of the notary. It knows of no registration or revocation after",
+  mirror: "This is a mirror of the agency’s site. It knows of no registration or revocation after",
   backupAlarm: "The backups fail. An administrator must look into it.",
   guardAlarm: "A guard has raised an alarm.",
   repair: {
     heading: "Stored data needs repair.",
-    text: "What differs from the log is neither shown nor acted on. The notary’s operator can mend it.",
+    text: "What differs from the audit trail is neither shown nor acted on. The agency’s IT staff can fix it.",
     affectedCount: (count: number): string => `What it concerns (${count})`,
     kinds: {
-      mismatch: "Differs from the log:",
+      mismatch: "Differs from the audit trail:",
       ledger: "Differs from its ledger, and needs a newer backup:",
       "audit-failed": "An audit found inconsistencies:",
       "audit-stopped": "An audit did not finish:",
     },
     /** @param what the notary's own description, which is in English */
     item: (_item: NonNullable<Alarm["item"]>, what: string): string => what,
-    hint: "On the notary’s machine, run:",
+    hint: "On the server, run:",
     audit: "Then run an audit.",
   },
   footer: {
-    about:
-      "This notary keeps signed digital fingerprints of files in a log that can only grow. The files themselves stay with their owners.",
+    about: `${office} keeps proof of who signed each document that is registered here, and when, so that any later change shows.`,
     help: "Help",
     accessibility: "Accessibility",
     privacy: "Privacy",
     manual: "Manual",
     interface: "API for developers",
-    checkpoint: "Newest checkpoint of the log",
+    checkpoint: "Data for auditors",
   },
 };

@@ -1,9 +1,9 @@
 /** English words of the recorders' section of the page `admin`. */
 export const devices = {
   intro: "Cameras, drones and other devices that sign what they record. Each reports its status every minute.",
-  none: "There are no recorders yet. An administrator enrolls one with a code.",
-  summary: (all: string, troubled: string): string => `Recorders: ${all}. With a problem: ${troubled}.`,
-  name: "Recorder",
+  none: "There are no cameras or other devices yet. An administrator enrolls one with a code.",
+  summary: (all: string, troubled: string): string => `Devices: ${all}. With a problem: ${troubled}.`,
+  name: "Device",
   lastSeen: "Last seen",
   never: "Never",
   backlog: "Not yet registered or uploaded",
@@ -13,7 +13,7 @@ export const devices = {
   unstored: (recordings: string, size: string): string => `Recordings to upload: ${recordings} (${size})`,
   problem: "Problem and solution",
   noProblem: "None",
-  recorderMessages: "Recorder’s message",
+  recorderMessages: "Device’s message",
   states: {
     trouble: "Has a problem",
     recording: "Records",
@@ -36,7 +36,7 @@ export const devices = {
     },
     unregistered: {
       summary: (time: string): string => `Nothing was registered for ${time}.`,
-      hint: "Check that the device can reach this notary.",
+      hint: "Check that the device can reach this server.",
     },
     disk: {
       summary: (): string => "Its disk is almost full.",
@@ -52,14 +52,14 @@ export const devices = {
     },
     other: { summary: (): string => "It reports a problem.", hint: "Check its message:" },
   },
-  add: "Enroll a new recorder",
-  newName: "Name of the recorder",
+  add: "Enroll a new device",
+  newName: "Name of the device",
   newNameHint: "Such as cam-7. Everybody can read it: no personal names.",
   newNameInvalid: "Enter a name of 1 to 64 letters, digits, dots, dashes, underscores and inner spaces.",
   recordClass: "Record class",
   classHint: "It decides how long the recordings are kept.",
-  setClass: "Change a recorder’s class",
-  setClassText: "It counts for what the recorder stores from now on. A custodian can move earlier recordings.",
+  setClass: "Change a device’s class",
+  setClassText: "It counts for what the device stores from now on. A custodian can move earlier recordings.",
   deviceToClassify: "Device",
   setClassNow: "Change the class",
   createCode: "Create a code",
@@ -68,10 +68,10 @@ export const devices = {
     `The command contains the code. It works once, until ${until}, and is not shown again. It creates the device’s key, which never leaves the device.`,
   copied: "Copied.",
   codeDone: "I have it",
-  revoke: "Revoke a lost recorder",
+  revoke: "Revoke a lost device",
   revokeText:
     "It can no longer register or upload. What it registered before it was lost stays verified; what it registered later does not. This cannot be undone, nor the time changed.",
-  which: "Recorder",
+  which: "Device",
   choose: "Choose one",
   lostAt: "Lost since",
   lostAtHint: (zone: string): string =>

@@ -8,7 +8,7 @@ export const words = {
   checking: "Checking the registration",
   missing: {
     title: "There is no such registration",
-    text: "This notary’s log has no registration with that number. Check that the address was copied completely.",
+    text: "This office has no registration with that number. Check that the address was copied completely.",
   },
   failed: "The check could not be started. Reload the page and try again.",
   unreadable: "The file could not be read. It may have been moved or changed meanwhile. Choose it again.",
@@ -21,7 +21,7 @@ export const words = {
     verify: "Verify the proof of a row",
   },
   compareAnother: "Compare another file: drop it here, or",
-  hashing: (name: string): string => `Computing the digital fingerprint of ${name}`,
+  hashing: (name: string): string => `Reading ${name}`,
   agencyLine: (index: number, agency: string): string => `${agency}, registration ${index}`,
   relation: {
     supersedes: "This registration replaces an earlier version.",
@@ -38,9 +38,9 @@ export const words = {
   },
   amend: {
     heading: "Replace or revoke",
-    text: "This cannot be undone. The registration stays in the log, and whoever verifies the file sees your reason.",
+    text: "This cannot be undone. The registration stays on record, and whoever verifies the file sees your reason.",
     otherIssuer: (issuer: string): string =>
-      `Only its signer, ${issuer}, can replace or revoke this registration. Use a browser whose key is enrolled under that name (see the Notarize page), or the command attestry revoke with the signer’s key.`,
+      `Only its signer, ${issuer}, can replace or revoke this registration. Use a browser whose key is enrolled under that name (see the “Seal a file” page), or the command attestry revoke with the signer’s key.`,
     kind: "What do you want to do?",
     replace: {
       choice: "Replace it with a new version",
@@ -116,8 +116,8 @@ export const words = {
   witnesses: {
     heading: "Cosignatures",
     description: "Witnesses that saw the same log as everybody else.",
-    validSignature: "Valid, under the key that the notary names for this witness",
-    unknown: "By a witness whose key this notary does not name",
+    validSignature: "Valid, under the key that this site names for this witness",
+    unknown: "By a witness whose key this site does not name",
   },
   anchors: {
     heading: "Anchors and time stamps",
@@ -142,7 +142,7 @@ export const words = {
     heading: "Later statements",
     description: "What the issuer has stated about this registration since.",
     none: "The log has none that replaces or revokes this registration.",
-    unknown: "The notary could not be asked.",
+    unknown: "The system could not be asked.",
     kinds: { supersedes: "Replaced by registration", revokes: "Revoked by registration" },
     reason: "Reason",
   },

@@ -8,7 +8,7 @@ export const words = {
   exportTitle: (count: number): string => `Export ${count === 1 ? "1 exhibit" : `${count} exhibits`} for a court`,
   discloseTitle: (count: number): string => `Disclose ${count === 1 ? "1 exhibit" : `${count} exhibits`}`,
   contents:
-    "The package has the exhibits with their sidecars, titles, officers and proofs, their custody records, an index, a draft declaration, and a page that verifies it all. Notes stay here.",
+    "The package has the exhibits with their companion files, titles, officers and proofs, their custody records, an index, a draft declaration, and a page that verifies it all. Notes stay here.",
   unredacted: "These have a redacted copy, but you have chosen the unredacted original:",
   case: "Case",
   caseHint: "What was done for other cases is withheld.",
@@ -18,7 +18,7 @@ export const words = {
   notOneCase: "Choose exhibits of one case.",
   preview: {
     heading: "What the custody records reveal",
-    hint: "The recipient reads each ticked line. Of the others, they learn only when they happened.",
+    hint: "The recipient reads each checked line. Of the others, they learn only when they happened.",
     counts: (shown: number, withheld: number): string => `Actions shown: ${shown}. Withheld: ${withheld}.`,
     recipients: (names: string): string => `It names these earlier recipients: ${names}.`,
     undecided: "May be of another case.",
@@ -29,7 +29,7 @@ export const words = {
   recipient: "Recipient’s name",
   address: "Recipient’s mail address",
   addressHint: "It gets the link, and a code at each opening. Leave it empty to hand the link over yourself.",
-  noMail: "This notary sends no mail, so you hand the link over yourself.",
+  noMail: "This system sends no mail, so you hand the link over yourself.",
   days: "Days until the link expires",
   invalid: {
     case: "Choose the case.",
@@ -51,7 +51,7 @@ export const words = {
       "Your first try may have arrived, and nothing was sent now. Close this and check the disclosures, or send again.",
     POLICY_ERASED: "One of these exhibits was erased. Leave it out.",
     POLICY_PASSKEY_ADDRESS:
-      "Passkeys do not work at this notary’s address. Give a mail address, or ask an administrator.",
+      "Passkeys do not work at this site’s address. Give a mail address, or ask an administrator.",
     MALFORMED_REQUEST: "A package has at most 500 exhibits, and a name at most 150 characters.",
     PUSHBACK: "Other packages are being made. Try again in a minute.",
     UNAVAILABLE_LOG: "A package made now would not verify, as when witnesses do not answer. Try again later.",

@@ -82,7 +82,7 @@ export const words: HelpWords = {
         },
         staff: {
           heading: "For staff and developers",
-          text: "The manual explains how to notarize files, keep registers and run this notary.",
+          text: "The manual explains how to seal files, keep registers and run this system.",
           link: "Open the manual",
         },
       },
@@ -125,11 +125,11 @@ export const words: HelpWords = {
       sections: {
         files: {
           heading: "Your files",
-          text: "A file that you check is read in your browser, and is never sent. The notary learns only which digital fingerprint or registration you ask about; the file cannot be rebuilt from that. A file is sent only when staff store it in the vault, where it is encrypted.",
+          text: "A file that you check is read in your browser, and is never sent. This site learns only which digital fingerprint or registration you ask about; the file cannot be rebuilt from that. A file is sent only when staff store it in the vault, where it is encrypted.",
         },
         public: {
           heading: "What is public",
-          text: "Anybody can read the log. For each registered file it has the digital fingerprint, the signer, the time, and what the signer added, such as a record number or the reason for a revocation. Nothing can be removed from it.",
+          text: "Anybody can read the list of registrations. For each registered file it has the digital fingerprint, the signer, the time, and what the signer added, such as a record number or the reason for a revocation. Nothing can be removed from it.",
         },
         registers: {
           heading: "Registers",
@@ -138,17 +138,17 @@ export const words: HelpWords = {
         },
         visits: {
           heading: "Your visit",
-          text: "This site has no advertising and no analytics, and loads nothing from other sites. The notary sees your IP address, and its operator’s logs may keep it, with the time and the kind of request. Sign-ins and refused requests are always logged.",
+          text: "This site has no advertising and no analytics, and loads nothing from other sites. It sees your IP address, and its operator may keep that, with the time and the kind of request. Sign-ins and refused requests are always recorded.",
         },
         device: {
           heading: "What your browser keeps",
           points: [
-            "Your language and currency, the notary’s public keys, and a trust file if you install one.",
+            "Your language and currency, this site’s public keys, and a trust file if you install one.",
             "A copy of these pages, so that they work offline.",
             "That your passkey has asked for alerts by email, but not the address.",
             "Which passkeys you used here. Their secret part stays on your device.",
             "Other people’s cards, if you chose to keep them.",
-            "For staff: cookies for signing in, a signing key, and the list of files being notarized.",
+            "For staff: cookies for signing in, a signing key, and the list of files being sealed.",
           ],
           text: "To remove all this, clear this site’s data in your browser. Staff then need to have a new key enrolled.",
         },

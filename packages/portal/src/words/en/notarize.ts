@@ -1,16 +1,16 @@
 /** English words of the page `notarize`. */
 import { words as share } from "./share.ts";
 export const words = {
-  title: "Notarize files",
+  title: "Seal a file",
   intro:
-    "Sign the fingerprints of files and register them in the log. The files stay on this device, unless you also store them in the vault.",
+    "Sign files and register them, so that anybody can check them later. The files stay on this device, unless you also store them in the vault.",
   loading: "One moment…",
-  signIn: "Notarizing is for the agency’s staff. Checking a file needs no account.",
+  signIn: "Sealing is for the agency’s staff. Checking a file needs no account.",
   storageUnavailable:
     "This browser does not let this page store data, so it cannot keep your key. Leave private browsing, or use another browser.",
   enrolment: {
     heading: "Have your key enrolled",
-    text: "This browser has created a signing key for you. It cannot be copied out of this browser. The notary accepts your signatures once an administrator has enrolled it.",
+    text: "This browser has created a signing key for you. It cannot be copied out of this browser. Your signatures count once an administrator has enrolled it.",
     sendToAdministrator: (code: string): string =>
       `Let an administrator scan this, or send them the address. Their page must show ${code}.`,
     share: share as typeof share,
@@ -26,7 +26,7 @@ export const words = {
     waiting: "Not enrolled yet.",
     errors: {
       POLICY_AUTHORITY:
-        "Only the notary signs as the agency, and this looks like its name. Enter the name of a person or an office.",
+        "Only the system itself signs as the agency, and this looks like its name. Enter the name of a person or an office.",
       POLICY_UNAUTHORISED: "You are no longer signed in. Reload this page to sign in again.",
       CONFLICT_EXISTS: "This key was enrolled in the meantime. Reload this page.",
     },
@@ -38,13 +38,13 @@ export const words = {
     issuer: "You sign as",
     record: "Record number",
     recordChoices: { none: "None", one: "The same for all:", name: "Each file’s own name, without its extension" },
-    recordHint: "Everybody can read it in the log: no names or other personal data.",
+    recordHint: "Everybody can read it: no names or other personal data.",
     drop: "Drop files or folders here, as many as you like, or",
     choose: "choose from this device",
-    hint: "Any kind and size. Only their fingerprints are sent.",
+    hint: "Any kind and size. The files themselves are not sent.",
     vault: {
       alsoStore: "Also store the files in the vault",
-      hint: "Then they are sent to the notary, which encrypts them and records every use.",
+      hint: "Then they are sent to the vault, which encrypts them and records every use.",
       recordClass: "Record class",
       dropHint: "Any kind and size. The files are sent to the vault.",
       sending: "Being stored in the vault",
@@ -60,8 +60,8 @@ export const words = {
       },
     },
     blockers: {
-      away: "The notary cannot be reached. Signed files are kept here and sent as soon as it answers.",
-      keys: "The keys of this notary are not the ones that this browser knows. Somebody may be impersonating it. Signed files are kept here. If the notary’s operator confirms the new keys, remove the saved ones on the Verify page, or install a trust file that names them there, and open this page again.",
+      away: "The system cannot be reached. Signed files are kept here and sent as soon as it answers.",
+      keys: "The keys of this site are not the ones that this browser knows. Somebody may be impersonating it. Signed files are kept here. If your IT staff confirm the new keys, remove the saved ones on the Verify page, or install a trust file that names them there, and open this page again.",
     },
     noNumber: {
       text: "Nothing is registered yet: the record number is missing. Enter it, or choose None.",
@@ -84,7 +84,7 @@ export const words = {
     junkSkipped: (names: readonly string[]): string =>
       `Temporary files of the system or an office program were skipped: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     proofsSkipped: (count: number): string =>
-      `${count === 1 ? "One proof file was" : `${count} proof files were`} skipped: proofs are not notarized.`,
+      `${count === 1 ? "One proof file was" : `${count} proof files were`} skipped: proofs are not sealed.`,
     alreadyListed: (names: readonly string[]): string =>
       `${names.length === 1 ? "One file was" : `${names.length} files were`} already in the list, with the same content: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     progress: (done: number, all: number): string => `${done} of ${all} registered`,
@@ -99,17 +99,17 @@ export const words = {
     },
     downloadProofs: "Download all proofs (ZIP)",
     clear: "Clear the list",
-    clearNote: "Unfinished files stay in the list. The registrations stay in the log, and the notary has their proofs.",
+    clearNote: "Unfinished files stay in the list. The registrations remain, and so do their proofs.",
     states: {
       waiting: "Waiting",
-      reading: "Computing the fingerprint",
+      reading: "Reading the file",
       dropped: "Not registered yet: drop the file again.",
       unreadable: "The file could not be read. Drop it again.",
       unsigned: "It could not be signed. Is the record number too long, or this device full?",
       signed: "Signed, being registered",
       registered: "Registered",
-      alreadyInLog: "Was already in the log",
-      invalidReceipt: "Registered, but the receipt is not valid. Tell the notary’s operator.",
+      alreadyInLog: "Was already registered",
+      invalidReceipt: "Registered, but the receipt is not valid. Tell your IT staff.",
     },
     refusals: {
       WITHDRAWN: "Its earlier registration was revoked or replaced. Nothing new was registered.",

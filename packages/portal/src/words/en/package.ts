@@ -23,7 +23,7 @@ export const words = {
     },
     unproven: {
       title: "Not verified. Do not rely on it.",
-      sentence: "The list of its files was changed, or was not signed by the notary that the trust file names.",
+      sentence: "The list of its files was changed, or was not signed by the agency that the trust file names.",
     },
     none: {
       title: "This is not the folder of one package",
@@ -37,12 +37,12 @@ export const words = {
     superseded: "Unchanged, but a later registration has replaced it.",
     revocation: "Unchanged, but its registration is the revocation of another.",
     issuer_revoked: "Unchanged, but the agency does not accept its signer for that time.",
-    unknown: "Unchanged, but the notary could not tell whether its registration is in force.",
+    unknown: "Unchanged, but the agency’s system could not tell whether its registration is in force.",
   },
   basisHeading: "What this rests on",
   limitations:
     "This check cannot show what was revoked after the package was made, that a recording is truthful, or that the agency has disclosed all that it has.",
-  trustHash: "SHA-256 of the trust file, to compare with the one that the agency has published:",
+  trustHash: "Digital fingerprint of the trust file, to compare with the one that the agency has published:",
   offline: {
     title: "Verify this package",
     otherLanguage: "Español",

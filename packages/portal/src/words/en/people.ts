@@ -8,7 +8,7 @@ export const words = {
   noPasskeys:
     "Nobody can be invited yet: passkeys need a public address with a host name and HTTPS, not a bare IP address or plain HTTP. Ask the operator to set one.",
   passkeysHelpLink: "How to do that",
-  localhostOnly: "This notary has no public address, so links open only on its own machine.",
+  localhostOnly: "This site has no public address, so links open only on its own machine.",
   oneAdministrator: "Only one administrator has a passkey. Invite a second, who can help if that passkey is lost.",
   none: "Nobody has been invited yet.",
   unnamed: "First administrator",
@@ -60,7 +60,7 @@ export const words = {
     text: "Their sessions, roles, notarizing keys and unused invitations end at once, and their removal from each office is proposed.",
     keys: "These keys are withdrawn; what they signed before stays valid:",
     issuers:
-      "A key that neither bears their name nor was asked for on their Notarize page stays in force. If they have one, withdraw it under Issuers.",
+      "A key that neither bears their name nor was asked for on their “Seal a file” page stays in force. If they have one, withdraw it under Issuers.",
   },
   givenOut: {
     choose: "This person gave these out. Check those that should end:",
@@ -71,7 +71,7 @@ export const words = {
       certificate: "Certificate",
       "disclosure-link": "Link to disclosed evidence",
       invitation: "Invitation for",
-      "enrollment-code": "Code for the recorder",
+      "enrollment-code": "Code for the device",
     },
   },
   requiredApprover: (register: string): string =>
@@ -88,7 +88,7 @@ export const words = {
     add: (office: string): string => `Add a person: ${office}`,
     choose: "Choose…",
     formerKeyOf: (name: string): string => `${name} (ended passkey)`,
-    key: (start: string): string => `A key without a name (${start}…)`,
+    key: (start: string): string => `Somebody who is not on the staff list (key ${start}…)`,
     edit: "Change who is in office",
     publicNotice: "The names of office holders are public, and appear on certificates.",
     appoint: "Appoint",
@@ -105,6 +105,6 @@ export const words = {
     MALFORMED_REQUEST: "Enter a name of up to 64 characters, without colons or brackets.",
     CONFLICT_EXISTS: "Somebody has this name already, or somebody else made a change just now. Reload this page.",
     POLICY_LOCK_OUT: "This is the last administrator. First make somebody else an administrator who has a passkey.",
-    POLICY_PASSKEY_ADDRESS: "Passkeys do not work at this notary’s address.",
+    POLICY_PASSKEY_ADDRESS: "Passkeys do not work at this site’s address.",
   },
 };

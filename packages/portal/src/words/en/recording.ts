@@ -72,13 +72,13 @@ export const recording = {
   reasons: {
     silence: "No data: the camera or sensor was off or disconnected.",
     interrupted:
-      "The recorder did not run: its power was cut, or its program ended. It may have run for the first seconds: what it had not signed by then comes after this gap.",
-    "disk-full": "The recorder’s disk was full.",
+      "The device did not record: its power was cut, or its program ended. It may have run for the first seconds: what it had not signed by then comes after this gap.",
+    "disk-full": "The device’s disk was full.",
   },
   sameName: {
     earlier: "Earlier, the device signed other content under this file name:",
     later: "Later, the device signed other content under this file name:",
-    unknown: "It is not known whether the device used this file name again: the notary could not say.",
+    unknown: "It is not known whether the device used this file name again: the agency’s system could not say.",
   },
   map: {
     gapsNote: "No line is drawn where positions are missing.",

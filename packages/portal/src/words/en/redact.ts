@@ -48,7 +48,7 @@ export const redact = {
     empty: "Nothing is covered, muted or cut yet.",
   },
   publicNotice:
-    "Your name, the boxes, the times and the reasons are signed, and are public in the log. Put no personal data into a reason. The copy has only the picture and sound that play here: no position, captions or thumbnail.",
+    "Your name, the boxes, the times and the reasons are signed, and are public for good. Put no personal data into a reason. The copy has only the picture and sound that play here: no position, captions or thumbnail.",
   createCopy: "Make the redacted copy",
   discard: "Discard the boxes and ranges",
   waiting: "Waiting for other redactions…",
@@ -59,7 +59,7 @@ export const redact = {
   reviewNote: "Check all of it before you hand it out. If something still shows, correct it above and make a new copy.",
   open: "Open the copy’s page",
   problems: {
-    no_ffmpeg: `The notary needs the program ffmpeg for this. Ask the person who runs it to install that. ${unchanged}`,
+    no_ffmpeg: `The server needs the program ffmpeg for this. Ask the person who runs it to install that. ${unchanged}`,
     format:
       "This file cannot be redacted. Only MP4, MOV, MPEG-TS, WAV, MP3, JPEG and PNG can, unless their picture is cropped or tilted by the player.",
     damaged: `The original cannot be decoded and encoded again: it is damaged, or its codec is unusual. ${unchanged}`,
@@ -71,8 +71,8 @@ export const redact = {
     too_slow: `Making the copy took too long. Release the recording in parts. ${unchanged}`,
     redacted: "This is a redacted copy already. Redact its original.",
     PUSHBACK: `Too many redactions are waiting. Try again later. ${unchanged}`,
-    UNAVAILABLE_STORAGE: `The notary’s disk is full or cannot be written. Tell the person who runs it. ${unchanged}`,
+    UNAVAILABLE_STORAGE: `The server’s disk is full or cannot be written. Tell the person who runs it. ${unchanged}`,
     UNAVAILABLE:
-      "The notary stopped answering. Your boxes and ranges are kept. Unless the copy is listed with its original, make it again.",
+      "The system stopped answering. Your boxes and ranges are kept. Unless the copy is listed with its original, make it again.",
   },
 };

@@ -23,7 +23,7 @@ export const words = {
     approvalDeadline: "Approvals can be given until",
     noticePeriodEnds: "If nobody does, it is registered after",
     registered: "Registered",
-    registeredText: "The change is in the register and in the public log. Nobody can remove it from there.",
+    registeredText: "The change is in the register and in its public audit trail. Nobody can remove it from there.",
     refused: "Refused",
     refusedText: "Nothing was changed.",
   },
@@ -155,7 +155,7 @@ export const words = {
     },
     decision: {
       heading: "Refuse as the registrar",
-      text: "The application ends without any change. Your refusal is recorded in the public log.",
+      text: "The application ends without any change. Your refusal is recorded in the public audit trail.",
       submit: "Refuse",
     },
   },
@@ -318,14 +318,14 @@ export const words = {
     nextStepNote: "Next, you review it and approve it with your passkey.",
     errors: {
       NOT_FOUND: "A record that is named here does not exist. Check its number.",
-      PUSHBACK: "The notary is busy. Try again in a minute.",
-      VERIFY_DIGEST: "The notary returned something other than what you applied for. Nothing was signed.",
+      PUSHBACK: "The system is busy. Try again in a minute.",
+      VERIFY_DIGEST: "The system returned something other than what you applied for. Nothing was signed.",
     },
   },
   myRecords: {
     title: "My titles",
     intro: "The records in which you have a right. Your passkey shows who you are.",
-    partial: "The notary is still searching. More records may appear here in a minute.",
+    partial: "The search is still running. More records may appear here in a minute.",
     hide: "Hide my titles",
     withoutLand: { title: "My records", hide: "Hide my records" },
     none: "Your passkey has no right in any record; what you have sold is not listed. If you own land, hold a mortgage, or need a certificate, go to the register’s office once with an identity document, and it adds your passkey.",
@@ -357,6 +357,6 @@ export const words = {
       "Only a required approver can refuse, only somebody with a right in the record can object, and only the applicant can withdraw.",
     USAGE: "Nothing was signed. Your device did not ask you, or you declined.",
     CONFLICT_EXISTS: "This was decided in the meantime. Reload the page.",
-    VERIFY_SIGNATURE: "The notary did not accept the signature. Reload the page, and check what it shows.",
+    VERIFY_SIGNATURE: "The system did not accept the signature. Reload the page, and check what it shows.",
   },
 };

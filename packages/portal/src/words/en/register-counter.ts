@@ -30,10 +30,10 @@ export const words = {
   refersOutside: "The number is right. It is in an older book.",
   shieldPerson: "Shield a protected person",
   shieldHint:
-    "Only staff will see or find a ticked name here. Black it out on the pages too, with the address and the signature.",
+    "Only staff will see or find a checked name here. Black it out on the pages too, with the address and the signature.",
   namesToWithhold: "Withhold from the public",
   withhold: (name: string): string => `Withhold “${name}”`,
-  staleSelection: "A ticked name has changed. Tick the new spelling, and untick the old one.",
+  staleSelection: "A checked name has changed. Check the new spelling, and uncheck the old one.",
   willWithhold: "The public gets no image until a clerk releases it.",
   awaitsRelease:
     "The image is withheld. To release it, open “Shield a person, or black out parts” on the document’s page.",
@@ -110,14 +110,14 @@ export const words = {
     kind: "Choose the kind of document.",
     name: "Each line needs a name or a number, without “|”.",
     reason: "Give a reason.",
-    not_indexed: "A number that it refers to is not in the index. Check it, or tick that it is in an older book.",
+    not_indexed: "A number that it refers to is not in the index. Correct it, or confirm that it is in an older book.",
     rejected: "It cannot refer to a rejected document, or to itself.",
     protected_name:
-      "Nothing is saved yet: this is like a name that another document protects. If it is the same person, shield it. If not, tick below that it may be public.",
+      "Nothing is saved yet: this is like a name that another document protects. If it is the same person, shield it. If not, confirm below that it may be public.",
     other_details:
       "This was saved before, with other details. Your changes were not saved. Open it in the index, and correct or shield it there.",
     uncovered: "Black out what is protected first.",
-    unchanged: "Tick a wrong line, or enter a new one.",
+    unchanged: "Select a wrong line, or enter a new one.",
   },
   errors: {
     CONFLICT_EXISTS: "Somebody has changed this meanwhile. Reload the page.",

@@ -32,7 +32,7 @@ export const words = {
     heading: "Change a register’s words",
     intro:
       "Words, order and fees change at once. Which fields there are, and who sees them, is up to the register’s rules.",
-    permanenceNote: "The change is recorded in the log. Pending applications go on.",
+    permanenceNote: "The change is recorded in the audit trail. Pending applications go on.",
     submit: "Save the changes",
     done: "The changes are saved",
     next: "Forms and new certificates have them from now on.",
@@ -107,7 +107,7 @@ export const words = {
     documents: "Above a document that is required",
     "optional-documents": "Above a document that is optional",
   },
-  stampHint: "The notary puts the facts in place of the words in braces.",
+  stampHint: "The facts take the place of the words in braces.",
   line: (number: number): string => `Line ${number}`,
   fee: (number: number): string => `Fee ${number}`,
   amount: (number: number, currency: string): string => `Amount of fee ${number}, in ${currency}`,

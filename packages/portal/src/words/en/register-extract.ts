@@ -1,4 +1,6 @@
 /** English words of the page that an extract's QR code opens. */
+
+import { office } from "./office-name.ts";
 import { terms } from "./register-terms.ts";
 import { verdicts } from "./verdicts.ts";
 
@@ -11,7 +13,7 @@ export const words = {
   version: (version: number): string => `version ${version}`,
   asOf: "Status as of",
   currentAsOf: "Current as of",
-  proved: "The notary’s log proves that, and this device has checked the proof.",
+  proved: "The agency’s audit trail proves that, and this device has checked the proof.",
   current: {
     heading: "This extract is still current",
     text: "Nothing has been registered since that changes what it says.",
@@ -44,7 +46,7 @@ export const words = {
     },
     unknown: {
       heading: "This paper could not be checked",
-      text: "This device could not confirm the facts in the QR code with the notary. Try again later, or ask the agency before you rely on the paper.",
+      text: "This device could not confirm the facts in the QR code with the agency’s system. Try again later, or ask the agency before you rely on the paper.",
     },
   },
   facts: {
@@ -74,11 +76,11 @@ export const words = {
     hint: "It stays on your device.",
     hashing: "Reading the file…",
     unreadable: "The file could not be read.",
-    genuine: "Genuine. The notary issued this exact file on",
+    genuine: `Genuine. ${office} issued this exact file on`,
     otherExtract: (number: string, version: number): string =>
-      `This is another extract: of record ${number}, version ${version}. The notary issued it on`,
-    unknown: "This notary has issued no such file. Ask for the file as it was issued.",
-    unreachable: "The notary cannot be reached.",
+      `This is another extract: of record ${number}, version ${version}. It was issued on`,
+    unknown: `${office} has issued no such file. Ask for the file as it was issued.`,
+    unreachable: "The system cannot be reached.",
     record: "Current record",
     verify: "Check it with its proof file",
   },

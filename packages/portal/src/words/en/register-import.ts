@@ -76,7 +76,7 @@ export const words = {
   header: ({ rows, skipped }: Readonly<Record<"rows" | "skipped", readonly number[]>>): string =>
     (rows.length === 0 ? "No header: the columns are named by their letters." : `Header: ${listed(rows)}.`) +
     (skipped.length === 0 ? "" : ` Skipped${rows.length === 0 ? "" : " above it"}: ${listed(skipped)}.`),
-  mayBeData: "The header looks like data. If it is, tick the box below.",
+  mayBeData: "The header looks like data. If it is, check the box below.",
   noHeader: "The table has no header",
   noColumn: "None",
   addColumn: "Add a column",

@@ -103,7 +103,7 @@ export const terms = {
   },
   elsewhere: {
     continueAt: "Passkeys work on one address only, to protect you from phishing. Continue at",
-    noOrigin: "Passkeys do not work here yet: the operator of this notary has not set its public address.",
+    noOrigin: "Passkeys do not work here yet: the operator of this site has not set its public address.",
     noPasskeys: "This browser does not support passkeys. Use a newer one, or your phone.",
   },
   /** Formats an amount that is given in the smallest unit of the currency. */
@@ -181,7 +181,7 @@ export const terms = {
     moreRequested: "The office has asked the parties for more.",
     answered: "The request for more is answered.",
     officesTurn: "It is the office’s turn.",
-    ledger: "Everybody has approved, and nobody has to act. The notary is sending it to the register’s ledger.",
+    ledger: "Everybody has approved, and nobody has to act. It is being sent to the register’s ledger.",
   },
   mail: {
     heading: "Alerts by email",
@@ -239,15 +239,15 @@ export const terms = {
       UNAVAILABLE_KEYS: "The office has not set this up yet. Tell the office.",
       POLICY_FORBIDDEN: "This document is not issued to your passkey. Ask the office.",
       USAGE: "Your device did not use a passkey, or you declined.",
-      UNAVAILABLE_FONT: "Nothing was issued: the notary has no font for a name. Tell the office.",
-      PUSHBACK: "The notary is busy. Try again in a minute.",
+      UNAVAILABLE_FONT: "Nothing was issued: the system has no font for a name. Tell the office.",
+      PUSHBACK: "The system is busy. Try again in a minute.",
     },
   },
   /** Records for whose next step nobody has applied yet. */
   declared: {
     heading: "Waiting for the office to go on",
     text: "Nobody has applied for the next step of these records yet.",
-    incomplete: "The notary is still reading this register, so records may be missing here.",
+    incomplete: "The system is still reading this register, so records may be missing here.",
   },
   /** Warnings about an application, for those whom they concern. */
   warnings: {

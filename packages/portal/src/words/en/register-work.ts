@@ -1,13 +1,13 @@
-/** English words of the registrars' work list. */
+/** English words of the registrars' work queue. */
 import { terms } from "./register-terms.ts";
 
 export const words = {
-  title: "Work list",
+  title: "Work queue",
   intro: "Pending applications, with what to check before approval.",
   loading: "Loading…",
-  signIn: "The work list is for registrars. Looking up a record and approving an application need no account.",
+  signIn: "The work queue is for registrars. Looking up a record and approving an application need no account.",
   forbidden: {
-    heading: "Your account has no access to the work list",
+    heading: "Your account has no access to the work queue",
     text: "It requires the role registrar or auditor. Ask whoever manages access in your agency.",
   },
   terms: terms as typeof terms,
@@ -16,7 +16,7 @@ export const words = {
   awaitingYourApproval: "Awaiting your approval",
   noPasskey: "To approve, you need a passkey, and an administrator must appoint you.",
   createPasskey: "Create your passkey",
-  noOffice: "Your passkey holds no office in this register yet. An administrator picks you by name, under People.",
+  noOffice: "You have no approval role in this register yet. An administrator picks you by name, under People.",
   yourPasskey: "Your passkey",
   nothing:
     "No applications are pending. Those that people send from a record’s page appear here; you can also start one below.",

@@ -32,13 +32,13 @@ export const words = {
     pending: "Pending applications",
     noSuchRegister: "This office keeps no such register.",
     noOfficials: "It takes no applications yet",
-    noRegisters: "This notary keeps no registers.",
+    noRegisters: "This office keeps no registers.",
     all: "All registers",
     records: (count: string): string => (count === "1" ? "1 record" : `${count} records`),
     uncounted: "Some or all of its records are not public",
     empty: "No records yet",
     parcels: (numbers: string): string => `Parcel ${numbers}`,
-    workList: "Work list",
+    workList: "Work queue",
     passkey: "Buying, selling or lending?",
     passkeyText:
       "You approve with a passkey on your phone: no account, no password. Create one, and see what awaits your approval.",
@@ -75,13 +75,13 @@ export const words = {
     togetherWith: "Together with",
     application: (number: number): string => `Application ${number}`,
     lodged: "received",
-    entry: (index: number): string => `Registration ${index} in the public log`,
+    entry: (index: number): string => `Proof of registration ${index}`,
     documents: (count: number): string => (count === 1 ? "1 supporting document" : `${count} supporting documents`),
     fingerprintText: "Anybody who has the document can compare its digital fingerprint:",
     inDoubt: "This may be out of date: the register’s ledger does not confirm it as the newest version.",
     decidedByLabel: "Who decides",
     decidedBy: (ledger?: RecordOnLedger): string => {
-      if (ledger === undefined) return "the rules engine of this notary alone. No ledger takes part.";
+      if (ledger === undefined) return "this office’s system alone, by the register’s rules.";
       const { chainId, contract, state, block } = ledger;
       const onLedger = {
         "in force": `The contract has this version of the record${block === undefined ? "" : `, since block ${block}`}.`,
@@ -90,7 +90,7 @@ export const words = {
         different: "The contract’s copy of this record differs. Ask the register before you rely on it.",
         unreachable: "The ledger cannot be reached now.",
       }[state];
-      return `the rules engine of this notary, and the register’s contract on a ledger (chain ${chainId}, ${contract}). ${onLedger}`;
+      return `this office’s system, and the register’s contract on a ledger (chain ${chainId}, ${contract}). ${onLedger}`;
     },
     apply: "Apply for a change",
     invite: (name: string): string => `Add the passkey of ${name}`,
@@ -106,17 +106,17 @@ export const words = {
   },
   extract: {
     heading: "Certified extract",
-    text: "A PDF of the current record, and a proof file that lets anybody check it offline.",
+    text: "A PDF of the current record. It carries its own proof, so anybody can check it.",
     issue: "Issue an extract",
     busy: "Issuing…",
-    done: "Issued. Hand over both files:",
+    done: "Issued. The PDF is all that you need to hand over.",
     pdf: "Extract (PDF)",
     proof: "Proof file",
   },
   errors: {
     NOT_FOUND: "There is no record with this number, or it is not public.",
     UNAVAILABLE_FONT:
-      "No extract was issued: the notary has no font for a name on it. Ask your administrator to run “attestry install fonts”.",
-    PUSHBACK: "The notary is busy. Try again in a minute.",
+      "No extract was issued: the system has no font for a name on it. Ask your administrator to run “attestry install fonts”.",
+    PUSHBACK: "The system is busy. Try again in a minute.",
   },
 };

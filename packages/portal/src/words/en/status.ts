@@ -2,7 +2,7 @@
 export const words = {
   title: "Status of the log",
   intro: "The size of this log, who vouches for it, and its figures over time. Anyone may see this.",
-  loading: "Asking the notary…",
+  loading: "Loading…",
   live: {
     on: "This page is updated every few seconds.",
     off: "Updates are paused.",
@@ -15,7 +15,7 @@ export const words = {
     countOfTotal: (count: number, all: number): string => `${count} of ${all}`,
     noWitness: "None set up",
     anchored: "Registrations anchored",
-    onlyOwnChain: "Only by the notary",
+    onlyOwnChain: "Only by this system",
     waiting: "Registrations waiting",
   },
   firstStep: {
@@ -34,7 +34,7 @@ export const words = {
     valid: "Holds",
     invalid: "Not valid",
     failNote: "Do not rely on this log until its operator explains this.",
-    schemes: "Ed25519 and ML-DSA-44, under the keys that the notary shows",
+    schemes: "Ed25519 and ML-DSA-44, under the keys that this site shows",
     cosignatures: "Cosignatures",
     cosignature: "Cosigned",
     notCosigned: "Has not cosigned this checkpoint yet",
@@ -47,9 +47,9 @@ export const words = {
     intro:
       "The log's checkpoints are sent to the places below. Each confirms the log's age only as far as you trust whoever runs it.",
     onlyOwnChain:
-      "This log is anchored only on a chain that the notary runs itself. No independent ledger or authority confirms its age.",
-    ownChain: "The notary’s own chain",
-    ownChainNote: "It is not independent of the notary.",
+      "This log is anchored only on a chain that this system runs itself. No independent ledger or authority confirms its age.",
+    ownChain: "This system’s own chain",
+    ownChainNote: "It is not independent of this system.",
     none: "This log is not anchored.",
     add: "How to anchor it",
     covered: (size: number): string =>

@@ -5,8 +5,8 @@ import { verdicts } from "./verdicts.ts";
 export const words = {
   recording: recording as typeof recording,
   verdicts: verdicts as typeof verdicts,
-  title: "Custody and vault",
-  intro: "The agency’s recordings and records, encrypted, with every use of them in the log.",
+  title: "Evidence",
+  intro: "The agency’s recordings and records, encrypted, with every use of them in the audit trail.",
   loading: "One moment…",
   signIn: "The vault is for the agency’s staff. Checking a file needs no account.",
   forbidden: {
@@ -31,9 +31,9 @@ export const words = {
     caseHint: "A case that it was filed under",
     subject: "Record number",
     subjectHint: "Leading zeros may be left out: 2026-4711 finds 2026-004711",
-    hash: "SHA-256 hash of the file",
+    hash: "Digital fingerprint of the file (SHA-256)",
     hashHint: "64 digits from 0 to 9 and a to f. Or choose the file: it stays on your device.",
-    hashInvalid: "A SHA-256 hash has 64 digits from 0 to 9 and a to f.",
+    hashInvalid: "A digital fingerprint has 64 digits from 0 to 9 and a to f.",
     chooseFile: "Have the file? Drop it here, or",
     choose: "choose it",
     hashing: "Reading the file…",
@@ -43,7 +43,7 @@ export const words = {
     search: "Find",
     clear: "Clear",
     auditorIntro:
-      "Your account may see who did what to a record, but not the record. Enter its hash, or choose the file.",
+      "Your account may see who did what to a record, but not the record. Choose the file, or enter its digital fingerprint.",
   },
   results: {
     heading: "In the vault",
@@ -52,7 +52,7 @@ export const words = {
     none: "The vault has no matching records.",
     firstStep: {
       heading: "The vault is empty",
-      text: "The vault keeps the files themselves, encrypted, and logs who sees them. To store one, choose “Also store the files in the vault” when you notarize it.",
+      text: "The vault keeps the files themselves, encrypted, and records who sees them. To store one, choose “Also store the files in the vault” when you seal it.",
       action: "Store the first file",
     },
     noMore: "There are no more.",
@@ -77,7 +77,7 @@ export const words = {
     officer: "Officer",
     notes: "Notes",
     change: "Change the description",
-    text: "It helps staff to find this. It is encrypted, and never in the log.",
+    text: "It helps staff to find this. It is encrypted, and never public.",
     tooLong: (most: number): string => `Shorten this to ${most} characters.`,
     save: "Save the description",
   },
@@ -112,7 +112,7 @@ export const words = {
     erasedAt: "The content can no longer be read: its key was destroyed on",
     erasedBy: (order: string): string => `By the order “${order}”.`,
     proofRemains:
-      "Its signed fingerprint and every action on it stay in the log. Whoever has a copy can still prove that it is this record.",
+      "Its signed fingerprint and every action on it stay in the audit trail. Whoever has a copy can still prove that it is this record.",
     statementLink: (index: number): string => `Signed fingerprint, registration ${index}`,
     erasure: (index: number): string => `Its erasure, registration ${index}`,
   },
@@ -129,7 +129,7 @@ export const words = {
     stored: "Stored",
     statement: "Signed fingerprint",
     entry: (index: number): string => `Registration ${index}`,
-    id: "Object",
+    id: "Storage ID",
     duplicates: "The same content is stored more than once:",
     parts: "These belong to it. Its holds, class, cases and erasure cover them too:",
     partOf: "It belongs to this recording:",
@@ -139,7 +139,7 @@ export const words = {
   cases: {
     heading: "Cases",
     number: "Case number",
-    hint: "Only staff who may read the vault see it. It is encrypted, and never in the log.",
+    hint: "Only staff who may read the vault see it. It is encrypted, and never public.",
     numberInvalid: "Enter the case number, with at least one letter or digit.",
     add: "File under this case",
     intro: "A case gathers recordings and documents. While it is open, none of them can be erased.",
@@ -194,7 +194,7 @@ export const words = {
     progressDetail: (done: string, all: string): string => `${done} of ${all}`,
     checking: "Checking the copy against its fingerprint",
     cancel: "Cancel",
-    cancelled: "Canceled. The log records that an export was started.",
+    cancelled: "Canceled. The audit trail shows that an export was started.",
     verified: "The copy is complete and matches the fingerprint.",
     hashMismatch: "The received copy does not match the fingerprint. Nothing was saved. Tell the vault’s operator.",
     incomplete:
@@ -223,7 +223,7 @@ export const words = {
   },
   report: {
     clip: "Clip",
-    clipHash: "SHA-256 of the clip",
+    clipHash: "Digital fingerprint of the clip",
     source: "Cut from",
     clipNote:
       "The certificate and the custody are those of the whole recording. The clip’s proof shows that it is a part of it.",
@@ -236,14 +236,16 @@ export const words = {
   },
   custody: {
     heading: "Custody",
-    intro: "Who did what, newest first. Your browser checks each action against the log.",
+    intro: "Who did what, newest first. Your browser checks each action against the audit trail.",
     none: "There are no actions.",
     withheld: (count: number): string => `Actions that are withheld, since they may concern another case: ${count}.`,
-    checking: "Checking against the log…",
+    checking: "Checking against the audit trail…",
     allMatch: (count: number): string =>
-      count === 1 ? "The action below matches the log." : `All ${count} actions below match the log.`,
+      count === 1 ? "The action below matches the audit trail." : `All ${count} actions below match the audit trail.`,
     broken: (count: number): string =>
-      count === 1 ? "1 action below does not match the log." : `${count} actions below do not match the log.`,
+      count === 1
+        ? "1 action below does not match the audit trail."
+        : `${count} actions below do not match the audit trail.`,
     notAllChecked: "Not everything could be checked. This does not mean that anything is wrong.",
     earlier: (count: number): string => `Show ${count} earlier`,
     by: "by",
@@ -252,7 +254,7 @@ export const words = {
     recordClass: "Record class",
     retainedUntil: "Kept at least until",
     forever: "Kept forever",
-    object: "Object",
+    object: "Stored file",
     entry: (index: number): string => `Registration ${index}`,
     actions: {
       stored: "Stored",
@@ -274,21 +276,21 @@ export const words = {
     },
     recipient: "Recipient",
     unknownAction: "Unreadable",
-    statuses: { holds: "In the log", broken: "Not valid", unknown: "Not checked", waiting: "Being checked" },
+    statuses: { holds: "Confirmed", broken: "Not valid", unknown: "Not checked", waiting: "Being checked" },
     problems: {
-      malformed: "The notary’s data about this action cannot be read.",
-      another_object: "This action belongs to another object.",
+      malformed: "The stored data about this action cannot be read.",
+      another_object: "This action belongs to another file.",
       gap: "Earlier actions are missing.",
       order: "It is repeated, or out of order.",
-      edited: "It was edited: the log has something else.",
+      edited: "It was edited: the audit trail has something else.",
       proof: "Its proof is not valid.",
       another_entry: "Its proof is of another registration.",
-      another_signer: "Somebody other than the notary signed its registration.",
+      another_signer: "Somebody other than the agency’s system signed its registration.",
       another_statement: "Its registration is about something else.",
-      open: "Its proof is incomplete, or this browser does not trust the log.",
+      open: "Its proof is incomplete, or this browser does not trust the agency’s keys.",
     },
     tooNew: "This page is too old to read this action. Reload the page.",
-    unreachable: "The log could not be asked.",
+    unreachable: "The audit trail could not be read.",
   },
   actions: {
     heading: "Orders and record class",
@@ -311,12 +313,12 @@ export const words = {
     },
     officer: {
       title: "Name the officer",
-      text: "The name is encrypted, and never in the log.",
+      text: "The name is encrypted, and never public.",
       submit: "Save the name",
     },
     approve: {
       title: "Approve disposal",
-      text: "In seven days the content is erased for good, with its proof and sidecars, in your name. Until then you can take that back, and a hold or an open case stops it.",
+      text: "In seven days the content is erased for good, with its proof and companion files, in your name. Until then you can take that back, and a hold or an open case stops it.",
       submit: "Approve",
     },
     takeBack: {
@@ -356,12 +358,12 @@ export const words = {
       hold: "The hold is placed.",
       release: "The hold is lifted.",
       reclassify: "The record class is changed.",
-      erase: "It is erased. Have the notary backed up now: until then a restore brings it back.",
+      erase: "It is erased. Have the system backed up now: until then a restore brings it back.",
     },
     confirm: {
       parts: "Erased with it",
       title: "Erase permanently?",
-      text: "Nobody can restore it: neither the agency nor the notary’s operator.",
+      text: "Nobody can restore it: neither the agency nor its IT staff.",
       orderRead: "I have read the order, and it names this record.",
       erase: "Erase permanently",
       cancel: "Keep it",
@@ -376,8 +378,8 @@ export const words = {
     POLICY_ERASED: "The content was erased. Its fingerprint still proves what it was.",
     CONFLICT_EXISTS: "The content is stored more than once. Open the right one.",
     NOT_FOUND: "The vault has no such record.",
-    MALFORMED_REQUEST: "The notary refused this. Nothing was done.",
-    PUSHBACK: "The notary is busy. Wait a few seconds. Nothing was done.",
+    MALFORMED_REQUEST: "The system refused this. Nothing was done.",
+    PUSHBACK: "The system is busy. Wait a few seconds. Nothing was done.",
     FATAL_CORRUPT: "The stored data is damaged. Nothing more of it is shown. Have the vault audited.",
   },
 };

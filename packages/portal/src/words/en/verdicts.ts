@@ -1,4 +1,7 @@
 /** English words of verdicts and checks, keyed by core's codes. */
+import type { VouchedBy } from "@attestry/core";
+import { office } from "./office-name.ts";
+
 export const verdicts = {
   outcomes: {
     verified: {
@@ -16,21 +19,19 @@ export const verdicts = {
     },
     other_file: {
       title: "Proof of another file",
-      sentence: "The proof that came with it belongs to another file. This file has its own record at this notary.",
+      sentence: "The proof that came with it belongs to another file. This file has its own record here.",
     },
     not_found: {
       title: "Not found. Do not rely on it yet.",
-      sentence:
-        "This notary has no record of exactly this content: it was never registered here, or it was changed since, perhaps by a single letter. Ask the agency for the proof file or for the original file. A scan, a photo or a messenger’s copy never matches.",
+      sentence: `${office} has no record of exactly this content: it was never registered here, or it was changed since, perhaps by a single letter. Ask the agency for the proof file or for the original file. A scan, a photo or a messenger’s copy never matches.`,
     },
     incomplete: {
       title: "Cannot tell yet",
       sentence: "Nothing is wrong so far, but something that the verdict needs is missing.",
     },
     unreachable: {
-      title: "Cannot tell: the notary cannot be reached",
-      sentence:
-        "This says nothing about the file. Add its proof file to check it without the notary, or try again later.",
+      title: "Cannot tell: the system cannot be reached",
+      sentence: "This says nothing about the file. Add its proof file to check it offline, or try again later.",
     },
     superseded: {
       title: "Replaced by a later version",
@@ -43,12 +44,12 @@ export const verdicts = {
     issuer_revoked: {
       title: "Signer no longer accepted",
       sentence:
-        "It was signed and registered, but the notary does not accept its signer for that time. Ask the agency before you rely on it.",
+        "It was signed and registered, but the office that registered it does not accept its signer for that time. Ask the agency before you rely on it.",
     },
     untrusted: {
       title: "Not trusted",
       sentence:
-        "The proof is consistent, but nothing that you trust vouches for the log, or for the signer’s right to issue it. Anyone could have made it.",
+        "The proof is consistent, but nothing that you trust vouches for the office that registered it, or for the signer’s right to issue it. Anyone could have made it.",
     },
     invalid: {
       title: "Invalid proof",
@@ -65,22 +66,25 @@ export const verdicts = {
     sentence:
       "Nothing in this copy has changed since the office made it. That does not show that what it says is true.",
   },
+  /** What a good verdict rests on, as one sentence. `keeper` is the office that registered the document. */
   vouched: {
-    signer: {
-      trust_file: "Signer: your trust file vouches for who it is.",
-      authority: "Signer: certified by an authority that the notary accepts.",
-      log: "Signer: only the notary vouches for who it is.",
-      nobody: "Signer: nobody vouches for who it is.",
-    },
-    time: {
-      witnesses: "Time: confirmed by witnesses.",
-      ledger: "Time: proven on a ledger.",
-      authority: "Time: confirmed by a time stamp authority.",
-      log: "Time: only the notary’s own clock vouches for it.",
-      nobody: "Time: nobody vouches for it.",
-    },
+    unnamedKeeper: "the office that registered it",
+    keeperAlone: (keeper: string): string => `Who signed it, and when, rests solely on the records of ${keeper}.`,
+    sentence: (signer: string, time: string): string => `${signer}, and ${time}.`,
+    signer: (keeper: string): Record<VouchedBy["signer"], string> => ({
+      trust_file: "Your trust file confirms who signed it",
+      authority: `The signer is certified by an authority that ${keeper} accepts`,
+      log: `Who signed it rests solely on the records of ${keeper}`,
+      nobody: "Nobody confirms who signed it",
+    }),
+    time: (keeper: string): Record<VouchedBy["time"], string> => ({
+      witnesses: "witnesses confirm the time",
+      ledger: "a ledger proves the time",
+      authority: "a time stamp authority confirms the time",
+      log: `the time rests solely on the records of ${keeper}`,
+      nobody: "nobody confirms the time",
+    }),
     others: (names: string): string => `Also confirmed by ${names}, since`,
-    nobodyElse: "Nothing shows that anyone but the agency confirms it.",
   },
   checks: {
     heading: (count: number): string => `Every check (${count})`,
@@ -89,12 +93,12 @@ export const verdicts = {
       fail: "Failed",
       unknown: "Open",
       unasked: "Not required",
-      alone: "Only the notary vouches",
+      alone: "Only the registering office vouches",
     },
     unasked: "Your trust names no witnesses, so none is required. A trust file can name some.",
     alone: {
-      issuer: "The notary enrolled the signer. Nobody else confirms who it is.",
-      time: "The time comes from the notary’s own clock. Nobody else confirms it.",
+      issuer: "The office that registered it enrolled the signer. Nobody else confirms who it is.",
+      time: "The time comes from the clock of the office that registered it. Nobody else confirms it.",
     },
     tooNew: "This needs a newer version than this page.",
     onLedger:
@@ -120,7 +124,7 @@ export const verdicts = {
       time_stamps: "Time stamp of an authority",
       register: "Its register’s rules were obeyed",
       authority: "The signer was entitled to issue it",
-      evidence: "Hardware evidence of the recorder",
+      evidence: "Hardware evidence of the device",
       credential: "The credential",
       source: "The recording that it was made from",
       status: "Status proof",
@@ -143,34 +147,34 @@ export const verdicts = {
       renewal: "The proof was renewed in time, by somebody that your trust file names.",
       time_stamps: "A time stamp authority that you trust confirmed the log’s state.",
       register:
-        "Every step of the record since the first registration is in the log and obeyed the register’s rules. This notary’s rules engine decided alone; no ledger took part.",
-      authority: "It is signed by the one who may speak for this register, guard or notary.",
+        "Every step of the record since the first registration is in the log and obeyed the register’s rules. The register’s own system decided alone; no ledger took part.",
+      authority: "It is signed by the one who may speak for this register, guard or agency.",
       evidence:
         "Hardware evidence shows which code signed the recording, and your trust file names that code. A physical attack on the machine is not excluded.",
       credential: "The register signed this credential.",
       source: "What is original in this redacted file is as its device signed it.",
       status: "The log proves that nothing had replaced or revoked it by the time of the status proof.",
-      later: "The notary knows of no later statement that replaces or revokes it.",
+      later: "The office that registered it knows of no later statement that replaces or revokes it.",
     },
     fail: {
       format: "The proof file is damaged, or it is not a proof file.",
-      content: "The digital fingerprint of your file is not the one that was signed.",
+      content: "Your file is not the one that was signed.",
       issuer_key: "The attached key is not the one that the signed record names.",
       signature: "The signature does not match the record: one of the two was changed.",
-      inclusion: "The registration does not lead to the root of the log’s tree.",
-      receipt: "The log did not sign the root that the registration leads to.",
-      checkpoint: "The log’s checkpoint belongs to another tree, or its signature is wrong.",
-      log: "Nothing that you trust vouches for this log.",
+      inclusion: "The proof does not show that this was registered.",
+      receipt: "The receipt for the registration is not genuine.",
+      checkpoint: "The office’s signed summary of its registrations does not fit this proof, or is not genuine.",
+      log: "Nothing that you trust vouches for the office that registered it.",
       witnesses: "The confirmations of the witnesses are not valid.",
       issuer: "Nothing that you trust vouches for this signer.",
       time: "The time is not valid.",
-      not_before: "The quoted state of the log is not valid.",
-      anchors: "The anchor on the ledger is not valid.",
+      not_before: "The earlier registrations that the signer refers to are not valid.",
+      anchors: "The ledger’s confirmation is not valid.",
       renewal: "The renewal is not valid.",
       time_stamps: "The time stamp is not valid.",
       register: "A step of the record broke the register’s rules, or its history does not lead to this extract.",
-      authority: "Only the notary or a guard may sign this, and somebody else did.",
-      evidence: "The recorder’s hardware evidence is not valid, or your trust file does not accept it.",
+      authority: "Only the agency’s system or a guard may sign this, and somebody else did.",
+      evidence: "The device’s hardware evidence is not valid, or your trust file does not accept it.",
       credential: "The register did not issue this credential, or somebody else than its holder presents it.",
       source: "The proof of the recording that this redacted file was made from is invalid.",
       status: "The status proof in this proof file is invalid.",
@@ -181,20 +185,20 @@ export const verdicts = {
       content: "There is no file to compare with.",
       issuer_key: "The signer’s key is missing.",
       signature: "The signature could not be checked.",
-      inclusion: "The proof does not show yet that the registration is in a log.",
-      receipt: "The log’s receipt could not be checked.",
-      checkpoint: "The log’s checkpoint is missing.",
-      log: "It is not known which log it is.",
+      inclusion: "The proof does not show yet that the registration was completed.",
+      receipt: "The receipt for the registration could not be checked.",
+      checkpoint: "The office’s signed summary of its registrations is missing.",
+      log: "It is not known which office registered it.",
       witnesses: "Fewer witnesses than your trust requires have confirmed it so far.",
       issuer: "The signer is not known yet.",
       time: "No trusted time covers the registration yet.",
-      not_before: "The signer quoted a state of a log, but nothing that you trust confirms its time.",
-      anchors: "There is an anchor on a ledger that your trust file does not name.",
+      not_before: "The signer refers to earlier registrations, but nothing that you trust confirms their time.",
+      anchors: "There is a confirmation on a ledger that your trust file does not name.",
       renewal: "No renewal counts here: your trust file asks for none, or for one that this proof lacks.",
       time_stamps: "There is a time stamp; your trust file does not name its authority, or it cannot be checked here.",
       register: "The record’s history is missing or not proven yet.",
-      authority: "Nothing here names the notary’s own keys. Check it online, or with the agency’s newest trust file.",
-      evidence: "The recorder has no hardware evidence, or your trust file does not name its code.",
+      authority: "Nothing here names the agency’s own keys. Check it online, or with the agency’s newest trust file.",
+      evidence: "The device has no hardware evidence, or your trust file does not name its code.",
       credential: "Its holder’s signature is missing.",
       source: "It cannot be shown yet what is original in this redacted file.",
       status: "No status proof shows that it was current recently enough.",
@@ -202,11 +206,11 @@ export const verdicts = {
     },
     trust: {
       mathematics: "Calculation alone: nobody has to be trusted.",
-      noted: "The log’s keys, as this browser saved them at its first contact with the notary.",
+      noted: "The log’s keys, as this browser saved them at its first contact with this site.",
       trust_file: "The trust file that you installed.",
       log: "The log, which accepts records of enrolled signers only.",
       none: "Nothing yet.",
-      notary: "The notary, which was asked just now.",
+      notary: "This site, which was asked just now.",
       nobody: "The proof file alone.",
     },
   },
@@ -244,8 +248,8 @@ export const verdicts = {
     }),
     unknownCapacity: "It is either the office’s own document or its copy of somebody else’s. The file shows which.",
     registeredBy: "Registered by",
-    notaryFor: (program: string): string => `the notary for ${program}`,
-    ownNotary: (origin: string): string => `The notary ${origin}`,
+    notaryFor: (program: string): string => `the agency’s system for ${program}`,
+    ownNotary: (origin: string): string => `The office at ${origin}`,
     keeper: "The register’s keeper, as its history shows",
     unnamedSigner: "A signer known only by a key",
     record: "Record",
@@ -278,6 +282,7 @@ export const verdicts = {
       ledger: "proven by the ledger",
       authority: "confirmed by the time stamp authority",
     },
+    nobodyElse: "Nothing shows that anyone but the agency confirms it.",
     logHeading: "Where it is registered",
     entry: (index: string, origin: string): string => `Registration ${index} of the log ${origin}`,
     block: (ledger: string, block: string): string => `Anchored on ${ledger}, block ${block}`,

@@ -49,7 +49,7 @@ export const words = {
     "Check who signed a document, photo or recording, when it existed, and that nothing in it has changed since. No account is needed.",
   drop: "Drop a file here, with its proof if you have one, or",
   choose: "choose from this device",
-  dropHint: "Any kind and size. The file stays on your device: only its digital fingerprint is compared.",
+  dropHint: "Any kind and size. The file stays on your device.",
   dropMore: {
     proof: "Have its proof file (.proof)? Drop it here, or",
     file: "Drop the file to compare here, or",
@@ -89,7 +89,7 @@ export const words = {
     },
     independent: {
       title: "Independent",
-      text: "The proof is checked on your device, step by step. You need not trust this notary.",
+      text: "The proof is checked on your device, step by step. You need not take this site’s word for it.",
     },
     offline: {
       title: "Without a network",
@@ -100,7 +100,7 @@ export const words = {
     title: "You followed the link of a certificate",
     text: "The record that it names is shown below. Add the file that you were given, and it is compared with that record.",
   },
-  hashing: (name: string): string => `Computing the digital fingerprint of ${name}`,
+  hashing: (name: string): string => `Reading ${name}`,
   comparing: (name: string): string => `Comparing ${name} with what was signed`,
   checking: "Checking the proof",
   progressDetail: (done: string, all: string): string => `${done} of ${all}`,
@@ -148,22 +148,22 @@ export const words = {
       "Something was added to this PDF after it was registered, which may change what it shows. Rely only on the registered version.",
     save: "Download the registered version",
   },
-  proofFromNotary: "from this notary",
+  proofFromNotary: "from this site",
   cautions: {
     behind:
-      "This notary may lack some registrations, so it cannot tell whether the record was replaced or revoked. Ask the agency.",
+      "This site may lack some registrations, so it cannot tell whether the record was replaced or revoked. Ask the agency.",
     unreachable:
-      "The notary cannot be reached. The proof was checked anyway; only whether it was replaced or revoked recently is not known.",
+      "The system cannot be reached. The proof was checked anyway; only whether it was replaced or revoked recently is not known.",
     another_log:
-      "This notary does not serve the log of this proof, so it could not be asked whether the record was replaced or revoked.",
+      "It was not registered at this site, so this site cannot tell whether the record was replaced or revoked.",
     other_keys:
-      "This notary shows keys that you do not trust, so nothing more was asked. See what you trust, under Details.",
+      "This site shows keys that you do not trust, so nothing more was asked. See what you trust, under Details.",
     entry_lost:
-      "The proof shows a registration that this notary no longer has: the log was rewritten, or restored from an old copy. Keep the proof: it is the evidence.",
+      "The proof shows a registration that this site no longer has: its records were rewritten, or restored from an old copy. Keep the proof: it is the evidence.",
     proof_keys_changed:
-      "The proof shows other keys for its log than this browser saved at first contact. Somebody may be impersonating that log. Ask the agency for the proof again.",
+      "The proof shows other keys for its agency than this browser saved at first contact. Somebody may be impersonating that agency. Ask the agency for the proof again.",
     keys_changed:
-      "The keys of this notary are not the ones that this browser saved at first contact. Somebody may be impersonating it. Ask its operator before you continue.",
+      "The keys of this site are not the ones that this browser saved at first contact. Somebody may be impersonating it. Ask its operator before you continue.",
   },
   step: {
     sentence:
@@ -175,19 +175,19 @@ export const words = {
     open: "See the record and its history",
   },
   obstacles: {
-    indexing: "The notary cannot tell yet whether its registers have this paper. Try again in a few minutes.",
+    indexing: "This site cannot tell yet whether its registers have this paper. Try again in a few minutes.",
     step_unproven:
       "The register knows this paper. The proof shows the whole step, so only its parties and the office get it.",
     behind:
-      "This notary has no record of this content, but its copy of the log may be old. That says nothing about the file. Ask the agency.",
+      "This site has no record of this content, but its records may be out of date. That says nothing about the file. Ask the agency.",
     other_keys:
-      "This notary shows keys that you do not trust, so its answer does not count. Add the proof file to check the file without it.",
-    too_many: "This notary has too many records of this content to find the first. Add the file’s proof file.",
+      "This site shows keys that you do not trust, so its answer does not count. Add the proof file to check the file without it.",
+    too_many: "This site has too many records of this content to find the first. Add the file’s proof file.",
     damaged_copy:
-      "This notary has the content, but its copy of the proof is damaged. That says nothing about the file. Add the file’s proof file, or ask the agency for it.",
+      "This site has the content, but its copy of the proof is damaged. That says nothing about the file. Add the file’s proof file, or ask the agency for it.",
     needs_content: "This proof covers a part of its file. Add the file itself to check it.",
     issuer_in_doubt:
-      "This server says that the signer is no longer accepted, but does not prove that this applies to the record. Ask the notary itself.",
+      "This server says that the signer is no longer accepted, but does not prove that this applies to the record. Ask the agency itself.",
   },
   unchecked: {
     content: "The file itself was not read, so a seal in it was not checked.",
@@ -203,7 +203,7 @@ export const words = {
       `${signer} also registered this file, and that registration is no longer in force. This does not undo the recording. If they wrote the document, ask them whether it still counts.`,
     step: "A register has this file too.",
     reason: "Their reason:",
-    unprovenStep: "The notary says that a register has this file too.",
+    unprovenStep: "This site says that a register has this file too.",
   },
   unsignedSearch: {
     not_found:
@@ -211,7 +211,7 @@ export const words = {
     found:
       "This server cannot prove that there is no earlier record of this content, which may be revoked. To be sure, add the file’s proof file.",
   },
-  issuerEndedSince: "The notary has not accepted this signer since",
+  issuerEndedSince: "The office that registered it has not accepted this signer since",
   currentAsOf: "Current as of",
   registeredBefore: "This record was registered before, and stays good.",
   otherSigners: (names: string): string =>
@@ -225,10 +225,10 @@ export const words = {
     heading: "What this verdict rests on",
     idle: "What this page trusts",
     pinnedKeys: (origin: string): string =>
-      `The keys of the log ${origin}, as this browser saved them at its first contact with this notary on `,
+      `The keys of the log ${origin}, as this browser saved them at its first contact with this site on `,
     pinnedKeysNote:
       "That is as reliable as your connection was then. For a court or a large sum, install the trust file that the agency publishes.",
-    nothing: "Nothing yet: this browser has had no contact with this notary.",
+    nothing: "Nothing yet: this browser has had no contact with this site.",
     file: (name: string): string => `The trust file ${name}, which you installed. It names: `,
     install: "Install a trust file:",
     choose: "choose a .json file",

@@ -26,7 +26,7 @@ export const words: typeof en = {
     people: "Personas",
     tokens: "Funciones y claves de acceso",
     sessions: "Sesiones abiertas",
-    devices: "Grabadores",
+    devices: "Cámaras",
     places: "Testigos y libros mayores",
     networks: "Red de libro mayor",
     vault: "Conservación y claves",
@@ -105,17 +105,17 @@ export const words: typeof en = {
     add: "Inscribir un emisor",
     credential: "Clave o certificado",
     credentialHint:
-      "La clave pública de un programa, o un certificado raíz (PEM). Para un funcionario, basta abrir el enlace de su página Certificar.",
+      "La clave pública de un programa, o un certificado raíz (PEM). Para un funcionario, basta abrir el enlace de su página «Sellar un archivo».",
     request: {
       heading: "Una petición para firmar por esta oficina, de",
       compare: (code) =>
-        `Cualquiera puede crear un enlace así. Inscríbalo solo si esa persona le dice que su página Certificar muestra ${code}.`,
+        `Cualquiera puede crear un enlace así. Inscríbalo solo si esa persona le dice que su página «Sellar un archivo» muestra ${code}.`,
       nameHint: "Lo verá, para siempre, quien compruebe sus archivos. También puede ser el nombre de una oficina.",
       broken: "Este enlace está incompleto. Pídalo otra vez.",
     },
     drop: "¿Tiene el certificado raíz en un archivo (.cer, .crt, .pem, .p7b)? Suéltelo aquí, o",
     choose: "elíjalo",
-    credentialInvalid: "No es una clave como la muestra la página Certificar ni un certificado en PEM.",
+    credentialInvalid: "No es una clave como la muestra la página «Sellar un archivo» ni un certificado en PEM.",
     name: "Nombre que llevan las declaraciones",
     nameHint:
       "Una dirección de la oficina, como https://deeds.example.gov. Si se deja vacío: la propia clave es el nombre, o para una raíz cualquier nombre que tengan sus certificados.",
@@ -186,7 +186,7 @@ export const words: typeof en = {
       may: "lee los registros con sus nombres, importa inscripciones y rechaza solicitudes",
     },
   },
-  deviceRole: { name: "Grabador" },
+  deviceRole: { name: "Dispositivo" },
   sessions: {
     intro:
       "Personas con sesión abierta en este portal. Una sesión termina tras media hora sin uso, y tras 12 horas en todo caso.",
@@ -384,8 +384,8 @@ export const words: typeof en = {
       "class-added": "Clase de documentos añadida",
       "class-changed": "Clase de documentos cambiada",
       "office-recovered": "Llave perdida de un cargo sustituida sin su aprobación",
-      "device-invited": "Código para un grabador creado",
-      "device-class-set": "Clase de un grabador fijada",
+      "device-invited": "Código para un dispositivo creado",
+      "device-class-set": "Clase de un dispositivo fijada",
       "audit-started": "Auditoría iniciada",
       "audit-ended": "Auditoría terminada",
       "records-imported": "Inscripciones importadas a un registro",

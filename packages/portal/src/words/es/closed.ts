@@ -3,16 +3,16 @@ import type { words as en } from "../en/closed.ts";
 
 export const words: typeof en = {
   behind: {
-    heading: "A este servicio le faltan sus asientos más recientes.",
+    heading: "A este sistema le faltan sus asientos más recientes.",
     text: "Aún puede comprobar documentos. Las inscripciones, las búsquedas y el acceso están cerrados. Pregunte a la oficina.",
   },
   restored: {
-    heading: "Este servicio se restauró de una copia de seguridad.",
+    heading: "Este sistema se restauró de una copia de seguridad.",
     text: "Aún puede comprobar documentos. Todo lo demás está cerrado hasta que un administrador lo reabra.",
   },
   "acts-to-repeat": {
     heading: "Los registros están cerrados al público por ahora.",
-    text: "Este servicio se restauró de una copia de seguridad, y la oficina está repitiendo su trabajo más reciente.",
+    text: "Este sistema se restauró de una copia de seguridad, y la oficina está repitiendo su trabajo más reciente.",
   },
   forStaff: (time) =>
     `Si ocultó un nombre, reservó una inscripción, o borró, revocó o inscribió algo después del ${time}, hágalo de nuevo. Luego avise a un administrador.`,

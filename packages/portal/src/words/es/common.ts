@@ -1,5 +1,6 @@
 /** Spanish words that every page shares. */
 import type { words as en } from "../en/common.ts";
+import { office } from "./office-name.ts";
 
 export const words: typeof en = {
   skip: "Saltar al contenido principal",
@@ -35,36 +36,36 @@ export const words: typeof en = {
       POLICY_SIGN_IN: "El inicio de sesión tardó demasiado o fue rechazado. Inténtelo de nuevo.",
     },
     local:
-      "El personal nuevo recibe un enlace de un administrador. Quien opera el servicio puede abrir el enlace que mostró al iniciarse. Esta orden muestra uno nuevo:",
+      "El personal nuevo recibe un enlace de un administrador. Quien opera el sistema puede abrir el enlace que mostró al iniciarse. Esta orden muestra uno nuevo:",
     useLocalhost: "Si ya inició sesión, o tiene una llave de acceso, continúe en",
   },
   signOut: "Cerrar sesión",
   signOutFailed: "No se pudo cerrar la sesión. Inténtelo de nuevo.",
   notarizing: {
     count: (files: number): string =>
-      files === 1 ? "Queda 1 archivo por certificar" : `Quedan ${files} archivos por certificar`,
-    continues: "Se sigue certificando mientras mira esta página. No cierre esta pestaña hasta que termine.",
+      files === 1 ? "Queda 1 archivo por sellar" : `Quedan ${files} archivos por sellar`,
+    continues: "Se sigue sellando mientras mira esta página. No cierre esta pestaña hasta que termine.",
   },
   problem: {
-    unreachable: "No se puede contactar con el servicio.",
+    unreachable: "No se puede contactar con el sistema.",
     mismatch:
-      "Lo que el servicio tiene guardado sobre esto no concuerda con su bitácora, así que no se muestra ni se tramita. Quien opera el servicio puede repararlo: pregunte a la oficina.",
+      "Lo que el sistema tiene guardado sobre esto no concuerda con el historial de auditoría, así que no se muestra ni se tramita. Quien opera el sistema puede repararlo: pregunte a la oficina.",
     storage:
-      "El servicio no puede guardar nada ahora. No cierre esta página e inténtelo más tarde, o avise a la oficina.",
+      "El sistema no puede guardar nada ahora. No cierre esta página e inténtelo más tarde, o avise a la oficina.",
     closed: "Esto está cerrado por ahora. Inténtelo más tarde o pregunte a la oficina.",
     rate: "Fue demasiado a la vez. Espere unos segundos.",
-    refused: "El servicio no pudo responder a esto.",
+    refused: "El sistema no pudo responder a esto.",
     dataAsOf: "Lo que ve es del",
   },
-  mirror: "Esta es una réplica del servicio. No conoce ningún asiento ni revocación posterior al",
+  mirror: "Esta es una réplica del sitio de la agencia. No conoce ningún asiento ni revocación posterior al",
   backupAlarm: "Las copias de seguridad fallan. Un administrador debe revisarlo.",
   guardAlarm: "Un vigilante ha dado la alarma.",
   repair: {
     heading: "Hay datos guardados que necesitan reparación.",
-    text: "Lo que no concuerda con la bitácora no se muestra ni se tramita. Quien opera el servicio puede repararlo.",
+    text: "Lo que no concuerda con el historial de auditoría no se muestra ni se tramita. Quien opera el sistema puede repararlo.",
     affectedCount: (count) => `A qué afecta (${count})`,
     kinds: {
-      mismatch: "No concuerda con la bitácora:",
+      mismatch: "No concuerda con el historial de auditoría:",
       ledger: "No concuerda con su cadena de bloques y necesita una copia de seguridad más reciente:",
       "audit-failed": "Una auditoría encontró discrepancias:",
       "audit-stopped": "Una auditoría no terminó:",
@@ -79,7 +80,7 @@ export const words: typeof en = {
         object: "documento guardado",
         upload: "carga sin terminar",
         class: "clase de documentos",
-        issuer: "emisor",
+        issuer: "firmante",
         token: "clave de acceso",
         session: "una sesión",
         code: "un código de inscripción",
@@ -91,17 +92,16 @@ export const words: typeof en = {
       }[kind];
       return [name, id, register && `en «${register}»`].filter(Boolean).join(" ");
     },
-    hint: "En la máquina del servicio, ejecute:",
+    hint: "En el servidor, ejecute:",
     audit: "Después haga una auditoría.",
   },
   footer: {
-    about:
-      "Este servicio de certificación guarda huellas digitales firmadas de archivos en una bitácora que solo puede crecer. Los archivos mismos quedan con sus dueños.",
+    about: `${office} guarda la prueba de quién firmó cada documento que se registra aquí, y cuándo, para que se note cualquier cambio posterior.`,
     help: "Ayuda",
     accessibility: "Accesibilidad",
     privacy: "Privacidad",
     manual: "Manual",
     interface: "API para desarrolladores",
-    checkpoint: "Último punto de control de la bitácora",
+    checkpoint: "Datos para auditores",
   },
 };

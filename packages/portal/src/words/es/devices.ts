@@ -3,9 +3,9 @@ import type { devices as en } from "../en/devices.ts";
 
 export const devices: typeof en = {
   intro: "Cámaras, drones y otros dispositivos que firman lo que graban. Cada uno dice cada minuto cómo está.",
-  none: "Todavía no hay ningún grabador. Un administrador inscribe uno con un código.",
-  summary: (all, troubled) => `Grabadores: ${all}. Con algún problema: ${troubled}.`,
-  name: "Grabador",
+  none: "Todavía no hay cámaras ni otros dispositivos. Un administrador inscribe uno con un código.",
+  summary: (all, troubled) => `Dispositivos: ${all}. Con algún problema: ${troubled}.`,
+  name: "Dispositivo",
   lastSeen: "Última noticia",
   never: "Ninguna",
   backlog: "Sin registrar o sin subir",
@@ -15,7 +15,7 @@ export const devices: typeof en = {
   unstored: (recordings, size) => `Grabaciones por subir: ${recordings} (${size})`,
   problem: "Problema y qué hacer",
   noProblem: "Ninguno",
-  recorderMessages: "Lo que dice el grabador",
+  recorderMessages: "Lo que dice el dispositivo",
   states: {
     trouble: "Tiene un problema",
     recording: "Graba",
@@ -38,7 +38,7 @@ export const devices: typeof en = {
     },
     unregistered: {
       summary: (time) => `No se registró nada desde hace ${time}.`,
-      hint: "Compruebe que el dispositivo puede conectarse con este servicio.",
+      hint: "Compruebe que el dispositivo puede conectarse con este sistema.",
     },
     disk: {
       summary: () => "Su disco está casi lleno.",
@@ -54,14 +54,15 @@ export const devices: typeof en = {
     },
     other: { summary: () => "Comunica un problema.", hint: "Atienda a lo que dice:" },
   },
-  add: "Inscribir un grabador nuevo",
-  newName: "Nombre del grabador",
+  add: "Inscribir un dispositivo nuevo",
+  newName: "Nombre del dispositivo",
   newNameHint: "Como cam-7. Cualquiera puede leerlo: sin nombres de personas.",
   newNameInvalid: "Dé un nombre de 1 a 64 letras sin acento, cifras, puntos, guiones y espacios interiores.",
   recordClass: "Clase documental",
   classHint: "Decide cuánto se conservan las grabaciones.",
-  setClass: "Cambiar la clase de un grabador",
-  setClassText: "Vale para lo que el grabador guarde desde ahora. Un custodio puede mover las grabaciones anteriores.",
+  setClass: "Cambiar la clase de un dispositivo",
+  setClassText:
+    "Vale para lo que el dispositivo guarde desde ahora. Un custodio puede mover las grabaciones anteriores.",
   deviceToClassify: "Dispositivo",
   setClassNow: "Cambiar la clase",
   createCode: "Crear un código",
@@ -70,10 +71,10 @@ export const devices: typeof en = {
     `La orden lleva el código. Sirve una sola vez, hasta el ${until}, y no se vuelve a mostrar. Crea la clave del dispositivo, que nunca sale de él.`,
   copied: "Copiada.",
   codeDone: "Ya la tengo",
-  revoke: "Revocar un grabador perdido",
+  revoke: "Revocar un dispositivo perdido",
   revokeText:
     "Ya no podrá registrar ni subir nada. Lo que registró antes de perderse sigue verificado; lo que registró después, no. Esto no se puede deshacer, ni cambiar la hora.",
-  which: "Grabador",
+  which: "Dispositivo",
   choose: "Elija uno",
   lostAt: "Perdido desde",
   lostAtHint: (zone) =>

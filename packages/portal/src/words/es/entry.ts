@@ -9,7 +9,7 @@ export const words: typeof en = {
   checking: "Comprobando el asiento",
   missing: {
     title: "No existe ese asiento",
-    text: "La bitácora de este servicio no es tan larga. Compruebe que la dirección se copió entera.",
+    text: "Esta oficina no tiene ningún asiento con ese número. Compruebe que la dirección se copió entera.",
   },
   failed: "No se pudo iniciar la comprobación. Vuelva a cargar la página e inténtelo de nuevo.",
   unreadable: "No se pudo leer el archivo. Quizá se movió o cambió entretanto. Elíjalo de nuevo.",
@@ -22,7 +22,7 @@ export const words: typeof en = {
     verify: "Verificar la prueba de una fila",
   },
   compareAnother: "Comparar otro archivo: suéltelo aquí, o",
-  hashing: (name) => `Tomando la huella digital de ${name}`,
+  hashing: (name) => `Leyendo ${name}`,
   agencyLine: (index, agency) => `${agency}, asiento ${index}`,
   relation: {
     supersedes: "Este asiento reemplaza una versión anterior.",
@@ -39,9 +39,9 @@ export const words: typeof en = {
   },
   amend: {
     heading: "Reemplazar o revocar",
-    text: "No se puede deshacer. El asiento queda en la bitácora, y quien verifique el archivo verá su motivo.",
+    text: "No se puede deshacer. El asiento se conserva, y quien verifique el archivo verá su motivo.",
     otherIssuer: (issuer) =>
-      `Solo su firmante, ${issuer}, puede reemplazar o revocar este asiento. Use un navegador cuya clave esté inscrita con ese nombre (página Certificar), o la orden attestry revoke con la clave del firmante.`,
+      `Solo su firmante, ${issuer}, puede reemplazar o revocar este asiento. Use un navegador cuya clave esté inscrita con ese nombre (página «Sellar un archivo»), o la orden attestry revoke con la clave del firmante.`,
     kind: "¿Qué quiere hacer?",
     replace: {
       choice: "Reemplazarlo por una versión nueva",
@@ -116,8 +116,8 @@ export const words: typeof en = {
   witnesses: {
     heading: "Cofirmas",
     description: "Testigos que vieron la misma bitácora que todos los demás.",
-    validSignature: "Es válida, con la clave que el servicio nombra para este testigo",
-    unknown: "De un testigo cuya clave este servicio no nombra",
+    validSignature: "Es válida, con la clave que el sistema nombra para este testigo",
+    unknown: "De un testigo cuya clave este sistema no nombra",
   },
   anchors: {
     heading: "Anclajes y sellos de tiempo",
@@ -142,7 +142,7 @@ export const words: typeof en = {
     heading: "Declaraciones posteriores",
     description: "Lo que el emisor dijo después sobre este asiento.",
     none: "La bitácora no contiene ninguna que reemplace o revoque este asiento.",
-    unknown: "No se pudo preguntar al servicio.",
+    unknown: "No se pudo preguntar al sistema.",
     kinds: { supersedes: "Reemplazado por el asiento", revokes: "Revocado por el asiento" },
     reason: "Motivo",
   },

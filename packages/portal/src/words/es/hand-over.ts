@@ -32,7 +32,7 @@ export const words: typeof en = {
   recipient: "Nombre del destinatario",
   address: "Correo del destinatario",
   addressHint: "Recibe el enlace, y un código cada vez que lo abre. Déjelo vacío para entregar usted el enlace.",
-  noMail: "Este servicio no envía correo, así que usted entrega el enlace.",
+  noMail: "Este sistema no envía correo, así que usted entrega el enlace.",
   days: "Días hasta que venza el enlace",
   invalid: {
     case: "Elija el caso.",

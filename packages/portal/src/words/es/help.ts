@@ -57,7 +57,7 @@ export const words: typeof en = {
         },
         staff: {
           heading: "Para el personal y los desarrolladores",
-          text: "El manual explica cómo certificar archivos, llevar registros y operar este servicio.",
+          text: "El manual explica cómo sellar archivos, llevar registros y operar este sistema.",
           link: "Abrir el manual (en inglés)",
         },
       },
@@ -102,11 +102,11 @@ export const words: typeof en = {
       sections: {
         files: {
           heading: "Sus archivos",
-          text: "El archivo que comprueba se lee en su navegador y nunca se envía. El servicio solo sabe por qué huella digital o asiento pregunta usted; con eso no se puede reconstruir el archivo. Un archivo solo se envía cuando el personal lo guarda en la bóveda, donde se cifra.",
+          text: "El archivo que comprueba se lee en su navegador y nunca se envía. Este sitio solo sabe por qué huella digital o asiento pregunta usted; con eso no se puede reconstruir el archivo. Un archivo solo se envía cuando el personal lo guarda en la bóveda, donde se cifra.",
         },
         public: {
           heading: "Qué es público",
-          text: "Cualquiera puede leer la bitácora. De cada archivo asentado contiene la huella digital, el firmante, la hora y lo que este añadió, como un número de documento o el motivo de una revocación. De ella no se puede quitar nada.",
+          text: "Cualquiera puede leer la lista de asientos. De cada archivo asentado contiene la huella digital, el firmante, la hora y lo que este añadió, como un número de documento o el motivo de una revocación. De ella no se puede quitar nada.",
         },
         registers: {
           heading: "Registros",
@@ -115,17 +115,17 @@ export const words: typeof en = {
         },
         visits: {
           heading: "Su visita",
-          text: "Este sitio no tiene publicidad ni analítica, y no carga nada de otros sitios. El servicio ve su dirección IP, y quien lo opera puede conservarla, con la hora y el tipo de petición. Los inicios de sesión y las peticiones rechazadas siempre se anotan.",
+          text: "Este sitio no tiene publicidad ni analítica, y no carga nada de otros sitios. Ve su dirección IP, y quien lo opera puede conservarla, con la hora y el tipo de petición. Los inicios de sesión y las peticiones rechazadas siempre se anotan.",
         },
         device: {
           heading: "Qué guarda su navegador",
           points: [
-            "Su idioma y su moneda, las claves públicas del servicio y, si instala uno, un archivo de confianza.",
+            "Su idioma y su moneda, las claves públicas del sistema y, si instala uno, un archivo de confianza.",
             "Una copia de estas páginas, para que funcionen sin conexión.",
             "Que su llave de acceso ha pedido avisos por correo, pero no la dirección.",
             "Qué llaves de acceso usó aquí. Su parte secreta queda en su dispositivo.",
             "Las tarjetas de otras personas, si decidió guardarlas.",
-            "Para el personal: cookies de inicio de sesión, una clave de firma y la lista de archivos que se están certificando.",
+            "Para el personal: cookies de inicio de sesión, una clave de firma y la lista de archivos que se están sellando.",
           ],
           text: "Para quitar todo esto, borre los datos de este sitio en su navegador. El personal tendrá que hacer inscribir una clave nueva.",
         },

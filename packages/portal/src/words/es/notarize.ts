@@ -4,16 +4,16 @@ import type { words as en } from "../en/notarize.ts";
 import { words as share } from "./share.ts";
 
 export const words: typeof en = {
-  title: "Certificar archivos",
+  title: "Sellar un archivo",
   intro:
-    "Firme las huellas de archivos y asiéntelas en la bitácora. Los archivos no salen de este dispositivo, salvo que los guarde en la bóveda.",
+    "Firme archivos y regístrelos, para que cualquiera pueda comprobarlos después. Los archivos no salen de este dispositivo, salvo que los guarde en la bóveda.",
   loading: "Un momento…",
-  signIn: "Certificar es para el personal de la agencia. Comprobar un archivo no requiere cuenta.",
+  signIn: "Sellar es para el personal de la agencia. Comprobar un archivo no requiere cuenta.",
   storageUnavailable:
     "Este navegador no guarda nada para esta página, así que no puede tener su clave. Salga de la navegación privada o use otro navegador.",
   enrolment: {
     heading: "Haga inscribir su clave",
-    text: "Este navegador ha creado una clave de firma para usted. No se puede copiar fuera de este navegador. El servicio acepta sus firmas cuando un administrador la haya inscrito.",
+    text: "Este navegador ha creado una clave de firma para usted. No se puede copiar fuera de este navegador. El sistema acepta sus firmas cuando un administrador la haya inscrito.",
     sendToAdministrator: (code) =>
       `Pida a un administrador que lo escanee, o envíele la dirección. Su página debe mostrar ${code}.`,
     share,
@@ -29,7 +29,7 @@ export const words: typeof en = {
     waiting: "Todavía no está inscrita.",
     errors: {
       POLICY_AUTHORITY:
-        "Solo el servicio firma en nombre de la institución, y este nombre se parece al suyo. Escriba el de una persona o una oficina.",
+        "Solo el sistema firma en nombre de la institución, y este nombre se parece al suyo. Escriba el de una persona o una oficina.",
       POLICY_UNAUTHORISED: "Su sesión ha terminado. Vuelva a cargar la página para iniciar sesión.",
       CONFLICT_EXISTS: "Esta clave se inscribió entretanto. Vuelva a cargar la página.",
     },
@@ -45,13 +45,13 @@ export const words: typeof en = {
       one: "El mismo para todos:",
       name: "El nombre de cada archivo, sin su extensión",
     },
-    recordHint: "Figura en la bitácora a la vista de todos: sin nombres ni otros datos personales.",
+    recordHint: "Queda a la vista de todos: sin nombres ni otros datos personales.",
     drop: "Suelte aquí archivos o carpetas, cuantos quiera, o",
     choose: "elíjalos en este dispositivo",
-    hint: "De cualquier tipo y tamaño. Solo se envían sus huellas.",
+    hint: "De cualquier tipo y tamaño. Los archivos mismos no se envían.",
     vault: {
       alsoStore: "Guardar también los archivos en la bóveda",
-      hint: "Entonces también se envían al servicio, que los cifra y anota cada uso de ellos.",
+      hint: "Entonces también se envían a la bóveda, que los cifra y anota cada uso de ellos.",
       recordClass: "Clase documental",
       dropHint: "De cualquier tipo y tamaño. Los archivos se envían a la bóveda.",
       sending: "En camino a la bóveda",
@@ -67,8 +67,8 @@ export const words: typeof en = {
       },
     },
     blockers: {
-      away: "No se puede contactar con el servicio. Lo firmado se guarda aquí y se envía en cuanto responda.",
-      keys: "Las claves de este servicio no son las que este navegador conoce. Alguien podría hacerse pasar por él. Lo firmado se guarda aquí. Si el operador del servicio confirma las claves nuevas, olvide las anotadas en la página Verificar, o instale allí un archivo de confianza que las nombre, y abra esta página otra vez.",
+      away: "No se puede contactar con el sistema. Lo firmado se guarda aquí y se envía en cuanto responda.",
+      keys: "Las claves de este sistema no son las que este navegador conoce. Alguien podría hacerse pasar por él. Lo firmado se guarda aquí. Si el operador del sistema confirma las claves nuevas, olvide las anotadas en la página Verificar, o instale allí un archivo de confianza que las nombre, y abra esta página otra vez.",
     },
     noNumber: {
       text: "Aún no se registró nada: falta el número del documento. Escríbalo o elija Ninguno.",
@@ -91,7 +91,7 @@ export const words: typeof en = {
     junkSkipped: (names) =>
       `Se omitieron archivos temporales del sistema o de un programa de oficina: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     proofsSkipped: (count) =>
-      `${count === 1 ? "Se omitió un archivo de prueba" : `Se omitieron ${count} archivos de prueba`}: las pruebas no se certifican.`,
+      `${count === 1 ? "Se omitió un archivo de prueba" : `Se omitieron ${count} archivos de prueba`}: las pruebas no se sellan.`,
     alreadyListed: (names) =>
       `${names.length === 1 ? "Un archivo ya estaba" : `${names.length} archivos ya estaban`} en la lista, por su contenido: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     progress: (done, all) => `${done} de ${all} registrados`,
@@ -106,18 +106,17 @@ export const words: typeof en = {
     },
     downloadProofs: "Descargar todas las pruebas (ZIP)",
     clear: "Vaciar la lista",
-    clearNote:
-      "Al vaciarla queda lo no terminado. Los asientos quedan en la bitácora, y sus pruebas se pueden pedir al servicio.",
+    clearNote: "Al vaciarla queda lo no terminado. Los asientos se conservan, y también sus pruebas.",
     states: {
       waiting: "En espera",
-      reading: "Tomando la huella",
+      reading: "Leyendo el archivo",
       dropped: "Aún sin registrar: suelte el archivo otra vez.",
       unreadable: "No se pudo leer el archivo. Suéltelo otra vez.",
       unsigned: "No se pudo firmar. ¿El número es demasiado largo o el dispositivo está lleno?",
-      signed: "Firmado, en camino a la bitácora",
+      signed: "Firmado, registrándose",
       registered: "Registrado",
-      alreadyInLog: "Ya estaba en la bitácora",
-      invalidReceipt: "Registrado, pero el recibo no es válido. Avise al operador del servicio.",
+      alreadyInLog: "Ya estaba registrado",
+      invalidReceipt: "Registrado, pero el recibo no es válido. Avise al operador del sistema.",
     },
     refusals: {
       WITHDRAWN: "Su asiento anterior fue revocado o reemplazado. No se registró nada nuevo.",

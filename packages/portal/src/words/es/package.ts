@@ -25,7 +25,7 @@ export const words: typeof en = {
     },
     unproven: {
       title: "Sin verificar. No se fíe de él.",
-      sentence: "La lista de sus archivos se cambió, o no la firmó el servicio que nombra el archivo de confianza.",
+      sentence: "La lista de sus archivos se cambió, o no la firmó la agencia que nombra el archivo de confianza.",
     },
     none: {
       title: "Esta no es la carpeta de un solo paquete",
@@ -44,7 +44,7 @@ export const words: typeof en = {
   basisHeading: "En qué se basa",
   limitations:
     "Esta comprobación no muestra lo que se revocó después de crear el paquete, ni que una grabación sea veraz, ni que la agencia haya entregado todo lo que tiene.",
-  trustHash: "SHA-256 del archivo de confianza, para compararlo con el que publicó la agencia:",
+  trustHash: "Huella digital del archivo de confianza, para compararla con la que publicó la agencia:",
   offline: {
     title: "Verificar este paquete",
     otherLanguage: "English",

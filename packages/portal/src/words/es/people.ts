@@ -9,7 +9,7 @@ export const words: typeof en = {
   noPasskeys:
     "Aún no se puede invitar a nadie: las llaves de acceso necesitan una dirección pública con nombre de host y HTTPS, no una dirección IP ni HTTP sin cifrar. Pida al operador que la configure.",
   passkeysHelpLink: "Cómo hacerlo",
-  localhostOnly: "Este servicio no tiene dirección pública, así que los enlaces solo se abren en su propia máquina.",
+  localhostOnly: "Este sistema no tiene dirección pública, así que los enlaces solo se abren en su propia máquina.",
   oneAdministrator:
     "Solo un administrador tiene llave de acceso. Invite a otro, que podrá ayudar si esa llave se pierde.",
   none: "Aún no se ha invitado a nadie.",
@@ -62,7 +62,7 @@ export const words: typeof en = {
     text: "Sus sesiones, funciones, claves de firma y invitaciones sin usar terminan de inmediato, y se propone su cese en cada cargo.",
     keys: "Se retiran estas claves; lo que firmaron antes sigue siendo válido:",
     issuers:
-      "Una clave que no lleva su nombre ni se pidió desde su página Certificar sigue vigente. Si tiene alguna, retírela en Emisores.",
+      "Una clave que no lleva su nombre ni se pidió desde su página «Sellar un archivo» sigue vigente. Si tiene alguna, retírela en Emisores.",
   },
   givenOut: {
     choose: "Esta persona entregó lo siguiente. Marque lo que debe terminar:",
@@ -73,7 +73,7 @@ export const words: typeof en = {
       certificate: "Certificado",
       "disclosure-link": "Enlace a pruebas entregadas",
       invitation: "Invitación para",
-      "enrollment-code": "Código para el grabador",
+      "enrollment-code": "Código para el dispositivo",
     },
   },
   requiredApprover: (register) =>
@@ -89,7 +89,7 @@ export const words: typeof en = {
     add: (office) => `Añadir a una persona: ${office}`,
     choose: "Elija…",
     formerKeyOf: (name) => `${name} (llave anulada)`,
-    key: (start) => `Una clave sin nombre (${start}…)`,
+    key: (start) => `Alguien que no figura en el personal (clave ${start}…)`,
     edit: "Cambiar quién ocupa los cargos",
     publicNotice: "Los nombres de quienes ocupan un cargo son públicos y aparecen en los certificados.",
     appoint: "Nombrar",
@@ -106,6 +106,6 @@ export const words: typeof en = {
     MALFORMED_REQUEST: "Escriba un nombre de hasta 64 caracteres, sin dos puntos ni paréntesis.",
     CONFLICT_EXISTS: "Alguien ya tiene este nombre, u otra persona acaba de hacer un cambio. Recargue esta página.",
     POLICY_LOCK_OUT: "Es el último administrador. Primero haga administrador a otra persona que tenga llave de acceso.",
-    POLICY_PASSKEY_ADDRESS: "Las llaves de acceso no funcionan en la dirección de este servicio.",
+    POLICY_PASSKEY_ADDRESS: "Las llaves de acceso no funcionan en la dirección de este sistema.",
   },
 };

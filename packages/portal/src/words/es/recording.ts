@@ -72,13 +72,13 @@ export const recording: typeof en = {
   reasons: {
     silence: "No llegó nada: la cámara o el sensor estaba apagado, o se cortó la conexión con él.",
     interrupted:
-      "El grabador no funcionaba: se cortó su corriente, o su programa terminó. Puede que funcionara los primeros segundos: lo que aún no había firmado viene después de este hueco.",
-    "disk-full": "El disco del grabador estaba lleno.",
+      "El dispositivo no grababa: se cortó su corriente, o su programa terminó. Puede que funcionara los primeros segundos: lo que aún no había firmado viene después de este hueco.",
+    "disk-full": "El disco del dispositivo estaba lleno.",
   },
   sameName: {
     earlier: "Antes, el dispositivo firmó otro contenido con este nombre de archivo:",
     later: "Después, el dispositivo firmó otro contenido con este nombre de archivo:",
-    unknown: "No se sabe si el dispositivo volvió a usar este nombre de archivo: el servicio no pudo decirlo.",
+    unknown: "No se sabe si el dispositivo volvió a usar este nombre de archivo: el sistema no pudo decirlo.",
   },
   map: {
     gapsNote: "No se traza ninguna línea donde faltan posiciones.",

@@ -48,7 +48,7 @@ export const redact: typeof en = {
     empty: "Todavía no hay nada tapado, silenciado ni recortado.",
   },
   publicNotice:
-    "Su nombre, los recuadros, los tiempos y los motivos se firman y son públicos en la bitácora. No ponga datos personales en un motivo. La copia solo tiene la imagen y el sonido que se reproducen aquí: sin posición, subtítulos ni miniatura.",
+    "Su nombre, los recuadros, los tiempos y los motivos se firman y son públicos para siempre. No ponga datos personales en un motivo. La copia solo tiene la imagen y el sonido que se reproducen aquí: sin posición, subtítulos ni miniatura.",
   createCopy: "Hacer la copia",
   discard: "Descartar los recuadros y tramos",
   waiting: "Esperando a otras copias…",
@@ -59,7 +59,7 @@ export const redact: typeof en = {
   reviewNote: "Revísela entera antes de entregarla. Si aún se ve algo, corríjalo arriba y haga otra copia.",
   open: "Abrir la página de la copia",
   problems: {
-    no_ffmpeg: `El servicio necesita el programa ffmpeg para esto. Pida a quien lo administra que lo instale. ${unchanged}`,
+    no_ffmpeg: `El sistema necesita el programa ffmpeg para esto. Pida a quien lo administra que lo instale. ${unchanged}`,
     format:
       "En este archivo no se pueden ocultar partes. Solo se puede en MP4, MOV, MPEG-TS, WAV, MP3, JPEG y PNG, salvo que el reproductor recorte o incline su imagen.",
     damaged: `El original no se puede decodificar y volver a codificar: está dañado o su códec es poco común. ${unchanged}`,
@@ -71,8 +71,8 @@ export const redact: typeof en = {
     too_slow: `Hacer la copia tardó demasiado. Entregue la grabación por partes. ${unchanged}`,
     redacted: "Esta ya es una copia con partes ocultas. Trabaje sobre su original.",
     PUSHBACK: `Hay demasiadas copias en espera. Inténtelo más tarde. ${unchanged}`,
-    UNAVAILABLE_STORAGE: `El disco del servicio está lleno o no se puede escribir. Avise a quien lo administra. ${unchanged}`,
+    UNAVAILABLE_STORAGE: `El disco del sistema está lleno o no se puede escribir. Avise a quien lo administra. ${unchanged}`,
     UNAVAILABLE:
-      "El servicio dejó de responder. Sus recuadros y tramos se conservan. Si la copia no aparece junto a su original, hágala de nuevo.",
+      "El sistema dejó de responder. Sus recuadros y tramos se conservan. Si la copia no aparece junto a su original, hágala de nuevo.",
   },
 };

@@ -24,7 +24,7 @@ export const words: typeof en = {
     approvalDeadline: "Se puede aprobar hasta el",
     noticePeriodEnds: "Si nadie lo hace, se inscribe después del",
     registered: "Inscrito",
-    registeredText: "El cambio está en el registro y en la bitácora pública. Nadie puede quitarlo de allí.",
+    registeredText: "El cambio está en el registro y en el historial público. Nadie puede quitarlo de allí.",
     refused: "Rechazada",
     refusedText: "No se cambió nada.",
   },
@@ -161,7 +161,7 @@ export const words: typeof en = {
     },
     decision: {
       heading: "Rechazar como registrador",
-      text: "Entonces la solicitud no sigue adelante. Lo que haga consta en la bitácora pública.",
+      text: "Entonces la solicitud no sigue adelante. Lo que haga consta en el historial público.",
       submit: "Rechazar",
     },
   },
@@ -325,14 +325,14 @@ export const words: typeof en = {
     nextStepNote: "Después lo ve una vez más y lo aprueba con su llave de acceso.",
     errors: {
       NOT_FOUND: "No existe una inscripción que se nombra aquí. Mire su número.",
-      PUSHBACK: "El servicio tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
-      VERIFY_DIGEST: "El servicio devolvió algo distinto de lo que usted solicitó. No se firmó nada.",
+      PUSHBACK: "El sistema tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
+      VERIFY_DIGEST: "El sistema devolvió algo distinto de lo que usted solicitó. No se firmó nada.",
     },
   },
   myRecords: {
     title: "Mis títulos",
     intro: "Las inscripciones en las que usted tiene un derecho. Su llave de acceso indica quién es usted.",
-    partial: "El servicio sigue buscando. En un minuto pueden aparecer aquí más inscripciones.",
+    partial: "El sistema sigue buscando. En un minuto pueden aparecer aquí más inscripciones.",
     hide: "Ocultar mis títulos",
     withoutLand: { title: "Mis inscripciones", hide: "Ocultar mis inscripciones" },
     none: "Su llave de acceso no tiene derechos en ninguna inscripción; lo que ha vendido no aparece. Si tiene una finca o una hipoteca a su favor, o necesita un certificado, vaya una vez a la oficina con un documento de identidad, y allí añadirán su llave.",
@@ -364,6 +364,6 @@ export const words: typeof en = {
       "Solo puede rechazar a quien se le pide la aprobación, oponerse quien tiene un derecho en la inscripción, y retirar quien hizo la solicitud.",
     USAGE: "No se firmó nada. Su dispositivo no le preguntó, o usted no quiso.",
     CONFLICT_EXISTS: "Esto se decidió entretanto. Cargue la página de nuevo.",
-    VERIFY_SIGNATURE: "El servicio no aceptó la firma. Cargue la página de nuevo y compare lo que muestra.",
+    VERIFY_SIGNATURE: "El sistema no aceptó la firma. Cargue la página de nuevo y compare lo que muestra.",
   },
 };

@@ -108,7 +108,7 @@ export const words: typeof en = {
     documents: "Sobre un documento obligatorio",
     "optional-documents": "Sobre un documento opcional",
   },
-  stampHint: "El servicio pone los datos en lugar de las palabras entre llaves.",
+  stampHint: "El sistema pone los datos en lugar de las palabras entre llaves.",
   line: (number) => `Línea ${number}`,
   fee: (number) => `Tasa ${number}`,
   amount: (number, currency) => `Importe de la tasa ${number}, en ${currency}`,

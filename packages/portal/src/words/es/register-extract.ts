@@ -1,5 +1,6 @@
 /** Spanish words of the page that an extract's QR code opens. */
 import type { words as en } from "../en/register-extract.ts";
+import { office } from "./office-name.ts";
 import { terms } from "./register-terms.ts";
 import { verdicts } from "./verdicts.ts";
 
@@ -12,7 +13,7 @@ export const words: typeof en = {
   version: (version) => `versión ${version}`,
   asOf: "Así consta en el registro el",
   currentAsOf: "Vigente a fecha de",
-  proved: "La bitácora del servicio lo demuestra, y este dispositivo ha comprobado la prueba.",
+  proved: "El historial de auditoría de la agencia lo demuestra, y este dispositivo ha comprobado la prueba.",
   current: {
     heading: "Este extracto sigue vigente",
     text: "Desde entonces no se ha inscrito nada que cambie lo que dice.",
@@ -45,7 +46,7 @@ export const words: typeof en = {
     },
     unknown: {
       heading: "No se pudo comprobar este papel",
-      text: "Este dispositivo no pudo confirmar con el servicio los datos del código QR. Inténtelo más tarde, o pregunte a la agencia antes de confiar en el papel.",
+      text: "Este dispositivo no pudo confirmar con el sistema los datos del código QR. Inténtelo más tarde, o pregunte a la agencia antes de confiar en el papel.",
     },
   },
   facts: {
@@ -75,11 +76,11 @@ export const words: typeof en = {
     hint: "No sale de su dispositivo.",
     hashing: "Leyendo el archivo…",
     unreadable: "No se pudo leer el archivo.",
-    genuine: "Auténtico. El servicio expidió este mismo archivo el",
+    genuine: `Auténtico. ${office} expidió este mismo archivo el`,
     otherExtract: (number, version) =>
-      `Este es otro extracto: de la inscripción ${number}, versión ${version}. El servicio lo expidió el`,
-    unknown: "Este servicio no ha expedido ningún archivo así. Pida el archivo tal como se expidió.",
-    unreachable: "No se puede contactar con el servicio.",
+      `Este es otro extracto: de la inscripción ${number}, versión ${version}. Se expidió el`,
+    unknown: `${office} no ha expedido ningún archivo así. Pida el archivo tal como se expidió.`,
+    unreachable: "No se puede contactar con el sistema.",
     record: "Qué consta hoy",
     verify: "Comprobarlo con su archivo de prueba",
   },

@@ -101,7 +101,7 @@ export const terms: typeof en = {
     continueAt:
       "Las llaves de acceso solo funcionan en una dirección, para que nadie pueda atraerle a otra. Continúe en",
     noOrigin:
-      "Las llaves de acceso todavía no funcionan aquí: quien opera este servicio no ha dicho cuál es su dirección pública.",
+      "Las llaves de acceso todavía no funcionan aquí: quien opera este sistema no ha dicho cuál es su dirección pública.",
     noPasskeys: "Este navegador no tiene llaves de acceso. Use uno más nuevo, o su teléfono.",
   },
   amount: (amount) => `${amount} céntimos`,
@@ -178,7 +178,7 @@ export const terms: typeof en = {
     answered: "Ya se ha respondido a la petición de la oficina.",
     officesTurn: "Ahora le toca a la oficina.",
     ledger:
-      "Todos lo han aprobado y nadie tiene que hacer nada. El servicio lo está enviando a la cadena de bloques del registro.",
+      "Todos lo han aprobado y nadie tiene que hacer nada. El sistema lo está enviando a la cadena de bloques del registro.",
   },
   mail: {
     heading: "Avisos por correo electrónico",
@@ -238,14 +238,14 @@ export const terms: typeof en = {
       POLICY_FORBIDDEN: "Este documento no se expide a su llave de acceso. Consulte a la oficina.",
       USAGE: "Su dispositivo no usó ninguna llave de acceso, o usted no quiso.",
       UNAVAILABLE_FONT:
-        "No se expidió nada: el servicio no tiene una fuente para uno de los nombres. Avise a la oficina.",
-      PUSHBACK: "El servicio tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
+        "No se expidió nada: el sistema no tiene una fuente para uno de los nombres. Avise a la oficina.",
+      PUSHBACK: "El sistema tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
     },
   },
   declared: {
     heading: "A la espera de que la oficina continúe",
     text: "Nadie ha solicitado aún el siguiente paso de estas inscripciones.",
-    incomplete: "El servicio aún está leyendo este registro, así que pueden faltar inscripciones.",
+    incomplete: "El sistema aún está leyendo este registro, así que pueden faltar inscripciones.",
   },
   warnings: {
     DUPLICATE:

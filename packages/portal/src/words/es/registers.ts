@@ -32,7 +32,7 @@ export const words: typeof en = {
     pending: "Solicitudes pendientes",
     noSuchRegister: "Esta oficina no lleva ese registro.",
     noOfficials: "Aún no admite solicitudes",
-    noRegisters: "Este servicio no lleva registros.",
+    noRegisters: "Esta oficina no lleva registros.",
     all: "Todos los registros",
     records: (count) => (count === "1" ? "1 inscripción" : `${count} inscripciones`),
     uncounted: "Algunas de sus inscripciones, o todas, no son públicas",
@@ -75,14 +75,13 @@ export const words: typeof en = {
     togetherWith: "Junto con",
     application: (number) => `Solicitud ${number}`,
     lodged: "recibida el",
-    entry: (index) => `Asiento ${index} de la bitácora pública`,
+    entry: (index) => `Prueba del asiento ${index}`,
     documents: (count) => (count === 1 ? "1 documento que lo respalda" : `${count} documentos que lo respaldan`),
     fingerprintText: "Quien tenga el documento puede comparar su huella digital:",
     inDoubt: "Puede estar desactualizada: la cadena de bloques del registro no confirma que sea la última versión.",
     decidedByLabel: "Quién decide",
     decidedBy: (ledger) => {
-      if (ledger === undefined)
-        return "solo el motor de reglas de este servicio. No interviene ninguna cadena de bloques.";
+      if (ledger === undefined) return "solo el sistema de esta oficina, según las reglas del registro.";
       const { chainId, contract, state, block } = ledger;
       const onLedger = {
         "in force": `El contrato tiene esta versión de la inscripción${block === undefined ? "" : `, desde el bloque ${block}`}.`,
@@ -91,7 +90,7 @@ export const words: typeof en = {
         different: "El contrato tiene esta inscripción de otra forma. Pregunte al registro antes de confiar en ella.",
         unreachable: "Ahora no se puede acceder a la cadena de bloques.",
       }[state];
-      return `el motor de reglas de este servicio y el contrato del registro en una cadena de bloques (cadena ${chainId}, ${contract}). ${onLedger}`;
+      return `el sistema de esta oficina y el contrato del registro en una cadena de bloques (cadena ${chainId}, ${contract}). ${onLedger}`;
     },
     apply: "Solicitar un cambio",
     invite: (name) => `Añadir la llave de acceso de ${name}`,
@@ -107,17 +106,17 @@ export const words: typeof en = {
   },
   extract: {
     heading: "Extracto certificado",
-    text: "Un PDF que dice qué consta hoy, y un archivo de prueba con el que cualquiera puede comprobarlo sin red.",
+    text: "Un PDF que dice qué consta hoy. Lleva su propia prueba, así que cualquiera puede comprobarlo.",
     issue: "Expedir un extracto",
     busy: "Expidiendo…",
-    done: "Expedido. Entregue los dos archivos:",
+    done: "Expedido. Basta con entregar el PDF.",
     pdf: "Extracto (PDF)",
     proof: "Archivo de prueba",
   },
   errors: {
     NOT_FOUND: "No hay ninguna inscripción con este número, o no es pública.",
     UNAVAILABLE_FONT:
-      "No se expidió el extracto: el servicio no tiene una fuente para uno de sus nombres. Pida a su administrador que ejecute «attestry install fonts».",
-    PUSHBACK: "El servicio tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
+      "No se expidió el extracto: el sistema no tiene una fuente para uno de sus nombres. Pida a su administrador que ejecute «attestry install fonts».",
+    PUSHBACK: "El sistema tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
   },
 };

@@ -6,8 +6,9 @@ import { verdicts } from "./verdicts.ts";
 export const words: typeof en = {
   recording,
   verdicts,
-  title: "Custodia y bóveda",
-  intro: "Grabaciones y documentos tal como los guarda la agencia: cifrados, y con cada uso anotado en la bitácora.",
+  title: "Evidencia",
+  intro:
+    "Grabaciones y documentos tal como los guarda la agencia: cifrados, y con cada uso anotado en el historial de auditoría.",
   loading: "Un momento…",
   signIn: "La bóveda es para el personal de la agencia. Comprobar un archivo no requiere cuenta.",
   forbidden: {
@@ -32,9 +33,9 @@ export const words: typeof en = {
     caseHint: "Un caso al que se asignó",
     subject: "Número del documento",
     subjectHint: "Puede omitir los ceros iniciales: 2026-4711 encuentra 2026-004711",
-    hash: "Hash SHA-256 del archivo",
+    hash: "Huella digital del archivo (SHA-256)",
     hashHint: "64 dígitos del 0 al 9 y de la a a la f. O elija el archivo: no sale de su dispositivo.",
-    hashInvalid: "Un hash SHA-256 tiene 64 dígitos del 0 al 9 y de la a a la f.",
+    hashInvalid: "Una huella digital tiene 64 dígitos del 0 al 9 y de la a a la f.",
     chooseFile: "¿Tiene el archivo? Suéltelo aquí o",
     choose: "elíjalo",
     hashing: "Leyendo el archivo…",
@@ -44,7 +45,7 @@ export const words: typeof en = {
     search: "Buscar",
     clear: "Limpiar",
     auditorIntro:
-      "Su cuenta ve quién hizo qué con un documento, pero no el documento. Diga cuál por su hash o con el archivo.",
+      "Su cuenta ve quién hizo qué con un documento, pero no el documento. Diga cuál por su huella digital o con el archivo.",
   },
   results: {
     heading: "En la bóveda",
@@ -53,7 +54,7 @@ export const words: typeof en = {
     none: "La bóveda no tiene nada de esto.",
     firstStep: {
       heading: "La bóveda está vacía",
-      text: "La bóveda guarda los archivos mismos, cifrados, y anota quién los ve. Para guardar uno, elija guardarlo también en la bóveda al certificarlo.",
+      text: "La bóveda guarda los archivos mismos, cifrados, y anota quién los ve. Para guardar uno, elija guardarlo también en la bóveda al sellarlo.",
       action: "Guardar el primer archivo",
     },
     noMore: "No hay más.",
@@ -78,7 +79,7 @@ export const words: typeof en = {
     officer: "Agente",
     notes: "Notas",
     change: "Cambiar la descripción",
-    text: "Ayuda al personal a encontrarlo. Se cifra y nunca figura en la bitácora.",
+    text: "Ayuda al personal a encontrarlo. Se cifra y nunca se publica.",
     tooLong: (most) => `Acórtelo a ${most} caracteres.`,
     save: "Guardar la descripción",
   },
@@ -114,7 +115,7 @@ export const words: typeof en = {
     erasedAt: "El contenido ya no se puede leer: su clave se destruyó el",
     erasedBy: (order) => `Por la orden «${order}».`,
     proofRemains:
-      "Lo que aún prueba que existió: su huella firmada y cada acto sobre él siguen en la bitácora. Quien tenga una copia puede aún demostrar que es este documento.",
+      "Lo que aún prueba que existió: su huella firmada y cada acto sobre él siguen en el historial de auditoría. Quien tenga una copia puede aún demostrar que es este documento.",
     statementLink: (index) => `Huella firmada, asiento ${index}`,
     erasure: (index) => `Su borrado, asiento ${index}`,
   },
@@ -131,7 +132,7 @@ export const words: typeof en = {
     stored: "Guardado",
     statement: "Huella firmada",
     entry: (index) => `Asiento ${index}`,
-    id: "Objeto",
+    id: "Identificador",
     duplicates: "El mismo contenido se guarda más de una vez:",
     parts: "Estos le pertenecen. Sus retenciones, clase, casos y borrado también los abarcan:",
     partOf: "Pertenece a esta grabación:",
@@ -141,7 +142,7 @@ export const words: typeof en = {
   cases: {
     heading: "Casos",
     number: "Número del caso",
-    hint: "Solo lo ve el personal que puede leer la bóveda. Se cifra y nunca figura en la bitácora.",
+    hint: "Solo lo ve el personal que puede leer la bóveda. Se cifra y nunca se publica.",
     numberInvalid: "Escriba el número del caso, con al menos una letra o una cifra.",
     add: "Asignar a este caso",
     intro: "Un caso reúne grabaciones y documentos. Mientras está abierto, ninguno se puede borrar.",
@@ -196,7 +197,7 @@ export const words: typeof en = {
     progressDetail: (done, all) => `${done} de ${all}`,
     checking: "Comprobando la copia con su huella",
     cancel: "Cancelar",
-    cancelled: "Cancelado. La bitácora dice que se empezó una exportación.",
+    cancelled: "Cancelado. El historial de auditoría dice que se empezó una exportación.",
     verified: "La copia está completa y es exactamente aquello de lo que se tomó la huella.",
     hashMismatch:
       "Lo que llegó no es aquello de lo que se tomó la huella. No se guardó nada. Avise a quien opera la bóveda.",
@@ -228,7 +229,7 @@ export const words: typeof en = {
   },
   report: {
     clip: "Fragmento",
-    clipHash: "SHA-256 del fragmento",
+    clipHash: "Huella digital del fragmento",
     source: "Cortado de",
     clipNote:
       "El certificado y la custodia son los de la grabación entera. La prueba del fragmento muestra que es parte de ella.",
@@ -241,18 +242,19 @@ export const words: typeof en = {
   },
   custody: {
     heading: "Custodia",
-    intro: "Quién hizo qué, lo más reciente primero. Cada acto se comprueba aquí, en su navegador, con la bitácora.",
+    intro:
+      "Quién hizo qué, lo más reciente primero. Cada acto se comprueba aquí, en su navegador, con el historial de auditoría.",
     none: "No hay nada anotado.",
     withheld: (count: number): string => `Actos reservados, pues pueden referirse a otro caso: ${count}.`,
-    checking: "Comprobando con la bitácora…",
+    checking: "Comprobando con el historial de auditoría…",
     allMatch: (count) =>
       count === 1
-        ? "El acto de abajo está en la bitácora tal como figura aquí."
-        : `Los ${count} actos de abajo están en la bitácora tal como figuran aquí.`,
+        ? "El acto de abajo está en el historial de auditoría tal como figura aquí."
+        : `Los ${count} actos de abajo están en el historial de auditoría tal como figuran aquí.`,
     broken: (count) =>
       count === 1
-        ? "1 acto de abajo no coincide con la bitácora."
-        : `${count} actos de abajo no coinciden con la bitácora.`,
+        ? "1 acto de abajo no coincide con el historial de auditoría."
+        : `${count} actos de abajo no coinciden con el historial de auditoría.`,
     notAllChecked: "No se pudo comprobar todo. Eso no dice nada en contra.",
     earlier: (count) => `Mostrar ${count} anteriores`,
     by: "por",
@@ -261,7 +263,7 @@ export const words: typeof en = {
     recordClass: "Clase documental",
     retainedUntil: "Se conserva al menos hasta el",
     forever: "Se conserva para siempre",
-    object: "Objeto",
+    object: "Archivo guardado",
     entry: (index) => `Asiento ${index}`,
     actions: {
       stored: "Guardado",
@@ -283,21 +285,21 @@ export const words: typeof en = {
     },
     recipient: "Destinatario",
     unknownAction: "Ilegible",
-    statuses: { holds: "En la bitácora", broken: "No se sostiene", unknown: "Sin comprobar", waiting: "Comprobándose" },
+    statuses: { holds: "Confirmado", broken: "No se sostiene", unknown: "Sin comprobar", waiting: "Comprobándose" },
     problems: {
-      malformed: "Lo que el servicio guarda de este acto no se puede leer.",
-      another_object: "Es un acto sobre otro objeto.",
+      malformed: "Lo que el sistema guarda de este acto no se puede leer.",
+      another_object: "Es un acto sobre otro archivo.",
       gap: "Faltan actos anteriores a este.",
       order: "Viene por segunda vez o fuera de orden.",
-      edited: "Fue modificado: la bitácora tiene otra cosa.",
+      edited: "Fue modificado: el historial de auditoría tiene otra cosa.",
       proof: "Su prueba no se sostiene.",
       another_entry: "Su prueba es de otro asiento.",
-      another_signer: "Su asiento lo firmó alguien que no es el servicio.",
+      another_signer: "Su asiento lo firmó alguien que no es el sistema.",
       another_statement: "Su asiento trata de otra cosa.",
-      open: "Su prueba no está completa, o este navegador no confía en la bitácora.",
+      open: "Su prueba no está completa, o este navegador no confía en las claves de la agencia.",
     },
     tooNew: "Esta página es demasiado antigua para leer esta acción. Vuelva a cargarla.",
-    unreachable: "No se pudo preguntar a la bitácora.",
+    unreachable: "No se pudo leer el historial de auditoría.",
   },
   actions: {
     heading: "Órdenes y clase documental",
@@ -320,7 +322,7 @@ export const words: typeof en = {
     },
     officer: {
       title: "Indicar el agente",
-      text: "El nombre se cifra y nunca figura en la bitácora.",
+      text: "El nombre se cifra y nunca se publica.",
       submit: "Guardar el nombre",
     },
     approve: {
@@ -374,7 +376,7 @@ export const words: typeof en = {
     confirm: {
       parts: "Se borran con él",
       title: "¿Borrar para siempre?",
-      text: "Nadie podrá recuperarlo: ni la agencia ni quien opera el servicio.",
+      text: "Nadie podrá recuperarlo: ni la agencia ni quien opera el sistema.",
       orderRead: "Tengo la orden delante y nombra este documento.",
       erase: "Borrar para siempre",
       cancel: "Conservarlo",
@@ -389,8 +391,8 @@ export const words: typeof en = {
     POLICY_ERASED: "El contenido fue borrado. Su huella aún prueba qué era.",
     CONFLICT_EXISTS: "El contenido se guarda más de una vez. Abra el que corresponda.",
     NOT_FOUND: "La bóveda no tiene nada aquí.",
-    MALFORMED_REQUEST: "El servicio no aceptó esto. No se hizo nada.",
-    PUSHBACK: "El servicio tiene demasiado trabajo. Espere unos segundos. No se hizo nada.",
+    MALFORMED_REQUEST: "El sistema no aceptó esto. No se hizo nada.",
+    PUSHBACK: "El sistema tiene demasiado trabajo. Espere unos segundos. No se hizo nada.",
     FATAL_CORRUPT: "Lo guardado no es lo que debería ser. No se muestra nada más. Pida una auditoría de la bóveda.",
   },
 };

@@ -1,5 +1,6 @@
 /** Spanish words of verdicts and checks, keyed by core's codes. */
 import type { verdicts as en } from "../en/verdicts.ts";
+import { office } from "./office-name.ts";
 
 export const verdicts: typeof en = {
   outcomes: {
@@ -18,22 +19,20 @@ export const verdicts: typeof en = {
     },
     other_file: {
       title: "Prueba de otro archivo",
-      sentence:
-        "La prueba que lo acompaña pertenece a otro archivo. Este archivo tiene su propio asiento en este servicio.",
+      sentence: "La prueba que lo acompaña pertenece a otro archivo. Este archivo tiene su propio asiento aquí.",
     },
     not_found: {
       title: "No encontrado. No se fíe todavía de él.",
-      sentence:
-        "Este servicio no tiene ningún asiento de este contenido exacto: nunca se registró aquí, o se cambió después, aunque sea en una sola letra. Pida a la agencia el archivo de prueba o el archivo original. Un escaneo, una foto o la copia de una aplicación de mensajería nunca coinciden.",
+      sentence: `${office} no tiene ningún asiento de este contenido exacto: nunca se registró aquí, o se cambió después, aunque sea en una sola letra. Pida a la agencia el archivo de prueba o el archivo original. Un escaneo, una foto o la copia de una aplicación de mensajería nunca coinciden.`,
     },
     incomplete: {
       title: "Todavía no se puede decir",
       sentence: "Hasta ahora no hay nada mal, pero falta algo que el veredicto necesita.",
     },
     unreachable: {
-      title: "No se puede decir: el servicio no responde",
+      title: "No se puede decir: el sistema no responde",
       sentence:
-        "Esto no dice nada sobre el archivo. Añada su archivo de prueba para comprobarlo sin el servicio, o inténtelo más tarde.",
+        "Esto no dice nada sobre el archivo. Añada su archivo de prueba para comprobarlo sin conexión, o inténtelo más tarde.",
     },
     superseded: {
       title: "Sustituido por una versión posterior",
@@ -46,12 +45,12 @@ export const verdicts: typeof en = {
     issuer_revoked: {
       title: "Firmante ya no aceptado",
       sentence:
-        "Se firmó y se registró, pero el servicio no acepta a su firmante para ese momento. Pregunte a la agencia antes de fiarse de él.",
+        "Se firmó y se registró, pero la oficina que lo registró no acepta a su firmante para ese momento. Pregunte a la agencia antes de fiarse de él.",
     },
     untrusted: {
       title: "Sin confianza",
       sentence:
-        "La prueba es coherente, pero nada en lo que usted confía responde por la bitácora ni por el derecho del firmante a expedirla. Cualquiera podría haberla hecho.",
+        "La prueba es coherente, pero nada en lo que usted confía responde por la oficina que lo registró ni por el derecho del firmante a expedirla. Cualquiera podría haberla hecho.",
     },
     invalid: {
       title: "Prueba no válida",
@@ -69,21 +68,23 @@ export const verdicts: typeof en = {
       "Nada ha cambiado en esta copia desde que la oficina la hizo. Eso no demuestra que sea cierto lo que dice.",
   },
   vouched: {
-    signer: {
-      trust_file: "Firmante: su archivo de confianza responde de quién es.",
-      authority: "Firmante: certificado por una autoridad que el servicio acepta.",
-      log: "Firmante: solo el servicio responde de quién es.",
-      nobody: "Firmante: nadie responde de quién es.",
-    },
-    time: {
-      witnesses: "Hora: confirmada por testigos.",
-      ledger: "Hora: demostrada en un libro mayor.",
-      authority: "Hora: confirmada por una autoridad de sellado de tiempo.",
-      log: "Hora: solo responde de ella el reloj del propio servicio.",
-      nobody: "Hora: nadie responde de ella.",
-    },
+    unnamedKeeper: "la oficina que lo registró",
+    keeperAlone: (keeper) => `Quién lo firmó, y cuándo, consta solo en los archivos de ${keeper}.`,
+    sentence: (signer, time) => `${signer}, y ${time}.`,
+    signer: (keeper) => ({
+      trust_file: "Su archivo de confianza confirma quién lo firmó",
+      authority: `Al firmante lo certifica una autoridad que ${keeper} acepta`,
+      log: `Quién lo firmó consta solo en los archivos de ${keeper}`,
+      nobody: "Nadie confirma quién lo firmó",
+    }),
+    time: (keeper) => ({
+      witnesses: "hay testigos que confirman la hora",
+      ledger: "un libro mayor demuestra la hora",
+      authority: "una autoridad de sellado de tiempo confirma la hora",
+      log: `la hora consta solo en los archivos de ${keeper}`,
+      nobody: "nadie confirma la hora",
+    }),
     others: (names: string): string => `Con confirmación también de ${names}, desde el`,
-    nobodyElse: "Nada indica que lo confirme alguien más que la oficina.",
   },
   checks: {
     heading: (count: number): string => `Todas las comprobaciones (${count})`,
@@ -92,12 +93,12 @@ export const verdicts: typeof en = {
       fail: "Fallida",
       unknown: "Abierta",
       unasked: "No se pide",
-      alone: "Solo lo dice el servicio",
+      alone: "Solo lo dice la oficina que lo registró",
     },
     unasked: "Su confianza no nombra testigos, así que no se pidió ninguno. Un archivo de confianza puede nombrarlos.",
     alone: {
-      issuer: "El servicio inscribió al firmante. Nadie más dice quién es.",
-      time: "El reloj del propio servicio dice cuándo existía ya el asiento. Nadie más lo confirma.",
+      issuer: "La oficina que lo registró inscribió al firmante. Nadie más dice quién es.",
+      time: "El reloj de la oficina que lo registró dice cuándo existía ya el asiento. Nadie más lo confirma.",
     },
     tooNew: "Para esto hace falta una versión más reciente que la de esta página.",
     onLedger:
@@ -123,7 +124,7 @@ export const verdicts: typeof en = {
       time_stamps: "Sello de tiempo de una autoridad",
       register: "Se cumplieron las reglas de su registro",
       authority: "El firmante tenía derecho a expedirlo",
-      evidence: "Evidencia de hardware de la grabadora",
+      evidence: "Evidencia de hardware del dispositivo",
       credential: "La credencial",
       source: "La grabación de la que se hizo",
       status: "Prueba de vigencia",
@@ -146,34 +147,34 @@ export const verdicts: typeof en = {
       renewal: "La prueba fue renovada a tiempo por alguien que su archivo de confianza nombra.",
       time_stamps: "Una autoridad de sellado en la que usted confía confirmó el estado de la bitácora.",
       register:
-        "Cada paso de la inscripción desde la primera está en la bitácora pública y cumplió las reglas. Decidió únicamente el motor de reglas de este servicio; no intervino ninguna cadena de bloques.",
-      authority: "Lo firmó quien puede hablar por este registro, vigilante o servicio.",
+        "Cada paso de la inscripción desde la primera está en la bitácora pública y cumplió las reglas. Decidió únicamente el sistema del propio registro; no intervino ninguna cadena de bloques.",
+      authority: "Lo firmó quien puede hablar por este registro, vigilante o sistema.",
       evidence:
         "La evidencia de hardware muestra qué código firmó la grabación, y su archivo de confianza nombra ese código. No se excluye un ataque físico a la máquina.",
       credential: "El registro firmó esta credencial.",
       source: "Lo que es original en este archivo censurado está como lo firmó su dispositivo.",
       status: "La bitácora demuestra que nada lo había sustituido ni revocado a la hora de la prueba de vigencia.",
-      later: "El servicio no conoce ninguna declaración posterior que lo sustituya o revoque.",
+      later: "La oficina que lo registró no conoce ninguna declaración posterior que lo sustituya o revoque.",
     },
     fail: {
       format: "El archivo de prueba está dañado, o no es un archivo de prueba.",
-      content: "La huella digital de su archivo no es la que se firmó.",
+      content: "Su archivo no es el que se firmó.",
       issuer_key: "La clave que vino con la prueba no es la que nombra la declaración firmada.",
       signature: "La firma no corresponde a la declaración: una de las dos se cambió.",
-      inclusion: "El asiento no lleva a la raíz del árbol de la bitácora.",
-      receipt: "La bitácora no firmó la raíz a la que lleva el asiento.",
-      checkpoint: "El punto de control es de otro árbol, o su firma es incorrecta.",
-      log: "Nada en lo que usted confía responde por esta bitácora.",
+      inclusion: "La prueba no demuestra que esto se haya registrado.",
+      receipt: "El recibo del asiento no es auténtico.",
+      checkpoint: "El resumen firmado de los asientos de la oficina no corresponde a esta prueba, o no es auténtico.",
+      log: "Nada en lo que usted confía responde por la oficina que lo registró.",
       witnesses: "Las confirmaciones de los testigos no se sostienen.",
       issuer: "Nada en lo que usted confía responde por este firmante.",
       time: "La hora no se sostiene.",
-      not_before: "Lo que el firmante citó de una bitácora no se sostiene.",
-      anchors: "El ancla en el libro mayor no se sostiene.",
+      not_before: "Los asientos anteriores que cita el firmante no son válidos.",
+      anchors: "La confirmación del libro mayor no es válida.",
       renewal: "La renovación no se sostiene.",
       time_stamps: "El sello de tiempo no se sostiene.",
       register: "Un paso de la inscripción incumplió las reglas del registro, o su historial no lleva a este extracto.",
-      authority: "Solo el servicio o un vigilante puede firmar esto, y lo firmó otra persona.",
-      evidence: "La evidencia de hardware de la grabadora no es válida, o su archivo de confianza no la acepta.",
+      authority: "Solo el sistema o un vigilante puede firmar esto, y lo firmó otra persona.",
+      evidence: "La evidencia de hardware del dispositivo no es válida, o su archivo de confianza no la acepta.",
       credential: "El registro no emitió esta credencial, o la presenta alguien que no es su titular.",
       source: "La prueba de la grabación de la que se hizo este archivo censurado no es válida.",
       status: "La prueba de vigencia de este archivo de prueba no es válida.",
@@ -184,23 +185,23 @@ export const verdicts: typeof en = {
       content: "No hay archivo con el que comparar.",
       issuer_key: "La clave del firmante no vino con la prueba.",
       signature: "La firma no se pudo comprobar.",
-      inclusion: "La prueba no muestra todavía que el asiento esté en una bitácora.",
-      receipt: "El recibo de la bitácora no se pudo comprobar.",
-      checkpoint: "Falta el punto de control de la bitácora.",
-      log: "No se pudo saber qué bitácora es.",
+      inclusion: "La prueba no muestra todavía que el asiento se haya completado.",
+      receipt: "El recibo del asiento no se pudo comprobar.",
+      checkpoint: "Falta el resumen firmado de los asientos de la oficina.",
+      log: "No se pudo saber qué oficina lo registró.",
       witnesses: "Hasta ahora lo han confirmado menos testigos de los que pide su confianza.",
       issuer: "Todavía no se pudo saber quién es el firmante.",
       time: "Ninguna hora de confianza cubre todavía el asiento.",
-      not_before: "El firmante citó un estado de una bitácora; nada en lo que usted confía dice de cuándo es.",
-      anchors: "Hay un ancla en un libro mayor; su archivo de confianza tendría que nombrarlo.",
+      not_before: "El firmante cita asientos anteriores; nada en lo que usted confía dice de cuándo son.",
+      anchors: "Hay una confirmación en un libro mayor; su archivo de confianza tendría que nombrarlo.",
       renewal:
         "Aquí no cuenta ninguna renovación: su archivo de confianza no pide ninguna, o pide una que esta prueba no tiene.",
       time_stamps:
         "Hay un sello de tiempo; su archivo de confianza no nombra a su autoridad, o no puede comprobarse aquí.",
       register: "Falta el historial de la inscripción, o aún no está probado.",
       authority:
-        "Nada aquí nombra las claves del propio servicio. Compruébelo en línea o con el archivo de confianza más reciente del organismo.",
-      evidence: "La grabadora no tiene evidencia de hardware, o su archivo de confianza no nombra su código.",
+        "Nada aquí nombra las claves del propio sistema. Compruébelo en línea o con el archivo de confianza más reciente del organismo.",
+      evidence: "El dispositivo no tiene evidencia de hardware, o su archivo de confianza no nombra su código.",
       credential: "Falta la firma de su titular.",
       source: "Todavía no se puede mostrar qué es original en este archivo censurado.",
       status: "Ninguna prueba de vigencia lo bastante reciente muestra que siga vigente.",
@@ -208,11 +209,11 @@ export const verdicts: typeof en = {
     },
     trust: {
       mathematics: "Solo cálculo: no hay que creer a nadie.",
-      noted: "Las claves de la bitácora, como las anotó este navegador en su primer contacto con el servicio.",
+      noted: "Las claves de la bitácora, como las anotó este navegador en su primer contacto con el sistema.",
       trust_file: "El archivo de confianza que usted instaló.",
       log: "La bitácora, que solo acepta a firmantes inscritos.",
       none: "Nada todavía.",
-      notary: "El servicio, al que se acaba de preguntar.",
+      notary: "El sistema, al que se acaba de preguntar.",
       nobody: "Solo el archivo de prueba.",
     },
   },
@@ -248,8 +249,8 @@ export const verdicts: typeof en = {
     }),
     unknownCapacity: "Es un documento de la propia oficina, o su copia de uno ajeno. El archivo muestra cuál.",
     registeredBy: "Inscrito por",
-    notaryFor: (program) => `el servicio, en nombre de ${program}`,
-    ownNotary: (origin: string): string => `El servicio ${origin}`,
+    notaryFor: (program) => `el sistema de la agencia, en nombre de ${program}`,
+    ownNotary: (origin: string): string => `La oficina de ${origin}`,
     keeper: "Quien lleva el registro, según su historial",
     unnamedSigner: "Un firmante conocido solo por su clave",
     record: "Expediente",
@@ -282,6 +283,7 @@ export const verdicts: typeof en = {
       ledger: "demostrado por el libro mayor",
       authority: "confirmado por la autoridad de sellado de tiempo",
     },
+    nobodyElse: "Nada indica que lo confirme alguien más que la oficina.",
     logHeading: "Dónde consta",
     entry: (index: string, origin: string): string => `Asiento ${index} de la bitácora ${origin}`,
     block: (ledger: string, block: string): string => `Anclado en ${ledger}, bloque ${block}`,

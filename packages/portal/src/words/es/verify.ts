@@ -47,7 +47,7 @@ export const words: typeof en = {
     "Compruebe quién firmó un documento, una foto o una grabación, cuándo existía ya, y que nada en ello ha cambiado desde entonces. No hace falta cuenta.",
   drop: "Suelte aquí un archivo, con su prueba si la tiene, o",
   choose: "elíjalo en este dispositivo",
-  dropHint: "De cualquier tipo y tamaño. El archivo se queda en su dispositivo: solo se compara su huella digital.",
+  dropHint: "De cualquier tipo y tamaño. El archivo se queda en su dispositivo.",
   dropMore: {
     proof: "¿Tiene su archivo de prueba (.proof)? Suéltelo aquí, o",
     file: "Suelte aquí el archivo que quiere comparar, o",
@@ -87,7 +87,7 @@ export const words: typeof en = {
     },
     independent: {
       title: "Independiente",
-      text: "La prueba se comprueba en su dispositivo, paso a paso. No tiene que creer a este servicio.",
+      text: "La prueba se comprueba en su dispositivo, paso a paso. No tiene que creer a este sitio.",
     },
     offline: {
       title: "Sin red",
@@ -98,7 +98,7 @@ export const words: typeof en = {
     title: "Siguió el enlace de un certificado",
     text: "Abajo se muestra el asiento que nombra. Añada el archivo que recibió, y se compara con ese asiento.",
   },
-  hashing: (name: string): string => `Tomando la huella digital de ${name}`,
+  hashing: (name: string): string => `Leyendo ${name}`,
   comparing: (name: string): string => `Comparando ${name} con lo que se firmó`,
   checking: "Comprobando la prueba",
   progressDetail: (done: string, all: string): string => `${done} de ${all}`,
@@ -147,22 +147,21 @@ export const words: typeof en = {
       "A este PDF se le añadió algo después de registrarlo, y eso puede cambiar lo que muestra. Confíe solo en la versión registrada.",
     save: "Descargar la versión registrada",
   },
-  proofFromNotary: "de este servicio",
+  proofFromNotary: "de este sitio",
   cautions: {
     behind:
-      "A este servicio pueden faltarle asientos, así que no puede saber si se sustituyó o revocó. Pregunte a la agencia.",
+      "A este sitio pueden faltarle asientos, así que no puede saber si se sustituyó o revocó. Pregunte a la agencia.",
     unreachable:
-      "El servicio no responde. La prueba se comprobó de todos modos; solo no se sabe si últimamente se sustituyó o revocó.",
-    another_log:
-      "Este servicio no lleva la bitácora de la que viene la prueba, así que no se le pudo preguntar si se sustituyó o revocó.",
+      "El sistema no responde. La prueba se comprobó de todos modos; solo no se sabe si últimamente se sustituyó o revocó.",
+    another_log: "No se registró en este sitio, así que este sitio no puede saber si se sustituyó o revocó.",
     other_keys:
-      "Este servicio muestra otras claves que aquellas en las que usted confía, así que no se le preguntó nada más. Vea en Detalles en qué confía.",
+      "Este sitio muestra otras claves que aquellas en las que usted confía, así que no se le preguntó nada más. Vea en Detalles en qué confía.",
     entry_lost:
-      "La prueba muestra un asiento que este servicio ya no tiene: la bitácora se reescribió, o se repuso una copia antigua. Guarde la prueba: es la evidencia.",
+      "La prueba muestra un asiento que este sitio ya no tiene: sus archivos se reescribieron, o se repuso una copia antigua. Guarde la prueba: es la evidencia.",
     proof_keys_changed:
-      "La prueba muestra para su bitácora otras claves que las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por esa bitácora. Pida la prueba otra vez a la agencia.",
+      "La prueba muestra para su agencia otras claves que las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por esa agencia. Pida la prueba otra vez a la agencia.",
     keys_changed:
-      "Las claves de este servicio no son las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por él. Pregunte a su operador antes de seguir.",
+      "Las claves de este sitio no son las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por él. Pregunte a su operador antes de seguir.",
   },
   step: {
     sentence:
@@ -175,20 +174,20 @@ export const words: typeof en = {
   },
   obstacles: {
     indexing:
-      "El servicio aún no puede decir si sus registros tienen este documento. Vuelva a intentarlo en unos minutos.",
+      "El sistema aún no puede decir si sus registros tienen este documento. Vuelva a intentarlo en unos minutos.",
     step_unproven:
       "El registro conoce este documento. La prueba muestra el paso entero, así que solo la reciben sus partes y la oficina.",
     behind:
-      "Este servicio no tiene ningún asiento de este contenido, pero su copia de la bitácora puede ser antigua. Eso no dice nada sobre el archivo. Pregunte a la agencia.",
+      "Este sitio no tiene ningún asiento de este contenido, pero sus datos pueden estar desactualizados. Eso no dice nada sobre el archivo. Pregunte a la agencia.",
     other_keys:
-      "Este servicio muestra otras claves que aquellas en las que usted confía, así que su respuesta no cuenta. Añada el archivo de prueba para comprobar el archivo sin él.",
+      "Este sitio muestra otras claves que aquellas en las que usted confía, así que su respuesta no cuenta. Añada el archivo de prueba para comprobar el archivo sin él.",
     too_many:
-      "Este servicio tiene demasiados asientos de este contenido para encontrar el primero. Añada el archivo de prueba.",
+      "Este sitio tiene demasiados asientos de este contenido para encontrar el primero. Añada el archivo de prueba.",
     damaged_copy:
-      "Este servicio tiene el contenido, y su copia de la prueba está dañada. Eso no dice nada sobre el archivo. Añada su archivo de prueba, o pídalo a la agencia.",
+      "Este sitio tiene el contenido, y su copia de la prueba está dañada. Eso no dice nada sobre el archivo. Añada su archivo de prueba, o pídalo a la agencia.",
     needs_content: "Esta prueba cubre una parte de su archivo. Añada el propio archivo para comprobarlo.",
     issuer_in_doubt:
-      "Este servidor dice que ya no se acepta al firmante, pero no prueba que eso afecte a este asiento. Pregunte al propio servicio.",
+      "Este servidor dice que ya no se acepta al firmante, pero no prueba que eso afecte a este asiento. Pregunte a la propia agencia.",
   },
   unchecked: {
     content: "No se leyó el propio archivo, así que no se comprobó ningún sello que contenga.",
@@ -204,7 +203,7 @@ export const words: typeof en = {
       `${signer} también registró este archivo, y ese asiento ya no está vigente. Eso no anula la inscripción. Si es quien redactó el documento, pregúntele si sigue siendo válido.`,
     step: "Un registro también tiene este archivo.",
     reason: "Su motivo:",
-    unprovenStep: "El servicio dice que un registro también tiene este archivo.",
+    unprovenStep: "El sistema dice que un registro también tiene este archivo.",
   },
   unsignedSearch: {
     not_found:
@@ -212,7 +211,7 @@ export const words: typeof en = {
     found:
       "Este servidor no puede probar que no haya un asiento anterior de este contenido, que podría estar revocado. Para asegurarse, añada el archivo de prueba.",
   },
-  issuerEndedSince: "El servicio no acepta a este firmante desde el",
+  issuerEndedSince: "La oficina que lo registró no acepta a este firmante desde el",
   currentAsOf: "Vigente a fecha de",
   registeredBefore: "Este asiento es anterior y sigue valiendo.",
   otherSigners: (names: string): string =>
@@ -226,10 +225,10 @@ export const words: typeof en = {
     heading: "En qué se apoya este veredicto",
     idle: "En qué confía esta página",
     pinnedKeys: (origin: string): string =>
-      `Las claves de la bitácora ${origin}, como este navegador las anotó en su primer contacto con este servicio el `,
+      `Las claves de la bitácora ${origin}, como este navegador las anotó en su primer contacto con este sitio el `,
     pinnedKeysNote:
       "Eso vale tanto como valía su conexión entonces. Para un tribunal o una suma grande, instale el archivo de confianza que publica la agencia.",
-    nothing: "Nada todavía: este navegador no había visto antes a este servicio.",
+    nothing: "Nada todavía: este navegador no había visto antes a este sitio.",
     file: (name: string): string => `El archivo de confianza ${name}, que usted instaló. Nombra: `,
     install: "Instalar un archivo de confianza:",
     choose: "elija un archivo .json",
@@ -256,6 +255,6 @@ export const words: typeof en = {
     unreadable: "El archivo no se pudo leer. Quizá se movió o cambió entretanto. Elíjalo otra vez.",
     failed: "La comprobación no se pudo iniciar. Recargue la página e inténtelo de nuevo.",
     trust: "El archivo de confianza instalado ya no se puede usar. Quítelo o instálelo de nuevo, abajo.",
-    link: "El enlace no nombra ningún bitácora. Compruebe que se copió entero.",
+    link: "El enlace no nombra ningún documento. Compruebe que se copió entero.",
   },
 };

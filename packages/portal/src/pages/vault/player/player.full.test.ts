@@ -75,7 +75,7 @@ test("a recording plays as a whole, over a gap, from the position clicked on its
   await page.getByRole("button", { name: "Play here" }).click();
   await page.waitForFunction(() => (document.querySelector("video")?.currentTime ?? 0) > 0.2);
   await page.getByText("0:00 to 1:40: all that was recorded is here, as it was signed.").waitFor();
-  await page.getByText("0:10 to 0:20. The recorder did not run").waitFor();
+  await page.getByText("0:10 to 0:20. The device did not record").waitFor();
 
   const strip = page.getByRole("slider", { name: "Position in the recording" });
   const { width = 0, height = 0 } = (await strip.boundingBox()) ?? {};

@@ -1,0 +1,39 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { IssuedBy, Report } from "@attestry/core";
+import { verdicts } from "../words/en/verdicts.ts";
+import { describeBasis, keeperNameOf } from "./verdict-basis.ts";
+
+const reportBy = (issuedBy: Omit<IssuedBy, "origin">): Report => ({
+  verdict: "verified",
+  summary: "",
+  checks: [],
+  later: [],
+  issuedBy: { ...issuedBy, origin: "log.example" },
+});
+
+test("a verdict is put in this agency's name only if its own log has the entry", () => {
+  const report = reportBy({ role: "issuer", name: "Ana" });
+  assert.equal(keeperNameOf({ report, contact: "reached", warnings: [] }, "Kent County"), "Kent County");
+  for (const contact of ["another_log", "other_keys", "unreachable", "not_asked"] as const)
+    assert.equal(keeperNameOf({ report, contact, warnings: [] }, "Kent County"), undefined, contact);
+  assert.equal(keeperNameOf({ report, contact: "reached", warnings: ["entry_lost"] }, "Kent County"), undefined);
+  const foreign = reportBy({ role: "notary", name: "Lake County" });
+  assert.equal(keeperNameOf({ report: foreign, contact: "another_log", warnings: [] }, "Kent County"), "Lake County");
+});
+
+test("the agency's own witnesses and ledgers do not pass for somebody else's word", () => {
+  const vouchedBy = { signer: "log", time: "ledger", independent: false } as const;
+  assert.equal(
+    describeBasis(verdicts.vouched, vouchedBy, { independent: false }, "Kent County"),
+    "Who signed it, and when, rests solely on the records of Kent County.",
+  );
+  assert.equal(
+    describeBasis(verdicts.vouched, vouchedBy, { independent: true }),
+    "Who signed it rests solely on the records of the office that registered it, and a ledger proves the time.",
+  );
+  assert.equal(
+    describeBasis(verdicts.vouched, { ...vouchedBy, signer: "trust_file", time: "nobody" }, undefined),
+    "Your trust file confirms who signed it, and nobody confirms the time.",
+  );
+});
