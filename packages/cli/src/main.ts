@@ -1,6 +1,6 @@
 /**
- * The program's entry point: enables the compile cache, unless `bin/attestry` has, and starts the program. Kept small,
- * since it runs uncached itself.
+ * The program's entry point: enables the compile cache and the system's certificate authorities, unless `bin/attestry`
+ * has, and starts the program. Kept small, since it runs uncached itself.
  */
 import { enableCompileCache } from "node:module";
 import { join } from "node:path";
@@ -14,6 +14,14 @@ if (cacheFolder && !process.env["NODE_COMPILE_CACHE"]) {
   const { directory } = enableCompileCache(join(cacheFolder, "attestry"));
   // Worker threads read this variable.
   if (directory !== undefined) process.env["NODE_COMPILE_CACHE"] = join(cacheFolder, "attestry");
+}
+
+// The shell launchers and systemd's units set this variable, with which Node loads the certificates only when needed.
+if (process.env["NODE_USE_SYSTEM_CA"] === undefined) {
+  process.env["NODE_USE_SYSTEM_CA"] = "1"; // for child processes
+  const { getCACertificates, setDefaultCACertificates } = process.getBuiltinModule("node:tls");
+  const systemCertificates = getCACertificates("system");
+  if (systemCertificates.length > 0) setDefaultCACertificates([...getCACertificates("default"), ...systemCertificates]);
 }
 
 const { main } = await import("./program.ts");

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { AttestryError, encodeNote } from "@attestry/core";
 import { type Outbox, startOutbox } from "@attestry/core/internal/outbox";
+import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import { asAttestryError } from "../file-errors.ts";
 import { type Output, printError } from "../terminal/output.ts";
 import { parseReport, readNote } from "./monitor-report.ts";
@@ -68,18 +69,20 @@ async function postReport(webhook: URL, path: string): Promise<void> {
   const text = `Monitor of ${url}: ${verdict}. Findings: ${kinds}. Entries under watched names: ${entries.length}. Report: ${path}`;
   const body = JSON.stringify({ text, report, signed: encodeNote(note) });
   const headers = { "content-type": "application/json" };
+  const createError = (problem: string): AttestryError =>
+    new AttestryError(
+      "UNAVAILABLE_SERVER",
+      `The webhook at ${webhook.host} ${problem} The next pass sends ${path} again.`,
+    );
   const response = await fetch(webhook, {
     method: "POST",
     headers,
     body,
     redirect: "manual",
     signal: AbortSignal.timeout(30_000),
-  }).catch(() => undefined); // harmless: reported
-  await response?.body?.cancel().catch(() => {}); // harmless: clean-up
-  if (response?.ok) return;
-  const reason = response === undefined ? "cannot be reached" : `answered with status ${response.status}`;
-  throw new AttestryError(
-    "UNAVAILABLE_SERVER",
-    `The webhook at ${webhook.host} ${reason}. The next pass sends ${path} again.`,
-  );
+  }).catch((cause: unknown) => {
+    throw createError(describeConnectionFailure(cause));
+  });
+  await response.body?.cancel().catch(() => {}); // harmless: clean-up
+  if (!response.ok) throw createError(`answered with status ${response.status}.`);
 }

@@ -54,7 +54,9 @@ test("a refused TLS certificate is reported as such, not as an unreachable notar
     },
   });
   for (const [code, words] of [
-    ["CERT_HAS_EXPIRED", /was reached, and its certificate is not accepted \(CERT_HAS_EXPIRED\)\.$/],
+    ["CERT_HAS_EXPIRED", /was reached, and its certificate is not accepted \(CERT_HAS_EXPIRED\)\. Its dates/],
+    ["ERR_SSL_WRONG_VERSION_NUMBER", /TLS failed .* the port/],
+    ["ESOCKET", /cannot be reached/],
     ["DEPTH_ZERO_SELF_SIGNED_CERT", /not accepted \(DEPTH_ZERO_SELF_SIGNED_CERT\)\. .*NODE_EXTRA_CA_CERTS/],
     ["UNABLE_TO_VERIFY_LEAF_SIGNATURE", /NODE_EXTRA_CA_CERTS/],
     ["ERR_TLS_CERT_ALTNAME_INVALID", /another host name/],

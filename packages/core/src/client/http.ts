@@ -2,6 +2,7 @@
 import { readBodyUpTo } from "../async/read-body.ts";
 import { AttestryError, type ErrorCode, errorCatalogue } from "../errors.ts";
 import { anyObject, looseObject, tryParseJson, v } from "../json/json-schema.ts";
+import { describeTlsError, findTlsErrorCode } from "./tls-error.ts";
 
 export interface HttpOptions {
   /** Base address of the notary, e.g. "https://notary.example.gov". Credentials in it are refused. */
@@ -127,32 +128,13 @@ function unreachableError(base: URL, signal: AbortSignal, cause: unknown): Attes
       data,
       cause,
     });
-  const tlsErrorCode = findCertificateProblem(cause);
+  const tlsErrorCode = findTlsErrorCode(cause);
   if (tlsErrorCode !== undefined) {
-    const message = `The notary at ${base.origin} was reached, and its certificate is not accepted (${tlsErrorCode}).${hintByTlsErrorCode[tlsErrorCode]}`;
+    const message = `The notary at ${base.origin} ${describeTlsError(cause)}`;
     return new AttestryError("UNAVAILABLE_SERVER", message, { data: { ...data, certificate: tlsErrorCode }, cause });
   }
   const message = `The notary at ${base.origin} cannot be reached. Is it running, and is this its address?`;
   return new AttestryError("UNAVAILABLE_SERVER", message, { data, cause });
-}
-
-const privateCaHint = " If a private CA issued it, set $NODE_EXTRA_CA_CERTS to the PEM file with the CA's certificate.";
-
-/** Node's codes for refused certificates (browsers give none), with what may help. */
-const hintByTlsErrorCode: Readonly<Record<string, string>> = {
-  CERT_HAS_EXPIRED: "",
-  DEPTH_ZERO_SELF_SIGNED_CERT: privateCaHint,
-  SELF_SIGNED_CERT_IN_CHAIN: privateCaHint,
-  UNABLE_TO_VERIFY_LEAF_SIGNATURE: privateCaHint,
-  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: privateCaHint,
-  ERR_TLS_CERT_ALTNAME_INVALID: " It was issued for another host name.",
-};
-
-/** Node's code for why a TLS certificate was refused, if it was. `fetch` puts that code in the `cause` of its error. */
-function findCertificateProblem(error: unknown): string | undefined {
-  const { code, cause } = (error ?? {}) as { readonly code?: unknown; readonly cause?: unknown };
-  if (typeof code === "string" && Object.hasOwn(hintByTlsErrorCode, code)) return code;
-  return cause === undefined || cause === error ? undefined : findCertificateProblem(cause);
 }
 
 /** What a notary means by the status of its answer to HEAD, which has no body. */

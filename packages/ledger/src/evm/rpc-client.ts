@@ -15,6 +15,7 @@ import {
   v,
   withParser,
 } from "@attestry/core/internal/schema";
+import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import { bytesSchema, checkRpcResult, quantitySchema } from "./rpc-results.ts";
 
 /** The error in a node's answer. */
@@ -116,7 +117,7 @@ function unreachableError(node: string, cause: unknown): AttestryError {
   const code = inner instanceof Error && "code" in inner ? String(inner.code) : undefined;
   const timedOut = cause instanceof Error && cause.name === "TimeoutError";
   const reason = timedOut ? "no answer in time" : (code ?? "no JSON-RPC answer");
-  const message = `The node at ${node} cannot be reached (${reason}).`;
+  const message = `The node at ${node} ${describeConnectionFailure(cause, `cannot be reached (${reason}).`)}`;
   return new AttestryError("UNAVAILABLE_LEDGER", message, { data: { node } });
 }
 

@@ -7,6 +7,7 @@
 import { createPrivateKey } from "node:crypto";
 import { resolve } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import type * as OpenIdClient from "openid-client";
 import { readPrivateFile } from "../platform/system/private-file.ts";
 import type { Role } from "./roles.ts";
@@ -199,7 +200,7 @@ async function fetchOrUnavailable(url: string, init: OpenIdClient.CustomFetchOpt
   try {
     response = await fetch(url, init as RequestInit);
   } catch (cause) {
-    throw unavailableError(`${host} cannot be reached`, cause);
+    throw unavailableError(`${host} ${describeConnectionFailure(cause, "cannot be reached")}`, cause);
   }
   if (response.status >= 500) throw unavailableError(`${host} answers ${response.status}`);
   return response;

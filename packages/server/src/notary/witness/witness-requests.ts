@@ -21,6 +21,7 @@ import {
   type VerifierKey,
 } from "@attestry/core";
 import { readBodyUpTo } from "@attestry/core/internal/body";
+import { describeConnectionFailure, describeTlsError } from "@attestry/core/internal/tls-error";
 import type { CurrentHead } from "../../log/store/log-store.ts";
 
 export interface WitnessTarget {
@@ -89,8 +90,12 @@ export async function fetchLatestCheckpoint(
  */
 export async function readVerifierKeys(url: string, signal: AbortSignal): Promise<string[]> {
   const { status, text } = await fetchFromWitness(`${url}/verifier-keys`, { signal }).catch((cause: unknown) => {
-    const hint = "Ask its operator to start it. A private CA of its certificate goes into NODE_EXTRA_CA_CERTS.";
-    throw new AttestryError("UNAVAILABLE_SERVER", `No witness answers at ${url}. ${hint}`, { cause });
+    const tlsProblem = describeTlsError(cause);
+    const message =
+      tlsProblem === undefined
+        ? `No witness answers at ${url}. Ask its operator to start it.`
+        : `The witness at ${url} ${tlsProblem}`;
+    throw new AttestryError("UNAVAILABLE_SERVER", message, { cause });
   });
   const lines = text.split("\n").filter(Boolean);
   if (status === 200 && lines.every((line) => /^\S+$/.test(line)))
@@ -144,7 +149,11 @@ async function fetchFromWitness(url: string, options: RequestInit): Promise<Witn
     };
   } catch (cause) {
     if (cause instanceof AttestryError) throw cause;
-    throw new AttestryError("UNAVAILABLE_SERVER", "The witness does not answer.", { cause });
+    throw new AttestryError(
+      "UNAVAILABLE_SERVER",
+      `The witness ${describeConnectionFailure(cause, "does not answer.")}`,
+      { cause },
+    );
   }
 }
 

@@ -5,6 +5,7 @@
 import { lookup as lookUp } from "node:dns";
 import { BlockList, isIP, type LookupFunction } from "node:net";
 import { AttestryError } from "@attestry/core";
+import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 
 /** The IANA registries of special-purpose addresses (RFC 6890): ranges that are not globally reachable. */
 const specialRanges = new BlockList();
@@ -116,7 +117,11 @@ export async function postToUntrustedUrl(
     return await promise;
   } catch (cause) {
     if (cause instanceof AttestryError) throw cause;
-    throw new AttestryError("UNAVAILABLE_SERVER", `${new URL(url).host} does not answer.`, { cause });
+    throw new AttestryError(
+      "UNAVAILABLE_SERVER",
+      `${new URL(url).host} ${describeConnectionFailure(cause, "does not answer.")}`,
+      { cause },
+    );
   }
 }
 

@@ -6,6 +6,7 @@
 import { createHash } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { readBodyUpTo } from "@attestry/core/internal/body";
+import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import { backOff, pause } from "@attestry/core/retry";
 import { AwsV4Signer } from "aws4fetch";
 import { bucketUrl, encodeKey, isRegion } from "./s3-address.ts";
@@ -145,7 +146,7 @@ export function createS3Client(options: S3ClientOptions): S3Client {
           if (++lostConnections >= maxLostConnections || Date.now() + delayMs > deadline)
             throw new AttestryError(
               "UNAVAILABLE_STORAGE",
-              `${describeBucket()} cannot be reached: ${reasonOf(cause)}.`,
+              `${describeBucket()} ${describeConnectionFailure(cause, `cannot be reached: ${reasonOf(cause)}.`)}`,
             );
         }
         await pause(delayMs);

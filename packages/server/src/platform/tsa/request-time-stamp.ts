@@ -3,6 +3,7 @@
 import { randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import { readBodyUpTo } from "@attestry/core/internal/body";
+import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import {
   checkTimeStamp,
   encodeTimeStampRequest,
@@ -63,8 +64,8 @@ async function post(options: RequestTimeStampOptions, body: Uint8Array): Promise
   } catch (cause) {
     if (cause instanceof AttestryError) throw cause;
     const code = signal.aborted ? "UNAVAILABLE_TIMEOUT" : "UNAVAILABLE_SERVER";
-    const problem = signal.aborted ? "did not answer in time" : "cannot be reached";
-    throw new AttestryError(code, `The time stamp authority at ${url.origin} ${problem}.`, { cause });
+    const problem = signal.aborted ? "did not answer in time." : describeConnectionFailure(cause);
+    throw new AttestryError(code, `The time stamp authority at ${url.origin} ${problem}`, { cause });
   }
 }
 

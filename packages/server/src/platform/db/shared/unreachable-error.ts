@@ -1,5 +1,6 @@
 /** The error for a database that cannot be reached. */
 import { AttestryError } from "@attestry/core";
+import { describeTlsError } from "@attestry/core/internal/tls-error";
 
 const unreachableMarker = "unreachable";
 
@@ -16,6 +17,8 @@ export function createUnreachableError(cause: Error, data: AttestryError["data"]
 export function withConnectionAdvice(error: AttestryError): AttestryError {
   if (error.data["storage"] !== unreachableMarker) return error;
   const { code, cause, data } = error;
+  const tlsProblem = describeTlsError(cause);
+  if (tlsProblem !== undefined) return new AttestryError(code, `The database ${tlsProblem}`, { cause, data });
   const [reason] = /^E[A-Z_]{3,}\b/.exec(cause instanceof Error ? cause.message : "") ?? [];
   const problem = `The database cannot be reached, or refuses temporarily${reason === undefined ? "" : ` (${reason})`}.`;
   const hint = "Check that its server is running, and the host and port in the address.";
