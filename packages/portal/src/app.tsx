@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
-import { siteName } from "./agency.ts";
+import { focusErrorAfterSubmit } from "./form-errors.ts";
 import { chooseLanguage, currentLanguage, type Language } from "./language.ts";
 import { isMirror } from "./mirror.ts";
 import { findPage, type LoadedPage, notFoundPage } from "./page-routes.ts";
@@ -11,6 +11,7 @@ import { Header } from "./parts/header.tsx";
 import { LoadError } from "./parts/load-error.tsx";
 import { TimeZoneNote } from "./parts/time.tsx";
 import { type CommonWords, ShellContext } from "./shell.ts";
+import { useTabTitle } from "./use-tab-title.ts";
 
 const commonWordLoaders: Readonly<Record<Language, () => Promise<{ readonly words: CommonWords }>>> = {
   en: () => import("./words/en/common.ts"),
@@ -28,6 +29,7 @@ export function App(): VNode | null {
   const [hasFailed, setHasFailed] = useState(false);
   const mainRef = useRef<HTMLElement>(null);
   const latestRequest = useRef(0);
+  useTabTitle(mainRef, shownPage?.title);
 
   const showPage = useCallback(async (hasNavigated: boolean): Promise<void> => {
     latestRequest.current += 1;
@@ -36,7 +38,6 @@ export function App(): VNode | null {
       const next = await loadPage(currentLanguage());
       if (latestRequest.current !== requestId) return; // the user has navigated on meanwhile
       document.documentElement.lang = next.language;
-      document.title = `${next.title} | ${siteName}`;
       setHasFailed(false);
       setShownPage(next);
       // Screen readers continue at the start of the new page.
@@ -68,10 +69,12 @@ export function App(): VNode | null {
     };
     addEventListener("popstate", onPopState);
     document.addEventListener("click", onClick);
+    document.addEventListener("submit", focusErrorAfterSubmit, true);
     void showPage(false);
     return () => {
       removeEventListener("popstate", onPopState);
       document.removeEventListener("click", onClick);
+      document.removeEventListener("submit", focusErrorAfterSubmit, true);
     };
   }, [showPage, navigate]);
 

@@ -7,7 +7,7 @@ import type { Language } from "./language.ts";
 import type { PageProps, Route } from "./page-props.ts";
 
 interface PageWords {
-  /** The title of the browser's tab. */
+  /** The title of the browser's tab, until the page has a heading. */
   readonly title: string;
 }
 
@@ -19,6 +19,8 @@ export interface LoadedPage {
 export interface PageEntry {
   readonly name: string;
   readonly path: RegExp;
+  /** Whether the page answers for that query. Default: for any. */
+  accepts?(query: URLSearchParams): boolean;
   load(language: Language, route: Route): Promise<LoadedPage>;
 }
 
@@ -60,6 +62,7 @@ const staffWords = {
 };
 const recordPath = /^\/registers\/(?<register>[^/]+)\/records\/(?<number>[^/]+)$/;
 const applicationPath = /^\/registers\/(?<register>[^/]+)\/applications\/(?<number>[1-9]\d{0,15})$/;
+const copyPath = /^\/registers\/(?<register>[^/]+)\/copies\/(?<number>[^/]+)$/;
 const extractPath = /^\/registers\/(?<register>[^/]+)\/extracts\/(?<number>[^/]+)$/;
 
 const pages: readonly PageEntry[] = [
@@ -70,6 +73,18 @@ const pages: readonly PageEntry[] = [
   definePage("entry", /^\/entry\/(?<index>0|[1-9]\d{0,15})$/, () => import("./pages/entry/index.tsx"), {
     en: () => import("./words/en/entry.ts"),
     es: () => import("./words/es/entry.ts"),
+  }),
+  {
+    ...definePage("entry", /^\/search$/, () => import("./pages/entry/by-number.tsx"), {
+      en: () => import("./words/en/by-number.ts"),
+      es: () => import("./words/es/by-number.ts"),
+    }),
+    // The address that is printed on sealed PDFs.
+    accepts: (query) => Boolean(query.get("subject")) && [...query.keys()].every((key) => /^(subject|lang)$/.test(key)),
+  },
+  definePage("apply", /^\/apply$/, () => import("./pages/apply/index.tsx"), {
+    en: () => import("./words/en/apply.ts"),
+    es: () => import("./words/es/apply.ts"),
   }),
   definePage("search", /^\/search$/, () => import("./pages/search/index.tsx"), {
     en: () => import("./words/en/search.ts"),
@@ -160,6 +175,10 @@ const pages: readonly PageEntry[] = [
     en: () => import("./words/en/register-extract.ts"),
     es: () => import("./words/es/register-extract.ts"),
   }),
+  definePage("registers", copyPath, () => import("./pages/registers/copy/index.tsx"), {
+    en: () => import("./words/en/register-copy.ts"),
+    es: () => import("./words/es/register-copy.ts"),
+  }),
   definePage("help", /^\/(?<topic>help|accessibility|privacy)$/, () => import("./pages/help/index.tsx"), {
     en: () => import("./words/en/help.ts"),
     es: () => import("./words/es/help.ts"),
@@ -194,6 +213,7 @@ const pages: readonly PageEntry[] = [
     es: () => import("./words/es/guards.ts"),
   }),
   definePage("staff", /^\/staff$/, () => import("./pages/staff/index.tsx"), staffWords),
+  definePage("staff", /^\/staff\/work$/, () => import("./pages/staff/work.tsx"), staffWords),
   definePage("staff", /^\/staff\/invitation$/, () => import("./pages/staff/invitation.tsx"), staffWords),
   definePage("staff", /^\/staff\/approvals$/, () => import("./pages/staff/approvals.tsx"), staffWords),
   definePage("admin", /^\/admin\/registers$/, () => import("./pages/registers/design/index.tsx"), {
@@ -216,7 +236,7 @@ export const notFoundPage: PageEntry = definePage("missing", /^/, () => import("
 export function findPage(url: URL): { readonly page: PageEntry; readonly route: Route } | undefined {
   for (const entry of pages) {
     const match = entry.path.exec(url.pathname);
-    if (match !== null)
+    if (match !== null && entry.accepts?.(url.searchParams) !== false)
       return { page: entry, route: { path: url.pathname, query: url.searchParams, params: { ...match.groups } } };
   }
   return undefined;

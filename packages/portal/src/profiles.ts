@@ -1,6 +1,6 @@
 /** The registers' profiles. A tab fetches each once: a profile only affects the display, so a stale one is harmless. */
 import { createRegisterClient } from "@attestry/core/client";
-import { type Profile, parseProfile } from "@attestry/core/internal/register";
+import { hasCounter, type Profile, parseProfile } from "@attestry/core/internal/register";
 
 const client = createRegisterClient({ url: globalThis.location?.origin ?? "http://localhost" });
 const profiles = new Map<string, Profile>();
@@ -27,4 +27,9 @@ export async function loadProfiles(registers: readonly string[]): Promise<Profil
   }
   await Promise.all(registers.map((register) => pendingLoads.get(register)));
   return registers.flatMap((register) => profiles.get(register) ?? []);
+}
+
+/** Those of the registers that have a counter. */
+export async function listCounters(registers: readonly string[]): Promise<string[]> {
+  return (await loadProfiles(registers)).filter(hasCounter).map(({ register }) => register);
 }

@@ -1,4 +1,4 @@
-/** The footer of every page: what this notary is, help, and links for programs and experts. */
+/** The footer of every page: help, the notices, and links for programs and experts. */
 
 import type { VNode } from "preact";
 import { isMirror } from "../mirror.ts";
@@ -10,9 +10,9 @@ const links = [
   ["help", "/help"],
   ["accessibility", "/accessibility"],
   ["privacy", "/privacy"],
+  ["status", "/status"],
   ["manual", "/manual"],
   ["interface", "/docs"],
-  ["checkpoint", "/log/checkpoint"],
 ] as const;
 
 export function Footer(): VNode {

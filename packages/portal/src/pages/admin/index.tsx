@@ -2,6 +2,7 @@
 import { createAccessClient, createDeviceClient, createNotaryClient, createVaultClient } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
+import { adminPermissions } from "../../menu.ts";
 import type { PageProps, Route } from "../../page-props.ts";
 import { ForbiddenNotice, StaffOnly } from "../../parts/staff-only.tsx";
 import { fetchAs, hasPermission, type Session } from "../../session.ts";
@@ -30,17 +31,15 @@ interface Section {
   readonly View: (props: { readonly context: AdminContext }) => VNode;
 }
 
-const staffPermissions = ["issuer:manage", "access:manage", "vault:manage", "action:read", "audit:run"];
-
 const sections: readonly Section[] = [
   { name: "checklist", permissions: ["access:manage"], View: ChecklistSection },
   { name: "restore", permissions: ["access:manage"], isUnlisted: true, View: RestoreSection },
-  { name: "issuers", permissions: staffPermissions, View: Issuers },
+  { name: "issuers", permissions: adminPermissions, View: Issuers },
   { name: "people", permissions: ["access:manage"], View: People },
   { name: "tokens", permissions: ["access:manage"], View: Tokens },
   { name: "sessions", permissions: ["access:manage"], View: Sessions },
   { name: "devices", permissions: ["device:read"], View: Devices },
-  { name: "places", permissions: staffPermissions, View: AnchoringSection },
+  { name: "places", permissions: adminPermissions, View: AnchoringSection },
   { name: "networks", permissions: ["access:manage"], View: NetworkSection },
   { name: "vault", permissions: ["vault:manage", "audit:run"], View: VaultSection },
   { name: "audit", permissions: ["audit:run"], View: AuditSection },
@@ -49,7 +48,7 @@ const sections: readonly Section[] = [
 
 export function Page({ words, route }: PageProps<AdminWords>): VNode {
   return (
-    <StaffOnly words={words} permissions={staffPermissions} className="admin">
+    <StaffOnly words={words} permissions={adminPermissions} className="admin">
       {(session) => <Sections words={words} route={route} session={session} />}
     </StaffOnly>
   );
@@ -83,7 +82,7 @@ function Sections({ words, route, session }: SectionsProps): VNode {
   };
   return (
     <div class="admin">
-      <h1>{words.title}</h1>
+      <h1>{activeSection ? `${words.title}: ${words.sections[activeSection.name]}` : words.title}</h1>
       <p class="intro">{words.intro}</p>
       <div class="admin__rooms">
         <nav class="admin__nav" aria-label={words.navigation}>
@@ -100,7 +99,9 @@ function Sections({ words, route, session }: SectionsProps): VNode {
         )}
         {activeSection !== undefined && (
           <section class="admin__room" key={activeSection.name} aria-labelledby="room">
-            <h2 id="room">{words.sections[activeSection.name]}</h2>
+            <h2 id="room" class="usa-sr-only">
+              {words.sections[activeSection.name]}
+            </h2>
             <activeSection.View context={context} />
           </section>
         )}

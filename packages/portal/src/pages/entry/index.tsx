@@ -1,9 +1,10 @@
 /** The page `entry`: one entry with all its evidence, verified in the browser. A certificate's QR code leads here. */
 import type { VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { agency, siteName } from "../../agency.ts";
+import { agency } from "../../agency.ts";
 import type { PageProps } from "../../page-props.ts";
 import { AgencyContact } from "../../parts/agency-contact.tsx";
+import { Alert } from "../../parts/alert.tsx";
 import { CheckList } from "../../parts/check-list.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { LaterStatementNote } from "../../parts/later-statement.tsx";
@@ -20,26 +21,24 @@ import type { EntryWords } from "./entry-words.ts";
 import { EvidenceChain } from "./evidence-chain.tsx";
 import { type EntryState, useEntry } from "./use-entry.ts";
 import "../../style/entry.scss";
-import { Alert } from "../../parts/alert.tsx";
+import "../../style/answer.scss";
 
 /** Core's `scanContentType`, copied because importing it would add the code for row proofs to the page. */
 const guardScanContentType = "application/vnd.attestry.guard-scan+json";
 
 export function Page({ words, route }: PageProps<EntryWords>): VNode {
-  const index = Number(route.params["index"]);
+  return <EntryAnswer words={words} index={Number(route.params["index"])} />;
+}
+
+export function EntryAnswer({ words, index }: { readonly words: EntryWords; readonly index: number }): VNode {
   const { state, compare, refresh } = useEntry(index);
   const provenResult = state.result && isProven(state.result) ? state.result : undefined;
   const title = provenResult?.record ?? words.heading(index);
   const origin = provenResult?.report?.entry?.origin;
-  useEffect(() => {
-    document.title = `${title} | ${siteName}`;
-  }, [title, route]);
   return (
-    <div class="entry">
-      <h1>
-        {title}{" "}
-        {origin !== undefined && <span class="entry__agency">{words.agencyLine(index, agency?.name ?? origin)}</span>}
-      </h1>
+    <div class="entry answer">
+      <h1>{title}</h1>
+      {origin !== undefined && <p class="intro">{words.agencyLine(index, agency?.name ?? origin)}</p>}
       <EntryProgress words={words} state={state} />
       {state.result && (
         <EntryResult words={words} index={index} state={state} result={state.result} onFiles={compare} />
@@ -91,7 +90,9 @@ function EntryResult({ words, index, state, result, onFiles }: EntryResultProps)
   // For a guard's scan, the page offers no file comparison. Users would drop a row's proof, which is not the registered
   // document, and so would show as altered.
   const isScan = outcome === "registered" && report?.statement?.contentType === guardScanContentType;
-  const headline = isScan && { title: words.scan.title, sentence: words.scan.sentence };
+  const isInForce = report?.checks.some(({ name, status }) => name === "later" && status === "pass") === true;
+  const ownHeadline = isScan ? words.scan : outcome === "registered" && isInForce && words.inForce;
+  const headline = ownHeadline && { title: ownHeadline.title, sentence: ownHeadline.sentence };
   return (
     <>
       <VerdictBanner

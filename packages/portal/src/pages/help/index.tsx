@@ -1,7 +1,7 @@
 /** The pages of text for citizens: help, accessibility and privacy. */
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
-import { agency, siteName } from "../../agency.ts";
+import { agency } from "../../agency.ts";
 import { hasRegisters } from "../../office.ts";
 import type { PageProps } from "../../page-props.ts";
 import { AgencyContact } from "../../parts/agency-contact.tsx";
@@ -28,9 +28,8 @@ const registerSections = ["lookUp", "apply", "passkeys", "registers"];
 export function Page({ words, route }: PageProps<Words>): VNode {
   const { title, intro, sections, contactText: formatContactText } = words.topics[route.params["topic"] as Topic];
   useEffect(() => {
-    document.title = `${title} | ${siteName}`;
     document.getElementById(location.hash.slice(1))?.scrollIntoView();
-  }, [title, route]);
+  }, [route]);
   return (
     <div class="help">
       <h1>{title}</h1>

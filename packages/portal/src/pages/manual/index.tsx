@@ -2,7 +2,6 @@
 import { AttestryError } from "@attestry/core";
 import { type ComponentChild, h, type VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { siteName } from "../../agency.ts";
 import type { PageProps } from "../../page-props.ts";
 import { TextField } from "../../parts/field.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
@@ -35,7 +34,6 @@ export function Page({ words, route }: PageProps<Words>): VNode {
 
   useEffect(() => {
     if (page === undefined) return;
-    document.title = `${page.title} | ${siteName}`;
     // Scrolls to the URL's anchor here, since the browser looked for it before the text had loaded.
     const heading = document.getElementById(anchorOf(location.hash));
     heading?.setAttribute("tabindex", "-1");

@@ -80,7 +80,7 @@ interface SearchResultItemProps {
   readonly record: FoundRecord;
 }
 
-function SearchResultItem({ words, register, record }: SearchResultItemProps): VNode {
+export function SearchResultItem({ words, register, record }: SearchResultItemProps): VNode {
   const { number, state, parcels, about, matches = [], kind, day } = record;
   const {
     terms,

@@ -5,7 +5,7 @@ import { checkOperatorStatement } from "@attestry/core/internal/proofs";
 import { notary } from "../../notary-api.ts";
 import { officeRegisters } from "../../office.ts";
 import { fetchRegisterTitles } from "../../use-profiles.ts";
-import type { words as en } from "../../words/en/search.ts";
+import type { words as en } from "../../words/en/entry-list.ts";
 
 type Words = typeof en;
 

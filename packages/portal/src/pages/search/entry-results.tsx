@@ -1,10 +1,10 @@
 /** One page of results, newest first. */
-import type { EntryPage, EntrySummary } from "@attestry/core/client";
+import type { EntryPage } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { EmptyState } from "../../parts/empty-state.tsx";
-import { Time } from "../../parts/time.tsx";
 import type { words as en } from "../../words/en/search.ts";
-import { describeEntry, type Operator } from "./describe-entry.ts";
+import type { Operator } from "./describe-entry.ts";
+import { EntryResultItem } from "./entry-item.tsx";
 import { type SearchFields, searchHref } from "./search-query.ts";
 
 type Words = typeof en;
@@ -33,7 +33,7 @@ export function EntryResults({
       <p role="status">{entries.length === 0 ? emptyText : words.found(entries.length)}</p>
       <ul class="results">
         {entries.map((entry) => (
-          <EntryResultItem key={entry.index} words={words} entry={entry} operator={operator} />
+          <EntryResultItem key={entry.index} words={words.entries} entry={entry} operator={operator} />
         ))}
       </ul>
       <nav class="results__pages" aria-label={words.pages}>
@@ -43,45 +43,11 @@ export function EntryResults({
           </a>
         )}
         {next !== undefined && (
-          <a class="usa-button usa-button--outline" href={searchHref(fields, next)}>
+          <a class="usa-button usa-button--outline" href={searchHref({ ...fields, in: "sealed" }, next)}>
             {words.older}
           </a>
         )}
       </nav>
     </>
-  );
-}
-
-interface EntryResultItemProps extends Pick<EntryResultsProps, "words" | "operator"> {
-  readonly entry: EntrySummary;
-}
-
-function EntryResultItem({ words, entry, operator }: EntryResultItemProps): VNode {
-  const { index, registeredAt, relation, status } = entry;
-  const { title, kind, signer } = describeEntry(words, entry, operator);
-  return (
-    <li class="results__one">
-      <h3>
-        <a href={`/entry/${index}`}>{title ?? words.entry(index)}</a>
-      </h3>
-      <p>
-        {title === undefined ? words.noSubject : words.entry(index)} · {kind}
-        {relation !== undefined && (
-          <>
-            {" · "}
-            <strong>{words.relation[relation.kind]}</strong>
-          </>
-        )}
-        {(status === "superseded" || status === "revoked" || status === "issuer_revoked") && (
-          <>
-            {" · "}
-            <strong>{words.status[status]}</strong>
-          </>
-        )}
-      </p>
-      <p class="results__when">
-        {words.registered} <Time at={registeredAt} />, {words.by} <bdi class="results__issuer">{signer}</bdi>
-      </p>
-    </li>
   );
 }

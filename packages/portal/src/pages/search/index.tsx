@@ -1,43 +1,100 @@
-/** The page `searchEntries`: entries by record number, issuer, file and day. The address contains the whole search. */
+/** The page `search`: one box for all that this person may see. The address contains the whole search. */
 import type { VNode } from "preact";
-import { searchEntries } from "../../notary-api.ts";
+import { hasRegisters, officeRegisters } from "../../office.ts";
 import type { PageProps } from "../../page-props.ts";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
+import { useShell } from "../../shell.ts";
+import { useRegisterTitles } from "../../use-profiles.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { words as en } from "../../words/en/search.ts";
-import { fetchOperator } from "./describe-entry.ts";
-import { EntryResults } from "./entry-results.tsx";
+import { searchHref as registerSearchHref } from "../registers/register-hrefs.ts";
+import { loadResultGroups, type ResultGroup } from "./result-groups.tsx";
 import { SearchForm } from "./search-form.tsx";
-import { readFields, searchHref, toQuery } from "./search-query.ts";
+import { readFields, type SearchFields, searchHref } from "./search-query.ts";
 import "../../style/search.scss";
 
-export function Page({ words, route }: PageProps<typeof en>): VNode {
+type Words = typeof en;
+
+export function Page({ words, route }: PageProps<Words>): VNode {
+  const { language } = useShell();
   const fields = readFields(route.query);
   const cursor = route.query.get("cursor");
-  const key = searchHref(fields, cursor ?? undefined);
-  const { value, problem } = useRemote(
-    () => Promise.all([searchEntries(toQuery(fields, cursor)), fetchOperator()]),
-    key,
+  const { value: groups, problem } = useRemote(
+    () => loadResultGroups(words, fields, cursor),
+    `${searchHref({ ...fields, in: "" }, cursor ?? undefined)} ${language}`,
   );
+  const found = groups?.filter(({ count, isUnsettled }) => count > 0 || isUnsettled) ?? [];
+  const chosen = found.find(({ id }) => id === fields.in);
   return (
     <div>
       <h1>{words.title}</h1>
-      <p class="intro">{words.intro}</p>
       <SearchForm key={searchHref(fields)} words={words} fields={fields} />
-      <section aria-labelledby="results">
-        <h2 id="results">{words.results}</h2>
-        {problem && <ProblemAlert error={problem} />}
-        {value && (
-          <EntryResults
-            words={words}
-            fields={fields}
-            page={value[0]}
-            operator={value[1]}
-            hasNewerEntries={cursor !== null}
-          />
+      {problem && <ProblemAlert error={problem} />}
+      <div class="search__layout">
+        <div>
+          <p role="status">
+            {!groups && !problem && words.searching}
+            {groups && found.length === 0 && `${words.none} ${hasRegisters() ? words.noneHint : ""}`}
+          </p>
+          {(chosen ? [chosen] : found).map(({ id, title, problem: groupProblem, content }) => (
+            <section key={id} aria-labelledby={id}>
+              <h2 id={id}>{title}</h2>
+              {groupProblem && <ProblemAlert error={groupProblem} />}
+              {content}
+            </section>
+          ))}
+        </div>
+        {found.length > 1 ? (
+          <GroupFilter words={words} fields={fields} groups={found} chosen={chosen} />
+        ) : (
+          hasRegisters() && <RegisterLinks words={words} />
         )}
-        {!value && !problem && <p role="status">{words.searching}</p>}
-      </section>
+      </div>
     </div>
+  );
+}
+
+interface GroupFilterProps {
+  readonly words: Words;
+  readonly fields: SearchFields;
+  readonly groups: readonly ResultGroup[];
+  readonly chosen: ResultGroup | undefined;
+}
+
+function GroupFilter({ words, fields, groups, chosen }: GroupFilterProps): VNode {
+  const links = groups.map(({ id, title, count, hasMore, problem }) => ({
+    href: searchHref({ ...fields, in: id }),
+    text: problem ? title : `${title} (${count}${hasMore ? "+" : ""})`,
+    isCurrent: id === chosen?.id,
+  }));
+  const all = { href: searchHref({ ...fields, in: "" }), text: words.everything, isCurrent: chosen === undefined };
+  return <SideNav heading={words.showOnly} links={[all, ...links]} />;
+}
+
+function RegisterLinks({ words }: { readonly words: Words }): VNode {
+  const titleOf = useRegisterTitles(officeRegisters);
+  const links = officeRegisters.map((register) => ({ href: registerSearchHref(register), text: titleOf(register) }));
+  return <SideNav heading={words.browse} links={links} />;
+}
+
+interface SideNavProps {
+  readonly heading: string;
+  readonly links: readonly { readonly href: string; readonly text: string; readonly isCurrent?: boolean }[];
+}
+
+function SideNav({ heading, links }: SideNavProps): VNode {
+  return (
+    <nav aria-labelledby="side">
+      <h2 id="side">{heading}</h2>
+      <ul class="usa-sidenav">
+        {links.map(({ href, text, isCurrent }) => (
+          <li key={href} class="usa-sidenav__item">
+            <a href={href} class={isCurrent ? "usa-current" : undefined} aria-current={isCurrent ? "true" : undefined}>
+              {text}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </nav>
   );
 }

@@ -4,7 +4,10 @@ import { timeZone } from "../../office.ts";
 
 /** The search form's fields as the user typed them; a field that was not filled in is empty. */
 export interface SearchFields {
-  readonly subject: string;
+  /** What was typed into the search box. */
+  readonly q: string;
+  /** The only group of results to show. */
+  readonly in: string;
   readonly issuer: string;
   /** Hexadecimal. */
   readonly hash: string;
@@ -17,14 +20,21 @@ export interface SearchFields {
   readonly housekeeping: string;
 }
 
-const fieldNames = ["subject", "issuer", "hash", "from", "to", "custody", "housekeeping"] as const;
+const fieldNames = ["q", "in", "issuer", "hash", "from", "to", "custody", "housekeeping"] as const;
 const pageSize = 20;
 
 export function readFields(query: URLSearchParams): SearchFields {
-  const [subject = "", issuer = "", hash = "", from = "", to = "", custody = "", housekeeping = ""] = fieldNames.map(
-    (name) => query.get(name) ?? "",
-  );
-  return { subject, issuer, hash, from, to, custody, housekeeping };
+  const fields = Object.fromEntries(fieldNames.map((name) => [name, query.get(name)?.trim() ?? ""]));
+  // Links of earlier versions have the record number in `subject`.
+  return {
+    ...(fields as Record<keyof SearchFields, string>),
+    q: (query.get("q") ?? query.get("subject") ?? "").trim(),
+  };
+}
+
+/** Whether the search has a filter that only the log knows. */
+export function hasLogFilter({ issuer, hash, from, to, custody, housekeeping }: SearchFields): boolean {
+  return [issuer, hash, from, to, custody, housekeeping].some((value) => value !== "");
 }
 
 /** The search's address; `cursor` is the start of an older page. */
@@ -48,13 +58,14 @@ export function isHash(text: string): boolean {
 export function toQuery(fields: SearchFields, cursor: string | null): Record<string, string> {
   const from = startOfDay(fields.from, timeZone ?? "UTC");
   const to = endOfDay(fields.to, timeZone ?? "UTC") + 1;
+  const hash = [fields.hash, fields.q].find(isHash);
   return {
     limit: String(pageSize),
     custody: String(fields.custody !== ""),
-    housekeeping: String(fields.housekeeping !== "" || isHash(fields.hash)), // whoever has the file wants its entry
-    ...(fields.subject !== "" && { subject: fields.subject }),
+    housekeeping: String(fields.housekeeping !== "" || hash !== undefined), // whoever has the file wants its entry
+    ...(fields.q !== "" && fields.q !== hash && { subject: fields.q }),
     ...(fields.issuer !== "" && { issuer: fields.issuer }),
-    ...(isHash(fields.hash) && { hash: normalizeHash(fields.hash) }),
+    ...(hash !== undefined && { hash: normalizeHash(hash) }),
     ...(!Number.isNaN(from) && { from: new Date(from * 1000).toISOString() }),
     ...(!Number.isNaN(to) && { to: new Date(to * 1000).toISOString() }),
     ...(cursor !== null && { cursor }),

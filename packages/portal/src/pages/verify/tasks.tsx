@@ -2,20 +2,22 @@
 import type { VNode } from "preact";
 import { hasLand, hasRegisters, staffedRegisters } from "../../office.ts";
 import { fetchSession } from "../../session.ts";
+import { useShell } from "../../shell.ts";
 import { useOfferedSteps } from "../../use-profiles.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { VerifyWords } from "./verify-words.ts";
 
 export function Tasks({ words }: { readonly words: VerifyWords["tasks"] }): VNode {
   const { value: session } = useRemote(fetchSession, "session");
+  const { words: commonWords } = useShell();
   const offeredSteps = useOfferedSteps(staffedRegisters);
   const { lookUp, apply, staff } = words;
   const lookUpTask = {
     title: lookUp.title,
     text: hasLand ? lookUp.text : lookUp.textWithoutLand,
     links: {
+      "/search": commonWords.pages.find,
       ...(hasRegisters() && { "/registers": hasLand ? lookUp.registers : lookUp.otherRegisters }),
-      "/search": lookUp.log,
     },
   };
   const applyTask = {
@@ -31,7 +33,10 @@ export function Tasks({ words }: { readonly words: VerifyWords["tasks"] }): VNod
   const tasks = [
     lookUpTask,
     ...(hasRegisters() ? [applyTask] : []),
-    { ...staff, links: { "/notarize": session?.signedIn ? staff.files : staff.signIn, "/manual": staff.manual } },
+    {
+      ...staff,
+      links: { "/staff": session?.signedIn ? commonWords.pages.home : staff.signIn, "/manual": staff.manual },
+    },
   ];
   return (
     <section class="tasks" aria-labelledby="tasks">

@@ -20,6 +20,10 @@ export const words = {
     sentence: "A guard registered the state of a database here. Its rows stay with the agency.",
     verify: "Verify the proof of a row",
   },
+  inForce: {
+    title: "On record, and not withdrawn",
+    sentence: "Compare the signer, number and date below with your paper.",
+  },
   compareAnother: "Compare another file: drop it here, or",
   hashing: (name: string): string => `Reading ${name}`,
   agencyLine: (index: number, agency: string): string => `${agency}, registration ${index}`,

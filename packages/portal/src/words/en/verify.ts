@@ -63,7 +63,6 @@ export const words = {
       registers: "Land and other public records",
       textWithoutLand: "See when a document was registered, and by whom.",
       otherRegisters: "This office’s registers",
-      log: "Documents, by their number",
     },
     apply: {
       title: "Apply or approve",
@@ -78,7 +77,6 @@ export const words = {
       title: "For staff",
       text: "Register the agency’s documents, keep recordings, and decide applications.",
       signIn: "Sign in to work",
-      files: "Sign and register files",
       manual: "Read the manual",
     },
   },

@@ -21,6 +21,10 @@ export const words: typeof en = {
     sentence: "Un vigilante registró aquí el estado de una base de datos. Sus filas no salen del organismo.",
     verify: "Verificar la prueba de una fila",
   },
+  inForce: {
+    title: "Consta, y no se ha retirado",
+    sentence: "Compare con su papel el firmante, el número y la fecha que siguen.",
+  },
   compareAnother: "Comparar otro archivo: suéltelo aquí, o",
   hashing: (name) => `Leyendo ${name}`,
   agencyLine: (index, agency) => `${agency}, asiento ${index}`,

@@ -61,7 +61,6 @@ export const words: typeof en = {
       registers: "Propiedades y otras inscripciones",
       textWithoutLand: "Vea cuándo se asentó un documento, y quién lo hizo.",
       otherRegisters: "Los registros de esta oficina",
-      log: "Documentos, por su número",
     },
     apply: {
       title: "Solicitar o aprobar",
@@ -76,7 +75,6 @@ export const words: typeof en = {
       title: "Para el personal",
       text: "Asiente los documentos de la oficina, guarde grabaciones y resuelva solicitudes.",
       signIn: "Iniciar sesión para trabajar",
-      files: "Firmar y asentar archivos",
       manual: "Leer el manual (en inglés)",
     },
   },

@@ -22,6 +22,7 @@ import { formatTerm, registerTitleOf } from "../terms.ts";
 import { CheckExtractFile } from "./check-extract-file.tsx";
 import { ExtractFacts } from "./extract-facts.tsx";
 import "../../../style/registers.scss";
+import "../../../style/answer.scss";
 
 type Words = typeof en;
 
@@ -98,7 +99,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   // If the QR code's facts are not confirmed, the page must not say "Still current", which would vouch for a forgery.
   const doubt = paperResult && pageData?.status && doubtsByVerdict[paperResult.verdict];
   return (
-    <div class="registers" data-verdict={paperResult?.verdict}>
+    <div class="registers answer" data-verdict={paperResult?.verdict}>
       <h1>{words.heading(number)}</h1>
       <p class="intro">
         {registerTitleOf({ name: register, title: pageData?.rules.title ?? register })}, {words.version(version)}

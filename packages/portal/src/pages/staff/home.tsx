@@ -1,0 +1,137 @@
+/** A member of staff's home. Each of their roles adds its main action, its queues and its totals of today. */
+import type { VNode } from "preact";
+import { hasNoRole, listMenuItems, listQueueRegisters, listStaffPages, type MenuRegisters } from "../../menu.ts";
+import { SearchBox } from "../../parts/search-box.tsx";
+import { hasPermission, hasPermissionIn, type Session } from "../../session.ts";
+import { useShell } from "../../shell.ts";
+import { useRegisterTitles } from "../../use-profiles.ts";
+import type { words as en } from "../../words/en/staff.ts";
+import { CounterPart } from "../registers/counter/counter-part.tsx";
+import { dayBookHref, workHref } from "../registers/register-hrefs.ts";
+import { AttentionList } from "./attention.tsx";
+import { HeldOffices } from "./held-offices.tsx";
+import {
+  tallyDueFiles,
+  tallyFilesOfToday,
+  tallyOpenCases,
+  tallyRegister,
+  tallyRegisteredToday,
+  today,
+} from "./queues.ts";
+import { QueueTable, type TallySource, TotalCards } from "./tallies.tsx";
+
+type Words = typeof en;
+
+interface HomeProps {
+  readonly words: Words;
+  readonly session: Session;
+  readonly registers: MenuRegisters;
+}
+
+interface Link {
+  readonly href: string;
+  readonly text: string;
+}
+
+const when = <Item,>(condition: boolean, item: Item): Item[] => (condition ? [item] : []);
+
+export function Home({ words, session, registers }: HomeProps): VNode {
+  const { words: commonWords } = useShell();
+  const titleOf = useRegisterTitles(registers.all);
+  const may = (...permissions: readonly string[]): boolean => hasPermission(session, ...permissions);
+  const ownCounters = registers.counters.filter((register) => hasPermissionIn(session, register, "register:decide"));
+  const queueRegisters = listQueueRegisters(session, registers);
+  const actions: Link[] = [
+    ...ownCounters.map((register) => ({
+      href: `/registers/${register}/counter`,
+      text: ownCounters.length === 1 ? commonWords.pages.counter : `${commonWords.pages.counter}: ${titleOf(register)}`,
+    })),
+    ...when(
+      queueRegisters.some((register) => hasPermissionIn(session, register, "register:decide")),
+      { href: "/staff/work", text: words.review },
+    ),
+    ...when(may("object:store"), { href: "/notarize", text: words.addFiles }),
+    ...when(may("object:read") && !may("object:store"), { href: "/vault/cases", text: words.openCase }),
+    ...when(may("access:manage"), { href: "/admin/people", text: words.people }),
+    ...when(may("audit:run") && !may("access:manage"), { href: "/admin/audit", text: words.audit }),
+    ...when(hasNoRole(session), { href: "/notarize", text: commonWords.pages.notarize }),
+  ];
+  const queues: TallySource[] = [
+    ...queueRegisters.map((register) => ({
+      title: titleOf(register),
+      href: workHref(register),
+      load: () => tallyRegister(register),
+    })),
+    ...when(may("object:read"), { title: words.openCases, href: "/vault/cases", load: tallyOpenCases }),
+    ...when(may("object:erase"), { title: words.due, href: "/vault/disposal", load: tallyDueFiles }),
+  ];
+  const totals: TallySource[] = [
+    ...registers.all
+      .filter((register) => hasPermissionIn(session, register, "register:read"))
+      .map((register) => ({
+        title: titleOf(register),
+        href: dayBookHref(register),
+        load: () => tallyRegisteredToday(register),
+      })),
+    ...when(may("object:read"), { title: words.filesOfToday, href: `/vault?day=${today()}`, load: tallyFilesOfToday }),
+  ];
+  const shownHrefs = [...listMenuItems(session, registers), ...actions, ...queues].map(({ href }) => href);
+  const otherLinks: Link[] = [
+    ...listStaffPages(session, registers).map(({ name, href }) => ({ href, text: commonWords.pages[name] })),
+    ...when(may("action:read"), { href: "/admin/actions", text: words.actions }),
+    ...when(may("guard:read"), { href: "/guards", text: commonWords.pages.guards }),
+    { href: "/notarize", text: commonWords.pages.notarize }, // it takes an enrolled key, and no role
+    { href: "/manual", text: commonWords.footer.manual },
+  ].filter(
+    ({ href }, index, links) => !shownHrefs.includes(href) && links.findIndex((link) => link.href === href) === index,
+  );
+  return (
+    <div class="registers home">
+      <h1>{words.welcome(session.name ?? "")}</h1>
+      {hasNoRole(session) && <p>{words.noRole}</p>}
+      <p class="buttons">
+        {actions.map(({ href, text }, index) => (
+          <a key={href} href={href} class={index === 0 ? "usa-button" : "usa-button usa-button--outline"}>
+            {text}
+          </a>
+        ))}
+      </p>
+      <SearchBox session={session} />
+      <HeldOffices words={words} party={session.party ?? ""} />
+      <div class="home__columns">
+        {queues.length > 0 && (
+          <section aria-labelledby="queues">
+            <h2 id="queues">{words.queues}</h2>
+            <QueueTable words={words} sources={queues} />
+          </section>
+        )}
+        {totals.length > 0 && (
+          <section aria-labelledby="today">
+            <h2 id="today">{words.today}</h2>
+            <TotalCards words={words} sources={totals} />
+          </section>
+        )}
+      </div>
+      {ownCounters.length === 1 &&
+        ownCounters.map((register) => (
+          <CounterPart key={register} register={register} days={{ from: today(), to: today() }} />
+        ))}
+      {may("access:manage") && (
+        <section aria-labelledby="attention">
+          <h2 id="attention">{words.attention}</h2>
+          <AttentionList />
+        </section>
+      )}
+      <nav aria-labelledby="other-pages">
+        <h2 id="other-pages">{words.otherPages}</h2>
+        <ul class="home__links">
+          {otherLinks.map(({ href, text }) => (
+            <li key={href}>
+              <a href={href}>{text}</a>
+            </li>
+          ))}
+        </ul>
+      </nav>
+    </div>
+  );
+}

@@ -1,0 +1,22 @@
+/** Names the browser's tab as the page's heading does, also once that has changed. So no page sets a title. */
+import type { RefObject } from "preact";
+import { useLayoutEffect } from "preact/hooks";
+import { siteName } from "./agency.ts";
+
+/** @param fallback for a page that has no heading yet; undefined until a page is shown */
+export function useTabTitle(main: RefObject<HTMLElement | null>, fallback: string | undefined): void {
+  useLayoutEffect(() => {
+    const page = main.current;
+    if (page === null) return;
+    const update = (): void => {
+      // The link above a register's page tells the work queue of births from that of land.
+      const texts = ["h1", ".registers__up"].map((selector) => page.querySelector(selector)?.textContent);
+      const title = [texts[0] || fallback, texts[1], siteName].filter(Boolean).join(" | ");
+      if (document.title !== title) document.title = title;
+    };
+    update();
+    const observer = new MutationObserver(update);
+    observer.observe(page, { subtree: true, childList: true, characterData: true });
+    return () => observer.disconnect();
+  }, [fallback]);
+}

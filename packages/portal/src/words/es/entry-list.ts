@@ -1,0 +1,31 @@
+/** Spanish words of a list of the log's entries. */
+import type { words as en } from "../en/entry-list.ts";
+
+export const words: typeof en = {
+  custodyEvent: "Acto de custodia",
+  kinds: {
+    file: "Archivo",
+    pdf: "Documento PDF",
+    extract: "Extracto o certificado oficial",
+    credential: "Credencial para una cartera digital",
+    picture: "Imagen",
+    video: "Video",
+    sound: "Grabación de sonido",
+    mail: "Correo electrónico",
+    table: "Tabla",
+    text: "Documento de texto",
+    archive: "Archivo comprimido",
+    folder: "Carpeta de archivos",
+    step: "Cambio en un registro",
+    event: "Anotación interna",
+  },
+  record: (register, number) => `${register}, inscripción ${number}`,
+  ownNotary: "este servicio",
+  unnamedSigner: "un firmante sin nombre",
+  entry: (index: number) => `Asiento ${index}`,
+  noSubject: "Sin número",
+  by: "de",
+  registered: "Registrado",
+  relation: { supersedes: "Reemplaza un asiento anterior", revokes: "Revoca un asiento anterior" },
+  status: { superseded: "Ya reemplazado", revoked: "Ya revocado", issuer_revoked: "Se retiró la clave de su firmante" },
+};
