@@ -22,15 +22,15 @@ test("the start page leads to each task, help is on every page, and empty pages 
   const edges = new Set<number | undefined>();
   const tasks = [
     ["Land and other public records", "Registers"],
-    ["Documents, by their number", "Search the log"],
+    ["Find a record", "Find a record"],
     ["See what awaits your approval", /passkey/],
-    ["Sign and register files", "Seal a file"],
+    ["Home", "Welcome, R. Diaz"],
     ["Accessibility", "Accessibility"],
     ["Privacy", "Privacy"],
     ["How to apply", "Help"],
   ] as const;
   for (const [link, title] of tasks) {
-    await page.locator(".site-header__name").click();
+    await page.locator('.site-header__nav [href="/"]').click();
     await follow(page, link);
     await heading(page, title);
     edges.add((await page.locator("h1").boundingBox())?.x);
@@ -42,7 +42,7 @@ test("the start page leads to each task, help is on every page, and empty pages 
   assert.deepEqual([...edges], [(await page.locator(".site-header__name").boundingBox())?.x], "pages have one width");
 
   for (const path of ["/registers", "/search", "/status", "/vault"]) {
-    await page.locator(`.site-header__nav [href="${path}"]`).click();
+    await page.goto(server.url + path);
     await page.locator(".first-step a").click();
     await heading(page, path === "/registers" ? /regist/i : "Seal a file");
   }

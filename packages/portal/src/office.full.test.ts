@@ -62,7 +62,7 @@ async function openOffice(t: TestContext): Promise<Office> {
   const url = new URL(portalLink).origin;
   const [clerk, citizen] = [await openPage(t, portalLink, { viewport: laptop }), await openPage(t, url)];
   assert.ok(clerk && citizen);
-  await clerk.getByRole("link", { name: "Notarize" }).click();
+  await clerk.getByRole("link", { name: "Seal a file" }).click();
   await clerk.getByLabel("Name in your statements").fill(issuer);
   await press(clerk, "Enroll this key");
   return { home, url, notary: createNotaryClient({ url }), clerk, citizen };
@@ -183,7 +183,8 @@ async function qrCode(t: TestContext, office: Office): Promise<void> {
   const index = (await entriesOf(office, deed.buffer)).at(-1)?.index;
   await citizen.setViewportSize(widths.phone);
   await citizen.goto(`${url}/entry/${index}`);
-  await citizen.getByRole("heading", { name: `2026-004711 ${agency.name}, registration ${index}` }).waitFor();
+  await citizen.getByRole("heading", { name: "2026-004711" }).waitFor();
+  await citizen.getByText(`${agency.name}, registration ${index}`).waitFor();
   await citizen.waitForFunction((title) => document.title === title, `2026-004711 | ${agency.name}`);
   await citizen.getByRole("region", { name: "Only have paper?" }).locator('a[href="tel:6165550100"]').waitFor();
   await citizen.locator("header img").evaluate((image: HTMLImageElement) => image.decode());
@@ -207,7 +208,7 @@ async function qrCode(t: TestContext, office: Office): Promise<void> {
 async function amend(office: Office): Promise<void> {
   const { clerk, citizen, url } = office;
   await clerk.goto(`${url}/search?subject=2026-4711&issuer=Kent`);
-  await clerk.getByText("3 registrations on this page").waitFor();
+  await clerk.getByText("3 documents on this page").waitFor();
   await clerk.locator(".results a").first().click(); // the deed's second registration
   await clerk.getByRole("heading", { name: "Replace or revoke" }).click();
   await press(clerk, "Replace");
@@ -270,11 +271,12 @@ async function recordings({ clerk, home, url }: Office): Promise<void> {
   await clerk.setViewportSize(laptop);
   await screenshot(clerk, "office-vault");
 
-  await clerk.goto(`${url}/search?subject=case+26-47`);
-  await clerk.getByText("2 registrations on this page").waitFor();
+  await clerk.goto(`${url}/search?q=case+26-47`);
+  await clerk.getByText("2 documents on this page").waitFor();
+  await clerk.getByText("More ways to search").click();
   await clerk.getByLabel("Also show custody events").check();
   await press(clerk, "Search");
-  await clerk.getByText("5 registrations on this page").waitFor();
+  await clerk.getByText("5 documents on this page").waitFor();
   await clerk.locator(".results__one", { hasText: "local user" }).getByRole("link").click();
   await clerk.getByRole("heading", { name: "Replace or revoke" }).click();
   await clerk.getByText("Only its signer, local user").waitFor();

@@ -59,7 +59,7 @@ test("the search lists documents in words, by the agency's days, and its bookkee
     timezoneId: "Asia/Tokyo",
   });
   assert.ok(page);
-  await page.getByText("2 registrations on this page").waitFor(); // the extract, without and with its proof
+  await page.getByText("2 documents on this page").waitFor(); // the extract, without and with its proof
   assert.match(
     await page.locator(".results__one").first().innerText(),
     /^Land register, record 1\s+.*Certified extract.*\s+Registered December 28, 2025 at 10:04:00\sPM PST, by Kent County$/,

@@ -18,11 +18,11 @@ test("the chosen language is in the address, is remembered, and is set as the do
   if (page === undefined) return;
   assert.equal(await page.locator("html").getAttribute("lang"), "en");
   await page.getByRole("button", { name: "Español" }).click();
-  await page.getByRole("link", { name: "Verificar" }).waitFor();
+  await page.getByRole("link", { name: "Comprobar un documento" }).waitFor();
   assert.equal(await page.locator("html").getAttribute("lang"), "es");
   assert.equal(new URL(page.url()).search, "?lang=es");
   await page.goto(url);
-  await page.getByRole("link", { name: "Verificar" }).waitFor();
+  await page.getByRole("link", { name: "Comprobar un documento" }).waitFor();
 });
 
 test("pages open by keyboard, without reloading the document, with the focus at their start", async (t) => {
@@ -58,7 +58,7 @@ test("every page names the signed-in user, and one key press signs them out, at 
   assert.ok(page);
   await page.getByRole("button", { name: "Menú" }).click();
   await page.getByText("<b>R. Diaz</b>").waitFor();
-  await page.getByRole("link", { name: "Custodia" }).waitFor();
+  await page.getByRole("link", { name: "Evidencia" }).waitFor();
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "signed-in-phone-es");

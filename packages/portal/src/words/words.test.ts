@@ -32,7 +32,9 @@ test("the English is American", () => {
 test("texts for citizens avoid the terms 'entry', 'thumbprint' and a bare 'fingerprint'", () => {
   const found = matching(english, /thumbprint|\bentr(y|ies)\b|(?<!digital )fingerprint/i);
   assert.deepEqual(
-    found.filter(([key]) => /^(common|verify|entry|search|status|certificate)\./.test(key)),
+    found.filter(([key]) =>
+      /^(common|verify|entry|entry-list|search(?!.*\.registers\.)|status|certificate)\./.test(key),
+    ),
     [],
   );
 });

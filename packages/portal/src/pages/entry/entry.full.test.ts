@@ -157,12 +157,12 @@ test("a revocation shows first, on a phone and in Spanish, with a link to its st
   await screenshot(page, "entry-revoked-phone-es");
   await tabTo(page, ".verdict a");
   await page.keyboard.press("Enter");
-  await page.locator("h1", { hasText: "asiento 1" }).waitFor();
+  await page.locator(".intro", { hasText: "asiento 1" }).waitFor();
   await page.locator(".verdict[data-outcome=revoked]").getByText("Este asiento revoca uno anterior").waitFor();
   await page.locator(".details > summary").click();
   await page.getByText("Revoca el asiento con el hash de hoja").waitFor();
   assert.match(page.url(), /\/entry\/1\?lang=es/);
-  assert.equal(await page.locator("h1").textContent(), `Acta 17 ${server.notary.origin}, asiento 1`);
+  assert.equal(await page.locator("h1").textContent(), "Acta 17");
 });
 
 test("a missing entry, a changed proof and an unreachable notary have their own messages", async (t) => {

@@ -216,7 +216,7 @@ test("work continues while other pages of the portal are open, which link to it"
   });
   await drop(page, ...onDisk(t, testFile("one.txt", Buffer.from("1")), testFile("two.bin", randomBytes(5_000_000))));
   await page.locator(".items__one[data-state=reading]").waitFor();
-  await page.getByRole("link", { name: "Search" }).click();
+  await page.getByRole("link", { name: "Find a record" }).click();
   const note = page.getByRole("link", { name: "2 files are still being sealed" });
   await note.waitFor();
   await page.getByRole("status").getByText("Sealing continues while you look at this page.").waitFor();
@@ -226,7 +226,7 @@ test("work continues while other pages of the portal are open, which link to it"
   await note.click();
   await line(page, "two.bin").getByText("Waiting").waitFor();
   assert.equal(await page.locator(".under-way a").count(), 0, "here the list says it");
-  await page.getByRole("link", { name: "Search" }).click();
+  await page.getByRole("link", { name: "Find a record" }).click();
   await note.waitFor();
   const warned = new Promise<string>((resolve) =>
     page.once("dialog", (dialog) => void dialog.dismiss().then(() => resolve(dialog.type()))),
@@ -235,9 +235,9 @@ test("work continues while other pages of the portal are open, which link to it"
   assert.equal(await warned, "beforeunload", "closing the tab would still lose what is not signed");
   held.resolve();
   await page.locator(".under-way a").waitFor({ state: "detached" }); // both files are done
-  await page.getByRole("link", { name: "Verify" }).waitFor();
+  await page.getByRole("link", { name: "Check a document" }).waitFor();
   assert.deepEqual((await objectsOf(server)).map(({ subject }) => subject).toSorted(), ["one", "two"]);
-  await page.getByRole("link", { name: "Notarize", exact: true }).click();
+  await page.getByRole("link", { name: "Seal a file", exact: true }).click();
   await page.getByText("2 of 2 registered").waitFor();
   await kept(page, "two.bin").waitFor();
 });

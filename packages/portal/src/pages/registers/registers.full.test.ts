@@ -56,7 +56,7 @@ test("anybody finds a title by its number or parcel, and sees its current state;
   const server = await startLand(t);
   const page = await openPage(t, server.url);
   assert.ok(page);
-  await page.getByRole("link", { name: "Registers" }).click();
+  await page.getByRole("link", { name: "Land and other public records" }).click();
   await page.getByText("2 records").waitFor();
   await look(page, "registers");
   await tabTo(page, "#record");

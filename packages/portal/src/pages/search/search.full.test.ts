@@ -35,32 +35,33 @@ test("entries are found by record number, issuer and day, page by page, and each
   const server = await startFilled(t);
   const page = await openPage(t, `${server.url}/search`);
   assert.ok(page);
-  await page.getByText("20 registrations on this page").waitFor();
+  await page.getByText("20 documents on this page").waitFor();
   await page.getByText("No record number").waitFor();
   await page.getByText("Revokes an earlier registration").waitFor();
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "search-desktop");
-  await page.getByRole("link", { name: "Older registrations" }).click();
-  await page.getByText("10 registrations on this page").waitFor();
-  assert.equal(await page.getByRole("link", { name: "Older registrations" }).count(), 0);
+  await page.getByRole("link", { name: "Older documents" }).click();
+  await page.getByText("10 documents on this page").waitFor();
+  assert.equal(await page.getByRole("link", { name: "Older documents" }).count(), 0);
   const older = page.url();
   await page.goto(older);
   await page.getByText("Deed 2026-1000").waitFor();
   await page.getByRole("link", { name: "Newest", exact: true }).click();
-  await page.getByText("20 registrations on this page").waitFor();
-  await page.getByLabel("Record number").fill(" Deed 2026-1010 ");
+  await page.getByText("20 documents on this page").waitFor();
+  await page.getByRole("searchbox").fill(" Deed 2026-1010 ");
   await page.getByRole("button", { name: "Search" }).click();
-  await page.getByText("2 registrations on this page").waitFor();
-  assert.match(page.url(), /subject=Deed\+2026-1010/);
-  await page.getByLabel("Record number").fill("");
-  await page.getByLabel("Issuer", { exact: true }).fill(server.issuer.name);
-  await page.getByLabel("Registered until").fill("2020-01-01");
+  await page.getByText("2 documents on this page").waitFor();
+  assert.match(page.url(), /q=Deed\+2026-1010/);
+  await page.getByRole("searchbox").fill("");
+  await page.getByText("More ways to search").click();
+  await page.getByLabel("Signed by").fill(server.issuer.name);
+  await page.getByLabel("Sealed until").fill("2020-01-01");
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByText("Nothing was found.").waitFor();
-  await page.getByLabel("Registered until").fill(new Date().toISOString().slice(0, 10));
+  await page.getByLabel("Sealed until").fill(new Date().toISOString().slice(0, 10));
   await page.getByRole("button", { name: "Search" }).click();
-  await page.getByText("20 registrations on this page").waitFor();
+  await page.getByText("20 documents on this page").waitFor();
 });
 
 test("a search by file hashes the file in the browser, and finds the entries with that hash", async (t) => {
@@ -68,9 +69,11 @@ test("a search by file hashes the file in the browser, and finds the entries wit
   const server = await startFilled(t);
   const page = await openPage(t, `${server.url}/search`);
   assert.ok(page);
+  await page.getByText("More ways to search").click();
   await page.getByLabel("Digital fingerprint of the file").fill("12ab");
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByText("has 64 digits").first().waitFor();
+  await page.locator("#hash:focus").waitFor();
   assert.equal(new URL(page.url()).search, "");
   await page.setInputFiles("input[type=file]", {
     name: "deed.txt",
@@ -82,7 +85,7 @@ test("a search by file hashes the file in the browser, and finds the entries wit
     encodeHex(sha256(content)),
   );
   await page.getByRole("button", { name: "Search" }).click();
-  await page.getByText("2 registrations on this page").waitFor();
+  await page.getByText("2 documents on this page").waitFor();
   await page.getByText("Registration 10 · Text document · Revoked since").waitFor();
   await page.getByRole("link", { name: "Deed 2026-1010" }).last().click();
   await page.waitForURL("**/entry/10");
@@ -93,16 +96,16 @@ test("the search works in Spanish, on a phone, by keyboard alone, and reports an
   const server = await startFilled(t);
   const page = await openPage(t, `${server.url}/search?lang=es`, { width: "phone" });
   assert.ok(page);
-  await tabTo(page, "#subject");
+  await tabTo(page, "#q");
   await page.keyboard.type("Deed 2026-1003");
   await page.keyboard.press("Enter");
-  await page.getByText("1 asiento en esta página").waitFor();
+  await page.getByText("1 documento en esta página").waitFor();
   await tabTo(page, ".results a");
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "search-phone-es");
   await page.route("**/v1/search?**", (route) => route.abort());
-  await page.goto(`${server.url}/search?lang=es&subject=x`);
+  await page.goto(`${server.url}/search?lang=es&q=x`);
   await page.getByText("No se puede contactar con el sistema.").waitFor();
   await checkAccessibility(page);
 });

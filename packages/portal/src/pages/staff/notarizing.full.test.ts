@@ -11,8 +11,8 @@ test("a clerk without a role has a key enrolled, which ends when they leave, wha
   const server = await startPortal(t, { agency: { name: "Kent County" } });
   const ana = await acceptInvitation(t, (await server.inviteAdministrator()).link, { name: "Ana Lee" });
   const dora = await acceptInvitation(t, await invite(ana, "Dora Clerk", []));
-  await dora.getByText("To notarize and seal files you need no role").waitFor();
-  await dora.locator("main").getByRole("link", { name: "Notarize" }).click();
+  await dora.getByText("To seal files you need no role").waitFor();
+  await dora.locator("main").getByRole("link", { name: "Seal a file" }).click();
   await ana.goto((await dora.locator(".hand-over__link").textContent()) ?? "");
   for (const [label, holder, button] of [
     ["Name in the statements", "Dora Clerk", "Enroll"],

@@ -41,7 +41,7 @@ test("staff are invited, appointed, helped after a lost passkey, and leave", asy
   const ben = await acceptInvitation(t, link, { width: "phone" });
   await visitor.reload();
   await visitor.getByText("This link was used").waitFor();
-  await ben.getByRole("link", { name: "Work list: Land register" }).click();
+  await ben.getByRole("table").getByRole("link", { name: "Land register" }).click();
   await ben.getByText("No applications are pending.").waitFor();
   await goTo(ben, "/registers/births/work");
   await ben.getByText("Your account has no access").waitFor();

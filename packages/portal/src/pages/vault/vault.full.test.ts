@@ -418,7 +418,7 @@ test("each role sees its own actions; without a role nothing is requested from t
     asked.filter((path) => path.startsWith("/v1/objects")),
     [],
   );
-  assert.equal(await stranger.getByRole("link", { name: "Vault" }).count(), 0);
+  assert.equal(await stranger.getByRole("link", { name: "Evidence" }).count(), 0);
   await checkAccessibility(stranger);
   await screenshot(stranger, "vault-forbidden-desktop");
 
