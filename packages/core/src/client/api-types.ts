@@ -674,13 +674,15 @@ export interface FoundRecord {
   readonly parcels: readonly RegisterParcel[];
   /** Its names, place and date, as far as the caller may see them */
   readonly about?: readonly string[];
-  /** The names and values that have all the words */
+  /** The names and values that match, the closest first */
   readonly matches?: readonly {
     readonly name: string;
     readonly role: string;
     /** The record no longer has it */
     readonly isFormer?: boolean;
   }[];
+  /** How the closest name or value matches: exactly, in another spelling, by initials or a middle name, by some of its words, or by their beginnings */
+  readonly matchedBy?: "exact" | "spelling" | "initials" | "words" | "beginning";
   /** Its field `kind` */
   readonly kind?: string;
   /** The day in its field `recorded` */
@@ -874,6 +876,23 @@ export interface MappedRecord {
   readonly state: string;
   /** A GeoJSON geometry (RFC 7946) */
   readonly outline?: unknown;
+}
+
+/** The names around a place in the alphabet */
+export interface NameList {
+  readonly before: readonly string[];
+  /** Beginning with the name itself, if the register has it */
+  readonly after: readonly string[];
+  /** The notary is still indexing, so records may be missing. Ask again shortly */
+  readonly incomplete?: boolean;
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
+}
+
+/** A place in the alphabet */
+export interface NameListQuery {
+  /** A name, or its beginning */
+  readonly from: string;
 }
 
 /** A party of one record who is known only by name */

@@ -13,6 +13,7 @@ import type {
   DayBookQuery,
   FoundRecord,
   LinkingRecord,
+  NameList,
   SearchFilter,
   StepCounts,
   StepCountsQuery,
@@ -34,6 +35,8 @@ export interface CaseworkClient {
     text: string,
     filter?: SearchFilter,
   ): Promise<{ readonly records: readonly FoundRecord[]; readonly more?: boolean; readonly incomplete?: boolean }>;
+  /** The names before and after this one in the alphabet, as far as the caller may see them. */
+  browseNames(register: string, from: string): Promise<NameList>;
   /** The records of any register that link to this one. */
   linkedFrom(
     register: string,
@@ -80,6 +83,8 @@ export function createCaseworkClient(send: Send): CaseworkClient {
   return {
     lookUp: (register, q, filter) =>
       getJson(send, registerPath(register, `search?${toSearchParams({ q: q || undefined, ...filter })}`), ["records"]),
+    browseNames: (register, from) =>
+      getJson(send, registerPath(register, `names?${toSearchParams({ from })}`), ["before", "after"]),
     linkedFrom: (register, number) =>
       getJson(send, registerPath(register, `records/${encodeURIComponent(number)}/links`), ["linkedFrom"]),
     dayBook: (register, query = {}) =>

@@ -55,6 +55,7 @@ export const routeLimits: LimitTable<RouteLimitGroup | keyof typeof registerLimi
     routes: [
       ...getRoutes(`${registerPath}/search`, `${registerPath}/records/:number/map`, `${registerPath}/applications`),
       ...getRoutes(
+        `${registerPath}/names`,
         `${registerPath}/own-records`,
         `${registerPath}/mail-alerts`,
         `${registerPath}/declared`,

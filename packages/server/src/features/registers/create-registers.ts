@@ -45,6 +45,7 @@ import { approveRules, listProposals, proposeOfficials, proposeRules } from "./r
 import { withCachedSecrets } from "./store/state/cached-secrets.ts";
 import { applicationNotFoundError, type RegisterContext, recordNotFoundError } from "./store/state/register-context.ts";
 import { runIfVisible, type SignedRequest, withSigner } from "./views/authorize-signed-request.ts";
+import { browseNames } from "./views/browse-names.ts";
 import { countSteps, readDayBook } from "./views/day-book-view.ts";
 import { findStepsByDocument } from "./views/find-document-steps.ts";
 import { findNeighbours } from "./views/find-neighbours.ts";
@@ -150,6 +151,10 @@ export function createRegisters(
     async search(register, text, viewer, filter) {
       const sharedContext = withCachedSecrets(context);
       return searchRegister(sharedContext, createRegisterView(sharedContext, register, viewer), text, filter);
+    },
+    async browseNames(register, query, viewer) {
+      const sharedContext = withCachedSecrets(context);
+      return browseNames(sharedContext, createRegisterView(sharedContext, register, viewer), query);
     },
     async findLinkingRecords(register, number, viewer, viewerOfRegister) {
       const viewerView = viewOf(register, viewer);

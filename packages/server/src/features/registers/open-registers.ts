@@ -12,6 +12,7 @@ import type { Notary } from "../../notary/notary.ts";
 import { leaderDuty } from "../../notary/peers/peers.ts";
 import { openStorage } from "../../platform/db/storage.ts";
 import { createWebhookAlerts } from "./alerts/alert-webhooks.ts";
+import { createFollowedNames } from "./alerts/followed-names.ts";
 import { createMailAlerts } from "./alerts/mail-alerts.ts";
 import { advanceInIsolation, reevaluatePending, reevaluateWaiting } from "./applications/advance-application.ts";
 import { createCounter } from "./counter/counter.ts";
@@ -157,6 +158,7 @@ export async function openRegisters({
     reader,
     searchIndex,
     duplicateIndex,
+    followedNames: createFollowedNames(store),
     ledgers,
     ruleBook,
     profiles: createProfileStore(access),

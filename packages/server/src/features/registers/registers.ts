@@ -12,6 +12,8 @@ import type {
   ExportPage,
   ExtractStatus,
   MappedRecord,
+  NameList,
+  NameListQuery,
   RegisterNews,
   RegisterProfile,
   RegisterRecord,
@@ -90,6 +92,7 @@ export interface Registers extends OwnRecordService {
   /** The records around this one, nearest first. */
   findNeighbours(register: string, number: string, viewer: Viewer): Promise<Shown<MappedRecord>[]>;
   search(register: string, text: string, viewer: Viewer, filter?: SearchFilter): Promise<SearchResult>;
+  browseNames(register: string, query: NameListQuery, viewer: Viewer): Promise<Shown<NameList>>;
   findLinkingRecords(
     register: string,
     number: string,

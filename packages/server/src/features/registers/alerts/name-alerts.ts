@@ -1,10 +1,11 @@
 /**
- * Alerts about what is recorded under a name. A subscription follows sixteen bits of a hash of the name, which
- * thousands of names share, so the database does not show who watches which name. The full name is compared before
+ * Alerts about what is recorded under a name. In the database, a subscription follows sixteen bits of a hash of the
+ * name, which thousands of names share, so it does not show who watches which name. The full name is compared before
  * each mail.
  */
 import { createHash } from "node:crypto";
 import { isGranted, partiesIn } from "@attestry/core/register";
+import { compareNames, parseName } from "../fields/names/compare-names.ts";
 import { wordsOf } from "../fields/search-words.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
@@ -23,21 +24,27 @@ export function nameTargetOf(name: string): string | undefined {
   return words.length === 0 ? undefined : targetOf(words.slice(0, 2));
 }
 
-/** The subscription targets that these names could match, and that have at least one follower. */
+/** The targets of the subscriptions that these names match, among others, so that a queued alert proves no match. */
 export async function findFollowedNameTargets(
-  { reader }: ReadContext,
+  context: ReadContext,
   register: string,
   names: readonly string[],
 ): Promise<string[]> {
+  const { reader, followedNames } = context;
+  const { decoyHashOf } = await context.loadSecrets();
   const pairs = names
     .map((name) => wordsOf(name).slice(0, 16))
     .flatMap((words) => words.flatMap((word) => words.map((otherWord) => [word, otherWord])));
-  const targets = [...new Set(pairs.map(targetOf))];
+  const pairTargets = [...new Set(pairs.map(targetOf))];
+  // Anybody can compute a pair's target, so a match of another spelling would stand out without the secret decoys.
+  const decoyTargets = pairTargets.map((target) => `name:${decoyHashOf(target).slice(0, 4)}`);
+  const matchedTargets = await followedNames.findTargets(context, register, names);
+  const targets = [...new Set([...pairTargets, ...decoyTargets, ...matchedTargets])].sort();
   const followers = await Promise.all(targets.map((target) => reader.listFollowers(register, [target])));
   return targets.filter((_, index) => followers[index]?.length);
 }
 
-/** Whether the public sees now that the step has added a name with all words of this one, in any order. */
+/** Whether the public sees now that the step has added a name that a search for this one finds. */
 export async function isRecordedUnderName(
   context: ReadContext,
   { register, record, step }: RegisterApplication,
@@ -47,7 +54,7 @@ export async function isRecordedUnderName(
   const stored = await view.readRecord(record);
   const visibleRecord = stored && isGranted(view.grants, "names") ? await view.showRecord(stored) : undefined;
   const addedParties = new Set(partiesIn(step.change));
-  const nameWords = new Set(wordsOf(name));
+  const followedName = parseName(name);
   const entries = visibleRecord?.entries.filter(({ party = "" }) => addedParties.has(party)) ?? [];
-  return entries.some((entry) => nameWords.isSubsetOf(new Set(wordsOf(entry.name ?? ""))));
+  return entries.some((entry) => compareNames(followedName, parseName(entry.name ?? "")) !== undefined);
 }

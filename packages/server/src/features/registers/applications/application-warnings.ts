@@ -12,7 +12,13 @@ import {
   sharesKept,
   valuesIn,
 } from "@attestry/core/register";
-import { comparedFieldsOf, isComparedField, isPersonalField, toComparedValues } from "../fields/duplicate-fields.ts";
+import {
+  areAlike,
+  comparedFieldsOf,
+  isComparedField,
+  isPersonalField,
+  toComparedValues,
+} from "../fields/duplicate-fields.ts";
 import { importStepName } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
@@ -177,8 +183,8 @@ export async function findDuplicates(
   for (const candidate of await reader.readIntactRecords(register, [...new Set(candidateNumbers)].sort())) {
     if (candidate.number === step.record || duplicateNumbers.length === maxDuplicates) continue;
     const findOpening = await decryptFields(comparedFieldsOf(candidate)).catch(skipMismatch(() => undefined));
-    const sharedValues = toComparedValues(comparedFieldsOf(candidate), findOpening).filter(({ comparisonKey }) =>
-      ownValues.some((ownValue) => ownValue.comparisonKey === comparisonKey),
+    const sharedValues = toComparedValues(comparedFieldsOf(candidate), findOpening).filter((value) =>
+      ownValues.some((ownValue) => areAlike(ownValue, value)),
     );
     if (sharedValues.length >= 2 && sharedValues.some(({ name }) => isPersonalField(name)))
       duplicateNumbers.push(candidate.number);

@@ -6,7 +6,7 @@
 
 import type { NamedParty } from "@attestry/core/client";
 import { isByName, isSameIdentification, partiesOf, type RecordState, type Rules } from "@attestry/core/register";
-import { hasAllWords, wordsOf } from "../fields/search-words.ts";
+import { compareNames, type Name, parseName } from "../fields/names/compare-names.ts";
 import { isExaminer } from "../records/audience/viewer-grants.ts";
 import { decryptRecordTexts } from "../records/record-texts.ts";
 import { searchByWords } from "../records/search-by-words.ts";
@@ -27,7 +27,7 @@ export interface UnidentifiedParties {
 const maxParties = 1000;
 
 /**
- * Finds the parties without a key whose names contain the words of `name`. People decide which of them are the same
+ * Finds the parties without a key whose names match `name`. People decide which of them are the same
  * person.
  * @param hasLostKey finds the parties with a key instead, to help somebody who has lost their key
  */
@@ -44,7 +44,9 @@ export async function findUnidentified(
   for await (const hits of searchByWords(withCachedSecrets(context), search, Number.POSITIVE_INFINITY)) {
     if (parties.filter(({ pending }) => pending === undefined).length >= maxParties) return { parties, more: true };
     for (const record of hits.map((hit) => hit.record).filter(({ state }) => rules.held.includes(state)))
-      parties.push(...(await findPartiesInRecord(context, record, wordsOf(name), hasLostKey).catch(skipMismatch([]))));
+      parties.push(
+        ...(await findPartiesInRecord(context, record, parseName(name), hasLostKey).catch(skipMismatch([]))),
+      );
   }
   return { parties, ...(!isComplete && { incomplete: true }) };
 }
@@ -52,7 +54,7 @@ export async function findUnidentified(
 async function findPartiesInRecord(
   context: ReadContext,
   record: RecordState,
-  searchWords: readonly string[],
+  typedName: Name,
   hasLostKey: boolean,
 ): Promise<NamedParty[]> {
   const { register, number, holders, entries } = record;
@@ -64,12 +66,13 @@ async function findPartiesInRecord(
     .filter((party) => isByName(party) !== hasLostKey)
     .flatMap((party) => {
       const name = names.get(party) ?? "";
-      if (!hasAllWords(wordsOf(name), searchWords)) return [];
+      const match = compareNames(typedName, parseName(name));
+      if (match === undefined) return [];
       return {
         record: number,
         party,
         name,
-        sameName: wordsOf(name).sort().join() === searchWords.toSorted().join(),
+        sameName: match === "exact",
         holder: holders.some((holder) => holder.party === party),
         entries: entries.filter((entry) => entry.party === party).map(({ kind }) => kind),
         ...(fieldValues[0] !== undefined && { place: fieldValues[0] }),

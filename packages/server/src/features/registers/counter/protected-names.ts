@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { NewInstrument } from "@attestry/core/client";
 import { recordsOf } from "@attestry/core/register";
-import { mayBeSameName } from "../fields/similar-names.ts";
+import { compareNames, type Name, parseName } from "../fields/names/compare-names.ts";
 import { indexKeyOf, prefixRange } from "../store/index/index-keys.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
@@ -17,7 +17,13 @@ export interface ProtectedNames {
 
 interface Protection {
   readonly number: string;
-  readonly names: readonly string[];
+  readonly names: readonly Name[];
+}
+
+/** Whether a search for the protected name would find the text, or the text is a shorter form of that name. */
+function mayExpose(text: Name, protectedName: Name): boolean {
+  const match = compareNames(text, protectedName);
+  return compareNames(protectedName, text) !== undefined || (match !== undefined && match !== "beginning");
 }
 
 export function createProtectedNames(context: ReadContext): ProtectedNames {
@@ -29,7 +35,7 @@ export function createProtectedNames(context: ReadContext): ProtectedNames {
   async function readProtection(register: string, number: string): Promise<Protection | undefined> {
     const [record] = await reader.readIntactRecords(register, [number]);
     const values = record && (await readFieldValues(context, record).catch(skipMismatch(undefined)));
-    return values && { number, names: parseProtectedNames(values["protected"]) };
+    return values && { number, names: parseProtectedNames(values["protected"]).map(parseName) };
   }
 
   async function listProtections(register: string): Promise<Protection[]> {
@@ -61,8 +67,11 @@ export function createProtectedNames(context: ReadContext): ProtectedNames {
     async checkNoneExposed(register, typed) {
       const texts = publicTextsOf(register, typed);
       if (texts.length === 0) return;
+      const parsedTexts = texts.map((text) => ({ text, typed: parseName(text) }));
       const matchesOf = (protection: Protection | undefined): string[] =>
-        texts.filter((text) => protection?.names.some((name) => mayBeSameName(name, text)));
+        parsedTexts.flatMap(({ text, typed }) =>
+          protection?.names.some((name) => mayExpose(typed, name)) ? text : [],
+        );
       const suggestions = (await listProtections(register)).filter((protection) => matchesOf(protection).length > 0);
       const names = new Set<string>();
       const numbers: string[] = [];

@@ -3,6 +3,8 @@
  * twins look like one child registered twice.
  */
 import type { RecordState } from "@attestry/core/register";
+import { compareNames, parseName } from "./names/compare-names.ts";
+import { samePersonKeysOf } from "./names/name-keys.ts";
 import { normalizeName } from "./normalize-name.ts";
 
 export const comparedFields: readonly string[] = ["name", "mother", "father", "parent", "date-of-birth"];
@@ -26,8 +28,25 @@ export function comparedFieldsOf({ holders, parcels, fields }: RecordState): Rec
 export interface ComparedValue {
   /** The field's name. */
   readonly name: string;
-  /** Equal for the same field with the same value, whatever its case, accents and punctuation. */
-  readonly comparisonKey: string;
+  readonly value: string;
+}
+
+const isDate = ({ name }: ComparedValue): boolean => name === "date-of-birth";
+
+/** Values that are alike share one of these keys. */
+export function comparisonKeysOf(compared: ComparedValue): string[] {
+  const { name, value } = compared;
+  return (isDate(compared) ? [normalizeName(value)] : samePersonKeysOf(parseName(value))).map(
+    (key) => `${name} ${key}`,
+  );
+}
+
+/** Part of a name is not enough, since "Daniel" and "Daniela" may be siblings. */
+export function areAlike(a: ComparedValue, b: ComparedValue): boolean {
+  if (a.name !== b.name) return false;
+  if (isDate(a)) return normalizeName(a.value) === normalizeName(b.value);
+  const match = compareNames(parseName(a.value), parseName(b.value));
+  return match === "exact" || match === "spelling" || match === "initials";
 }
 
 /** The compared values of these fields, without erased ones. */
@@ -37,6 +56,6 @@ export function toComparedValues(
 ): ComparedValue[] {
   return fields.flatMap(({ name, digest }) => {
     const value = isComparedField(name) ? findOpening(digest)?.value : undefined;
-    return value === undefined ? [] : { name, comparisonKey: normalizeName(`${name} ${value}`) };
+    return value === undefined ? [] : { name, value };
   });
 }

@@ -3,32 +3,10 @@ import { normalizeRecordNumber } from "@attestry/core/internal/register";
 import { isDay, isNameField, nameFieldOf, type RecordState, type RegisterParty } from "@attestry/core/register";
 import { comparedFields } from "./duplicate-fields.ts";
 import { findDatesInText } from "./find-dates.ts";
+import { foldVowels, toPlainLetters } from "./names/plain-letters.ts";
 
-/** Letters that Unicode does not decompose, with their usual ASCII spellings. */
-const asciiSpellings: Readonly<Record<string, string>> = {
-  ß: "ss",
-  æ: "ae",
-  œ: "oe",
-  þ: "th",
-  ð: "d",
-  đ: "d",
-  ł: "l",
-  ø: "o",
-  ı: "i",
-  ħ: "h",
-  ŧ: "t",
-};
-
-/** Replaces those letters with their ASCII spellings: "weiß" becomes "weiss". */
-export function withAsciiLetters(lowerCase: string): string {
-  return lowerCase.replace(/[ßæœþðđłøıħŧ]/g, (letter) => asciiSpellings[letter] ?? letter);
-}
-
-/** Removes case, accents and apostrophes: "Müller" and "Mueller" both become "muller", "Gård" and "Gaard" "gard". */
-function foldText(text: string): string {
-  const plain = text.normalize("NFKD").toLowerCase().replace(/[\p{M}'’]/gu, ""); // biome-ignore format: one line
-  return withAsciiLetters(plain).replace(/([aou])e|(a)a/g, "$1$2");
-}
+/** Removes case, accents and apostrophes. */
+const foldText = (text: string): string => foldVowels(toPlainLetters(text).replace(/['’]/g, ""));
 
 /** Splits a value into words. A date gives two words: the whole date, and its year. */
 export function wordsOf(value: string): string[] {
@@ -39,7 +17,7 @@ export function wordsOf(value: string): string[] {
 /** Words of addresses, each with its usual abbreviation. */
 const addressForms = otherFormsOf(
   "street st,saint st,road rd,lane ln,avenue ave,drive dr,court ct,place pl,boulevard blvd,highway hwy,square sq,mount mt,apartment apt," +
-    "circle cir,parkway pkwy,terrace ter,trail trl,route rte,suite ste,fort ft",
+    "circle cir,parkway pkwy,terrace ter,trail trl,route rte,suite ste,fort ft,block blk",
 );
 /**
  * Compass points. Their other forms are added only if the value has a number or one of the words above, since in a name
@@ -80,13 +58,6 @@ export function numberWordsOf(number: string): string[] {
   return [...new Set([number, normalizeRecordNumber(number)].map(compactNumber))];
 }
 
-/** People leave out a number's separators, or else the zeros before its parts. */
-export function isSameNumber(number: string, query: string): boolean {
-  return (
-    compactNumber(number) === compactNumber(query) || normalizeRecordNumber(number) === normalizeRecordNumber(query)
-  );
-}
-
 /**
  * Splits a search text into words. Returns several lists of words if the text has a date that can be read in several
  * ways, such as 04/03/2020, in which either number may be the month.
@@ -97,7 +68,7 @@ export function parseSearchText(text: string): string[][] {
   return [...readings, ...(isCertain ? [] : [wordsOf(text)])].filter((words) => words.length > 0);
 }
 
-export const startsWithLetter = (word: string): boolean => /^\p{L}/u.test(word);
+const startsWithLetter = (word: string): boolean => /^\p{L}/u.test(word);
 
 /**
  * Whether each typed word is among `words`. A typed word that has only letters also matches as a prefix, so that an

@@ -1,48 +1,26 @@
 /** Finds records by informal input: a surname, part of an address, a number without its dashes, a date in any order. */
 
-import type { FoundRecord, SearchFilter } from "@attestry/core/client";
+import type { FoundRecord } from "@attestry/core/client";
 import { searchableFieldsOf } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import {
-  type Grants,
-  isGranted,
-  partiesOf,
-  type RecordState,
-  type RegisterParty,
-  recordsOf,
-} from "@attestry/core/register";
-import { isLocationField } from "../fields/place-fields.ts";
-import {
-  hasAllWords,
-  isSameNumber,
-  numberWordsOf,
-  parseSearchText,
-  searchableFields,
-  searchableWordsOf,
-  startsWithLetter,
-} from "../fields/search-words.ts";
-import { exactRange, type IndexSection, indexKeyOf, prefixRange } from "../store/index/index-keys.ts";
+import { isGranted, partiesOf, type RecordState, type RegisterParty, recordsOf } from "@attestry/core/register";
+import { isSameNumber } from "../fields/names/identifiers.ts";
+import { numberWordsOf, searchableFields } from "../fields/search-words.ts";
+import { exactRange, indexKeyOf } from "../store/index/index-keys.ts";
 import type { KeyCondition, SegmentFindOptions } from "../store/index/segment-list.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import { createTextMatcher } from "./match-texts.ts";
 import { dayField, kindField } from "./mentions.ts";
 import { decryptMentions, type MentionText } from "./record-history.ts";
-
-/** A search of one register, within what is granted. */
-export interface RecordSearch extends Omit<SearchFilter, "most"> {
-  readonly register: string;
-  readonly text: string;
-  readonly grants: Grants;
-  /** The fields that are searched, besides the parties' names. */
-  readonly fields: readonly string[];
-}
+import { conditionsOf, type RecordSearch } from "./search-conditions.ts";
 
 /** A record that a search found, and why. */
 export interface SearchHit {
   readonly record: RecordState;
-  readonly matchDetails: Pick<FoundRecord, "matches" | "kind" | "day">;
+  readonly matchDetails: Pick<FoundRecord, "matches" | "matchedBy" | "kind" | "day">;
 }
 
 /** The number of candidate records that are checked in one batch. */
@@ -54,7 +32,7 @@ export async function readSearchedFields(context: ReadContext, register: string)
 }
 
 /**
- * Yields, in batches, the records that match: first by whole words, then by their beginnings. It searches what the index
+ * Yields, in batches, the records that match: roughly the closest first. It searches what the index
  * has, so call `SearchIndex.catchUp` first.
  * @param maxCandidates the maximum number of candidates to check
  * @returns whether more candidates were left unchecked
@@ -65,8 +43,9 @@ export async function* searchByWords(
   maxCandidates: number,
 ): AsyncGenerator<SearchHit[], boolean> {
   const seen = new Set<string>();
+  const seenEntries = new Set<number>();
   for (const conditions of conditionsOf(search))
-    for await (const numbers of findCandidates(context, conditions)) {
+    for await (const numbers of findCandidates(context, conditions, { seenEntries })) {
       const unseen = [...new Set(numbers)].filter((number) => !seen.has(number));
       for (const number of unseen) seen.add(number);
       yield await matchRecords(context, await context.reader.readIntactRecords(search.register, unseen), search);
@@ -90,16 +69,21 @@ export async function searchByNumber(
   return matchRecords(context, await context.reader.readIntactRecords(search.register, [...numbers]), search);
 }
 
-/** Yields, in batches, the numbers of the records that the index suggests. They are not checked, and may repeat. */
+/**
+ * Yields, in batches, the numbers of the records that the index suggests. They are not checked, and may repeat.
+ * @param options.seenEntries entries that are skipped; those that are read are added
+ */
 export async function* findCandidates(
   { searchIndex }: ReadContext,
   conditions: readonly KeyCondition[],
-  options?: Pick<SegmentFindOptions, "exclude">,
+  { seenEntries, ...options }: Pick<SegmentFindOptions, "exclude"> & { readonly seenEntries?: Set<number> } = {},
 ): AsyncGenerator<string[]> {
   for (let after: number | undefined, maxCount = 4 * batchSize; ; maxCount *= 4) {
     const entries = searchIndex.find(conditions, { ...options, after, maxCount });
-    for (let offset = 0; offset < entries.length; offset += batchSize) {
-      const steps = await searchIndex.readStepsAt(entries.slice(offset, offset + batchSize));
+    const newEntries = entries.filter((entry) => !seenEntries?.has(entry));
+    for (const entry of newEntries) seenEntries?.add(entry);
+    for (let offset = 0; offset < newEntries.length; offset += batchSize) {
+      const steps = await searchIndex.readStepsAt(newEntries.slice(offset, offset + batchSize));
       yield [...new Set(steps.flatMap(({ parsedStep }) => recordsOf(parsedStep)))];
     }
     if (entries.length < maxCount) return;
@@ -117,16 +101,38 @@ export async function matchRecords(
   search: RecordSearch,
   isKnownMatch = false,
 ): Promise<SearchHit[]> {
+  const matchTexts = createTextMatcher(search.text);
   const hits = records.map((record) =>
-    matchRecord(context, record, search, isKnownMatch).catch(skipMismatch(undefined)),
+    matchRecord(context, record, search, matchTexts, isKnownMatch).catch(skipMismatch(undefined)),
   );
   return (await Promise.all(hits)).filter((hit) => hit !== undefined);
 }
 
-async function matchRecord(context: ReadContext, record: RecordState, search: RecordSearch, isKnownMatch: boolean) {
-  const { register, text, grants, fields, role, kind, from, to } = search;
+async function readHistory(context: ReadContext, record: RecordState, search: RecordSearch) {
+  const { register, grants, kind, from, to } = search;
   const needsSteps = isGranted(grants, "step") && (record.version > 1 || (kind ?? from ?? to) !== undefined);
-  const history = needsSteps ? await context.reader.readSteps(register, record.number).catch(skipMismatch([])) : [];
+  return needsSteps ? context.reader.readSteps(register, record.number).catch(skipMismatch([])) : [];
+}
+
+/** The record's names and searched values, as far as they are granted. @throws UNAVAILABLE_MISMATCH */
+export async function readSearchedMentions(
+  context: ReadContext,
+  record: RecordState,
+  search: RecordSearch,
+): Promise<MentionText[]> {
+  const history = await readHistory(context, record, search);
+  return decryptMentions(context, record, history, search.grants, new Set(search.fields));
+}
+
+async function matchRecord(
+  context: ReadContext,
+  record: RecordState,
+  search: RecordSearch,
+  matchTexts: ReturnType<typeof createTextMatcher>,
+  isKnownMatch: boolean,
+) {
+  const { text, grants, fields, role } = search;
+  const history = await readHistory(context, record, search);
   const mentions = await decryptMentions(context, record, history, grants, new Set([...fields, kindField, dayField]));
   const textOf = (name: string): string | undefined =>
     mentions.find((mention) => mention.source === "field" && mention.role === name && !mention.isFormer)?.text;
@@ -134,26 +140,22 @@ async function matchRecord(context: ReadContext, record: RecordState, search: Re
   if (!matchesFilter(search, kindAndDay, history, context.timeZone)) return undefined;
 
   const searchedMentions = mentions.filter((mention) => (mention.source !== "field" || fields.includes(mention.role)) && (role ?? mention.role) === mention.role); // biome-ignore format: one line
-  const interpretations = parseSearchText(text);
-  const containsQuery = (candidates: readonly MentionText[]): boolean => {
-    const words = candidates.flatMap((mention) => searchableWordsOf(mention.text));
-    return interpretations.some((queryWords) => hasAllWords(words, queryWords));
-  };
-  const matching =
+  const { matching, matchedBy } =
     text === ""
-      ? searchedMentions.filter(() => role !== undefined)
-      : searchedMentions.filter((mention) => containsQuery([mention]));
+      ? { matching: searchedMentions.filter(() => role !== undefined), matchedBy: undefined }
+      : matchTexts(searchedMentions);
   const isNumber = ({ number }: { readonly number: string }): boolean => isSameNumber(number, text);
   const hasNumber = isNumber(record) || (isGranted(grants, "parcels") && record.parcels.some(isNumber));
   const isFound =
     matching.length > 0 ||
-    (role === undefined && (isKnownMatch || text === "" || hasNumber || containsQuery(searchedMentions)));
+    (role === undefined && (isKnownMatch || text === "" || hasNumber || matchedBy !== undefined));
   if (!isFound) return undefined;
   const matches = matching
     .slice(0, maxMatches)
     .map(({ text: name, role, isFormer }) => ({ name: name.slice(0, 200), role, ...(isFormer && { isFormer }) }));
   const matchDetails = {
     ...(matches.length > 0 && { matches }),
+    ...(matchedBy && !hasNumber && { matchedBy }),
     ...(kindAndDay.kind && { kind: kindAndDay.kind }),
     ...(kindAndDay.day && { day: kindAndDay.day }),
   };
@@ -176,61 +178,6 @@ function matchesFilter(
       isMatch(parsedStep.name, kindAndDay.day ?? formatLocalDay(registeredStep.entered, timeZone ?? "UTC")),
     )
   );
-}
-
-/** The queries to the index, in the order in which their results are listed. */
-function conditionsOf(search: RecordSearch): KeyCondition[][] {
-  const { register, text, role, kind, from, to } = search;
-  const parts = searchablePartsOf(search);
-  const filters: KeyCondition[] = [];
-  if (role !== undefined && !search.fields.includes(role))
-    filters.push([exactRange(indexKeyOf(register, "role", role))]);
-  else if (role !== undefined && text === "")
-    filters.push(parts.map((part) => prefixRange(indexKeyOf(register, part))));
-  if (kind !== undefined) filters.push([exactRange(indexKeyOf(register, "kind", kind))]);
-  // The index has the days of UTC, which differ from the agency's by one at most.
-  if ((from ?? to) !== undefined)
-    filters.push([
-      [indexKeyOf(register, "day", from && addDays(from, -1)), indexKeyOf(register, "day", to ? addDays(to, 1) : "~")],
-    ]);
-  if (text === "") return filters.length === 0 ? [] : [filters];
-
-  const toWordConditions = (queryWords: readonly string[], isPrefix: (word: string) => boolean): KeyCondition[] => {
-    // If only short words were typed, the longest of them must match as a whole.
-    const [wholeWord] = queryWords.every(isShort) ? queryWords.toSorted((a, b) => b.length - a.length) : [];
-    const rangeOf = (word: string) => (word !== wholeWord && isPrefix(word) ? prefixRange : exactRange);
-    // The longest word is likely to be the rarest, and a segment that lacks it is left at once.
-    const words = [...new Set(queryWords)].sort((a, b) => b.length - a.length);
-    return words.map((word) => parts.map((part) => rangeOf(word)(indexKeyOf(register, part, word))));
-  };
-  const interpretations = parts.length === 0 ? [] : parseSearchText(text);
-  const withLongWord = interpretations.filter((queryWords) =>
-    queryWords.some((word) => startsWithLetter(word) && !isShort(word)),
-  );
-  return [
-    ...interpretations.map((queryWords) => toWordConditions(queryWords, isShort)),
-    ...withLongWord.map((queryWords) => toWordConditions(queryWords, startsWithLetter)),
-  ].map((conditions) => [...conditions, ...filters]);
-}
-
-/** Words of other parts are never read, so the response time does not depend on a name that the user may not see. */
-function searchablePartsOf({ grants, fields, role }: RecordSearch): IndexSection[] {
-  const grantedFields = fields.filter((name) => isGranted(grants, "field", name) && (role ?? name) === name);
-  const privateFields = isGranted(grants, "field") ? grantedFields.filter(isLocationField) : [];
-  const hasNames = isGranted(grants, "names") && (role === undefined || !fields.includes(role));
-  return [
-    ...(hasNames ? (["name"] as const) : []),
-    ...grantedFields.map((name) => `field ${name}` as const),
-    ...privateFields.map((name) => `private ${name}` as const),
-  ];
-}
-
-/** A word of one or two letters may be an initial. */
-const isShort = (word: string): boolean => startsWithLetter(word) && word.length <= 2;
-
-function addDays(day: string, days: number): string {
-  const shifted = new Date(Date.parse(day) + days * 86_400_000).toISOString();
-  return /^\d/.test(shifted) ? shifted.slice(0, 10) : day;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** JSON schemas of what is found through a register's history: searches, links, the day book, counts and papers. */
 import { type TSchema, Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
+import { nameMatches } from "../fields/names/compare-names.ts";
 import {
   behindSchema,
   hashSchema,
@@ -56,7 +57,16 @@ export const searchResponse: TSchema = Type.Object({
             role: Type.String(),
             isFormer: optionalFlag("The record no longer has it"),
           }),
-          { description: "The names and values that have all the words" },
+          { description: "The names and values that match, the closest first" },
+        ),
+      ),
+      matchedBy: Type.Optional(
+        Type.Union(
+          nameMatches.map((match) => Type.Literal(match)),
+          {
+            description:
+              "How the closest name or value matches: exactly, in another spelling, by initials or a middle name, by some of its words, or by their beginnings",
+          },
         ),
       ),
       kind: optionalText("Its field `kind`"),
@@ -64,6 +74,17 @@ export const searchResponse: TSchema = Type.Object({
     }),
   ),
   more: optionalFlag("More records may match"),
+  incomplete: incompleteSchema,
+  behind: behindSchema,
+});
+
+const nameListProperties = { from: { ...textSchema, description: "A name, or its beginning" } };
+defineResource("NameListQuery", "A place in the alphabet", nameListProperties, strict);
+export const nameListQuery: TSchema = Type.Object(nameListProperties, strict);
+
+export const nameListSchema: TSchema = defineResource("NameList", "The names around a place in the alphabet", {
+  before: Type.Array(Type.String()),
+  after: Type.Array(Type.String(), { description: "Beginning with the name itself, if the register has it" }),
   incomplete: incompleteSchema,
   behind: behindSchema,
 });

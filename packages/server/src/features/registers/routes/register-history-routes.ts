@@ -1,6 +1,6 @@
 /** Routes that search and count the registers' histories. The rule file says who sees what. */
 import { isAttestryError } from "@attestry/core";
-import type { DayBookQuery, SearchFilter, StepCountsQuery } from "@attestry/core/client";
+import type { DayBookQuery, NameListQuery, SearchFilter, StepCountsQuery } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Viewer } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";
@@ -30,6 +30,18 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
       const { q = "", ...filter } = request.query;
       return registers.search(request.params.register, q, await viewerOf(registers, request), filter);
     },
+  });
+
+  app.get<{ Params: RegisterParams; Querystring: NameListQuery }>("/v1/registers/:register/names", {
+    schema: {
+      summary: "Browse names in the alphabet",
+      description: "Only names that the caller may see, and none unless they may know of every record.",
+      params: registerParams,
+      querystring: schemas.nameListQuery,
+      response: { 200: schemas.nameListSchema },
+    },
+    handler: async (request) =>
+      registers.browseNames(request.params.register, request.query, await viewerOf(registers, request)),
   });
 
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/links", {

@@ -258,6 +258,7 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
     },
     find,
     count: (range) => queryIndex((segments) => segments.count(range), new Map()),
+    listKeys: (...query) => queryIndex((segments) => segments.listKeys(...query), []),
     async readStepsAt(entries) {
       const steps = parseSteps(await readStepsAt(store, entries));
       return steps.length === entries.length ? steps : readLoggedStepsAt(entries);

@@ -2,7 +2,9 @@
  * Finds the keys under which steps are indexed. A record's newest step gets the words of the record's whole history, so
  * one entry has all that a search may combine.
  */
-import { isByName, type RecordState, recordsOf } from "@attestry/core/register";
+import { isByName, isDay, type RecordState, recordsOf } from "@attestry/core/register";
+import { parseName } from "../fields/names/compare-names.ts";
+import { nameKeysOf } from "../fields/names/name-keys.ts";
 import { isLocationField } from "../fields/place-fields.ts";
 import { numberWordsOf, searchableWordsOf } from "../fields/search-words.ts";
 import { dayField, findSetDigest, kindField, listMentions, type Mention } from "../records/mentions.ts";
@@ -17,6 +19,8 @@ import { readHistories } from "../store/tables/step-queries.ts";
 
 /** The most words of one value that are indexed. */
 const maxWordsPerValue = 500;
+/** A field with more words is prose or data, and is found by its words alone. */
+const maxNameFieldWords = 16;
 
 type AddKey = (key: string, entry: number) => void;
 /** @param field if given, only a value that was stored for this field counts: a step can put any hash anywhere */
@@ -124,9 +128,12 @@ function* keysOfRecord(
     const isPrivate = isLocationField(role) && record.parcels.length === 0;
     const section = source === "field" ? (`${isPrivate ? "private" : "field"} ${role}` as const) : "name";
     if (source !== "field") yield indexKeyOf(register, "role", role);
-    for (const hash of hashes)
-      for (const word of searchableWordsOf(textOf(hash) ?? "").slice(0, maxWordsPerValue))
+    for (const text of hashes.flatMap((hash) => textOf(hash) ?? [])) {
+      const words = searchableWordsOf(text).slice(0, maxWordsPerValue);
+      const mayBeName = source !== "field" || (words.length <= maxNameFieldWords && !isDay(text.slice(0, 10)));
+      for (const word of mayBeName ? [...words, ...nameKeysOf(text, parseName(text))] : words)
         yield indexKeyOf(register, section, word);
+    }
   }
   for (const { parsedStep, registeredStep } of history) {
     const day = new Date(registeredStep.entered * 1000).toISOString();

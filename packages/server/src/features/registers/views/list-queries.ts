@@ -8,8 +8,8 @@ import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
 import { isInSameIdentification } from "../applications/identification.ts";
-import { hasAllWords, parseSearchText, searchableWordsOf } from "../fields/search-words.ts";
 import { isOfficial, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { createTextMatcher } from "../records/match-texts.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
@@ -111,8 +111,7 @@ function mapSkippingDamaged<T, S>(
 }
 
 function matchesSearchText({ about = [] }: ApplicationSummary, text: string): boolean {
-  const words = about.flatMap(searchableWordsOf);
-  return parseSearchText(text).some((typedWords) => typedWords.length > 0 && hasAllWords(words, typedWords));
+  return createTextMatcher(text)(about.map((value) => ({ source: "field", text: value }))).matchedBy !== undefined;
 }
 
 /** Filters events by record and id. */

@@ -5,16 +5,17 @@ import type { FoundRecord, LinkingRecord, SearchFilter } from "@attestry/core/cl
 import { isDay, isGranted, type RecordState } from "@attestry/core/register";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { seesAllRecords, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { rankOf } from "../records/match-texts.ts";
 import { kindField } from "../records/mentions.ts";
 import { decryptMentions } from "../records/record-history.ts";
 import {
   matchRecords,
-  type RecordSearch,
   readSearchedFields,
   type SearchHit,
   searchByNumber,
   searchByWords,
 } from "../records/search-by-words.ts";
+import type { RecordSearch } from "../records/search-conditions.ts";
 import { searchRecords } from "../records/search-records.ts";
 import { exactRange, linkKey } from "../store/index/index-keys.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -45,7 +46,19 @@ export function checkDays({ from, to }: Pick<SearchFilter, "from" | "to">): void
     throw new AttestryError("MALFORMED_REQUEST", `The first day, ${from}, is after the last, ${to}. Swap them.`);
 }
 
-/** Searches only in what the viewer may see. Matches of a complete number, name or place come first. */
+/** A search of all that the viewer may see in every record. */
+export async function createRecordSearch(
+  context: ReadContext,
+  view: RegisterView,
+  text: string,
+): Promise<RecordSearch> {
+  const { rules, viewer } = view;
+  // A confidential record must not be found by a field that is public in other records.
+  const grants = rules.visibility.confidentialBy === undefined ? view.grants : viewerGrantsOf(rules, viewer);
+  return { register: rules.register, text, grants, fields: await readSearchedFields(context, rules.register) };
+}
+
+/** Searches only in what the viewer may see. Matches of a number come first, and then the closest names. */
 export async function searchRegister(
   context: ReadContext,
   view: RegisterView,
@@ -57,16 +70,9 @@ export async function searchRegister(
   if (!isGranted(view.grants, "record") && viewer.parties.length === 0) return { records: [] };
   const { register } = rules;
   const text = tidyText(input);
-  const seesAll = seesAllRecords(rules, viewer);
-  // A confidential record must not be found by a field that is public in other records.
-  const grants = rules.visibility.confidentialBy === undefined ? view.grants : viewerGrantsOf(rules, viewer);
-  const query: RecordSearch = {
-    ...filter,
-    register,
-    text,
-    grants,
-    fields: await readSearchedFields(context, register),
-  };
+  // The index's candidates would include hidden records. Its filters alone would count what is hidden in public ones.
+  const usesIndex = seesAllRecords(rules, viewer) || (view.seesInAllRecords(["record"]) && text !== "");
+  const query: RecordSearch = { ...filter, ...(await createRecordSearch(context, view, text)) };
   const results = new Map<string, Shown<FoundRecord>>();
   async function addHits(hits: readonly SearchHit[]): Promise<void> {
     const newHits = hits.filter(({ record }) => !results.has(record.number));
@@ -75,28 +81,27 @@ export async function searchRegister(
     );
     for (const summary of await Promise.all(summaries)) if (summary !== undefined) results.set(summary.number, summary);
   }
+  const isIncomplete = usesIndex && !(await context.searchIndex.catchUp());
   const buildResult = (isTruncated = false): SearchResult => ({
-    records: [...results.values()].slice(0, limit),
+    records: [...results.values()].sort((a, b) => rankOf(a.matchedBy) - rankOf(b.matchedBy)).slice(0, limit),
     ...((isTruncated || results.size > limit) && { more: true }),
+    ...(isIncomplete && { incomplete: true }),
   });
 
-  const exactMatches = await searchRecords(context, register, text, grants, seesAll ? limit + 1 : maxExtraCandidates);
-  // The index is used only for viewers who may see all records: its candidates would include hidden ones.
-  if (seesAll && /\d/.test(text) && !exactMatches.some(({ number }) => number === text)) {
-    await context.searchIndex.catchUp();
+  const maxExactMatches = usesIndex ? limit + 1 : maxExtraCandidates;
+  const exactMatches = await searchRecords(context, register, text, query.grants, maxExactMatches);
+  if (usesIndex && /\d/.test(text) && !exactMatches.some(({ number }) => number === text))
     await addHits(await searchByNumber(context, query, limit));
-  }
   const hits = await matchRecords(context, exactMatches, query, true);
   await addHits(hits);
   const isNumberMatch =
     hits.some(({ record }) => results.has(record.number)) && exactMatches.length <= limit && /^\S*\d\S*$/.test(text);
-  if (!seesAll || isNumberMatch || results.size > limit) return buildResult();
-  const incompleteFlag = !(await context.searchIndex.catchUp()) && { incomplete: true as const };
+  if (!usesIndex || isNumberMatch || results.size > limit) return buildResult();
   const batches = searchByWords(context, query, limit + maxExtraCandidates);
   for (let batch = await batches.next(); ; batch = await batches.next()) {
-    if (batch.done) return { ...buildResult(batch.value), ...incompleteFlag };
+    if (batch.done) return buildResult(batch.value);
     await addHits(batch.value);
-    if (results.size > limit) return { ...buildResult(), ...incompleteFlag };
+    if (results.size > limit) return buildResult();
   }
 }
 

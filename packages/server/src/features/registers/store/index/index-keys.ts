@@ -5,10 +5,10 @@
 import type { KeyRange } from "./segment-list.ts";
 
 /** Words that differ only after this many characters are one word in the index. */
-const maxWordLength = 32;
+const maxWordLength = 48;
 
 /**
- * - `number`: a record's or parcel's, as from `compact`; `key`: a party with a key; `name`: a word of a party's name
+ * - `number`: a record's or parcel's, as from `compact`; `key`: a party with a key; `name`: one of `nameKeysOf` a party
  * - `field NAME`: a word of a field; `private NAME`: of a place that is not that of land
  * - `role`, `kind`, `day`, `state`: what the filters ask for
  * - `past`: the steps whose records were indexed again with a later one

@@ -13,6 +13,7 @@ import {
   bytesPerEntry,
   decodeEntries,
   type IndexItem,
+  type KeyOrder,
   mergeItems,
   openSegment,
   reviseSegment,
@@ -49,6 +50,8 @@ export interface SegmentList {
   find(conditions: readonly KeyCondition[], options?: SegmentFindOptions): number[];
   /** For each key in the range, the number of its entries. @throws if a segment is damaged */
   count(range: KeyRange): Map<string, number>;
+  /** The first `count` keys of the range in that order. Some may have no entries. @throws if a segment is damaged */
+  listKeys(range: KeyRange, count: number, order: KeyOrder): string[];
   /** Whether a segment could not be read when it was to be written again. Only `discard` helps then. */
   isDamaged(): boolean;
   /** Resolves when nothing is being merged or written again. */
@@ -182,6 +185,10 @@ export function openSegments(folder: string, key: KeyObject, report: (error: unk
         for (const [indexKey, { length }] of segment.read(...range))
           counts.set(indexKey, (counts.get(indexKey) ?? 0) + length / bytesPerEntry);
       return counts;
+    },
+    listKeys(range, count, order) {
+      const keys = [...new Set(segments.flatMap((segment) => segment.listKeys(...range, count, order)))].sort();
+      return (order === "ascending" ? keys : keys.reverse()).slice(0, count);
     },
     isDamaged: () => isDamaged,
     waitUntilIdle: async () => runningMerge,

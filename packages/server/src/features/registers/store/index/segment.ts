@@ -27,6 +27,8 @@ export interface SegmentSpan {
   readonly revision: number;
 }
 
+export type KeyOrder = "ascending" | "descending";
+
 export interface Segment {
   readonly span: SegmentSpan;
   /** Undefined if it is only in memory. */
@@ -35,6 +37,8 @@ export interface Segment {
   readonly isRevised?: true;
   /** The items whose keys are in that range, ends included; default: all. @throws if a page is damaged */
   read(from?: string, to?: string): Generator<IndexItem, undefined>;
+  /** At least the first `count` keys of the range in that order, unsorted. Some may have no entries any more. */
+  listKeys(from: string, to: string, count: number, order: KeyOrder): string[];
   close(): void;
 }
 
@@ -138,7 +142,11 @@ export function reviseSegment(segment: Segment, entries: ReadonlySet<number>, re
   const join = (parts: Buffer[]): Buffer => encodeEntries(decodeEntries(parts).sort((a, b) => a - b));
   const read: Segment["read"] = (...range) =>
     interleave([filterItems(segment.read(...range), false), filterItems(replacement.read(...range), true)], join);
-  return { ...segment, isRevised: true, read };
+  const listKeys: Segment["listKeys"] = (...query) => [
+    ...segment.listKeys(...query),
+    ...replacement.listKeys(...query),
+  ];
+  return { ...segment, isRevised: true, read, listKeys };
 }
 
 function* interleave(
@@ -240,7 +248,16 @@ function parseSegment(key: KeyObject, size: number, readBytes: (from: number, to
     }
   }
 
-  return { span, path: undefined, read, close() {} };
+  const listKeys: Segment["listKeys"] = (from, to, count, order) => {
+    const [first, last] = [firstPageFor(from), Math.min(firstPageFor(to), ends.length - 1)];
+    const keys: string[] = [];
+    for (let step = 0; step <= last - first && keys.length < count; step++)
+      for (const [indexKey] of readPage(order === "ascending" ? first + step : last - step).keyLengths)
+        if (indexKey >= from && indexKey <= to) keys.push(indexKey);
+    return keys;
+  };
+
+  return { span, path: undefined, read, listKeys, close() {} };
 }
 
 function encodeLength({ length }: Buffer): Buffer {

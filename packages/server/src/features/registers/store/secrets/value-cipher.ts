@@ -6,9 +6,9 @@ import { type Hash, hashOfValue, isNameField } from "@attestry/core/register";
 import { decrypt, encrypt } from "../../../../platform/keys/gcm.ts";
 import { isComparedField } from "../../fields/duplicate-fields.ts";
 import { cellOf } from "../../fields/map-cells.ts";
+import { withAsciiLetters } from "../../fields/names/plain-letters.ts";
 import { normalizeName } from "../../fields/normalize-name.ts";
 import { isLocationField, isOutlineField } from "../../fields/place-fields.ts";
-import { withAsciiLetters } from "../../fields/search-words.ts";
 import type { EncryptedSecret } from "../register-store.ts";
 
 /** A value and its hash's salt. */
@@ -102,7 +102,8 @@ export function createValueCipher(dataKey: Uint8Array): ValueCipher {
     decryptValue: (digest, ciphertext, location) => decryptOpening(encryptionKey, digest, ciphertext, location),
     nameSearchKeyOf,
     cellSearchKeyOf: hmacOf,
-    indexKey: createSecretKey(deriveKey(dataKey, "register index")),
+    // The number changes with the index's keys. Earlier files then cannot be opened, and are made again.
+    indexKey: createSecretKey(deriveKey(dataKey, "register index 2")),
     decoyHashOf: (item) => createHmac("sha256", deriveKey(dataKey, "register decoys")).update(item).digest("hex"),
     messageIdOf: (document) =>
       createHmac("sha256", deriveKey(dataKey, "register documents")).update(document).digest("hex"),

@@ -7,6 +7,7 @@ import type { PossiblyIncomplete } from "../../../../log/map/incomplete.ts";
 import {
   type ComparedValue,
   comparedFieldsOf,
+  comparisonKeysOf,
   isPersonalField,
   toComparedValues,
 } from "../../fields/duplicate-fields.ts";
@@ -47,10 +48,7 @@ export function createDuplicateIndex(
       .catch(skipMismatch(undefined));
     if (findOpening === undefined) return false;
     for (const record of records) {
-      table.add(
-        record.number,
-        toComparedValues(comparedFieldsOf(record), findOpening).map(({ comparisonKey }) => comparisonKey),
-      );
+      table.add(record.number, toComparedValues(comparedFieldsOf(record), findOpening).flatMap(comparisonKeysOf));
       checkedNumbers.add(record.number);
     }
     return true;
@@ -79,13 +77,13 @@ export function createDuplicateIndex(
   return {
     async find(register, values) {
       const isIndexComplete = await isComplete(register);
-      const otherTextsOf = (ownText: string): string[] =>
-        values.flatMap(({ comparisonKey }) => (comparisonKey === ownText ? [] : comparisonKey));
+      const { table } = currentIndexOf(register);
       const personalValues = values.filter(({ name }) => isPersonalField(name));
       const matches = new Set(
-        personalValues.flatMap(({ comparisonKey }) =>
-          currentIndexOf(register).table.find(comparisonKey, otherTextsOf(comparisonKey)),
-        ),
+        personalValues.flatMap((value) => {
+          const otherKeys = values.filter(({ name }) => name !== value.name).flatMap(comparisonKeysOf);
+          return comparisonKeysOf(value).flatMap((key) => table.find(key, otherKeys));
+        }),
       );
       return isIndexComplete ? [...matches] : { knownItems: [...matches] };
     },

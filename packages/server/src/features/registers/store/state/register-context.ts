@@ -20,6 +20,7 @@ export interface ReadContext {
   readonly reader: RegisterReader;
   readonly searchIndex: SearchIndex;
   readonly duplicateIndex: DuplicateIndex;
+  readonly followedNames: FollowedNames;
   readonly ruleBook: RuleBook;
   readonly profiles: ProfileStore;
   readonly ledgers: RegisterLedgers;
@@ -86,4 +87,10 @@ export function recordNotFoundError(register: string, number: string): AttestryE
 /** @throws NOT_FOUND */
 export function applicationNotFoundError(register: string, number: number): AttestryError {
   return new AttestryError("NOT_FOUND", `There is no application ${number} in the register "${register}".`);
+}
+
+/** The names for which somebody has asked for alerts. */
+export interface FollowedNames {
+  /** What the subscriptions follow whose name matches one of these recorded names. */
+  findTargets(context: ReadContext, register: string, names: readonly string[]): Promise<string[]>;
 }

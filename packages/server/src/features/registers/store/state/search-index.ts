@@ -1,5 +1,5 @@
 /** What the registers ask of their search index. Its answers are candidates, which the caller must check. */
-import type { KeyCondition, KeyRange, SegmentFindOptions } from "../index/segment-list.ts";
+import type { KeyCondition, KeyRange, SegmentFindOptions, SegmentList } from "../index/segment-list.ts";
 import type { HistoryStep } from "./prove-history.ts";
 
 export interface SearchIndex {
@@ -21,6 +21,8 @@ export interface SearchIndex {
   find(conditions: readonly KeyCondition[], options?: SegmentFindOptions): number[];
   /** For each key in the range, how many steps have it. Each was compared with the log. @throws UNAVAILABLE_STORAGE */
   count(range: KeyRange): Map<string, number>;
+  /** @throws UNAVAILABLE_STORAGE */
+  listKeys: SegmentList["listKeys"];
   /** The stored steps at these entries, unchecked, ascending. */
   readStepsAt(entries: readonly number[]): Promise<HistoryStep[]>;
   /** As `readStepsAt`, but only those that the log has. `checkComplete` then knows of the others. */

@@ -1,0 +1,169 @@
+/** Names as somebody types them and as an index has them, by how they must match. */
+import fc from "fast-check";
+import type { NameMatch } from "../../src/features/registers/fields/names/compare-names.ts";
+
+type Pair = readonly [typed: string, stored: string];
+
+const pairsOf = (lines: string): Pair[] =>
+  lines
+    .trim()
+    .split("\n")
+    .map((line) => line.trim().split(" | ") as [string, string]);
+
+export const namePairs: Readonly<Record<NameMatch | "none", readonly Pair[]>> = {
+  exact: pairsOf(`
+    Ronan McDonald | MC DONALD, RONAN
+    Ronan Mc Donald | MCDONALD, RONAN
+    O'Brien, Pat | O BRIEN, PAT
+    Pat O’Brien | OBRIEN, PAT
+    Ana Delaespada | DE LA ESPADA, ANA
+    Piet van der Berg | VANDERBERG, PIET
+    Kim Smith-Jones | SMITHJONES, KIM
+    José Müller | MUELLER, JOSE
+    Siv Ødegård | OEDEGAARD, SIV
+    Łukasz Weiß | WEISS, LUKASZ
+    Nguyễn Văn An | NGUYEN, VAN AN
+    Maryann Voss | VOSS, MARY ANN
+    Acme Holdings LLC | ACME HOLDINGS, L.L.C.
+    JP Lark Bank | J.P. LARK BANK
+    A and B Roofing | A&B ROOFING
+    AT&T | ATT
+    Bob's Towing | BOBS TOWING
+    3M Company | 3 M COMPANY
+    1,000 Oaks LLC | 1000 OAKS LLC
+    The | THE
+    李 | 李
+    02022005 | 02-022-005
+    2022005 | 02-022-005
+    2-22-5 | 02-022-005
+    2-22-5 | 02022005
+    02 022 005 | 02.022.005
+    10-000-20 | 1000020
+    14-r-203 | 14R203
+    1234-05-06 | 1234.5.6`),
+  spelling: pairsOf(`
+    Acme Holdings Inc | ACME HOLDINGS LLC
+    Acme Holdings Limited Liability Company | ACME HOLDINGS
+    Acme Holdings, L.P. | ACME HOLDINGS LIMITED PARTNERSHIP
+    The Acme Company | ACME CO
+    Acme Co | ACME COMPANY, THE
+    Acme Milling Co., Inc. | ACME MILLING CORPORATION
+    Acme & Co | ACME INC
+    Lark Bank, N.A. | LARK BANK NATIONAL ASSOCIATION
+    Citylark, N.A. | CITYLARK
+    Lark Bros | LARK BROTHERS
+    Brask and Fenn | BRASKANDFENN
+    First Lark Bank | 1ST LARK BANK
+    3 Rivers LLC | THREE RIVERS LLC
+    Ann St. Clair | SAINT CLAIR, ANN
+    John Doe Jr. | DOE, JOHN
+    John Doe | DOE JR, JOHN
+    Doe, Jr., John | DOE, JOHN III
+    Kim Jones-Smith | SMITH-JONES, KIM
+    Lot 2 Blk 7 | LOT 2, BLOCK 7
+    Block 7 Lot 2 | LOT 02 BLK 07`),
+  initials: pairsOf(`
+    Jane Alexandra Doe | DOE, JANE A
+    Jane Alexandra Doe | DOE JANE A
+    Jane Alexandra Doe | JANE A. DOE
+    Jane Alexandra Doe | DOE, JANE
+    Jane Alexandra Doe | DOE, J A
+    Jane Alexandra Doe | DOE, J.A.
+    Jane Alexandra Doe | J.A. DOE
+    Jane Alexandra Doe | DOE, J ALEXANDRA
+    Jane Alexandra Doe | DOE, JANE B A
+    Jane A. Doe | DOE, JANE ALEXANDRA
+    J Doe | DOE, JANE ALEXANDRA
+    Jane Doe | DOE, J
+    Doe Jane | DOE, J
+    Block, J A | BLOCK, J
+    Émile Zola | ZOLA, E
+    John Paul Lark | LARK, JP
+    Nancy Ann Doe | DOE, N A
+    John Quincy Doe Jr | DOE, JOHN Q, SR
+    Wei Ming Li | LI, WEI M
+    Pat Joan O'Brien | O BRIEN, PAT J
+    Ana Maria de la Cruz | DELACRUZ, ANA M
+    Ana Maria Delacruz | DE LA CRUZ ANA M
+    Ana de la Cruz | CRUZ, ANA
+    Maryann Beth Voss | VOSS, MARY ANN B
+    Kim Jones | SMITH-JONES, KIM
+    Kim Olga Smith | SMITH-JONES, KIM O
+    Kim Smith-Jones | SMITH, KIM
+    Kim Smith-Jones | JONES, K
+    Ana Garcia Lopez | GARCIA, ANA
+    Ana Elena Garcia | GARCIA LOPEZ, ANA E
+    Jane Alexandra Doe | JANE A DOE REVOCABLE LIVING TRUST
+    Jane Alexandra Doe | THE JANE A DOE TRUST DATED 3/4/2001
+    Jane Alexandra Doe | DOE, JANE A, TRUSTEE
+    Doe, Jane Alexandra | ESTATE OF JANE A DOE
+    Jane Doe Revocable Trust | DOE, JANE
+    Jane Alexandra Doe | DOE, JOHN B & JANE A
+    John Brian Doe | JOHN B AND JANE A DOE
+    Jane Alexandra Doe | DOE, JANE A ET AL`),
+  words: pairsOf(`
+    McDonald | MC DONALD, RONAN
+    Brien | O'BRIEN, PAT
+    Delacruz | DE LA CRUZ, ANA
+    Acme LLC | ACME HOLDINGS INC
+    Alexandra Doe | DOE, JANE ALEXANDRA
+    02-022 | 02-022-005
+    02022005 | Parcel 02-022-005, rear
+    Lot 4 Block 9 | LOTS 3 AND 4, BLOCK 9`),
+  beginning: pairsOf(`
+    McDon | MC DONALD, RONAN
+    Müll | MUELLER, JOSE
+    Jan Doe | DOE, JANET
+    Acme Hold | ACME HOLDINGS LLC`),
+  none: pairsOf(`
+    Donald | MCDONALD, RONAN
+    Jane Doe | DOUGLAS, JANE
+    Jane Doe | DOE, JOHN
+    Jane Doe | DOE, MARY J
+    Jane Doe | ROE, JANE D
+    Jane Doe | J D
+    Jane Doe | -
+    Doe | ROE, D
+    J Jones | JONES, MARY
+    Jane Beth Doe | DOE, JANE A
+    Jane B Doe | JANE A DOE
+    Jane Alexandra Doe | ROE, JANE ALEXANDRA
+    Jane Alexandra Doe | JANE ALEXANDRA ROE
+    Jane Doe | JOHN DOE REVOCABLE TRUST
+    Ana de la Cruz | DE LA TORRE, ANA
+    Kim Smith-Jones | SMITH-BROWN, KIM
+    Kim Smith-Jones | BROWN-JONES, KIM
+    Al Lee | FLEET NATIONAL BANK
+    Li | LINCOLN, ABE
+    Maria Co | LOPEZ, MARIA
+    Nancy Lark | LARK SAVINGS BANK, N.A.
+    Acme Holdings LLC | ACME, H
+    Acme Holdings LLC | ACME ROOFING LLC
+    Acme Holdings LLC | APEX HOLDINGS LLC
+    A & B Roofing | A & C ROOFING
+    A & E Roofing | A & A ROOFING
+    123 Main LLC | 125 MAIN LLC
+    Acme Fund 2 LLC | ACME FUND 3 LLC
+    2-55-1 | 1-55-2
+    2-55-1 | 1-2-55-1
+    3-14-6 | 31-4-6
+    7-41-120 | 07-041-012
+    7-41-120 | 07041012
+    14-R-203 | 203-R-14
+    A-12-B | B-12-A
+    Lot 2 Blk 7 | LOT 7, BLOCK 2
+    Lot A Block B | LOT B BLOCK A`),
+};
+
+const givenNames = ["Jane", "Janet", "J", "J.", "Mary Ann", "Maryann", "Ann", "A", "Joe", "Al", "JP", "Émile"];
+const surnames = ["Doe", "Doering", "Mc Donald", "McDonald", "O'Hara", "O Hara", "de la Cruz", "Delacruz", "Cruz"];
+const moreSurnames = ["Cruz-Doe", "Cruz Doe", "Müller", "Mueller", "St. Clair", "Saint Clair", "Li", "Co"];
+
+/** Whole names of people, from so few words that many are alike. */
+export const personArbitrary: fc.Arbitrary<string> = fc
+  .tuple(
+    fc.array(fc.constantFrom(...givenNames), { minLength: 1, maxLength: 2 }).map((names) => names.join(" ")),
+    fc.constantFrom(...surnames, ...moreSurnames),
+    fc.constantFrom("G S", "G S", "S, G", "S, G", "S G", "G S Jr.", "S III, G", "G S Living Trust", "Estate of G S"),
+  )
+  .map(([given, surname, form]) => form.replace(/\b[GS]\b/g, (part) => (part === "G" ? given : surname)));
