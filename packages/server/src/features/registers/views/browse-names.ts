@@ -4,6 +4,7 @@
  */
 import { tidyText } from "@attestry/core";
 import type { NameList, NameListQuery } from "@attestry/core/client";
+import type { RecordState } from "@attestry/core/register";
 import { parseName } from "../fields/names/compare-names.ts";
 import { filingMark, filingsOf } from "../fields/names/name-keys.ts";
 import { isLocationField } from "../fields/place-fields.ts";
@@ -35,11 +36,14 @@ export async function browseNames(
   const isComplete = parts.length === 0 || (await searchIndex.catchUp());
   const keyIn = (part: IndexSection, word: string): string => indexKeyOf(register, part, word);
 
+  const readVisibleMentions = (record: RecordState) =>
+    view.describeRecords([record], ([grants = []]) => readSearchedMentions(context, record, { ...search, grants }));
+
   async function readHeadings(word: string): Promise<string[]> {
     const headings = new Set<string>();
     for await (const numbers of findCandidates(context, [parts.map((part) => exactRange(keyIn(part, word)))])) {
       for (const record of await reader.readIntactRecords(register, numbers.slice(0, maxRecordsPerKey)))
-        for (const { text } of await readSearchedMentions(context, record, search).catch(skipMismatch([])))
+        for (const { text } of (await readVisibleMentions(record).catch(skipMismatch(undefined))) ?? [])
           for (const { key, heading } of filingsOf(text, parseName(text)))
             if (keyIn("name", key) === keyIn("name", word)) headings.add(heading);
       break;
