@@ -4,11 +4,14 @@
  */
 
 const invalidField = '[aria-invalid="true"]';
-const refusal = '.usa-alert--warning[role="alert"], .usa-alert--error[role="alert"], .field__error:not(:empty)';
+const formError = ".field__error:not(:empty)";
+const refusal = '.usa-alert--warning[role="alert"], .usa-alert--error[role="alert"]';
 
 /** The listener for the document's `submit` events. The refusal may come much later, with the notary's answer. */
 export function focusErrorAfterSubmit({ target: form }: Event): void {
   if (!(form instanceof HTMLFormElement)) return;
+  const findAll = (selector: string): HTMLElement[] => [...form.querySelectorAll<HTMLElement>(selector)];
+  const earlierWarnings = findAll(refusal);
   const waiting = new AbortController();
   const observer = new MutationObserver(() => focusError());
   const stop = (): void => {
@@ -16,8 +19,9 @@ export function focusErrorAfterSubmit({ target: form }: Event): void {
     waiting.abort();
   };
   const focusError = (): void => {
-    const error = form.querySelector<HTMLElement>(invalidField) ?? form.querySelector<HTMLElement>(refusal);
-    if (error === null) return;
+    const newRefusals = findAll(refusal).filter((alert) => !earlierWarnings.includes(alert));
+    const [error] = [...findAll(invalidField), ...findAll(formError), ...newRefusals];
+    if (error === undefined) return;
     stop();
     error.closest("details")?.setAttribute("open", "");
     if (error.tabIndex < 0) error.tabIndex = -1;

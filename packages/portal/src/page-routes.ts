@@ -65,7 +65,7 @@ const applicationPath = /^\/registers\/(?<register>[^/]+)\/applications\/(?<numb
 const copyPath = /^\/registers\/(?<register>[^/]+)\/copies\/(?<number>[^/]+)$/;
 const extractPath = /^\/registers\/(?<register>[^/]+)\/extracts\/(?<number>[^/]+)$/;
 
-const pages: readonly PageEntry[] = [
+export const pages: readonly PageEntry[] = [
   definePage("verify", /^\/$/, () => import("./pages/verify/index.tsx"), {
     en: () => import("./words/en/verify.ts"),
     es: () => import("./words/es/verify.ts"),

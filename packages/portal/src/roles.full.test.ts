@@ -28,7 +28,7 @@ test("homes, the search box and QR codes", async (t) => {
   await t.test("a clerk's home leads to the counter, and counts what waits and what was done today", async () => {
     const page = await county.open("/staff", ["registrar"]);
     await page.getByRole("row", { name: /^Land register 1 Under a day$/ }).waitFor();
-    await group(page, "Today").getByText("1 Recorded instruments").waitFor();
+    await group(page, "Done today").getByText("1 Recorded instruments").waitFor();
     await look(page, "home-clerk");
     await page.getByRole("link", { name: "Review applications" }).click();
     await page.getByRole("link", { name: "Transfer 1" }).waitFor();

@@ -18,8 +18,8 @@ export interface BusyCounty {
   readonly instrument: string;
   /** The entry of the sealed document "Permit 4711". */
   readonly permitIndex: number;
-  /** Opens a page as somebody with these roles; with none, as the public. */
-  open(path: string, roles: readonly Role[], width?: OpenOptions["width"]): Promise<Page>;
+  /** Opens a page as somebody with these roles; with none, as the public. It closes when `owner` ends. */
+  open(path: string, roles: readonly Role[], width?: OpenOptions["width"], owner?: TestContext): Promise<Page>;
 }
 
 /** A time zone in which it is noon now, so that "today" does not end while a test runs. */
@@ -47,9 +47,9 @@ export async function startBusyCounty(t: TestContext): Promise<BusyCounty> {
     server,
     instrument: number,
     permitIndex: permit.index,
-    async open(path, roles, width = "desktop") {
+    async open(path, roles, width = "desktop", owner = t) {
       const session = roles.length > 0 ? await sessionOf(server, "Dana Ruiz", ...roles) : {};
-      return (await openPage(t, server.url + path, { ...session, width })) ?? assert.fail("no browser");
+      return (await openPage(owner, server.url + path, { ...session, width })) ?? assert.fail("no browser");
     },
   };
 }

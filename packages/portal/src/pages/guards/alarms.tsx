@@ -168,7 +168,7 @@ function AcknowledgeForm({ words, alarms, acknowledge, onDone }: AcknowledgeForm
   async function submit(event: Event): Promise<void> {
     event.preventDefault();
     setReasonMissing(reason.trim() === "");
-    if (reason.trim() === "") return document.getElementById(reasonFieldId)?.focus();
+    if (reason.trim() === "") return;
     if (!busy && (await run(() => acknowledge(selectedId === "all" ? ids : [Number(selectedId)], reason)))) onDone();
   }
   const options = [

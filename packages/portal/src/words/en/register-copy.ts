@@ -18,6 +18,10 @@ export const words = {
     heading: (agency: string): string => `Not confirmed by ${agency}`,
     text: "No recorded document matches this code. Do not rely on the paper, and ask the agency.",
   },
+  closed: {
+    heading: (agency: string): string => `Ask ${agency}`,
+    text: "These records are not public, so this page can neither confirm nor deny the copy.",
+  },
   compare: "Compare with your paper",
   comparePages: "To be sure, compare each page with the office’s own copy.",
   openRecord: "Open the record, with releases and other related documents",

@@ -61,6 +61,7 @@ export const words = {
     },
   },
   startApplication: {
+    missing: "Enter the record’s number.",
     heading: "Start an application",
     number: "Record",
     hint: "To carry out a court’s order, correct a mistake, enter an inheritance",

@@ -24,7 +24,7 @@ export const words = {
   underADay: "Under a day",
   orMore: "or more",
   unknown: "Not available",
-  today: "Today",
+  today: "Done today",
   filesOfToday: "Files added",
   attention: "Needs attention",
   otherPages: "More",

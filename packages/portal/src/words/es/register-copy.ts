@@ -19,6 +19,10 @@ export const words: typeof en = {
     heading: (agency) => `No confirmado por ${agency}`,
     text: "Ningún documento inscrito corresponde a este código. No confíe en el papel y consulte a la oficina.",
   },
+  closed: {
+    heading: (agency) => `Consulte a ${agency}`,
+    text: "Estos documentos no son públicos, así que esta página no puede confirmar ni negar la copia.",
+  },
   compare: "Compare con su papel",
   comparePages: "Para mayor seguridad, compare cada página con la copia de la oficina.",
   openRecord: "Abrir la inscripción, con sus cancelaciones y otros documentos relacionados",

@@ -64,6 +64,7 @@ export const words: typeof en = {
     },
   },
   startApplication: {
+    missing: "Escriba el número de la inscripción.",
     heading: "Comenzar algo usted mismo",
     number: "Inscripción",
     hint: "Para ejecutar una orden judicial, corregir un error o inscribir una herencia",

@@ -24,7 +24,7 @@ export const words: typeof en = {
   underADay: "Menos de un día",
   orMore: "o más",
   unknown: "No disponible",
-  today: "Hoy",
+  today: "Hecho hoy",
   filesOfToday: "Archivos agregados",
   attention: "Requiere atención",
   otherPages: "Más",

@@ -23,8 +23,7 @@ export function ReasonForm({ id, words, submitLabel, busy, onReason }: ReasonFor
     event.preventDefault();
     const trimmedReason = reason.trim();
     setMissing(trimmedReason === "");
-    if (trimmedReason === "") document.getElementById(id)?.focus();
-    else onReason(trimmedReason);
+    if (trimmedReason !== "") onReason(trimmedReason);
   };
   return (
     <form onSubmit={send}>

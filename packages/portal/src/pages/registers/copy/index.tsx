@@ -4,6 +4,7 @@
  */
 import type { RegisterRecord } from "@attestry/core/client";
 import { choiceLabel, profileLabelOf } from "@attestry/core/internal/register";
+import { isPublicRegister } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { agency } from "../../../agency.ts";
 import type { PageProps } from "../../../page-props.ts";
@@ -25,7 +26,7 @@ import "../../../style/answer.scss";
 
 type Words = typeof en;
 
-const tones = { current: "good", changed: "caution", unknown: "bad" } as const;
+const tones = { current: "good", changed: "caution", unknown: "bad", closed: "open" } as const;
 
 const fieldOf = (record: RegisterRecord | undefined, field: string): string | undefined =>
   record?.fields.find(({ name }) => name === field)?.value;
@@ -37,7 +38,8 @@ export function Page({ words, route }: PageProps<Words>): VNode {
     route.path,
   );
   const [context, record] = value ?? [];
-  const standing = copyStandingOf(record, route.query.get("version") ?? "");
+  const isPublic = context !== undefined && isPublicRegister(context.rules);
+  const standing = copyStandingOf(record, route.query.get("version") ?? "", isPublic);
   return (
     <div class="registers answer">
       <h1>

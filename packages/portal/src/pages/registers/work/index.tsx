@@ -178,10 +178,11 @@ function ApplicationItem({ words, register, rules, application }: ApplicationIte
 function StartApplication({ words, register, rules }: Omit<ApplicationItemProps, "application">): VNode {
   const { navigate } = useShell();
   const [number, setNumber] = useState("");
+  const [isMissing, setMissing] = useState(false);
   const submit = (event: Event): void => {
     event.preventDefault();
-    if (number.trim() === "") document.querySelector<HTMLElement>("#begin")?.focus();
-    else navigate(applyHref(register, number.trim()));
+    setMissing(number.trim() === "");
+    if (number.trim() !== "") navigate(applyHref(register, number.trim()));
   };
   return (
     <section aria-labelledby="begin-heading">
@@ -191,6 +192,7 @@ function StartApplication({ words, register, rules }: Omit<ApplicationItemProps,
           id="begin"
           label={words.startApplication.number}
           hint={words.startApplication.hint}
+          error={isMissing ? words.startApplication.missing : undefined}
           value={number}
           onInput={setNumber}
         />

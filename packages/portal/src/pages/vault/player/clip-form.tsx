@@ -42,10 +42,9 @@ export function ClipForm({ proof, extent, range, playbackSeconds, ...copyProps }
   };
   const submit = (event: Event): void => {
     event.preventDefault();
-    const invalidEnd = rangeEnds.find(problemOf);
-    setSubmitted(invalidEnd !== undefined);
-    if (invalidEnd !== undefined) document.querySelector<HTMLElement>(`#clip-${invalidEnd}`)?.focus();
-    else
+    const isInvalid = rangeEnds.some(problemOf);
+    setSubmitted(isInvalid);
+    if (!isInvalid)
       setRequest((previous) => ({ range: { from: range.from, to: range.to }, attempt: (previous?.attempt ?? 0) + 1 }));
   };
   return (
