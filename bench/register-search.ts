@@ -11,7 +11,7 @@ import { createRegisterClient, type OldRecord, type RegisterClient } from "@atte
 import { pause } from "@attestry/core/retry";
 import { dataFolder } from "../packages/server/src/platform/folder/data-folder.ts";
 import { type Bench, type Figure, measureSeconds, median } from "./figure.ts";
-import { startNotary } from "./notary-process.ts";
+import { processorSeconds, startNotary } from "./notary-process.ts";
 
 const register = "instruments";
 const batchSize = 4000;
@@ -63,6 +63,7 @@ export const benchRegisterSearch: Bench = async ({ folder, quick }) => {
       name: smallLabel,
       value: smallTimes.next,
     }),
+    { name: `processor time of a search by a name among ${maxCount}`, value: largeTimes.processor, unit: "ms" },
     ratioFigure(`search by a common surname among ${maxCount}`, largeTimes.common, {
       name: smallLabel,
       value: smallTimes.common,
@@ -78,11 +79,11 @@ export const benchRegisterSearch: Bench = async ({ folder, quick }) => {
   ];
 };
 
-async function withNotary<T>(data: string, use: (client: RegisterClient) => Promise<T>): Promise<T> {
+async function withNotary<T>(data: string, use: (client: RegisterClient, pid: number) => Promise<T>): Promise<T> {
   const notary = await startNotary(data, ["--no-ledger", "--audit-every", "off"]);
   try {
     const token = readFileSync(dataFolder(data).adminToken, "utf8").trim();
-    return await use(createRegisterClient({ url: notary.url, token, timeout: 600_000 }));
+    return await use(createRegisterClient({ url: notary.url, token, timeout: 600_000 }), notary.pid);
   } finally {
     await notary.stop();
   }
@@ -114,12 +115,12 @@ function importMissing(data: string, count: number): Promise<Figure[]> {
 async function measureSearches(
   data: string,
   count: number,
-): Promise<Record<"first" | "second" | "next" | "common", number>> {
-  const times = { first: [], second: [], next: [], common: [] } as Record<string, number[]>;
+): Promise<Record<"first" | "second" | "next" | "common" | "processor", number>> {
+  const times = { first: [], second: [], next: [], common: [], processor: [] } as Record<string, number[]>;
   let turn = 0;
   const nextName = (): string => nameOf(100 * ((++turn * 7919) % Math.floor(count / 200)) + 11);
   for (let start = 0; start < startCount; start++)
-    await withNotary(data, async (client) => {
+    await withNotary(data, async (client, pid) => {
       async function timeSearch(kind: string, text: string, minResults: number): Promise<void> {
         const searchStart = performance.now();
         const { records, incomplete } = await client.lookUp(register, text);
@@ -127,11 +128,19 @@ async function measureSearches(
         if (incomplete || records.length < minResults) throw new Error(`an incomplete answer for ${text}`);
       }
       await client.registers(); // as the search page does when it opens
-      for (const kind of ["first", "second", ...Array<string>(searchCount).fill("next")])
-        await timeSearch(kind, nextName(), 4);
+      for (const kind of ["first", "second"]) await timeSearch(kind, nextName(), 4);
+      const startSeconds = processorSeconds(pid);
+      for (let index = 0; index < searchCount; index++) await timeSearch("next", nextName(), 4);
+      times["processor"]?.push((1000 * (processorSeconds(pid) - startSeconds)) / searchCount);
       for (let index = 0; index < searchCount / 3; index++)
         await timeSearch("common", "Smith", Math.min(50, count / 100));
     });
   const medianOf = (kind: string): number => median(times[kind] ?? []);
-  return { first: medianOf("first"), second: medianOf("second"), next: medianOf("next"), common: medianOf("common") };
+  return {
+    first: medianOf("first"),
+    second: medianOf("second"),
+    next: medianOf("next"),
+    common: medianOf("common"),
+    processor: medianOf("processor"),
+  };
 }

@@ -7,6 +7,7 @@ import { Button } from "../../parts/button.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
 import { useRemote } from "../../use-remote.ts";
 import type { RegisterWords } from "./display-context.ts";
+import { NameNeighbors } from "./name-neighbors.tsx";
 import { PendingResults } from "./pending-results.tsx";
 import { SummaryLine } from "./record-summary.tsx";
 import { registers } from "./register-client.ts";
@@ -66,6 +67,7 @@ export function SearchResults({ words, register, text, filter, isStaff }: Search
       {response?.more && limit < maxLimit && (
         <Button onClick={() => setLimit(Math.min(maxLimit, limit * 4))} label={words.history.filter.more} />
       )}
+      {/\p{L}{2}/u.test(text) && <NameNeighbors words={words} register={register} text={text} />}
       <PendingResults words={words} register={register} applications={pendingApplications ?? []} />
       <p>
         <a href={searchHref(register)}>{search.all}</a>
@@ -110,6 +112,7 @@ export function SearchResultItem({ words, register, record }: SearchResultItemPr
           .join(" · ")}
         {parcels.length > 0 && ` · ${words.search.parcels(parcels.map((parcel) => parcel.number).join(", "))}`}
       </p>
+      {record.matchedBy && <p class="usa-hint">{words.names.matchedBy[record.matchedBy]}</p>}
     </li>
   );
 }

@@ -1,7 +1,10 @@
 /** English words of a register's counter. */
+import { names } from "./register-names.ts";
+
 export const words = {
   title: "Counter",
   intro: "Record a scanned document, and hand back its stamped copy and its receipt.",
+  names: names as typeof names,
   loading: "Loading…",
   signIn: "The counter is for clerks. Searching the index and getting a certified copy need no account.",
   forbidden: {
@@ -131,7 +134,8 @@ export const words = {
     intro:
       "Get an email when a document is recorded under your name or your parcel. It is free, and nobody learns that you asked.",
     name: "Name or parcel number",
-    nameHint: "Whole words, in any order. “Jane Doe” also finds “DOE, JANE A”.",
+    nameHint:
+      "Your full name. “Jane Alexandra Doe” also finds “DOE, JANE A”. A nickname or former name needs its own alert.",
     address: "Your email address",
     addressHint: "It is stored encrypted, and used only for these alerts. Each has a link that stops them.",
     submit: "Send me alerts",

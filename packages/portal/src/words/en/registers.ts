@@ -2,6 +2,7 @@
 
 import type { RecordOnLedger } from "@attestry/core/client";
 import { history } from "./register-history.ts";
+import { names } from "./register-names.ts";
 import { terms } from "./register-terms.ts";
 
 export const words = {
@@ -9,6 +10,7 @@ export const words = {
   intro: "See who holds what today, which applications are pending, and the full history. You need no account.",
   terms: terms as typeof terms,
   history: history as typeof history,
+  names: names as typeof names,
   loading: "Loading…",
   firstStep: {
     heading: "There are no public records here yet",

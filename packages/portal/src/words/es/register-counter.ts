@@ -1,9 +1,12 @@
 /** Spanish words of a register's counter. */
 import type { words as en } from "../en/register-counter.ts";
 
+import { names } from "./register-names.ts";
+
 export const words: typeof en = {
   title: "Ventanilla",
   intro: "Inscriba un documento escaneado y entregue su copia sellada y su recibo.",
+  names,
   loading: "Cargando…",
   signIn: "La ventanilla es para el personal. Buscar en el índice y obtener una copia certificada no requieren cuenta.",
   forbidden: {
@@ -133,7 +136,8 @@ export const words: typeof en = {
     intro:
       "Reciba un correo cuando se inscriba un documento a su nombre o sobre su parcela. Es gratuito y nadie sabrá que lo pidió.",
     name: "Nombre o número de parcela",
-    nameHint: "Palabras completas, en cualquier orden. «Jane Doe» también encuentra «DOE, JANE A».",
+    nameHint:
+      "Su nombre completo. «Jane Alexandra Doe» también encuentra «DOE, JANE A». Un apodo o un nombre anterior necesita su propio aviso.",
     address: "Su dirección de correo",
     addressHint: "Se guarda cifrada y solo se usa para estos avisos. Cada uno trae un enlace para detenerlos.",
     submit: "Enviarme avisos",

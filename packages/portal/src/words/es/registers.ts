@@ -2,6 +2,7 @@
 
 import type { words as en } from "../en/registers.ts";
 import { history } from "./register-history.ts";
+import { names } from "./register-names.ts";
 import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
@@ -9,6 +10,7 @@ export const words: typeof en = {
   intro: "Vea qué consta hoy, qué se ha solicitado y cómo se llegó a ello. No necesita ninguna cuenta.",
   terms,
   history,
+  names,
   loading: "Cargando…",
   firstStep: {
     heading: "Todavía no hay inscripciones públicas",

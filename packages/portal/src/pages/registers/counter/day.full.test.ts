@@ -59,6 +59,7 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await citizen.getByLabel(words.alerts.address).fill("eva@example.org");
     await press(citizen, words.alerts.submit);
     await shows(citizen, words.alerts.sent);
+    await shows(citizen, words.names.preview.none);
     await look(citizen, "counter-alerts");
     await citizen.goto(`${server.url}/registers/alerts${/#confirm=\S+/.exec(smtp.received[0]?.body ?? "")?.[0]}`);
     await Promise.all([citizen.waitForResponse(/confirmation/), citizen.locator("main").getByRole("button").click()]);
@@ -209,11 +210,22 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await shows(citizen, "Release 1999000003");
     await citizen.goBack();
     await citizen.getByRole("link", { name: deed }).waitFor();
+    await shows(citizen, words.names.matchedBy.exact);
+    await citizen.getByText(words.names.alphabet.heading, { exact: true }).click();
+    await citizen.getByRole("link", { name: "BIRCH, EVA", exact: true }).waitFor();
+    assert.doesNotMatch(await citizen.locator("main").innerText(), /quill/i);
     await look(citizen, "counter-search");
     await follow(citizen, deed);
     await shows(citizen, words.withheld);
     assert.equal(textOf(await saved(citizen, words.papers["certified-copy"])).trim(), "");
     assert.doesNotMatch(await citizen.locator("main").innerText(), /quill/i);
     await look(citizen, "counter-instrument");
+
+    await citizen.goto(`${at}/name-alerts`);
+    await citizen.getByLabel(words.alerts.name).fill("Ben Arthur Oak");
+    await press(citizen, words.names.preview.show);
+    await citizen.getByRole("link", { name: deed }).waitFor();
+    await shows(citizen, words.names.matchedBy.initials);
+    await look(citizen, "counter-alerts-preview");
   });
 });

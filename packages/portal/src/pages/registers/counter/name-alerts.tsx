@@ -3,13 +3,14 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
-import { SubmitButton } from "../../../parts/button.tsx";
+import { Button, SubmitButton } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { registers } from "../register-client.ts";
 import { readRoute } from "../register-hrefs.ts";
+import { AlertPreview } from "./alert-preview.tsx";
 import type { CounterWords } from "./counter-context.ts";
 import { CounterNav } from "./counter-nav.tsx";
 import "../../../style/registers.scss";
@@ -22,9 +23,12 @@ export function Page({ words: counterWords, route }: PageProps<CounterWords>): V
   const [name, setName] = useState("");
   const [address, setAddress] = useState("");
   const [isSent, setSent] = useState(false);
+  const [previewedName, setPreviewedName] = useState("");
+  const showPreview = (): void => setPreviewedName(name.trim());
   const submit = (event: Event): void => {
     event.preventDefault();
     setSent(false);
+    showPreview();
     if (!busy) void run(() => registers.followName(register, address.trim(), name.trim(), language)).then(setSent);
   };
   return (
@@ -35,9 +39,13 @@ export function Page({ words: counterWords, route }: PageProps<CounterWords>): V
         <TextField id="name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
         <TextField id="mail" label={words.address} hint={words.addressHint} value={address} onInput={setAddress} />
         {error && <FailureAlert words={words} error={error} />}
-        <SubmitButton label={words.submit} />
+        <div class="buttons">
+          <SubmitButton label={words.submit} />
+          <Button label={counterWords.names.preview.show} onClick={showPreview} />
+        </div>
         <p role="status">{isSent && words.sent}</p>
       </form>
+      {previewedName !== "" && <AlertPreview words={counterWords} register={register} name={previewedName} />}
       <CounterNav words={counterWords} register={register} isClerk={false} />
     </div>
   );

@@ -94,7 +94,11 @@ export function compareNames(typed: Name, stored: Name): NameMatch | undefined {
 
 function isSameButForSpaces(a: Name, b: Name): boolean {
   // Filing keys fold vowels, but "A & E" is not "A & A".
-  const initialsOf = ({ allWords }: Name): string[] => allWords.filter(isInitial).map(({ text }) => text).sort();
+  const initialsOf = ({ allWords }: Name): string[] =>
+    allWords
+      .filter(isInitial)
+      .map(({ text }) => text)
+      .sort();
   const [initialsOfA, initialsOfB] = [initialsOf(a), initialsOf(b)];
   const hasOtherInitials = initialsOfA.length === initialsOfB.length && initialsOfA.join() !== initialsOfB.join();
   return !hasOtherInitials && rotationsOf(a).includes(filingKeyOf(b.allWords));

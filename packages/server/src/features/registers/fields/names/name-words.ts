@@ -77,7 +77,9 @@ export function spellingsOf(words: readonly NameWord[]): string[] {
   const withAnd = words.map((word, index) => (index > 0 && word.separator === "and" ? "and" : "") + word.text).join("");
   // "A E" and "AA" are initials, and no spelling of "Ä".
   const hasInitials = words.filter(isInitial).length > 1;
-  const folded = hasInitials ? [withAnd] : [text, abbreviated, withAnd].map(foldVowels).filter(({ length }) => length > 1);
+  const folded = hasInitials
+    ? [withAnd]
+    : [text, abbreviated, withAnd].map(foldVowels).filter(({ length }) => length > 1);
   return [...new Set([text, withoutLeadingZeros(text), abbreviated, ...folded])];
 }
 
