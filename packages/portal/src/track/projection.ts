@@ -2,7 +2,7 @@
  * Positions as points on a drawing, in metres with north up. The projection is accurate for a town, and good enough for
  * a country.
  */
-import { metresPerDegree, roundScaleLength } from "./metres.ts";
+import { metresPerDegree, roundScaleLength } from "@attestry/core/internal/outline";
 import type { GeoPosition } from "./track-types.ts";
 
 export interface Projection {

@@ -19,7 +19,7 @@ import type { StatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import type { CertificateOptions } from "../pdf/certificate.ts";
 import type { ExtractOptions } from "../pdf/extract.ts";
-import type { Letterhead } from "../pdf/page-header.ts";
+import type { Letterhead } from "../pdf/paper-heading.ts";
 import type { RecordCertificateOptions } from "../pdf/record-certificate.ts";
 import type { Storage } from "../platform/db/storage.ts";
 import type { AnchoringStatus, AnchorSummary } from "./anchoring/anchoring.ts";

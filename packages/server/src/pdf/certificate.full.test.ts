@@ -114,15 +114,20 @@ test("a certificate states the record, the signer, the time, and the log entry",
       "Certificate of Registration",
       "Registration 1",
       "In force",
-      "On June 1, 2026 at 12:01:00 UTC the log held no later statement",
+      "On June 1, 2026 at 12:01:00 PM UTC its signer had not replaced or revoked it",
+      "Deed 2026-4711",
+      issuerName,
+      "What this certificate does not show",
+      "902(13)",
+      "Technical details",
       "Deed 2026-4711",
       encodeHex(digest),
       "application/pdf",
       issuerName,
       thumbprintUri(keyThumbprint(issuer.publicKey)),
       "ES256",
-      "June 1, 2026 at 11:59:30 UTC",
-      "June 1, 2026 at 12:00:00 UTC",
+      "June 1, 2026 at 11:59:30 AM UTC",
+      "June 1, 2026 at 12:00:00 PM UTC",
       "by the log's own clock; the proof has no witness",
       "it may have been signed long before",
       "log.example.gov/1",
@@ -134,8 +139,6 @@ test("a certificate states the record, the signer, the time, and the log entry",
       "https://notary.example.gov/v1/entries/1/proof",
       "https://notary.example.gov/entry/1",
       "attestry verify FILE --offline",
-      "What this certificate does not show",
-      "902(13)",
     ].map((part) => part.replaceAll("’", "'")),
   );
 });
@@ -149,7 +152,7 @@ test("a certificate of a statement that quotes a checkpoint states the earliest 
   const { origin, size, rootHash } = parseCheckpoint(parseNote(checkpointAfter).text);
   const index = await registered(log, { after: { origin, size, rootHash } });
   const proof = await log.proof(index, { evidence: { coseKey: issuer.publicKey, checkpointAfter } });
-  const parts = ["Signed no earlier than", "June 1, 2026 at 12:00:00 UTC", "log.example.gov/1 at 1 registration"];
+  const parts = ["Signed no earlier than", "June 1, 2026 at 12:00:00 PM UTC", "log.example.gov/1 at 1 registration"];
   assertInOrder(textOf(await certify(proof, log.trust)), parts);
   const bare = await log.proof(index, { evidence: { coseKey: issuer.publicKey } });
   assertInOrder(textOf(await certify(bare, log.trust)), ["Signed no earlier than", "Not proven"]);
@@ -177,13 +180,13 @@ test("a certificate lists witnesses, ledgers and authorities with their times, a
     "CN=Registrar of Deeds",
     "Issued by CN=County Root",
     "Existed no later than",
-    "June 1, 2026 at 12:00:02 UTC",
+    "June 1, 2026 at 12:00:02 PM UTC",
     "cosigned by witness.example.org/w1",
-    "witness.example.org/w1, June 1, 2026 at 12:00:02 UTC",
+    "witness.example.org/w1, June 1, 2026 at 12:00:02 PM UTC",
     "Chain 1337, contract 0xacacac",
     "block 4711",
     "Block hash 0x",
-    "June 1, 2026 at 12:00:00 UTC, by CN=",
+    "June 1, 2026 at 12:00:00 PM UTC, by CN=",
   ]);
 });
 
@@ -223,13 +226,7 @@ test("a certificate shows a revocation or a replacement first", { skip: noPopple
   const revocation = await registered(log, { relation });
   const later = await log.proof(revocation);
   const revoked = textOf(await certify(await log.proof(index, { later: [later] }), log.trust));
-  assertInOrder(revoked, [
-    "Revoked",
-    issuerName,
-    "in registration 1 of the log",
-    "“recorded in the wrong county”",
-    "The record",
-  ]);
+  assertInOrder(revoked, ["Revoked", issuerName, "in registration 1.", "“recorded in the wrong county”", "The record"]);
   assert.ok(!revoked.includes("In force"));
   const itself = textOf(await certify(later, log.trust));
   assertInOrder(itself, ["This registration revokes an earlier one", "wrong county", "The record"]);
@@ -244,7 +241,7 @@ test("a notary that may lack later entries certifies nothing as in force", { ski
   const evidence = { coseKey: issuer.publicKey, laterUnknown: "This copy is old." };
   const text = textOf(await certify(await log.proof(await registered(log), { evidence }), log.trust));
   assert.match(text, /May have been revoked or replaced/);
-  assert.doesNotMatch(text, /In force|held no later statement/);
+  assert.doesNotMatch(text, /In force|had not replaced/);
 });
 
 test("a Spanish certificate declares its language, and links to the Spanish page", {
@@ -272,7 +269,7 @@ test("a certificate is tagged and archival: headings, a table, a described figur
   assert.match(raw, /\/Marked true/);
   assert.match(raw, /<pdfaid:part>2<\/pdfaid:part>\s*<pdfaid:conformance>A</);
   assert.match(raw, /<pdfuaid:part>1<\/pdfuaid:part>/);
-  assert.match(raw, /\/Contents \(Check this record: https:\/\/notary/);
+  assert.match(raw, /\/Contents \(Check this paper: https:\/\/notary/);
   assert.match(raw, /\/S \/GTS_PDFA1/);
   const descriptors = raw.match(/\/Type \/FontDescriptor/g)?.length;
   assert.equal(descriptors, 3);
@@ -315,7 +312,7 @@ test("the longest claims in any script fit on a certificate", { skip: noPoppler 
     contentType: "é".repeat(512),
   });
   const pdf = await certify(await log.proof(index), log.trust);
-  assert.match(run("pdfinfo", pdf), /Pages:\s+[23]\n/);
+  assert.match(run("pdfinfo", pdf), /Pages:\s+[3-5]\n/);
   const text = textOf(pdf).replaceAll(" ", "");
   assert.ok(text.includes("Ж[U+1F600]".repeat(100)));
   assert.ok(text.includes("W".repeat(60)) && text.includes("é".repeat(60)));

@@ -3,17 +3,13 @@
  * entry's proof file shows, and how to check that without trusting the certificate.
  */
 import { encodeHex, type LaterStatement, type QuotedCheckpoint, thumbprintUri, type Verdict } from "@attestry/core";
-import { encode } from "uqr";
+import { formatDay, formatTime } from "@attestry/core/internal/format";
 import { type CertificateFacts, type EntryToCertify, readCertificateFacts } from "./certificate-facts.ts";
-import {
-  type CertificateMessages,
-  certificateMessages,
-  formatLongDate,
-  formatLongTime,
-  type TimeStyle,
-} from "./localization.ts";
-import type { Letterhead, SummaryBlock } from "./page-header.ts";
-import { createPageLayout, type LabeledRow, type PageLayout } from "./page-layout.ts";
+import { type CertificateMessages, certificateMessages, type TimeStyle } from "./localization.ts";
+import { createPaper } from "./paper.ts";
+import type { Letterhead, PaperNotice } from "./paper-heading.ts";
+import { paperMessages } from "./paper-messages.ts";
+import type { LabeledRow, PaperSection } from "./paper-sections.ts";
 
 export interface CertificateOptions extends EntryToCertify, TimeStyle {
   /** The notary's public address, without a trailing slash: `https://notary.example.gov`. */
@@ -27,39 +23,45 @@ export interface CertificateOptions extends EntryToCertify, TimeStyle {
 
 /** @throws FATAL_CORRUPT when the proof is not valid: then there is nothing to certify; UNAVAILABLE_FONT */
 export async function createCertificate(options: CertificateOptions): Promise<Uint8Array> {
-  const { language, base, now } = options;
+  const { agency, language, timeZone, base, now } = options;
   const facts = await readCertificateFacts(options);
   const messages = certificateMessages[language];
   const text: CertificateFormatters = {
     messages,
-    formatTime: (seconds) => formatLongTime(seconds, options),
-    formatDate: (seconds) => formatLongDate(seconds, options),
+    formatTime: (seconds) => formatTime(seconds, options),
+    formatDate: (seconds) => formatDay(seconds, options),
   };
   const entryUrl = `${base}/entry/${facts.index}${language === "en" ? "" : `?lang=${language}`}`;
-  const title = messages.documentTitle(facts.index);
-  const createdAt = new Date(now * 1000);
-  const sheet = await createPageLayout({
-    title,
+  const { steps, limits } = messages;
+  return createPaper({
+    agency,
     language,
-    subject: encodeHex(facts.statement.digest),
-    agency: options.agency,
-    createdAt,
+    timeZone,
+    title: messages.title,
+    subtitle: messages.entry(facts.index),
+    notices: buildNotices(facts, text, options),
+    sections: [
+      { heading: messages.record.heading, rows: summaryRows(facts, text) },
+      { heading: limits.heading, list: { items: limits.list(text.formatTime(now)), isNumbered: false } },
+    ],
+    statement: messages.certifies(agency?.name ?? paperMessages[language].unnamedAgency),
+    issuedAt: now,
+    code: { link: entryUrl },
+    technical: [
+      ...technicalSections(facts, text),
+      {
+        heading: steps.heading,
+        list: {
+          items: steps.list({ proof: `${base}/v1/entries/${facts.index}/proof`, entry: entryUrl }),
+          isNumbered: true,
+        },
+        rows: [
+          { label: steps.verifierKey, value: facts.verifierKey, mono: true },
+          { label: steps.receiptKey, value: facts.receiptKey, mono: true },
+        ],
+      },
+    ],
   });
-  sheet.addBanner(messages.title, messages.subtitle, messages.entry(facts.index));
-  sheet.addSummary(buildSummary(facts, text, entryUrl, options));
-  writeFacts(sheet, facts, text);
-  sheet.addSection(messages.steps.heading, (section) => {
-    const proofUrl = `${base}/v1/entries/${facts.index}/proof`;
-    section.addList(messages.steps.list({ proof: proofUrl, entry: entryUrl }), true);
-    section.addRows([
-      { label: messages.steps.verifierKey, value: facts.verifierKey, mono: true },
-      { label: messages.steps.receiptKey, value: facts.receiptKey, mono: true },
-    ]);
-  });
-  sheet.addSection(messages.limits.heading, (section) =>
-    section.addList(messages.limits.list(text.formatTime(now)), false),
-  );
-  return sheet.finish(messages.footer(facts.origin, facts.index, text.formatTime(now)), messages.page);
 }
 
 interface CertificateFormatters {
@@ -69,21 +71,20 @@ interface CertificateFormatters {
   readonly formatDate: (seconds: number) => string;
 }
 
-function buildSummary(
+function buildNotices(
   facts: CertificateFacts,
   { messages, formatTime }: CertificateFormatters,
-  link: string,
   { now, sourceVerdict = "verified" }: CertificateOptions,
-): SummaryBlock {
+): PaperNotice[] {
   const { relation } = facts.statement;
-  const boxes: SummaryBlock["boxes"][number][] = facts.laterStatements.map(
+  const boxes: PaperNotice[] = facts.laterStatements.map(
     ({ kind, issuer, issuedAt, index, reason }: LaterStatement) => {
       const boxMessages = kind === "revokes" ? messages.revoked : messages.superseded;
       const tone = kind === "revokes" ? "bad" : "warn";
       return {
         tone,
         heading: boxMessages.heading,
-        text: boxMessages.text(shortenName(issuer), formatTime(issuedAt), index, reason),
+        text: boxMessages.text(nameForPeople(issuer, messages), formatTime(issuedAt), index, reason),
       };
     },
   );
@@ -103,31 +104,50 @@ function buildSummary(
     boxes.push({ tone: "warn", ...(facts.mayLackLaterStatements ? messages.unconfirmed : messages.incomplete) });
   if (relation !== undefined) {
     const boxMessages = messages[relation.kind];
-    const description = boxMessages.text(encodeHex(relation.target), relation.reason);
+    const description = boxMessages.text(relation.reason);
     boxes.unshift({
       tone: relation.kind === "revokes" ? "bad" : "warn",
       heading: boxMessages.heading,
       text: description,
     });
   }
-  const qr = encode(link, { ecc: "M", border: 0 }).data;
-  return { intro: messages.intro, boxes, qr, qrAlt: messages.qrAlt(link), caption: messages.checkHere, link };
+  return boxes;
 }
 
-function writeFacts(sheet: PageLayout, facts: CertificateFacts, text: CertificateFormatters): void {
+/** Whether a subject or an issuer's name was made for programs: a hash, a key, or one of our own prefixes. */
+function isIdentifier(text: string): boolean {
+  return /^(ni|urn|did|register|attestry):|[0-9a-f]{32}/.test(text);
+}
+
+function nameForPeople(issuer: string, { summary }: CertificateMessages): string {
+  return isIdentifier(issuer) ? summary.unnamedSigner : shortenName(issuer);
+}
+
+/** What the first page says: the facts that a lay reader can use. */
+function summaryRows(facts: CertificateFacts, { messages, formatTime }: CertificateFormatters): LabeledRow[] {
+  const { statement, signingAgency, copy, registeredAt, notAfter } = facts;
+  const { summary, record, signer, time } = messages;
+  const number = statement.subject.replace(/^register:[^/]+\//, "");
+  const timeBasis = notAfter.source === "log" ? summary.byOwnClock : summary.confirmedBy(notAfter.names.join(", "));
+  return [
+    ...(isIdentifier(number) ? [] : [{ label: record.subject, value: number }]),
+    { label: summary.signedBy, value: nameForPeople(signingAgency ?? statement.issuer, messages) },
+    ...(copy === undefined ? [] : [{ label: signer.capacity, value: signer.copy(copy.instrument) }]),
+    { label: time.registered, value: formatTime(registeredAt), note: summary.byOwnClock },
+    { label: time.notAfter, value: formatTime(notAfter.time), note: timeBasis },
+  ];
+}
+
+function technicalSections(facts: CertificateFacts, text: CertificateFormatters): PaperSection[] {
   const { record, signer, time, log, anchors } = text.messages;
-  sheet.addSection(record.heading, (section) => {
-    section.addRows(recordRows(facts, text));
-    section.addParagraph(record.explanation);
-  });
-  sheet.addSection(signer.heading, (section) => section.addRows(signerRows(facts, text)));
-  sheet.addSection(time.heading, (section) => section.addRows(timeRows(facts, text)));
-  sheet.addSection(log.heading, (section) => section.addRows(logRows(facts, text)));
-  sheet.addSection(anchors.heading, (section) => {
-    const rows = anchorRows(facts, text);
-    section.addParagraph(rows.length > 0 ? anchors.explanation : anchors.none);
-    section.addRows(rows);
-  });
+  const rows = anchorRows(facts, text);
+  return [
+    { heading: record.file, rows: recordRows(facts, text), remark: record.explanation },
+    { heading: signer.heading, rows: signerRows(facts, text) },
+    { heading: time.heading, rows: timeRows(facts, text) },
+    { heading: log.heading, rows: logRows(facts, text) },
+    { heading: anchors.heading, rows, remark: rows.length > 0 ? anchors.explanation : anchors.none },
+  ];
 }
 
 function recordRows({ statement }: CertificateFacts, { messages: { record } }: CertificateFormatters): LabeledRow[] {
@@ -136,6 +156,7 @@ function recordRows({ statement }: CertificateFacts, { messages: { record } }: C
     { label: record.subject, value: isUnnamed ? record.noSubject : statement.subject },
     { label: record.hash, value: encodeHex(statement.digest), mono: true },
     { label: record.mediaType, value: statement.contentType ?? record.notStated },
+    ...(statement.relation ? [{ label: record.target, value: encodeHex(statement.relation.target), mono: true }] : []),
   ];
 }
 
@@ -149,7 +170,7 @@ const algorithmLabels = {
 } as const;
 
 function signerRows(
-  { statement, certificate, signingAgency, copy }: CertificateFacts,
+  { statement, certificate, signingAgency }: CertificateFacts,
   { messages: { signer }, formatDate }: CertificateFormatters,
 ): LabeledRow[] {
   const { key, algorithm } = statement;
@@ -157,7 +178,6 @@ function signerRows(
   const keyText = key.kind === "kid" ? thumbprintUri(key.thumbprint) : `x5t sha-256 ${encodeHex(key.thumbprint)}`;
   const rows: LabeledRow[] = [
     { label: signer.issuer, value: shortenName(issuer), mono: keyText === issuer },
-    ...(copy === undefined ? [] : [{ label: signer.capacity, value: signer.copy(copy.instrument) }]),
     ...(keyText === issuer ? [] : [{ label: signer.key, value: keyText, mono: true }]),
     { label: signer.algorithm, value: algorithmLabels[algorithm] },
   ];
@@ -173,13 +193,12 @@ function timeRows(
   facts: CertificateFacts,
   { messages: { time: timeMessages }, formatTime }: CertificateFormatters,
 ): LabeledRow[] {
-  const { statement, registeredAt, notAfter, notBefore } = facts;
+  const { statement, notAfter, notBefore } = facts;
   const basis = notAfter.source === "log" ? timeMessages.byLog : timeMessages.byWitnesses(notAfter.names.join(", "));
   return [
     ...(statement.issuedAt === undefined
       ? []
       : [{ label: timeMessages.stated, value: formatTime(statement.issuedAt), note: timeMessages.statedNote }]),
-    { label: timeMessages.registered, value: formatTime(registeredAt), note: timeMessages.registeredNote },
     { label: timeMessages.notAfter, value: formatTime(notAfter.time), note: basis },
     notBefore === undefined || statement.after === undefined
       ? { label: timeMessages.signedAfter, value: timeMessages.noLowerBound }

@@ -3,6 +3,7 @@
  * (docs/format/paper.md).
  */
 import type { RegisterRecord } from "@attestry/core/client";
+import { parseGeometry } from "@attestry/core/internal/outline";
 import { counterDataFields, type Profile } from "@attestry/core/internal/register";
 import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
 import type { CertificateLanguage } from "./localization.ts";
@@ -28,7 +29,13 @@ export function remainingQrBytes(link: string): number {
   return maxQrBytes - Buffer.byteLength(link) - 1;
 }
 
-/** The record's fields that are for people. Those that the profile lists come first, in its order. */
+/** The GeoJSON in a field that holds a boundary. Undefined for other fields, and for a boundary in words. */
+export function geometryOf({ name, value }: RegisterRecord["fields"][number]): object | undefined {
+  const geometry = name === "outline" || name === "geometry" ? parseGeometry(value) : undefined;
+  return typeof geometry === "object" && geometry !== null ? geometry : undefined;
+}
+
+/** The record's fields that people read. Those that the profile lists come first, in its order. */
 export function sortPrintedFields(
   { fields }: Pick<RegisterRecord, "fields">,
   profile: Profile,
@@ -36,18 +43,13 @@ export function sortPrintedFields(
   const names = Object.keys(profile.fields);
   const positionOf = (name: string): number => (names.includes(name) ? names.indexOf(name) : names.length);
   return fields
-    .filter(({ name }) => !counterDataFields.includes(name))
+    .filter((field) => !counterDataFields.includes(field.name) && geometryOf(field) === undefined)
     .sort((a, b) => positionOf(a.name) - positionOf(b.name));
 }
 
-/**
- * The facts for the QR code: only those that the extract prints, in the same order. An outline is left out, since
- * nobody compares coordinates by eye.
- */
+/** The facts for the QR code: only those that the extract prints as text, in the same order. */
 export function paperFactsOf(record: RegisterRecord, profile: Profile, issuedAt: number): PaperFacts {
   const { register, number, version, state, holders, entries, parcels } = record;
-  const printedFields = sortPrintedFields(record, profile);
-  const fields = printedFields.filter(({ name }) => name !== "outline" && name !== "geometry");
   return {
     register,
     record: number,
@@ -57,7 +59,7 @@ export function paperFactsOf(record: RegisterRecord, profile: Profile, issuedAt:
     holders: sectionOf(holders.map(({ share, name }) => rowOf(share, name))),
     entries: sectionOf(entries.map(({ kind, name, amount, currency }) => rowOf(kind, name, amount, currency))),
     parcels: sectionOf(parcels.map((parcel) => rowOf(parcel.number, parcel.area))),
-    fields: { count: printedFields.length, rows: fields.map(({ name, value }) => rowOf(name, value)) },
+    fields: sectionOf(sortPrintedFields(record, profile).map(({ name, value }) => rowOf(name, value))),
   };
 }
 

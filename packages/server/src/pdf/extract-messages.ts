@@ -5,7 +5,6 @@ export interface ExtractMessages {
   readonly title: (register: string) => string;
   readonly subtitle: (number: string) => string;
   readonly version: (version: number) => string;
-  readonly intro: string;
   readonly inForce: { readonly heading: string; readonly text: (time: string) => string };
   readonly closed: { readonly heading: string; readonly text: (time: string) => string };
   readonly provisional: {
@@ -20,13 +19,11 @@ export interface ExtractMessages {
     readonly item: (application: number, lodged: string) => string;
   };
   readonly notExamined: { readonly heading: string; readonly text: (date: string) => string };
-  readonly checkHere: string;
-  readonly qrAlt: (url: string) => string;
   readonly holders: {
     readonly unnamed: string;
     readonly joint: string;
-    /** In place of the key of a holder who has none. */
-    readonly byName: string;
+    /** In place of the share 1/1. */
+    readonly whole: string;
     readonly none: string;
   };
   readonly entries: {
@@ -35,7 +32,7 @@ export interface ExtractMessages {
     readonly amount: (amount: number) => string;
     readonly until: (time: string) => string;
   };
-  readonly parcels: { readonly area: (area: number) => string };
+  readonly parcels: { readonly notDrawn: string };
   readonly fields: {
     readonly withheld: string;
   };
@@ -48,10 +45,11 @@ export interface ExtractMessages {
   /** Who acted for the parties without a key, and on what. */
   readonly represented: (actor: string, ground: string) => string;
   readonly grounds: Readonly<Record<string, string>>;
+  readonly proof: Readonly<Record<"heading" | "text" | "log" | "record" | "entries", string>> & {
+    readonly key: (name: string) => string;
+  };
   readonly decidedBy: { readonly heading: string; readonly text: string; readonly onLedger: string };
   readonly steps: { readonly heading: string; readonly list: (link: string) => readonly string[] };
-  readonly footer: (origin: string, record: string, time: string) => string;
-  readonly page: (number: number, count: number) => string;
 }
 
 export interface StepMessageParams {
@@ -59,19 +57,15 @@ export interface StepMessageParams {
   readonly application: number;
   readonly lodged: string;
   readonly registered: string;
-  readonly entry: number;
 }
 
 const en: ExtractMessages = {
   title: (register) => `Extract: ${register}`,
   subtitle: (number) => `Record ${number}`,
   version: (version) => `Version ${version}`,
-  intro:
-    "This is what the register says of the record. The proof inside this PDF shows that each step since the first registration is in the public log and obeyed the rules that were in force that day.",
   inForce: {
     heading: "In force",
-    text: (time) =>
-      `So the register read on ${time}. The address in the QR code shows whether anything has been registered since.`,
+    text: (time) => `As of ${time}. The QR code shows whether anything has been recorded since.`,
   },
   closed: {
     heading: "Not in force",
@@ -79,7 +73,7 @@ const en: ExtractMessages = {
   },
   provisional: {
     heading: (state) => `Provisional: ${state}`,
-    text: (time) => `So the register read on ${time}. Ask the office before you rely on this record.`,
+    text: (time) => `As of ${time}. Ask the office before you rely on this record.`,
   },
   pending: {
     heading: "Pending applications",
@@ -90,25 +84,22 @@ const en: ExtractMessages = {
     item: (application, lodged) => `application ${application} of ${lodged}`,
   },
   notExamined: {
-    heading: "Taken over from an older register",
-    text: (date) =>
-      `The first registration was copied on ${date} as the older register had it. Nobody examined it then.`,
+    heading: "Carried over from earlier records",
+    text: (date) => `The first version was copied on ${date} as the earlier records had it, without a new examination.`,
   },
-  checkHere: "Scan to check this paper",
-  qrAlt: (url) => `QR code that leads to ${url}`,
   holders: {
     unnamed: "Name not shown",
     joint: "held jointly",
-    byName: "known by name only",
+    whole: "In full",
     none: "The record has no holders.",
   },
   entries: {
     none: "There are none.",
-    rank: (rank) => `rank ${rank}`,
+    rank: (rank) => `priority ${rank}`,
     amount: (amount) => `amount ${amount.toLocaleString("en-US")}, in the smallest unit of the currency`,
     until: (time) => `until ${time}`,
   },
-  parcels: { area: (area) => `${area.toLocaleString("en-US")} m²` },
+  parcels: { notDrawn: "The recorded boundary cannot be drawn here. Ask the office for it." },
   fields: {
     withheld: "Not shown here",
   },
@@ -120,11 +111,19 @@ const en: ExtractMessages = {
     of: (name) => `for ${name}`,
     ended: "ended",
     rekey: (name = "A party") => `${name} got a passkey`,
-    step: ({ name, application, lodged, registered, entry }) =>
-      `${name}: application ${application} of ${lodged}, recorded ${registered}, entry ${entry} of the log`,
+    step: ({ name, application, lodged, registered }) =>
+      `${name}: application ${application} of ${lodged}, recorded ${registered}`,
   },
   represented: (actor, ground) => `${actor} acted for those without a passkey, on ${ground}.`,
   grounds: { "signed paper": "a signed paper", "power of attorney": "a power of attorney" },
+  proof: {
+    heading: "The proof",
+    text: "The proof inside this PDF shows that each step since the first registration is in the public log and obeyed the rules that were in force that day.",
+    log: "Log",
+    record: "Record",
+    entries: "Entries of the log",
+    key: (name) => `Key of ${name}`,
+  },
   decidedBy: {
     heading: "Who decided",
     text: "Each step was decided by the rules engine of this notary alone; no ledger takes part. Whoever controls the notary's keys could have registered a step that the rules allow its keeper and officers. What parties must approve is shown by their own signatures.",
@@ -140,20 +139,15 @@ const en: ExtractMessages = {
       `For what has been registered since, open ${link}`,
     ],
   },
-  footer: (origin, record, time) => `${origin} · ${record} · made ${time}`,
-  page: (number, count) => `Page ${number} of ${count}`,
 };
 
 const es: ExtractMessages = {
   title: (register) => `Extracto: ${register}`,
   subtitle: (number) => `Inscripción ${number}`,
   version: (version) => `Versión ${version}`,
-  intro:
-    "Esto es lo que el registro dice de la inscripción. La prueba que contiene este PDF muestra que cada paso desde la primera inscripción está en la bitácora pública y cumplió las reglas vigentes ese día.",
   inForce: {
     heading: "Vigente",
-    text: (time) =>
-      `Así constaba en el registro el ${time}. La dirección del código QR muestra si se ha inscrito algo desde entonces.`,
+    text: (time) => `Al ${time}. El código QR muestra si se ha inscrito algo desde entonces.`,
   },
   closed: {
     heading: "No vigente",
@@ -175,23 +169,21 @@ const es: ExtractMessages = {
   notExamined: {
     heading: "Trasladada de un registro anterior",
     text: (date) =>
-      `La primera inscripción se copió el ${date} tal como constaba en el registro anterior. Nadie la examinó entonces.`,
+      `La primera inscripción se copió el ${date} tal como constaba en el registro anterior, sin un nuevo examen.`,
   },
-  checkHere: "Escanee para comprobarlo",
-  qrAlt: (url) => `Código QR que lleva a ${url}`,
   holders: {
     unnamed: "No se muestra el nombre",
     joint: "en común indiviso",
-    byName: "consta solo por su nombre",
+    whole: "En su totalidad",
     none: "La inscripción no tiene titulares.",
   },
   entries: {
     none: "No hay ninguna.",
-    rank: (rank) => `rango ${rank}`,
+    rank: (rank) => `prioridad ${rank}`,
     amount: (amount) => `importe ${amount.toLocaleString("es-US")}, en la unidad menor de la moneda`,
     until: (time) => `hasta el ${time}`,
   },
-  parcels: { area: (area) => `${area.toLocaleString("es-US")} m²` },
+  parcels: { notDrawn: "Los linderos inscritos no se pueden dibujar aquí. Pídalos a la oficina." },
   fields: {
     withheld: "No se muestra aquí",
   },
@@ -203,11 +195,19 @@ const es: ExtractMessages = {
     of: (name) => `a favor de ${name}`,
     ended: "terminó",
     rekey: (name = "Una parte") => `${name} obtuvo una llave de acceso`,
-    step: ({ name, application, lodged, registered, entry }) =>
-      `${name}: solicitud ${application} del ${lodged}, inscrita el ${registered}, asiento ${entry} de la bitácora pública`,
+    step: ({ name, application, lodged, registered }) =>
+      `${name}: solicitud ${application} del ${lodged}, inscrita el ${registered}`,
   },
   represented: (actor, ground) => `${actor} actuó por quienes no tienen llave de acceso, con ${ground}.`,
   grounds: { "signed paper": "un documento firmado", "power of attorney": "un poder" },
+  proof: {
+    heading: "La prueba",
+    text: "La prueba que contiene este PDF muestra que cada paso desde la primera inscripción está en la bitácora pública y cumplió las reglas vigentes ese día.",
+    log: "Bitácora",
+    record: "Inscripción",
+    entries: "Asientos de la bitácora",
+    key: (name) => `Clave de ${name}`,
+  },
   decidedBy: {
     heading: "Quién decidió",
     text: "Cada paso lo decidió únicamente el motor de reglas de este servicio; no interviene ninguna cadena de bloques. Quien controle las claves del servicio habría podido inscribir un paso que las reglas permiten a su encargado y a sus funcionarios. Lo que deben aprobar las partes lo muestran sus propias firmas.",
@@ -223,8 +223,6 @@ const es: ExtractMessages = {
       `Para ver lo inscrito desde entonces, abra ${link}`,
     ],
   },
-  footer: (origin, record, time) => `${origin} · ${record} · hecho el ${time}`,
-  page: (number, count) => `Página ${number} de ${count}`,
 };
 
 export const extractMessages: Readonly<Record<CertificateLanguage, ExtractMessages>> = { en, es };

@@ -75,13 +75,13 @@ test("steps are named in words, with who acted for whom; a step of an office's o
   assert.match(await printed("births", "en"), /Registration of the birth: /);
 });
 
-test("a holder who is known by name only has no key", { skip }, async () => {
+test("a holder's key is on the last page, and a holder who is known by name only has none", { skip }, async () => {
   const holders = [
     { name: "Ana Moreau", party: `00000000${"83".repeat(28)}`, share: "1/2", joint: 1 },
     { name: "Ben Brook", party: "ab".repeat(32), share: "1/2" },
   ];
   const text = textOf(await createExtract(extractOf([], { holders })));
-  assert.match(text, /Ana Moreau\s+held jointly · known by name only.*Ben Brook\s+abab/s);
+  assert.match(text, /Ana Moreau\s+held jointly.*Technical details.*Key of Ben Brook.*abab/s);
   assert.doesNotMatch(text, /0000|8383/);
 });
 
@@ -97,14 +97,6 @@ test("a child's name on a certificate is never half bold", { skip }, async () =>
   });
   const xml = poppler("pdftohtml", pdf, "-xml", "-i", "-stdout", "-", "unused");
   assert.deepEqual([/<b>Birth Certificate/.test(xml), /Hoa/.test(xml), /<b>[^<]*Hoa/.test(xml)], [true, true, false]);
-});
-
-test("a long title ends above the record's number", { skip }, async () => {
-  const boxes = poppler("pdftotext", await createExtract({ ...extractOf([]), language: "es" }), "-bbox", "-", "-");
-  const [first, last] = ["Extracto", "propiedad"].map(
-    (word) => new RegExp(`yMin="([^"]+)"[^>]*>${word}<`).exec(boxes)?.[1],
-  );
-  assert.ok(first !== undefined && first === last);
 });
 
 test("without the add-on other scripts are refused, and the error names the command that installs it", () => {

@@ -1,5 +1,8 @@
 /** The pages of an extract from a register: the record's content, its history, and how to verify it. */
 import type { ApplicationSummary, RegisterRecord, StepChange } from "@attestry/core/client";
+import { formatAmount } from "@attestry/core/internal/amount";
+import { formatDay, formatExactArea, formatTime } from "@attestry/core/internal/format";
+import { readOutline } from "@attestry/core/internal/outline";
 import {
   choiceLabel,
   type LegalForce,
@@ -8,13 +11,14 @@ import {
   profileLabelOf,
   type TermGroup,
 } from "@attestry/core/internal/register";
-import { formatMoney, isByName, type Money } from "@attestry/core/register";
-import { encode } from "uqr";
-import { buildExtractLink, sortPrintedFields } from "./extract-code.ts";
+import { isByName, type Money } from "@attestry/core/register";
+import { buildExtractLink, geometryOf, sortPrintedFields } from "./extract-code.ts";
 import { type ExtractMessages, extractMessages } from "./extract-messages.ts";
-import { formatIfTime, formatLongDate, formatLongTime, type TimeStyle } from "./localization.ts";
-import type { Letterhead, SummaryBlock } from "./page-header.ts";
-import { createPageLayout, type LabeledRow, type PageLayout } from "./page-layout.ts";
+import { formatIfDate, type TimeStyle } from "./localization.ts";
+import { createPaper } from "./paper.ts";
+import type { Letterhead, PaperNotice } from "./paper-heading.ts";
+import type { LabeledRow, PaperSection } from "./paper-sections.ts";
+import { certificationOf } from "./profile-certification.ts";
 
 export interface ExtractOptions extends TimeStyle {
   /** The record, with only the names that the extract's reader may see. */
@@ -46,54 +50,73 @@ interface ExtractFormatters {
 
 /** @throws UNAVAILABLE_FONT */
 export async function createExtract(options: ExtractOptions): Promise<Uint8Array> {
-  const { record, profile, language, base, now, origin } = options;
+  const { record, profile, language, timeZone, agency, base, fragment, now } = options;
   const messages = extractMessages[language];
   const toSeconds = (iso: string): number => Math.floor(Date.parse(iso) / 1000);
   const text: ExtractFormatters = {
     messages,
     labelFor: (group, name) => profileLabelOf(profile, group, name, language),
-    formatTime: (iso) => formatLongTime(toSeconds(iso), options),
-    formatDate: (iso) => formatLongDate(toSeconds(iso), options),
-    money: (sum) => formatMoney(sum, language, false).replaceAll(/\s/g, " "), // the page's own font has neither narrow spaces nor "€"
+    formatTime: (iso) => formatTime(toSeconds(iso), options),
+    formatDate: (iso) => formatDay(toSeconds(iso), options),
+    money: (sum) => formatAmount(sum, language),
   };
-  const recordName = `${record.register}/${record.number}`;
   const link = buildExtractLink(base, record, language);
-  const title =
-    localize(profile.extract, language) ?? messages.title(localize(profile.title, language) ?? options.title);
-  const sheet = await createPageLayout({
-    title: `${title}, ${messages.subtitle(record.number)}`,
+  return createPaper({
+    agency,
     language,
-    subject: recordName,
-    agency: options.agency,
-    createdAt: new Date(now * 1000),
+    timeZone,
+    title: localize(profile.extract, language) ?? messages.title(localize(profile.title, language) ?? options.title),
+    subtitle: `${messages.subtitle(record.number)} · ${messages.version(record.version)}`,
+    notices: buildNotices(options, text),
+    sections: [
+      ...recordSections(options, text),
+      ...pendingSections(options, text),
+      { heading: messages.history.heading, rows: historyRows(options, text) },
+    ],
+    ...certificationOf("extract", { ...options, number: record.number }),
+    issuedAt: now,
+    code: { link, fragment },
+    technical: technicalSections(options, text, link),
   });
-  sheet.addBanner(title, messages.subtitle(record.number), messages.version(record.version));
-  sheet.addSummary(buildSummary(options, text, link));
-  writeRecord(sheet, options, text);
-  const pendingRows = options.pending?.map(({ application, name, lodgedAt }) =>
-    toLabeledRow(
-      messages.pending.label,
-      `${text.labelFor("steps", name)}: ${messages.pending.item(application, text.formatDate(lodgedAt))}`,
-    ),
-  );
-  if (pendingRows !== undefined)
-    sheet.addSection(messages.pending.heading, (section) =>
-      pendingRows.length === 0 ? section.addParagraph(messages.pending.none) : section.addRows(pendingRows),
-    );
-  sheet.addSection(messages.history.heading, (section) => section.addRows(historyRows(options, text)));
-  sheet.addSection(messages.decidedBy.heading, (section) =>
-    section.addParagraph(record.ledger === undefined ? messages.decidedBy.text : messages.decidedBy.onLedger),
-  );
-  sheet.addSection(messages.steps.heading, (section) => section.addList(messages.steps.list(link), true));
-  return sheet.finish(messages.footer(origin, recordName, formatLongTime(now, options)), messages.page);
 }
 
-function buildSummary(
-  { record, profile, force, pending = [], now, language, timeZone, fragment }: ExtractOptions,
-  { messages, labelFor, formatDate }: ExtractFormatters,
+function pendingSections({ pending }: ExtractOptions, text: ExtractFormatters): PaperSection[] {
+  if (pending === undefined) return [];
+  const { heading, label, item, none } = text.messages.pending;
+  const rows = pending.map(({ application, name, lodgedAt }) =>
+    toLabeledRow(label, `${text.labelFor("steps", name)}: ${item(application, text.formatDate(lodgedAt))}`),
+  );
+  return [{ heading, rows, remark: rows.length === 0 ? none : undefined }];
+}
+
+function technicalSections(
+  { record, origin }: ExtractOptions,
+  { messages }: ExtractFormatters,
   link: string,
-): SummaryBlock {
-  const issuedAt = formatLongTime(now, { language, timeZone });
+): PaperSection[] {
+  const { proof, decidedBy, steps, holders } = messages;
+  const entries = record.steps.map(({ version, entryIndex }) => `${messages.version(version)}: ${entryIndex}`);
+  const keyRows = record.holders
+    .filter(({ party }) => !isByName(party))
+    .map(({ name = holders.unnamed, party }) => ({ label: proof.key(name), value: party, mono: true }));
+  const rows = [
+    toLabeledRow(proof.log, origin),
+    toLabeledRow(proof.record, `${record.register}/${record.number}`),
+    toLabeledRow(proof.entries, entries.join(" · ")),
+    ...keyRows,
+  ];
+  return [
+    { heading: proof.heading, rows, remark: proof.text },
+    { heading: decidedBy.heading, remark: record.ledger === undefined ? decidedBy.text : decidedBy.onLedger },
+    { heading: steps.heading, list: { items: steps.list(link), isNumbered: true } },
+  ];
+}
+
+function buildNotices(
+  { record, profile, force, pending = [], now, language, timeZone }: ExtractOptions,
+  { messages, labelFor, formatDate }: ExtractFormatters,
+): PaperNotice[] {
+  const issuedAt = formatTime(now, { language, timeZone });
   const { inForce, closed, provisional } = messages;
   const state = labelFor("states", record.state);
   const reason = localize(new Map(Object.entries(profile.states)).get(record.state)?.provisional, language);
@@ -102,7 +125,7 @@ function buildSummary(
     provisional: { tone: "warn", heading: provisional.heading(reason ?? state), text: provisional.text(issuedAt) },
     none: { tone: "bad", heading: `${closed.heading}: ${state}`, text: closed.text(issuedAt) },
   } as const;
-  const boxes: SummaryBlock["boxes"][number][] = [boxByLegalForce[force]];
+  const boxes: PaperNotice[] = [boxByLegalForce[force]];
   if (pending.length > 0)
     boxes.push({ tone: "warn", heading: messages.pending.heading, text: messages.pending.warning(pending.length) });
   const [firstStep] = record.steps;
@@ -110,8 +133,7 @@ function buildSummary(
     const { heading, text } = messages.notExamined;
     boxes.push({ tone: "warn", heading, text: text(formatDate(firstStep.registeredAt)) });
   }
-  const qr = encode(fragment === undefined ? link : `${link}#${fragment}`, { ecc: "M", border: 0 }).data;
-  return { intro: messages.intro, boxes, qr, qrAlt: messages.qrAlt(link), caption: messages.checkHere, link };
+  return boxes;
 }
 
 const toLabeledRow = (label: string, value: string, note?: string): LabeledRow => ({
@@ -120,43 +142,41 @@ const toLabeledRow = (label: string, value: string, note?: string): LabeledRow =
   ...(note !== undefined && { note }),
 });
 
-/** Writes the record's parts in the profile's order. A part that the profile leaves out is printed unless it is empty. */
-function writeRecord(sheet: PageLayout, options: ExtractOptions, text: ExtractFormatters): void {
+/** The record's parts in the profile's order. A part that the profile leaves out is printed unless it is empty. */
+function recordSections(options: ExtractOptions, text: ExtractFormatters): PaperSection[] {
   const { record, profile, language } = options;
   const { messages, labelFor } = text;
   const formatValue = (name: string, value: string): string =>
-    formatIfTime(value, options) ?? choiceLabel(profile, name, value, language);
+    formatIfDate(value, options) ?? choiceLabel(profile, name, value, language);
   const fields = sortPrintedFields(record, profile).map(({ name, value }) =>
     toLabeledRow(labelFor("fields", name), value === undefined ? messages.fields.withheld : formatValue(name, value)),
   );
-  const parts = new Map<string, readonly [readonly LabeledRow[], string?]>([
-    ["holders", [holderRows(record, text), messages.holders.none]],
-    ["entries", [entryRows(record, text), messages.entries.none]],
-    ["parcels", [parcelRows(record, text)]],
-    ["fields", [fields]],
-  ]);
+  const parcels = record.parcels.map(({ number, area }) =>
+    toLabeledRow(number, area === undefined ? number : formatExactArea(area, language)),
+  );
   const listedParts = Object.keys(profile.parts);
-  for (const part of new Set([...listedParts, ...parts.keys()])) {
-    const [rows = [], emptyText] = parts.get(part) ?? [];
-    // Whoever reads of holders must be told that nothing burdens them.
-    const showEmptyText = emptyText !== undefined && (listedParts.includes("holders") || record.holders.length > 0);
-    if (rows.length > 0) sheet.addSection(labelFor("parts", part), (section) => section.addRows(rows));
-    else if (showEmptyText) sheet.addSection(labelFor("parts", part), (section) => section.addParagraph(emptyText));
-  }
+  // Whoever reads of holders must be told that nothing burdens them.
+  const showsEmptyParts = listedParts.includes("holders") || record.holders.length > 0;
+  const orNone = (rows: LabeledRow[], none: string): Omit<PaperSection, "heading"> =>
+    rows.length === 0 && showsEmptyParts ? { remark: none } : { rows };
+  const geometry = record.fields.map(geometryOf).find((value) => value !== undefined);
+  const parcel = readOutline(geometry);
+  const parts = new Map<string, Omit<PaperSection, "heading">>([
+    ["holders", orNone(holderRows(record, text), messages.holders.none)],
+    ["entries", orNone(entryRows(record, text), messages.entries.none)],
+    ["parcels", { rows: parcels, parcel, remark: geometry && !parcel ? messages.parcels.notDrawn : undefined }],
+    ["fields", { rows: fields }],
+  ]);
+  return [...new Set([...listedParts, ...parts.keys()])]
+    .map((part) => ({ heading: labelFor("parts", part), ...parts.get(part) }))
+    .filter((section) => section.rows?.length || section.parcel || section.remark);
 }
 
-function holderRows(
-  { holders }: RegisterRecord,
-  { messages: { holders: holderMessages } }: ExtractFormatters,
-): LabeledRow[] {
-  return holders.map(({ share, name, party, joint }) => {
-    const key = isByName(party) ? holderMessages.byName : party;
-    return toLabeledRow(
-      share,
-      name ?? holderMessages.unnamed,
-      joint === undefined ? key : `${holderMessages.joint} · ${key}`,
-    );
-  });
+function holderRows({ holders }: RegisterRecord, { messages }: ExtractFormatters): LabeledRow[] {
+  const { whole, unnamed, joint: jointly } = messages.holders;
+  return holders.map(({ share, name = unnamed, joint }) =>
+    toLabeledRow(share === "1/1" ? whole : messages.history.share(share), name, joint === undefined ? joint : jointly),
+  );
 }
 
 function entryRows(
@@ -179,22 +199,15 @@ function entryRows(
   });
 }
 
-function parcelRows({ parcels }: RegisterRecord, { messages }: ExtractFormatters): LabeledRow[] {
-  return parcels.map(({ number, area }) =>
-    toLabeledRow(number, area === undefined ? number : messages.parcels.area(area)),
-  );
-}
-
 function historyRows({ record }: ExtractOptions, text: ExtractFormatters): LabeledRow[] {
   const { steps } = record;
   const { messages, labelFor, formatDate } = text;
   const grounds = new Map(Object.entries(messages.grounds));
-  return steps.map(({ version, name, application, lodgedAt, registeredAt, entryIndex, represented, changes = [] }) => {
+  return steps.map(({ version, name, application, lodgedAt, registeredAt, represented, changes = [] }) => {
     const stepParams = {
       application,
       lodged: formatDate(lodgedAt),
       registered: formatDate(registeredAt),
-      entry: entryIndex,
     };
     const ground = represented && (grounds.get(represented.ground) ?? represented.ground);
     // Former values are printed only as the terms of a sale. A corrected one may be what a person has left behind.

@@ -1,4 +1,5 @@
 /** The texts of a certificate by language, and times as people write them. */
+import { formatIsoDate } from "@attestry/core/internal/format";
 import { zoneNameAt } from "@attestry/core/internal/time-zone";
 import type { CertificateLanguage, CertificateMessages } from "./words/certificate-messages.ts";
 import { en } from "./words/en.ts";
@@ -28,16 +29,7 @@ export function formatLongTime(seconds: number, { language, timeZone = "UTC" }: 
   return `${new Intl.DateTimeFormat(locale, options).format(time * 1000)} ${zoneNameAt(time, timeZone, locale)}`;
 }
 
-/** A field's value that is a time with its offset, in words. Undefined for any other. */
-export function formatIfTime(value: string, style: TimeStyle): string | undefined {
-  const time = /^\d{4}-\d\d-\d\dT[\d:]{8}(Z|[+-]\d\d:\d\d)$/.test(value) ? Date.parse(value) : Number.NaN;
-  return Number.isNaN(time) ? undefined : formatLongTime(time / 1000, style);
-}
-
-/** The date alone. It names the zone if the agency has one. */
-export function formatLongDate(seconds: number, { language, timeZone }: TimeStyle): string {
-  const time = Math.min(seconds, maxSeconds);
-  const locale = locales[language];
-  const date = new Intl.DateTimeFormat(locale, { dateStyle: "long", timeZone: timeZone ?? "UTC" }).format(time * 1000);
-  return timeZone === undefined ? date : `${date} (${zoneNameAt(time, timeZone, locale)})`;
+/** A field's value that is a day, or a time with its offset, in words. Undefined for any other. */
+export function formatIfDate(value: string, style: TimeStyle): string | undefined {
+  return /^\d{4}-\d\d-\d\d/.test(value) ? formatIsoDate(value, style) : undefined; // "2026-11" may be a case's number
 }

@@ -18,7 +18,6 @@ export const colour = {
   navy: "#162e51",
   navyLine: "#3a5f95",
   blue: "#005ea2",
-  white: "#ffffff",
   good: { edge: "#008817", background: "#ecf3ec", text: "#19311e" },
   warn: { edge: "#936f38", background: "#faf3d1", text: "#422d19" },
   bad: { edge: "#b50909", background: "#f4e3db", text: "#6f3331" },
@@ -26,7 +25,7 @@ export const colour = {
 
 export type Tone = "good" | "warn" | "bad";
 
-export const pageSize = { width: 612, height: 792, left: 54, right: 54, top: 50, bottom: 58 } as const;
+export const pageSize = { width: 612, height: 792, left: 54, right: 54, top: 50, bottom: 62 } as const;
 /** Width between the margins, in points. */
 export const contentWidth: number = pageSize.width - pageSize.left - pageSize.right;
 
@@ -82,9 +81,15 @@ export function createTaggedWriter(doc: PdfKitDocument): TaggedPdfWriter {
       return element;
     },
     ensureSpace(height) {
-      if (doc.y + height > pageSize.height - pageSize.bottom) doc.addPage();
+      if (doc.y + height > doc.page.maxY()) doc.addPage();
     },
   };
+}
+
+/** A line between the margins, at the document's current position. */
+export function drawRule({ doc, drawArtifact }: TaggedPdfWriter, lineColour: string, lineWidth: number): void {
+  const { y } = doc;
+  drawArtifact(() => doc.moveTo(pageSize.left, y).lineTo(pageSize.left + contentWidth, y).lineWidth(lineWidth).stroke(lineColour)); // biome-ignore format: one line
 }
 
 export async function createPdfDocument({

@@ -1,24 +1,14 @@
-/** The certificate of a record: a framed page with its facts as the profile lays them out, and who certifies them. */
+/** The certificate of a record: its facts as the profile lays them out, and who certifies them. */
 
+import { formatDay } from "@attestry/core/internal/format";
 import { choiceLabel, localize, profileLabelOf } from "@attestry/core/internal/register";
 import { isDay, type Rules } from "@attestry/core/register";
-import { encode } from "uqr";
 import type { ExtractOptions } from "./extract.ts";
 import { buildExtractLink, sortPrintedFields } from "./extract-code.ts";
-import { formatIfTime, formatLongDate } from "./localization.ts";
-import { buildRosettePath, drawLetterhead, drawSummaryBlock } from "./page-header.ts";
-import {
-  colour,
-  contentWidth,
-  createPdfDocument,
-  createTaggedWriter,
-  finishDocument,
-  type PdfKitDocument,
-  pageSize,
-  type TaggedPdfWriter,
-} from "./pdf-document.ts";
+import { formatIfDate } from "./localization.ts";
+import { createPaper } from "./paper.ts";
+import { certificationOf } from "./profile-certification.ts";
 import { recordCertificateMessages } from "./record-certificate-messages.ts";
-import { standardCharacters } from "./type/typesetter.ts";
 
 export interface RecordCertificateOptions
   extends Pick<ExtractOptions, "profile" | "title" | "language" | "base" | "fragment" | "now" | "agency" | "timeZone"> {
@@ -51,98 +41,34 @@ export interface Certifier {
 
 /** @throws UNAVAILABLE_FONT */
 export async function createRecordCertificate(options: RecordCertificateOptions): Promise<Uint8Array> {
-  const { record, profile, language, base, fragment, agency, certifier, registeredAt, isSpecimen } = options;
+  const { record, profile, language, timeZone, base, fragment, certifier, registeredAt, registeredOn } = options;
   const messages = recordCertificateMessages[language];
   const layout = new Map(Object.entries(profile.certificates)).get(options.kind);
   const registerTitle = localize(profile.title, language) ?? options.title;
-  const officeName = agency?.name ?? registerTitle;
-  const title = localize(layout?.title, language) ?? messages.title;
-  const doc = await createPdfDocument({
-    title: `${title}, ${messages.number(record.number)}`,
+  const isRegisterNamed = layout?.title !== undefined || options.agency === undefined;
+  const notes = [
+    ...(registeredOn === undefined ? [] : [messages.registered(formatValue(options, "", registeredOn))]),
+    registeredAt === undefined ? messages.takenOver : messages.registered(formatDay(registeredAt, options)),
+  ];
+  return createPaper({
+    agency: options.agency ?? { name: registerTitle },
     language,
-    subject: `${record.register}/${record.number}`,
-    author: officeName,
-    createdAt: new Date(options.now * 1000),
+    timeZone,
+    title: localize(layout?.title, language) ?? messages.title,
+    subtitle: [...(isRegisterNamed ? [] : [registerTitle]), messages.number(record.number)].join(" · "),
+    notices: options.isSpecimen ? [{ tone: "bad", ...messages.specimen }] : [],
+    lead: { intro: localize(layout?.intro, language) ?? messages.certifies, ...factsOf(options, layout), notes },
+    ...certificationOf("certificate", { ...options, number: record.number }),
+    officer: certifier && { act: "signed", name: nameWithTitle(options, certifier), signedAt: certifier.approvedAt },
+    issuedAt: options.now,
+    code: { link: buildExtractLink(base, record, language), fragment },
   });
-  const root = doc.struct("Document");
-  doc.addStructure(root);
-  const writer = createTaggedWriter(doc);
-  drawFrame(writer);
-  const drawLine = (tag: string, text: string, size: number, textColour: string = colour.ink, gap = 4): void => {
-    // The fonts for other characters have no bold form, and a name must not be half bold.
-    const isBold = tag !== "P" && standardCharacters.test(text);
-    writer.ensureSpace(doc.font(isBold ? "bold" : "regular").fontSize(size).heightOfString(text, { width: contentWidth })); // biome-ignore format: one line
-    writer.drawTagged(root, tag, () =>
-      doc.fillColor(textColour).text(text, pageSize.left, doc.y, { width: contentWidth, align: "center" }),
-    );
-    doc.y += gap;
-  };
-  const { headline, facts } = factsOf(options, layout);
-
-  doc.y = pageSize.top + 10;
-  if (agency?.seal === undefined) drawLine("P", officeName, 14, colour.navy, 10);
-  else drawLetterhead(writer, root, agency);
-  drawLine("H1", title, title.length > 28 ? 22 : 30, colour.navy, 2);
-  const isRegisterNamed = layout?.title !== undefined || officeName === registerTitle;
-  drawLine(
-    "P",
-    [...(isRegisterNamed ? [] : [registerTitle]), messages.number(record.number)].join(" · "),
-    10.5,
-    colour.muted,
-    8,
-  );
-  drawRule(writer);
-  drawLine("P", localize(layout?.intro, language) ?? messages.certifies, 10.5, colour.ink, 6);
-  for (const text of headline) drawLine("H2", text, 22, colour.ink, headline.length > 1 ? 5 : 10);
-  const isLong = facts.length + headline.length > 8;
-  for (const [label, value] of facts) {
-    if (!isLong) drawLine("P", label, 8.5, colour.muted, 0);
-    drawLine("P", isLong ? `${label}: ${value}` : value, isLong ? 11 : 13, colour.ink, isLong ? 4 : 7);
-  }
-  const formatDate = (seconds: number): string => formatLongDate(seconds, options);
-  const { registeredOn } = options;
-  if (registeredOn !== undefined)
-    drawLine("P", messages.registered(formatValue(options, "", registeredOn)), 9.5, colour.muted, 0);
-  drawLine(
-    "P",
-    registeredAt === undefined ? messages.takenOver : messages.registered(formatDate(registeredAt)),
-    9.5,
-    colour.muted,
-    6,
-  );
-
-  doc.y = Math.max(doc.y, pageSize.height - pageSize.bottom - 215);
-  writer.ensureSpace(205);
-  drawRule(writer);
-  const link = buildExtractLink(base, record, language);
-  let officer: string | undefined;
-  if (certifier !== undefined) {
-    const jobTitle = jobTitleOf(options, certifier.office);
-    officer = certifier.name === undefined ? jobTitle : `${certifier.name}, ${jobTitle}`;
-  }
-  const text =
-    certifier === undefined
-      ? messages.issued(officeName, formatDate(options.now))
-      : messages.signed(officer ?? "", officeName, formatDate(certifier.approvedAt), certifier.party.slice(0, 16));
-  drawSummaryBlock(writer, root, {
-    intro: messages.proof,
-    boxes: [
-      isSpecimen
-        ? { tone: "bad", heading: messages.specimen, text }
-        : { tone: "good", heading: messages.certified, text },
-    ],
-    qr: encode(fragment === undefined ? link : `${link}#${fragment}`, { ecc: "M", border: 0 }).data,
-    qrAlt: messages.qrAlt(link),
-    caption: messages.checkHere,
-    link,
-  });
-  root.end();
-  return finishDocument(doc);
 }
 
-function jobTitleOf({ profile, language }: RecordCertificateOptions, office: string): string {
+function nameWithTitle({ profile, language }: RecordCertificateOptions, { name, office }: Certifier): string {
   const { post } = new Map(Object.entries(profile.offices)).get(office) ?? {};
-  return localize(post, language) ?? profileLabelOf(profile, "offices", office, language);
+  const jobTitle = localize(post, language) ?? profileLabelOf(profile, "offices", office, language);
+  return name === undefined ? jobTitle : `${name}, ${jobTitle}`;
 }
 
 /** The lines in large type, and the other facts with their labels. */
@@ -184,23 +110,6 @@ function factsOf(
 /** Days, times and choices in words. An older register's value in another form stays as it is. */
 function formatValue(options: RecordCertificateOptions, field: string, value: string): string {
   const { type } = new Map(Object.entries(options.types)).get(field) ?? {};
-  if (type !== "text" && isDay(value)) return formatLongDate(Date.parse(value) / 1000, { language: options.language });
-  return formatIfTime(value, options) ?? choiceLabel(options.profile, field, value, options.language);
-}
-
-/** A double border, with a guilloche behind the text. */
-function drawFrame({ doc, drawArtifact }: TaggedPdfWriter): void {
-  const border = (inset: number): PdfKitDocument =>
-    doc.rect(inset, inset, pageSize.width - 2 * inset, pageSize.height - 2 * inset);
-  drawArtifact(() => {
-    doc.path(buildRosettePath(pageSize.width / 2, 330, 170)).lineWidth(0.4).stroke("#e4ebf4"); // biome-ignore format: one line
-    border(24).lineWidth(3).stroke(colour.navy);
-    border(30).lineWidth(0.6).stroke(colour.navyLine);
-  });
-}
-
-function drawRule({ doc, drawArtifact }: TaggedPdfWriter): void {
-  const y = doc.y;
-  drawArtifact(() => doc.moveTo(pageSize.left, y).lineTo(pageSize.left + contentWidth, y).lineWidth(0.6).stroke(colour.navyLine)); // biome-ignore format: one line
-  doc.y = y + 12;
+  if (type === "text" && isDay(value)) return value;
+  return formatIfDate(value, options) ?? choiceLabel(options.profile, field, value, options.language);
 }

@@ -27,3 +27,10 @@ save("jpeg-ycbcr", "YCbCr", "jpeg", strip_size=16000)
 for orientation, turn in {3: Image.ROTATE_180, 5: Image.TRANSPOSE, 6: Image.ROTATE_90, 7: Image.TRANSVERSE, 8: Image.ROTATE_270}.items():
     save(f"turned-{orientation}", "1", "group4", page.transpose(turn), tiffinfo={274: orientation})
 save("refused-cmyk", "CMYK", "tiff_lzw")
+
+# A letter page full of text at 300 dpi, in one strip, as scanners write it.
+letter = Image.new("1", (2550, 3300), 1)
+for line in range(48):
+    text = f"{line}. The grantor conveys and warrants to the grantee the land that is described below, and all its rights."
+    ImageDraw.Draw(letter).text((250, 250 + 58 * line), text, 0, font_size=42)
+letter.save(Path(__file__).with_name("letter.tiff"), compression="group4", dpi=(300, 300), strip_size=2**21)

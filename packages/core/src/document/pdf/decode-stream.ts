@@ -17,10 +17,7 @@ export interface DecodeBudget {
  * @throws USAGE_FILE
  */
 export function decodeStream(cursor: PdfCursor, dictionary: PdfDictionary, budget: DecodeBudget): Uint8Array {
-  if (readToken(cursor) !== "stream") throw damagedPdfError("a stream is missing");
-  const { bytes, offset } = cursor;
-  const start = offset + (bytes[offset] === 0x0d && bytes[offset + 1] === 0x0a ? 2 : 1);
-  const raw = bytes.subarray(start, start + asWholeNumber(dictionary.get("/Length")));
+  const raw = readEncodedStream(cursor, dictionary);
   const [filter, secondFilter] = listOf(dictionary.get("/Filter"));
   if (filter === undefined) return chargeBudget(raw, budget);
   if (filter !== "/FlateDecode" || secondFilter !== undefined)
@@ -31,6 +28,14 @@ export function decodeStream(cursor: PdfCursor, dictionary: PdfDictionary, budge
   if (asWholeNumber(parameters.get("/Predictor")) < 10)
     throw damagedPdfError("its structure has an unusual compression");
   return undoPrediction(data, asWholeNumber(parameters.get("/Columns") ?? "1"));
+}
+
+/** A stream's bytes as they are stored. The parameters are those of `decodeStream`. @throws USAGE_FILE */
+export function readEncodedStream(cursor: PdfCursor, dictionary: PdfDictionary): Uint8Array {
+  if (readToken(cursor) !== "stream") throw damagedPdfError("a stream is missing");
+  const { bytes, offset } = cursor;
+  const start = offset + (bytes[offset] === 0x0d && bytes[offset + 1] === 0x0a ? 2 : 1);
+  return bytes.subarray(start, start + asWholeNumber(dictionary.get("/Length")));
 }
 
 function listOf(value: PdfValue | undefined): PdfValue[] {

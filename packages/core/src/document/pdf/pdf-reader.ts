@@ -2,7 +2,7 @@
 import { isAttestryError } from "../../errors.ts";
 import { findPdfHeader } from "../pdf-search.ts";
 import { type CrossReference, parseCrossReference } from "./cross-reference.ts";
-import { decodeStream } from "./decode-stream.ts";
+import { decodeStream, readEncodedStream } from "./decode-stream.ts";
 import { damagedPdfError, encryptedPdfError } from "./pdf-errors.ts";
 import { firstPage, type PdfNode, type PdfObjects } from "./pdf-pages.ts";
 import {
@@ -24,6 +24,8 @@ export interface PdfReader extends Omit<CrossReference, "find">, PdfObjects {
   readonly objectCache: Map<number, PdfValue>;
   /** @throws USAGE_FILE */
   readStream(reference: PdfReference): Uint8Array;
+  /** Without undoing its compression. @throws USAGE_FILE */
+  readEncodedStream(reference: PdfReference): Uint8Array;
 }
 
 const maxDecodedBytes = 128 * 1024 * 1024;
@@ -48,13 +50,16 @@ export function createPdfReader(file: Uint8Array): PdfReader {
     throw damagedPdfError(`object ${number} is not where it should be`);
   }
 
-  function readStreamObject(number: number): { dictionary: PdfDictionary; data: Uint8Array } {
+  function readStreamObject(
+    number: number,
+    read: typeof decodeStream = decodeStream,
+  ): { dictionary: PdfDictionary; data: Uint8Array } {
     const cursor = seekObject(number);
     const dictionary = parsePdfValue(cursor);
     if (!(dictionary instanceof Map)) throw damagedPdfError(`object ${number} is not a stream`);
     const length = dictionary.get("/Length");
     if (isReference(length)) dictionary.set("/Length", parsePdfValue(seekObject(length.number)));
-    return { dictionary, data: decodeStream(cursor, dictionary, budget) };
+    return { dictionary, data: read(cursor, dictionary, budget) };
   }
 
   /** The objects in an object stream, by their numbers. */
@@ -106,6 +111,7 @@ export function createPdfReader(file: Uint8Array): PdfReader {
     resolve,
     resolveNode,
     readStream: ({ number }) => readStreamObject(number).data,
+    readEncodedStream: ({ number }) => readStreamObject(number, readEncodedStream).data,
   };
 }
 

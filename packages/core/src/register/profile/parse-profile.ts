@@ -24,7 +24,14 @@ import {
   nameSchema,
 } from "../rule-schemas.ts";
 import { isGranted } from "../visibility.ts";
-import { type LocalizedText, type Profile, pageTextNames, recordParts, stampPlaceholders } from "./register-profile.ts";
+import {
+  certificationPlaceholders,
+  type LocalizedText,
+  type Profile,
+  pageTextNames,
+  recordParts,
+  stampPlaceholders,
+} from "./register-profile.ts";
 
 const maxProfileLength = 64 * 1024;
 
@@ -95,6 +102,9 @@ const profileSchema: Schema<Profile> = exactObject({
     }),
   ),
   texts: namedMembersSchema(shortTextSchema),
+  papers: v.optional(
+    exactObject({ extract: sentenceSchema, certificate: sentenceSchema, copy: sentenceSchema, custodian: labelSchema }),
+  ),
   stamp: v.optional(
     exactObject({
       corner: v.optional(v.picklist(["top-right", "top-left"]), "top-right"),
@@ -186,16 +196,22 @@ export function checkProfile(profile: Profile, rules: Rules): void {
     const isPrinted = (field: string): unknown => rules.certificates[kind]?.fields.includes(field);
     checkNames(`certificates.${kind}`, [...headline, ...Object.keys(labels)], isPrinted, "a field that the rules let it print"); // biome-ignore format: one line
   }
+  const isCertifiedFact = (fact: string): boolean => certificationPlaceholders.some((name) => name === fact);
+  const usedFacts = placeholdersIn(Object.values(profile.papers ?? {}));
+  checkNames("papers", usedFacts, isCertifiedFact, `one of ${certificationPlaceholders.join(", ")}`);
   checkStamp(profile, rules);
   checkFees(profile, rules);
 }
 
+function placeholdersIn(texts: readonly (LocalizedText | undefined)[]): string[] {
+  return texts
+    .flatMap((text) => Object.values(text ?? {}))
+    .flatMap((text) => Array.from(String(text).matchAll(/\{([^{}]*)\}/g), ([, fact = ""]) => fact));
+}
+
 /** A stamp is on a document that anybody may get. */
 function checkStamp({ stamp }: Profile, rules: Rules): void {
-  const texts = [...(stamp?.lines ?? []), stamp?.laterPages].flatMap((line) => Object.values(line ?? {}));
-  const usedPlaceholders = texts.flatMap((text) =>
-    Array.from(String(text).matchAll(/\{([^{}]*)\}/g), ([, fact = ""]) => fact),
-  );
+  const usedPlaceholders = placeholdersIn([...(stamp?.lines ?? []), stamp?.laterPages]);
   const isPublic = (fact: string): boolean =>
     stampPlaceholders.some((stampFact) => stampFact === fact) ||
     (fact in rules.fields && isGranted(rules.visibility.public, "field", fact));

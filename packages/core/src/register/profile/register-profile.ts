@@ -80,9 +80,37 @@ export interface Profile {
   readonly certificates: Readonly<Record<string, CertificateLayout>>;
   /** In place of the portal's own texts, by their names in `pageTextNames`. */
   readonly texts: Readonly<Record<string, LocalizedText>>;
+  readonly papers?: PaperWording | undefined;
   readonly stamp?: StampLayout | undefined;
   readonly fees?: FeeTable | undefined;
 }
+
+/** The agency's own certifying sentences, by the kind of paper. They may name `certificationPlaceholders` in braces. */
+export interface PaperWording {
+  readonly extract?: LocalizedText | undefined;
+  readonly certificate?: LocalizedText | undefined;
+  readonly copy?: LocalizedText | undefined;
+  /** Name and title of the officer who keeps the records: "Jane Doe, County Recorder". */
+  readonly custodian?: LocalizedText | undefined;
+}
+
+export const certificationPlaceholders = ["agency", "number"] as const;
+
+/** The agency speaks, and not an officer, since most papers are issued without one. */
+export const defaultCertifications: Readonly<Record<"extract" | "certificate" | "copy", LocalizedText>> = {
+  extract: {
+    en: "{agency} certifies that these pages are a true and correct extract of record {number}, as it stood when they were issued.",
+    es: "{agency} certifica que estas páginas son un extracto fiel y exacto de la inscripción {number}, tal como constaba al expedirlas.",
+  },
+  certificate: {
+    en: "{agency} certifies that these facts are a true and correct copy from record {number}, which is in its custody.",
+    es: "{agency} certifica que estos datos son copia fiel y exacta de la inscripción {number}, que está bajo su custodia.",
+  },
+  copy: {
+    en: "{agency} certifies that the attached pages are a true and correct copy of instrument {number}, as recorded in this office.",
+    es: "{agency} certifica que las páginas adjuntas son copia fiel y exacta del documento {number}, tal como consta inscrito en esta oficina.",
+  },
+};
 
 export interface CertificateLayout {
   readonly title?: LocalizedText | undefined;

@@ -1,7 +1,8 @@
 /** The parcel's outline, drawn in the page with a scale and north up. No map server is contacted. */
+
+import { readOutline } from "@attestry/core/internal/outline";
 import type { VNode } from "preact";
 import { MapLegend } from "../../parts/map/map-legend.tsx";
-import { readOutline } from "./outline.ts";
 import type { Terms } from "./terms.ts";
 
 export interface ParcelMapProps {

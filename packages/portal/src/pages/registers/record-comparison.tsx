@@ -1,10 +1,10 @@
 /** Records before and after a step, side by side if there is room, with the differences marked. */
 
+import { parseGeometry } from "@attestry/core/internal/outline";
 import type { Preview, RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { DisplayContext } from "./display-context.ts";
-import { parseGeometry } from "./outline.ts";
 import { ParcelMap } from "./parcel-map.tsx";
 import { EntryList, formatParcels, HolderList } from "./record-state.tsx";
 import { formatTerm } from "./terms.ts";

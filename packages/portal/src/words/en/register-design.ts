@@ -84,6 +84,14 @@ export const words = {
     none: "Nothing",
   },
   wordings: "Other words",
+  papers: {
+    heading: "Certifying sentences",
+    hint: "{agency} and {number} are filled in. Below the sentence, each paper says who signed or issued it, or that no officer did.",
+    custodian: "Custodian of the records: name and title",
+    extract: "Sentence on an extract",
+    certificate: "Sentence on a certificate",
+    copy: "Sentence on a certified copy",
+  },
   groups: {
     steps: "Steps",
     states: "States",

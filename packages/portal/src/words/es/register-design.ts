@@ -85,6 +85,14 @@ export const words: typeof en = {
     none: "Nada",
   },
   wordings: "Otros textos",
+  papers: {
+    heading: "Frases de certificación",
+    hint: "{agency} y {number} se completan solos. Bajo la frase, cada documento dice quién lo firmó o lo expidió, o que ningún funcionario lo hizo.",
+    custodian: "Custodia de los registros: nombre y cargo",
+    extract: "Frase de un extracto",
+    certificate: "Frase de un certificado",
+    copy: "Frase de una copia certificada",
+  },
   groups: {
     steps: "Pasos",
     states: "Estados",

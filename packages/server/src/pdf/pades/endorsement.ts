@@ -3,9 +3,9 @@ import { randomBytes } from "node:crypto";
 import { checkSealable } from "@attestry/core";
 import { pagesOf } from "@attestry/core/internal/pdf";
 import { addStrip, formatNumbers } from "./page-strip.ts";
-import { createPdfEditor } from "./pdf/pdf-editor.ts";
+import { createPdfEditor, type PdfEditor } from "./pdf/pdf-editor.ts";
+import { addSearchableFont, searchableText } from "./searchable-text.ts";
 import { isSigned } from "./signature-field.ts";
-import { outlineText } from "./text-outline.ts";
 
 export interface Endorsement {
   readonly corner: "top-left" | "top-right";
@@ -29,12 +29,27 @@ const leading = 12;
  * @throws USAGE_FILE
  */
 export function stampEndorsement(pdf: Uint8Array, endorsement: Endorsement): Uint8Array | undefined {
+  const editor = openForStamping(pdf);
+  if (editor === undefined) return undefined;
+  addStamps(editor, endorsement);
+  editor.save();
+  return Buffer.concat(editor.chunks);
+}
+
+/** Undefined if a stamp would break a signature. @throws USAGE_FILE */
+export function openForStamping(pdf: Uint8Array): PdfEditor | undefined {
   checkSealable(pdf);
   const editor = createPdfEditor(pdf);
-  if (isSigned(editor)) return undefined;
+  return isSigned(editor) ? undefined : editor;
+}
+
+/** The caller saves the revision. @throws USAGE_FILE */
+export function addStamps(editor: PdfEditor, endorsement: Endorsement): void {
+  const pages = [...pagesOf(editor)];
+  addSearchableFont(editor, pages);
   const streamEntries = { "/AttestrySalt": `<${randomBytes(16).toString("hex")}>` };
-  for (const [pageIndex, page] of [...pagesOf(editor)].entries()) {
-    const lines = (endorsement.linesByPage[pageIndex] ?? []).map(outlineText);
+  for (const [pageIndex, page] of pages.entries()) {
+    const lines = (endorsement.linesByPage[pageIndex] ?? []).map(searchableText);
     const minSize = pageIndex === 0 ? endorsement : { width: 0, height: 0 };
     const height = Math.max(minSize.height, lines.length * leading + 2 * padding);
     const maxLineLength = Math.max(...lines.map(({ length }) => length));
@@ -51,6 +66,4 @@ export function stampEndorsement(pdf: Uint8Array, endorsement: Endorsement): Uin
     };
     if (lines.length > 0) addStrip(editor, page, { height: height + margin + 2, isOnTop: true, draw, streamEntries });
   }
-  editor.save();
-  return Buffer.concat(editor.chunks);
 }

@@ -1,6 +1,6 @@
 /**
- * Adds a strip to the edge of a page, so that what is printed on it covers nothing. It is marked as an artifact, and with
- * letters drawn as outlines the file needs no further font, and stays PDF/A and PDF/UA.
+ * Adds a strip to the edge of a page, so that what is printed on it covers nothing. In a tagged file it is an
+ * artifact, and with letters drawn as outlines the file needs no further font, and stays PDF/A and PDF/UA.
  */
 import { deflateSync } from "node:zlib";
 import { AttestryError } from "@attestry/core";
@@ -13,7 +13,7 @@ import {
 } from "@attestry/core/internal/pdf";
 import type { PdfEditor } from "./pdf/pdf-editor.ts";
 
-type Box = readonly [left: number, bottom: number, right: number, top: number];
+export type Box = readonly [left: number, bottom: number, right: number, top: number];
 
 export interface Strip {
   /** In points of a letter-size page. */
@@ -28,10 +28,7 @@ export interface Strip {
 /** Returns the strip's stream. The caller saves the revision. @throws USAGE_FILE */
 export function addStrip(pdf: PdfEditor, page: PdfPage, strip: Strip): PdfReference {
   const mediaBox = boxOf(pdf, page, "/MediaBox");
-  const visibleBox =
-    page.inheritedAttribute("/CropBox") === undefined
-      ? mediaBox
-      : intersectionOf(mediaBox, boxOf(pdf, page, "/CropBox"));
+  const visibleBox = visibleBoxOf(pdf, page);
   const [left, bottom, right, top] = visibleBox;
   const quarterTurns = (Math.round(Number(page.inheritedAttribute("/Rotate")) / 90) || 0) & 3;
   const width = quarterTurns % 2 === 0 ? right - left : top - bottom;
@@ -47,23 +44,52 @@ export function addStrip(pdf: PdfEditor, page: PdfPage, strip: Strip): PdfRefere
     height,
     findAnnotatedAreas(pdf, page, unit),
   );
+  // Screen readers skip an artifact, but a tagged file may have no other content outside its tags.
+  const tag = pdf.catalog.entries.has("/StructTreeRoot") ? "/Artifact" : "/Span";
   const content = [
-    `/Artifact BMC q ${formatNumbers(matrix)} cm 1 g ${formatNumbers([0, 0, width, height])} re f`,
+    `${tag} BMC q ${formatNumbers(matrix)} cm 1 g ${formatNumbers([0, 0, width, height])} re f`,
     `${formatNumbers([scale, 0, 0, scale, 0, 0])} cm 0 g`,
     strip.draw(width / scale),
     // Clips the page's own content, which is drawn next, to its original box, so that it cannot spill into the strip.
     `Q EMC ${formatNumbers([left, bottom, right - left, top - bottom])} re W n\n`,
   ];
-  const entries = new Map([...dictionaryOf({ Filter: "/FlateDecode" }), ...Object.entries(strip.streamEntries ?? {})]);
+  const stream = prependContent(pdf, page, content.join("\n"), strip.streamEntries);
+  pdf.set(page, "/MediaBox", formatNumbers(unionOf(mediaBox, box)).split(" "));
+  pdf.set(page, "/CropBox", formatNumbers(box).split(" "));
+  return stream;
+}
+
+/** Scales the page's content to the middle of `box`, which becomes the page. Annotations and patterns do not follow. */
+export function fitPage(pdf: PdfEditor, page: PdfPage, box: Box): void {
+  const [left, bottom, right, top] = visibleBoxOf(pdf, page);
+  const scale = Math.min((box[2] - box[0]) / (right - left), (box[3] - box[1]) / (top - bottom));
+  const x = (box[0] + box[2] - scale * (left + right)) / 2;
+  const y = (box[1] + box[3] - scale * (bottom + top)) / 2;
+  prependContent(pdf, page, `${formatNumbers([scale, 0, 0, scale, x, y])} cm\n`);
+  for (const key of ["/MediaBox", "/CropBox"]) pdf.set(page, key, formatNumbers(box).split(" "));
+}
+
+/** @throws USAGE_FILE */
+export function visibleBoxOf(pdf: PdfEditor, page: PdfPage): Box {
+  const mediaBox = boxOf(pdf, page, "/MediaBox");
+  const isCropped = page.inheritedAttribute("/CropBox") !== undefined;
+  return isCropped ? intersectionOf(mediaBox, boxOf(pdf, page, "/CropBox")) : mediaBox;
+}
+
+function prependContent(
+  pdf: PdfEditor,
+  page: PdfPage,
+  operators: string,
+  streamEntries: Strip["streamEntries"] = {},
+): PdfReference {
+  const entries = new Map([...dictionaryOf({ Filter: "/FlateDecode" }), ...Object.entries(streamEntries)]);
   const contents = page.entries.get("/Contents");
   const resolved = pdf.resolve(contents);
   let streams: readonly PdfValue[] = [];
   if (Array.isArray(resolved)) streams = resolved;
   else if (contents !== undefined && resolved !== undefined) streams = [contents];
-  const stream = pdf.addStream(deflateSync(content.join("\n")), entries);
+  const stream = pdf.addStream(deflateSync(operators), entries);
   pdf.set(page, "/Contents", [stream, ...streams]);
-  pdf.set(page, "/MediaBox", formatNumbers(unionOf(mediaBox, box)).split(" "));
-  pdf.set(page, "/CropBox", formatNumbers(box).split(" "));
   return stream;
 }
 

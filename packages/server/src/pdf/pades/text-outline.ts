@@ -34,6 +34,12 @@ export function outlineText(text: string): { operators: string; length: number }
   return { operators: `q ${unit} 0 0 ${unit} 0 0 cm\n${letters.join("\n")}\nQ`, length };
 }
 
+/** The widths of Latin-1's characters from the space on, in thousandths of the font's size. */
+export function listLatin1Widths(): number[] {
+  const characters = Array.from({ length: 256 - 32 }, (_, index) => String.fromCharCode(32 + index));
+  return font.glyphsForString(characters.join("")).map(({ advanceWidth }) => (1000 * advanceWidth) / font.unitsPerEm);
+}
+
 /** The PDF operators that fill a glyph's outline, in the font's units. Empty for a space. */
 function toFillOperators({ path }: OutlineGlyph): string {
   let currentPoint: readonly number[] = [];

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { crc32, deflateSync } from "node:zlib";
 import type { HiddenArea } from "@attestry/core/client";
 import { type PDFiumDocument, PDFiumLibrary } from "@hyzyla/pdfium";
-import { compressImage, createPdfFromImages, type PicturePage } from "./picture-pdf.ts";
+import { compressImage, type PicturePage } from "./picture-pdf.ts";
 import { createScanError, maxScanPages } from "./scan-error.ts";
 
 /** Named here, so that it is packed. */
@@ -80,26 +80,19 @@ export function renderPagePng(pdf: Uint8Array, page: number): Promise<Uint8Array
 /** Pixels by which a black area is widened, since smoothing spreads what is under it. */
 const paddingPixels = 3;
 
-/**
- * A new PDF that has only pictures of the pages, with these areas black. Nothing else of the original is in it: no text,
- * metadata, attachment or earlier revision.
- * @throws MALFORMED_REQUEST
- */
-export function flattenPdf(pdf: Uint8Array, hiddenAreas: readonly HiddenArea[]): Promise<Uint8Array> {
-  async function* pagesOf(document: PDFiumDocument): AsyncGenerator<PicturePage> {
-    for (let index = 0; index < document.getPageCount(); index++) {
-      const { width, height, columns, rows, grey } = await renderPage(document, index, 200);
-      for (const area of hiddenAreas.filter(({ page }) => page === index + 1)) {
-        const [left, right] = toPaddedPixelSpan(area.left, area.width, columns);
-        const [top, bottom] = toPaddedPixelSpan(area.top, area.height, rows);
-        for (let row = top; row < bottom; row++) grey.fill(0, row * columns + left, row * columns + right);
-      }
-      // Sixteen greys are enough for paper, and leave out most of a scanner's noise.
-      for (let offset = 0; offset < grey.length; offset++) grey[offset] = ((grey[offset] as number) >> 4) * 17;
-      yield { width, height, bands: [compressImage(columns, rows, grey, 8)] };
+/** A picture of one page, with those of the areas black that are on it. @param page from 1 @throws MALFORMED_REQUEST */
+export function redrawPage(pdf: Uint8Array, page: number, hiddenAreas: readonly HiddenArea[]): Promise<PicturePage> {
+  return withDocument(pdf, async (document) => {
+    const { width, height, columns, rows, grey } = await renderPage(document, page - 1, 200);
+    for (const area of hiddenAreas.filter((hiddenArea) => hiddenArea.page === page)) {
+      const [left, right] = toPaddedPixelSpan(area.left, area.width, columns);
+      const [top, bottom] = toPaddedPixelSpan(area.top, area.height, rows);
+      for (let row = top; row < bottom; row++) grey.fill(0, row * columns + left, row * columns + right);
     }
-  }
-  return withDocument(pdf, (document) => createPdfFromImages(pagesOf(document)));
+    // Sixteen greys are enough for paper, and leave out most of a scanner's noise.
+    for (let offset = 0; offset < grey.length; offset++) grey[offset] = ((grey[offset] as number) >> 4) * 17;
+    return { width, height, bands: [compressImage(columns, rows, grey, 8)] };
+  });
 }
 
 function toPaddedPixelSpan(from: number, length: number, pixels: number): [number, number] {

@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { inflateSync } from "node:zlib";
-import { countPages, flattenPdf, renderPagePng } from "./render-pages.ts";
+import { createLongScan } from "../../../test-kit/long-scan.ts";
+import { countPages, redrawPage, renderPagePng } from "./render-pages.ts";
+import { replacePages } from "./replace-pages.ts";
 import { convertTiffToPdf } from "./tiff.ts";
 
 const folder = new URL("../../../test-kit/tiff/", import.meta.url);
@@ -22,14 +24,14 @@ async function sketch(pdf: Uint8Array, page = 1): Promise<string> {
 test("every usual encoding of TIFF gives the same page", async () => {
   const names = readdirSync(folder).filter((name) => /^(?!refused).*\.tif$/.test(name));
   const seen: Record<string, string> = {};
-  for (const name of names) seen[name] = await sketch(await convertTiffToPdf(sample(name)));
+  for (const name of names) seen[name] = await sketch((await convertTiffToPdf(sample(name))).pdf);
   assert.equal(names.length, 19);
   assert.deepEqual(seen, Object.fromEntries(names.map((name) => [name, "8.5x11 #...#"])));
 });
 
 test("a TIFF that is cut, endless or of an unknown kind is refused", async () => {
   const pages = sample("group4.tif");
-  assert.equal(await countPages(await convertTiffToPdf(pages)), 3);
+  assert.equal(await countPages((await convertTiffToPdf(pages)).pdf), 3);
   const endless = Buffer.from(pages);
   const first = endless.readUInt32LE(4);
   endless.writeUInt32LE(first, first + 2 + 12 * endless.readUInt16LE(first));
@@ -40,6 +42,18 @@ test("a TIFF that is cut, endless or of an unknown kind is refused", async () =>
 
 test("an area is blacked out on its own page alone", async () => {
   const hidden = [{ page: 2, left: 0.8, top: 0.8, width: 0.2, height: 0.2 }];
-  const pdf = await flattenPdf(await convertTiffToPdf(sample("group4.tif")), hidden);
-  assert.deepEqual([await sketch(pdf, 1), await sketch(pdf, 2)], ["8.5x11 #...#", "8.5x11 #..##"]);
+  const { pdf: scan } = await convertTiffToPdf(sample("group4.tif"));
+  const pdf = await replacePages(scan, [
+    undefined,
+    await redrawPage(scan, 2, hidden),
+    await redrawPage(scan, 3, hidden),
+  ]);
+  const sketches = await Array.fromAsync([1, 2, 3], (page) => sketch(pdf, page));
+  assert.deepEqual(sketches, ["8.5x11 #...#", "8.5x11 #..##", "8.5x11 #...#"]);
+});
+
+test("500 pages of Group 4 are embedded as they are", async () => {
+  const tiff = createLongScan(500, { markOf: (page) => `mark ${page};` });
+  const { pdf, pages } = await convertTiffToPdf(tiff);
+  assert.deepEqual([pages, await countPages(pdf), Buffer.from(pdf).includes("mark 500;")], [500, 500, true]);
 });

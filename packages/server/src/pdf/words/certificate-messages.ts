@@ -3,13 +3,8 @@
 export type CertificateLanguage = "en" | "es";
 
 export interface CertificateMessages {
-  readonly documentTitle: (index: number) => string;
   readonly title: string;
-  readonly subtitle: string;
   readonly entry: (index: number) => string;
-  readonly intro: string;
-  readonly checkHere: string;
-  readonly qrAlt: (url: string) => string;
   readonly inForce: { readonly heading: string; readonly text: (time: string) => string };
   readonly unconfirmed: { readonly heading: string; readonly text: string };
   readonly incomplete: { readonly heading: string; readonly text: string };
@@ -17,10 +12,19 @@ export interface CertificateMessages {
   readonly issuerRevoked: { readonly heading: string; readonly text: (time: string, reason: string) => string };
   readonly revoked: { readonly heading: string; readonly text: LaterStatementText };
   readonly superseded: { readonly heading: string; readonly text: LaterStatementText };
-  readonly revokes: { readonly heading: string; readonly text: (target: string, reason: string) => string };
-  readonly supersedes: { readonly heading: string; readonly text: (target: string, reason: string) => string };
+  readonly revokes: { readonly heading: string; readonly text: (reason: string) => string };
+  readonly supersedes: { readonly heading: string; readonly text: (reason: string) => string };
+  readonly certifies: (agency: string) => string;
+  readonly summary: {
+    readonly signedBy: string;
+    readonly unnamedSigner: string;
+    readonly byOwnClock: string;
+    readonly confirmedBy: (names: string) => string;
+  };
   readonly record: {
     readonly heading: string;
+    readonly file: string;
+    readonly target: string;
     readonly subject: string;
     readonly noSubject: string;
     readonly hash: string;
@@ -46,7 +50,6 @@ export interface CertificateMessages {
     readonly stated: string;
     readonly statedNote: string;
     readonly registered: string;
-    readonly registeredNote: string;
     readonly notAfter: string;
     readonly byWitnesses: (names: string) => string;
     readonly byLog: string;
@@ -90,8 +93,6 @@ export interface CertificateMessages {
     readonly receiptKey: string;
   };
   readonly limits: { readonly heading: string; readonly list: (time: string) => readonly string[] };
-  readonly footer: (origin: string, index: number, time: string) => string;
-  readonly page: (number: number, count: number) => string;
 }
 
 type LaterStatementText = (issuer: string, time: string, entry: number, reason: string) => string;

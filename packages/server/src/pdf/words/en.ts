@@ -2,56 +2,54 @@
 import type { CertificateMessages } from "./certificate-messages.ts";
 
 export const en: CertificateMessages = {
-  documentTitle: (index) => `Certificate of registration ${index}`,
   title: "Certificate of Registration",
-  subtitle: "of a digital record in an append-only log",
   entry: (index) => `Registration ${index}`,
-  intro:
-    "The log named below holds a signed statement about a record. This certificate describes what the proof of that shows. The proof is a separate file; if the two ever differ, the proof file is right.",
-  checkHere: "Check this record",
-  qrAlt: (url) => `QR code that leads to ${url}`,
   inForce: {
     heading: "In force",
     text: (time) =>
-      `On ${time} the log held no later statement by the issuer that replaces or revokes this one. The address in the QR code says whether that is still so. A file that was made from an earlier record falls with that record, which only verifying the file shows.`,
+      `On ${time} its signer had not replaced or revoked it. The QR code shows whether that is still so. A file that was made from an earlier record falls with that record, which only checking the file shows.`,
   },
   unconfirmed: {
     heading: "May have been revoked or replaced",
-    text: "This notary may lack later registrations, so it cannot tell whether one replaces or revokes this statement. Ask the issuer.",
+    text: "This office may lack later registrations, so it cannot tell whether one replaces or revokes this one. Ask the signer.",
   },
   incomplete: {
     heading: "Cannot tell yet",
-    text: "Nothing is wrong so far, but the proof of this registration is not complete. The address in the QR code says what is missing.",
+    text: "Nothing is wrong so far, but the proof of this registration is not complete. The QR code shows what is missing.",
   },
   sourceWithdrawn: {
     heading: "Its original is no longer in force",
-    text: "This is a copy of a sealed document that was revoked or replaced, or whose signer is no longer accepted. The address in the QR code says which.",
+    text: "This is a copy of a sealed document that was revoked or replaced, or whose signer is no longer accepted. The QR code shows which.",
   },
   issuerRevoked: {
     heading: "Signer no longer accepted",
     text: (time, reason) =>
-      `The notary has not accepted this signer since ${time}, and this statement was registered after that. Reason given: “${reason}”`,
+      `This office has not accepted this signer since ${time}, and the record was registered after that. Reason given: “${reason}”`,
   },
   revoked: {
     heading: "Revoked",
     text: (issuer, time, entry, reason) =>
-      `${issuer} revoked this statement on ${time}, in registration ${entry} of the log. Reason given: “${reason}”`,
+      `${issuer} revoked it on ${time}, in registration ${entry}. Reason given: “${reason}”`,
   },
   superseded: {
     heading: "Replaced",
     text: (issuer, time, entry, reason) =>
-      `${issuer} replaced this statement on ${time}, by registration ${entry} of the log. Reason given: “${reason}”`,
+      `${issuer} replaced it on ${time}, by registration ${entry}. Reason given: “${reason}”`,
   },
-  revokes: {
-    heading: "This registration revokes an earlier one",
-    text: (target, reason) => `It revokes the registration with the leaf hash ${target}. Reason given: “${reason}”`,
-  },
-  supersedes: {
-    heading: "This registration replaces an earlier one",
-    text: (target, reason) => `It replaces the registration with the leaf hash ${target}. Reason given: “${reason}”`,
+  revokes: { heading: "This registration revokes an earlier one", text: (reason) => `Reason given: “${reason}”` },
+  supersedes: { heading: "This registration replaces an earlier one", text: (reason) => `Reason given: “${reason}”` },
+  certifies: (agency) =>
+    `${agency} certifies that its records hold this registration, as described above. The technical details at the end identify the file exactly.`,
+  summary: {
+    signedBy: "Signed by",
+    unnamedSigner: "A signer without a name on file",
+    byOwnClock: "by this office’s own clock",
+    confirmedBy: (names) => `confirmed by ${names}`,
   },
   record: {
     heading: "The record",
+    file: "The file",
+    target: "Leaf hash of the earlier registration",
     subject: "Record number",
     noSubject: "None was given",
     hash: "SHA-256 hash",
@@ -78,7 +76,6 @@ export const en: CertificateMessages = {
     stated: "Stated by the issuer",
     statedNote: "by the issuer's own clock: a claim, not a proof",
     registered: "Registered",
-    registeredNote: "by the log's own clock",
     notAfter: "Existed no later than",
     byWitnesses: (names) => `cosigned by ${names}, which do not depend on the log`,
     byLog: "by the log's own clock; the proof has no witness's time",
@@ -134,12 +131,11 @@ export const en: CertificateMessages = {
   limits: {
     heading: "What this certificate does not show",
     list: (time) => [
-      "It does not show that the record's content is true, or that the issuer had the right to make it.",
-      "The log does not contain the file. Without the file, nothing here shows its content.",
-      `It is as of ${time}. A later statement may replace or revoke it.`,
-      "A program created it, and nobody signed it. It is not the certification by a qualified person that Federal Rules of Evidence 902(13) and 902(14) require; such a person may base one on the checks above.",
+      "It does not show that the record's content is true, or that the signer had the right to make it.",
+      "It does not show the file's content. Keep the file itself.",
+      `It is as of ${time}. The record may be replaced or revoked later.`,
+      "It describes a proof file. If the two ever differ, the proof file is right.",
+      "It is not the certification by a qualified person that Federal Rules of Evidence 902(13) and 902(14) require; such a person may base one on the technical details.",
     ],
   },
-  footer: (origin, index, time) => `${origin} · registration ${index} · made ${time}`,
-  page: (number, count) => `Page ${number} of ${count}`,
 };

@@ -2,56 +2,54 @@
 import type { CertificateMessages } from "./certificate-messages.ts";
 
 export const es: CertificateMessages = {
-  documentTitle: (index) => `Certificado de registro, asiento ${index}`,
   title: "Certificado de registro",
-  subtitle: "de un documento digital en una bitácora de solo adición",
   entry: (index) => `Asiento ${index}`,
-  intro:
-    "La bitácora que se nombra abajo contiene una declaración firmada sobre un documento. Este certificado expresa en palabras lo que muestra su prueba. La prueba es un archivo aparte; si alguna vez difieren, vale el archivo de prueba.",
-  checkHere: "Compruebe este documento",
-  qrAlt: (url) => `Código QR que lleva a ${url}`,
   inForce: {
     heading: "Vigente",
     text: (time) =>
-      `El ${time} la bitácora no contenía ninguna declaración posterior del emisor que reemplace esta o la retire. La dirección del código QR dice si sigue siendo así. Un archivo hecho a partir de un documento anterior cae con ese documento, y eso solo se ve al verificar el archivo.`,
+      `El ${time} su firmante no lo había reemplazado ni revocado. El código QR muestra si sigue siendo así. Un archivo hecho a partir de un documento anterior cae con ese documento, y eso solo se ve al comprobar el archivo.`,
   },
   unconfirmed: {
     heading: "Puede haber sido revocado o reemplazado",
-    text: "A este servicio pueden faltarle asientos posteriores, por lo que no sabe si alguno reemplaza esta declaración o la retira. Pregunte al emisor.",
+    text: "A esta oficina pueden faltarle asientos posteriores, por lo que no sabe si alguno reemplaza o revoca este. Pregunte al firmante.",
   },
   incomplete: {
     heading: "Todavía no se puede saber",
-    text: "Hasta ahora nada está mal, pero la prueba de este asiento no está completa. La dirección del código QR dice qué falta.",
+    text: "Hasta ahora nada está mal, pero la prueba de este asiento no está completa. El código QR muestra qué falta.",
   },
   sourceWithdrawn: {
     heading: "Su original ya no está vigente",
-    text: "Es una copia de un documento sellado que fue revocado o reemplazado, o cuyo firmante ya no se acepta. La dirección del código QR dice qué ocurrió.",
+    text: "Es una copia de un documento sellado que fue revocado o reemplazado, o cuyo firmante ya no se acepta. El código QR muestra qué ocurrió.",
   },
   issuerRevoked: {
     heading: "Firmante ya no aceptado",
     text: (time, reason) =>
-      `El servicio no acepta a este firmante desde el ${time}, y esta declaración se asentó después. Motivo indicado: «${reason}»`,
+      `Esta oficina no acepta a este firmante desde el ${time}, y el documento se asentó después. Motivo indicado: «${reason}»`,
   },
   revoked: {
     heading: "Revocado",
     text: (issuer, time, entry, reason) =>
-      `${issuer} retiró esta declaración el ${time}, en el asiento ${entry} de la bitácora. Motivo indicado: «${reason}»`,
+      `${issuer} lo revocó el ${time}, en el asiento ${entry}. Motivo indicado: «${reason}»`,
   },
   superseded: {
     heading: "Reemplazado",
     text: (issuer, time, entry, reason) =>
-      `${issuer} reemplazó esta declaración el ${time}, con el asiento ${entry} de la bitácora. Motivo indicado: «${reason}»`,
+      `${issuer} lo reemplazó el ${time}, con el asiento ${entry}. Motivo indicado: «${reason}»`,
   },
-  revokes: {
-    heading: "Este asiento revoca uno anterior",
-    text: (target, reason) => `Retira el asiento con el hash de hoja ${target}. Motivo indicado: «${reason}»`,
-  },
-  supersedes: {
-    heading: "Este asiento reemplaza uno anterior",
-    text: (target, reason) => `Reemplaza el asiento con el hash de hoja ${target}. Motivo indicado: «${reason}»`,
+  revokes: { heading: "Este asiento revoca uno anterior", text: (reason) => `Motivo indicado: «${reason}»` },
+  supersedes: { heading: "Este asiento reemplaza uno anterior", text: (reason) => `Motivo indicado: «${reason}»` },
+  certifies: (agency) =>
+    `${agency} certifica que este asiento consta en sus registros tal como se describe arriba. Los detalles técnicos del final identifican el archivo con exactitud.`,
+  summary: {
+    signedBy: "Firmado por",
+    unnamedSigner: "Un firmante cuyo nombre no consta",
+    byOwnClock: "según el reloj de esta oficina",
+    confirmedBy: (names) => `confirmado por ${names}`,
   },
   record: {
     heading: "El documento",
+    file: "El archivo",
+    target: "Hash de hoja del asiento anterior",
     subject: "Número",
     noSubject: "No se indicó ninguno",
     hash: "Hash SHA-256",
@@ -78,7 +76,6 @@ export const es: CertificateMessages = {
     stated: "Según el emisor",
     statedNote: "por el reloj del propio emisor: una afirmación, no una prueba",
     registered: "Registrado",
-    registeredNote: "por el reloj de la propia bitácora",
     notAfter: "Existía a más tardar",
     byWitnesses: (names) => `cofirmado por ${names}, que no dependen de la bitácora`,
     byLog: "por el reloj de la propia bitácora; la prueba no trae la hora de ningún testigo",
@@ -135,12 +132,11 @@ export const es: CertificateMessages = {
   limits: {
     heading: "Lo que este certificado no dice",
     list: (time) => [
-      "No dice que sea verdad lo que el documento afirma, ni que el emisor tuviera derecho a emitirlo.",
-      "La bitácora no contiene el archivo. Sin el archivo, nada aquí muestra lo que decía.",
-      `Vale para el ${time}. Una declaración posterior puede reemplazarlo o revocarlo.`,
-      "Lo hizo un programa y nadie lo firmó. No es la certificación por una persona calificada que piden las Reglas Federales de Evidencia 902(13) y 902(14); tal persona puede basar una en las comprobaciones de arriba.",
+      "No muestra que el contenido del documento sea cierto, ni que el firmante tuviera derecho a hacerlo.",
+      "No muestra el contenido del archivo. Conserve el archivo.",
+      `Refleja la situación del ${time}. El documento puede reemplazarse o revocarse después.`,
+      "Describe un archivo de prueba. Si alguna vez difieren, vale el archivo de prueba.",
+      "No es la certificación de una persona calificada que exigen las Reglas Federales de Evidencia 902(13) y 902(14); esa persona puede basar la suya en los detalles técnicos.",
     ],
   },
-  footer: (origin, index, time) => `${origin} · asiento ${index} · hecho el ${time}`,
-  page: (number, count) => `Página ${number} de ${count}`,
 };

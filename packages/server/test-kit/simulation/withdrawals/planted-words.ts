@@ -37,7 +37,7 @@ function readPdf(pdf: Buffer, raw: string): string[] {
   const text = execFileSync("pdftotext", ["-", "-"], { input: pdf, encoding: "utf8" });
   // A page with a blacked-out area is a picture, which has no text. So the papers also have each word as a QR code.
   if (!imagePattern.test(raw)) return [text, ...inflateStreams(pdf, raw)];
-  const pages = execFileSync("pdftoppm", ["-r", "72", "-gray", "-"], { input: pdf, maxBuffer: 2 ** 26 });
+  const pages = execFileSync("pdftoppm", ["-r", "90", "-gray", "-"], { input: pdf, maxBuffer: 2 ** 26 });
   return [text, ...inflateStreams(pdf, raw), scanCodes(pages, "pgm")];
 }
 

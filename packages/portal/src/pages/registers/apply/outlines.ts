@@ -2,9 +2,9 @@
  * Reads the outlines of new parcels from a survey's GeoJSON file (RFC 7946), whichever property has the parcel number.
  */
 import type { RegisterRecord } from "@attestry/core/client";
+import { polygonsOf } from "@attestry/core/internal/outline";
 import { looseObject, tryParseJson, v, withParser } from "@attestry/core/internal/schema";
 import type { Parcel } from "@attestry/core/register";
-import { polygonsOf } from "../outline.ts";
 
 export interface OutlineFeature {
   /** The feature's id and property values, any of which may be its parcel number. */

@@ -84,7 +84,7 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     assert.equal(await clerk.getByText(words.faults.damaged).count(), 0);
     assert.match(
       textOf(await saved(clerk, words.papers.receipt)),
-      /Received\s.* P[SD]T.*Mortgage.*Rita.*Total\s+USD\s27\.00/s,
+      /Received\s.* P[SD]T.*Mortgage.*Rita.*Total\s+\$27\.00/s,
     );
     const stamped = await saved(clerk, words.papers["stamped-copy"]);
     await drop("again.tif", tiff);
@@ -124,7 +124,7 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await clerk.getByLabel(words.reason).fill("It is not signed");
     await press(clerk, words.submitRejection);
     await shows(clerk, words.rejectedAs(rejected));
-    assert.match(textOf(await saved(clerk, words.papers.notice)), /Notice of rejection.*It is not signed/s);
+    assert.match(textOf(await saved(clerk, words.papers.notice)), /Notice of Rejection.*It is not signed/s);
     await index(await paper("RELEASE"), "R", "FIRST BANK", "BURCH, EVA", "", "2026-1");
     await shows(clerk, "Mortgage · BIRCH, EVA");
     await record(release);
@@ -217,7 +217,9 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await look(citizen, "counter-search");
     await follow(citizen, deed);
     await shows(citizen, words.withheld);
-    assert.equal(textOf(await saved(citizen, words.papers["certified-copy"])).trim(), "");
+    const copyText = textOf(await saved(citizen, words.papers["certified-copy"]));
+    assert.match(copyText, /Certified Copy.*Parts are blacked out.*Page 1 of/s);
+    assert.doesNotMatch(copyText, /quill|\d{3}-\d\d-\d{4}/i);
     assert.doesNotMatch(await citizen.locator("main").innerText(), /quill/i);
     await look(citizen, "counter-instrument");
 

@@ -1,6 +1,12 @@
 /** The rest of a profile: certificates, the words for steps, states, offices and entries, the stamp, and fees. */
 
-import { type LocalizedText, parseProfile, profileLabelOf } from "@attestry/core/internal/register";
+import {
+  defaultCertifications,
+  hasCounter,
+  type LocalizedText,
+  parseProfile,
+  profileLabelOf,
+} from "@attestry/core/internal/register";
 import { formatMoney, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useId, useState } from "preact/hooks";
@@ -70,6 +76,11 @@ export function WordingEditors(
   const { words, design, names, editDesign } = props;
   const { language } = useShell();
   const { profile, rules } = design;
+  const isPaperIssued = {
+    extract: true,
+    certificate: Object.keys(rules.certificates).length > 0,
+    copy: hasCounter(profile),
+  };
   const renderTerm = (group: TermGroup, name: string): VNode => {
     const term = profile[group][name];
     const updateTerm = (patch: object): void =>
@@ -136,6 +147,22 @@ export function WordingEditors(
             next ? Object.assign(texts, { [name]: next }) : delete texts[name],
           ),
         )}
+      </Panel>
+      <Panel heading={words.papers.heading}>
+        <p>{words.papers.hint}</p>
+        {renderWording(words.papers.custodian, profile.papers?.custodian, (target, custodian) =>
+          Object.assign(target, { papers: { ...target.papers, custodian } }),
+        )}
+        {(["extract", "certificate", "copy"] as const)
+          .filter((kind) => isPaperIssued[kind])
+          .map((kind) =>
+            // An emptied field shows no default, which would come back under the typist's hands.
+            renderWording(
+              words.papers[kind],
+              profile.papers && kind in profile.papers ? profile.papers[kind] : defaultCertifications[kind],
+              (target, sentence) => Object.assign(target, { papers: { ...target.papers, [kind]: sentence } }),
+            ),
+          )}
       </Panel>
       {profile.stamp && (
         <Panel heading={words.groups.stamp}>

@@ -1,5 +1,6 @@
 /** What an import would do, or did: rejected rows, warnings, and some of its records. */
 
+import { parseGeometry } from "@attestry/core/internal/outline";
 import { formatMoney } from "@attestry/core/register";
 import type { GatheredRecord } from "@attestry/intake";
 import type { VNode } from "preact";
@@ -8,7 +9,6 @@ import { LabeledRows } from "../../../parts/labeled-rows.tsx";
 import { saveFile } from "../../../parts/save-file.ts";
 import { useShell } from "../../../shell.ts";
 import type { ImportWords } from "../display-context.ts";
-import { parseGeometry } from "../outline.ts";
 import { ParcelMap } from "../parcel-map.tsx";
 import { recordHref } from "../register-hrefs.ts";
 import { formatTerm } from "../terms.ts";

@@ -1,10 +1,9 @@
 /** The index map: a parcel among its neighbours, each a link to its record. No map server is contacted. */
 import type { RegisterRecord } from "@attestry/core/client";
+import { rangeOf, readOutline, roundScaleLength } from "@attestry/core/internal/outline";
 import type { VNode } from "preact";
 import { MapLegend } from "../../../parts/map/map-legend.tsx";
-import { roundScaleLength } from "../../../track/metres.ts";
 import { useRemote } from "../../../use-remote.ts";
-import { rangeOf, readOutline } from "../outline.ts";
 import { ParcelMap } from "../parcel-map.tsx";
 import { registers } from "../register-client.ts";
 import { recordHref } from "../register-hrefs.ts";

@@ -84,7 +84,7 @@ test("a counter", async (t) => {
   );
 
   await t.test("prints an extract for people, with the time in words", { skip: noPdfText }, async () => {
-    const text = textOf((await staff.extract("deeds", numbered(42))).pdf);
+    const [text = ""] = textOf((await staff.extract("deeds", numbered(42))).pdf).split("Technical details");
     assert.match(text, /Received\s+\w+ \d+, \d{4} at/);
     assert.doesNotMatch(text, /[0-9a-f]{64}|[{[]/);
   });
@@ -153,6 +153,6 @@ test("a counter", async (t) => {
 
   await t.test("prints a receipt", { skip: noPdfText }, async () => {
     const receipt = textOf(await clerk.paper(numbered(42), "receipt"));
-    assert.match(receipt, /Cleo Clerk.*USD\s10\.00.*USD\s17\.00\s+2 × USD\s8\.50.*USD\s1\.00\s+Total\s+USD\s28\.00/s);
+    assert.match(receipt, /Cleo Clerk.*\$10\.00.*\$17\.00\s+2 × \$8\.50.*\$1\.00\s+Total\s+\$28\.00/s);
   });
 });

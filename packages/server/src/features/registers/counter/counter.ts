@@ -27,6 +27,7 @@ import { findReservedNumber } from "./instrument-numbers.ts";
 import { createPdfWorker } from "./pdf-worker.ts";
 import { createProtectedNames } from "./protected-names.ts";
 import { type CounterContext, recordInstrument, rejectPaper } from "./record-instrument.ts";
+import { createRedrawnScans } from "./redrawn-scans.ts";
 import { type PaperKind, type PaperNotary, renderPaper } from "./render-paper.ts";
 import { createScanStore } from "./scan-store.ts";
 import { releaseImage, shieldNames } from "./shield-instrument.ts";
@@ -37,6 +38,8 @@ export interface CounterRequest {
   readonly viewer: Viewer;
   /** The name of their account. */
   readonly accountName: string | undefined;
+  /** The notary's public address, for a paper's QR code. */
+  readonly baseUrl?: string | undefined;
 }
 
 /**
@@ -67,6 +70,7 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
   const staffWorker = createPdfWorker(32);
   const publicWorker = createPdfWorker(8);
   const scans = createScanStore(context, vault, staffWorker);
+  const redrawnScans = createRedrawnScans();
   const protectedNames = createProtectedNames(context);
   const storeLock = createKeyedLock();
 
@@ -119,7 +123,9 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
     shieldNames: (request, number, shielding) => asStaff(request, (counter) => shieldNames(counter, number, shielding)),
     releaseImage: (request, number, release) => asStaff(request, (counter) => releaseImage(counter, number, release)),
     async renderPaper(request, number, kind, language) {
-      const { register, viewer } = request;
+      const { register, viewer, accountName, baseUrl } = request;
+      const isClerk = viewer.roles.includes("officers") && accountName !== undefined;
+      const officer = isClerk ? ({ act: "issued", name: accountName } as const) : undefined;
       const view = createRegisterView(context, register, viewer);
       const buildPaper = async (counter: CounterContext): Promise<Uint8Array> => {
         const storedRecord = await view.readRecord(number);
@@ -127,8 +133,9 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
           throw recordNotFoundError(register, number);
         const fieldValues = await readFieldValues(context, storedRecord);
         const pdfWorker = viewer.roles.length > 0 ? staffWorker : publicWorker;
+        const record = { rules: view.rules, number, version: storedRecord.version, fieldValues };
         const paper = await renderPaper(
-          { ...counter, rules: view.rules, notary, scans, pdfWorker, number, fieldValues, language },
+          { ...counter, ...record, notary, scans, redrawnScans, pdfWorker, language, baseUrl, officer },
           kind,
         );
         // Drawing takes seconds, in which a clerk may have shielded a name.

@@ -58,18 +58,23 @@ test("the thread", async (t) => {
   });
 
   const endorsement: Endorsement = { corner: "top-right", width: 216, height: 72, linesByPage: [["Instrument 7"]] };
-  const area = { page: 1, left: 0, top: 0, width: 1, height: 0.5 };
   const signed = Buffer.from(testPdf("The secret", { object: "<</Type/Sig/ByteRange[0 1 2 3]>>" }));
-  const stampings = [
-    ["stamps a file without altering it", pdf, [], true],
-    ["keeps nothing of the original in a copy with a black area", pdf, [area], false],
-    ["stamps a signed file as pictures", signed, [], false],
-    ["stamps as pictures a file that cannot be added to", pdf.subarray(0, pdf.indexOf("startxref")), [], false],
-  ] as const;
-  for (const [name, file, hidden, isKept] of stampings)
-    await t.test(name, async () => {
-      const stamped = Buffer.from(await press.run("stamp", file, endorsement, hidden));
-      assert.deepEqual([stamped.includes("The secret"), stamped.includes("/AttestrySalt")], [isKept, true]);
+
+  await t.test("stamps a file without altering it", async () => {
+    const stamped = Buffer.from((await press.run("stamp", pdf, endorsement)) ?? []);
+    assert.deepEqual([stamped.subarray(0, pdf.length), stamped.includes("/AttestrySalt")], [pdf, true]);
+  });
+
+  const unstampable = {
+    "a signed file": signed,
+    "a file that cannot be added to": pdf.subarray(0, pdf.indexOf("startxref")),
+  };
+  for (const [name, file] of Object.entries(unstampable))
+    await t.test(`stamps ${name} only as pictures`, async () => {
+      assert.equal(await press.run("stamp", file, endorsement), undefined);
+      const pictures = await press.run("replacePages", file, [await press.run("redrawPage", file, 1, [])]);
+      const stamped = Buffer.from((await press.run("stamp", pictures, endorsement)) ?? []);
+      assert.deepEqual([stamped.includes("The secret"), stamped.includes("/AttestrySalt")], [false, true]);
     });
 
   await t.test("is not ended by the time limit of a job that is done", async (t) => {

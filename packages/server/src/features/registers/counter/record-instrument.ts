@@ -6,6 +6,7 @@ import { writeMoney } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
 import { nameSeparator, registerCounterStep, toLocalTimeText, toProtectedName } from "./counter-steps.ts";
+import { stampFormatMark } from "./describe-stamp.ts";
 import { findNextInstrumentNumber, findReservedNumber, logNumberReservation } from "./instrument-numbers.ts";
 import type { ProtectedNames } from "./protected-names.ts";
 import { checkRepeated, type FirstStep } from "./repeated-step.ts";
@@ -128,7 +129,7 @@ export async function recordInstrument(
   const counterValues = {
     pages: String(pages),
     fee: writeMoney({ amount: bill.total, currency: bill.currency }),
-    "counter-bill": JSON.stringify(bill),
+    "counter-bill": JSON.stringify({ ...bill, ...stampFormatMark }),
     "counter-scan": instrument.scan,
     copy: protectedNames.length > 0 ? "withheld" : publicCopy,
     "counter-hidden": encodeAreas(hiddenAreas),

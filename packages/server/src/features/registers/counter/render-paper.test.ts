@@ -7,10 +7,11 @@ import { parseProfile, type StampLayout } from "@attestry/core/internal/register
 import { closedSubject, parseRules, recordSubject } from "@attestry/core/register";
 import { testPdf } from "../../../../../core/test-kit/pdf.ts";
 import { openCounter } from "../../../../test-kit/registers/open-counter.ts";
+import type { CopyCertificate } from "../../../pdf/pades/certified-copy.ts";
 import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
+import type { Paper } from "../../../pdf/paper.ts";
 import { loadTemplates } from "../store/state/templates.ts";
 import { type PaperKind, type PaperRequest, renderPaper, renderSpecimen } from "./render-paper.ts";
-import type { Slip } from "./worker.ts";
 
 type Values = PaperRequest["fieldValues"];
 
@@ -26,7 +27,7 @@ const instrument: Values = {
   ...{ ...recorded, kind: "deed", pages: "2", copy: "redacted", protected: "ZORN, AL" },
   "counter-scan": "5".repeat(64),
   "counter-hidden": JSON.stringify(areas),
-  "counter-bill": JSON.stringify({ currency: "USD", lines: feeLines, total: 2700 }),
+  "counter-bill": JSON.stringify({ currency: "USD", lines: feeLines, total: 2700, stampFormat: 2 }),
 };
 const plain = (text: string): string => text.replaceAll(/\s/g, " ");
 
@@ -35,13 +36,23 @@ test("papers", async (t) => {
   const signed = testPdf("Signed");
 
   function createOrder(fieldValues: Values, change: Partial<PaperRequest> = {}) {
-    const stamps: { readonly pages: string[][]; readonly hidden: readonly HiddenArea[] }[] = [];
-    const slips: Slip[] = [];
+    const stamps: {
+      readonly pages: string[][];
+      readonly hidden: readonly HiddenArea[];
+      readonly footers: readonly string[];
+    }[] = [];
+    const slips: Paper[] = [];
     const readers: string[] = [];
-    async function run(job: string, input: unknown, endorsement: Endorsement, hidden: readonly HiddenArea[]) {
-      if (job === "slip") slips.push(input as Slip);
-      else stamps.push({ pages: endorsement.linesByPage.map((lines) => lines.map(plain)), hidden });
+    let hidden: readonly HiddenArea[] = [];
+    async function run(job: string, input: unknown, endorsement: Endorsement, certificate?: CopyCertificate) {
+      const footers = certificate?.footersByPage ?? [];
+      if (job === "paper") slips.push(input as Paper);
+      else stamps.push({ pages: endorsement.linesByPage.map((lines) => lines.map(plain)), hidden, footers });
       return testPdf(job);
+    }
+    async function redraw(_key: string, _scan: unknown, areas: readonly HiddenArea[]) {
+      hidden = areas;
+      return testPdf("Pictures");
     }
     async function load(_register: string, _id: string, who: string) {
       readers.push(who);
@@ -51,7 +62,7 @@ test("papers", async (t) => {
       ...{ rules, profile, fieldValues, register: "instruments", number: "7", language: "en", clerk: "Ben" },
       context: { issuer: access.notaryIssuer, now: () => Date.parse("2031-05-06T10:00:00Z") / 1000, timeZone: "UTC" },
       notary: { origin: "notary.example", proofFile: notary.proofFile, signPdf: async () => signed },
-      ...{ pdfWorker: { run }, scans: { load }, ...change },
+      ...{ pdfWorker: { run }, scans: { load }, redrawnScans: { redraw }, ...change },
     } as unknown as PaperRequest;
     return { order, stamps, slips, readers };
   }
@@ -99,7 +110,7 @@ test("papers", async (t) => {
       const { stamp } = await print(kind, { ...instrument, ...values });
       assert.deepEqual(stamp?.hidden, hidden);
       assert.deepEqual(
-        stamp?.pages.map((lines) => lines.flatMap((line) => /^(?:Certified|Parts)/.exec(line) ?? [])),
+        [0, 1].map((page) => stamp?.footers[page]?.match(/Certified|Parts/g) ?? []),
         [notes, notes],
       );
     });
@@ -111,6 +122,15 @@ test("papers", async (t) => {
       /^notary.example\|Instrument 7\|Recorded March 4, 2031.*\|Deed · Pages: 2 · .*27\.00$/,
     );
     assert.deepEqual(second, ["Instrument 7, page 2 of 2"]);
+  });
+
+  await t.test("a stamp keeps the forms of time and money with which it was first printed", async () => {
+    const earlierBill = JSON.stringify({ currency: "USD", lines: feeLines, total: 2700 });
+    const [today, earlier] = await Array.fromAsync([instrument["counter-bill"], earlierBill], async (bill) =>
+      (await print("stamped", { ...instrument, "counter-bill": bill })).stamp?.pages[0]?.join("|"),
+    );
+    assert.match(today ?? "", /10:00:00 AM UTC.*\$27\.00$/);
+    assert.match(earlier ?? "", /10:00:00 UTC.*USD 27\.00$/);
   });
 
   await t.test("a stamp shows no field that is not public, and no field stands in for its own facts", async () => {
@@ -133,16 +153,19 @@ test("papers", async (t) => {
     assert.equal(parseProofFile(proof).statement.subject, closedSubject);
   });
 
-  const linesOf = ({ title, sections }: Slip): string[] => [
-    title,
-    ...sections.flatMap(({ heading, rows }) => [heading, ...rows.map((row) => plain(Object.values(row).join(": ")))]),
+  const linesOf = ({ title, subtitle, sections = [] }: Paper): string[] => [
+    `${title}: ${subtitle}`,
+    ...sections.flatMap(({ heading, rows = [] }) => [
+      heading,
+      ...rows.map((row) => plain(Object.values(row).join(": "))),
+    ]),
   ];
 
   await t.test("a receipt lists the fees, and no protected name", async () => {
     const { slip = assert.fail() } = await print("receipt", { ...instrument, recorded: undefined });
     assert.deepEqual(linesOf(slip), [
-      ...["Receipt 7", "Document", "Number: 7", "Kind: Deed", "Pages: 2", "Clerk: Cleo", "Fees"],
-      ...["First page: USD 10.00", "Further pages: USD 17.00: 2 × USD 8.50", "Total: USD 27.00"],
+      ...["Receipt: Recorded instruments · Number 7", "Document", "Kind: Deed", "Pages: 2", "Clerk: Cleo", "Fees"],
+      ...["First page: $10.00", "Further pages: $17.00: 2 × $8.50", "Total: $27.00"],
     ]);
   });
 
@@ -150,7 +173,7 @@ test("papers", async (t) => {
     const { slip = assert.fail() } = await print("receipt", { ...recorded, reason: "Not signed" });
     assert.match(
       linesOf(slip).join("|"),
-      /^Notice of rejection 7\|Document\|Number: 7\|Received: March 4, 2031[^|]*\|Reason: Not signed\|Clerk: Cleo$/,
+      /^Notice of Rejection: .* 7\|Document\|Received: March 4, 2031[^|]*\|Reason: Not signed\|Clerk: Cleo$/,
     );
   });
 

@@ -1,14 +1,13 @@
 /** The scans that a counter has taken in, as they arrived, in the vault. The log has only salted hashes of them. */
 import { AttestryError, concatBytes, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { Hash } from "@attestry/core/register";
+import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
 import { type DocumentVault, readMimeWrapped, storeMimeWrapped } from "../applications/application-documents.ts";
 import { computeScanHashes, scanHashesOf } from "../records/scan-hashes.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
 
-export interface Scan {
-  readonly pdf: Uint8Array;
-  readonly pages: number;
+export interface Scan extends ParsedScan {
   /** The salted hash that stands for the file in its step. */
   readonly saltedHash: Hash;
 }

@@ -6,7 +6,9 @@ import { maxScanBytes } from "@attestry/core/internal/counter-client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { labelOf } from "../../../access/roles.ts";
+import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
+import { isLoopback } from "../../../platform/system/loopback.ts";
 import type { Counter, CounterRequest } from "../counter/counter.ts";
 import {
   counterResponse,
@@ -50,6 +52,13 @@ function toCounterRequest(request: FastifyRequest<{ Params: RegisterParams }>): 
   };
 }
 
+/** The client chooses the Host header, and the agency must not seal a stranger's link to another site. */
+function trustedOriginOf(request: FastifyRequest<{ Params: RegisterParams }>): string | undefined {
+  const origin = requestOriginOf(request);
+  const isLocal = isLoopback(new URL(origin).hostname.replace(/^\[|\]$/g, ""));
+  return isLocal || accountViewerOf(request).roles.includes("officers") ? origin : undefined;
+}
+
 function clerkRouteOptions(
   summary: string,
   description: string,
@@ -61,7 +70,11 @@ function clerkRouteOptions(
   return { config, bodyLimit: 1024 * 1024, schema };
 }
 
-export async function addCounterRoutes(app: FastifyInstance, counter: Counter): Promise<void> {
+export async function addCounterRoutes(
+  app: FastifyInstance,
+  counter: Counter,
+  publicUrl: string | undefined,
+): Promise<void> {
   app.addHook("onClose", () => counter.close());
   app.post<{ Params: RegisterParams; Body: NewInstrument }>(`${registerPath}/instruments`, {
     ...clerkRouteOptions(
@@ -134,7 +147,7 @@ export async function addCounterRoutes(app: FastifyInstance, counter: Counter): 
         },
         async handler(request, reply) {
           const pdf = await counter.renderPaper(
-            toCounterRequest(request),
+            { ...toCounterRequest(request), baseUrl: publicUrl ?? trustedOriginOf(request) },
             request.params.number,
             kind,
             request.body.language ?? "en",

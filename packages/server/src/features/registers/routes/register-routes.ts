@@ -35,7 +35,8 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   addOwnRecordRoutes(app, registers, context);
   addApplicationRoutes(app, registers);
   if (context.vault !== undefined) await addCaseworkRoutes(app, registers, registers.createCasework(context.vault));
-  if (context.vault !== undefined) await addCounterRoutes(app, registers.createCounter(context.vault));
+  if (context.vault !== undefined)
+    await addCounterRoutes(app, registers.createCounter(context.vault), context.publicUrl);
   addNewsRoutes(app, registers, context);
   addMailAlertRoutes(app, registers);
   addCourtOrderRoutes(app, registers);

@@ -134,7 +134,7 @@ test("a new profile is logged, ends no application, and outlives a restart; a pr
     (await server.notary.find({ subject: "administration", limit: 100 })).entries.length;
   const before = await size();
   const specimen = await admin.previewCertificate({ rules, profile: changed, values: { officiant: "Judge Wu" } });
-  assert.match(textOf(specimen), /Wedding Paper.*\[First spouse’s full name\].*Judge Wu.*Specimen/);
+  assert.match(textOf(specimen), /Wedding Paper.*Specimen.*\[First spouse’s full name\].*Judge Wu/);
   await assert.rejects(anybody.proposeProfile("marriages", changed), { code: "POLICY_UNAUTHORISED" });
   const wider = changed.replace('"headline": [', '"headline": ["first-spouse-born", ');
   await assert.rejects(admin.proposeProfile("marriages", wider), { code: "MALFORMED_RULES" });

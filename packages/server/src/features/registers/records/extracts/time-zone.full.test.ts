@@ -10,8 +10,8 @@ const textOf = (input: Uint8Array): string =>
   spawnSync("pdftotext", ["-", "-"], { input, encoding: "utf8" }).stdout.replaceAll(/\s+/g, " ");
 
 for (const [timeZone, day, time, year] of [
-  ["America/Los_Angeles", "December 31, 2025 (PST)", "December 31, 2025 at 22:04:00 PST", "2025"],
-  [undefined, "January 1, 2026", "January 1, 2026 at 06:04:00 UTC", "2026"],
+  ["America/Los_Angeles", "December 31, 2025", "December 31, 2025 at 10:04:00 PM PST", "2025"],
+  [undefined, "January 1, 2026", "January 1, 2026 at 6:04:00 AM UTC", "2026"],
 ] as const)
   test(`papers, record numbers and "today" follow the zone ${timeZone ?? "UTC, if none is set"}`, {
     skip,
@@ -36,7 +36,7 @@ for (const [timeZone, day, time, year] of [
       entry: textOf(new Uint8Array(await certificate.arrayBuffer())),
     };
     for (const [paper, text] of Object.entries(papers)) {
-      assert.ok(text.includes(paper === "birth" ? `Signed on ${day} with` : time), `${paper}: ${text}`);
+      assert.ok(text.includes(paper === "birth" ? `Clerk, on ${day}. Issued on ${time}` : time), `${paper}: ${text}`);
       assert.doesNotMatch(text, timeZone === undefined ? /December 31|PST/ : /January 1|UTC/, paper);
     }
     assert.ok(papers.extract.includes(`copied on ${day} as`));

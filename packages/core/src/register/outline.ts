@@ -3,8 +3,7 @@
  * up.
  */
 
-import { tryParseJson, v } from "@attestry/core/internal/schema";
-import { metresPerDegree, roundScaleLength } from "../../track/metres.ts";
+import { tryParseJson, v } from "../json/json-schema.ts";
 
 export interface Outline {
   /** Rings as SVG paths; those within others are holes (fill rule "evenodd"). */
@@ -27,6 +26,15 @@ export interface ProjectedGeometry {
 type Point = readonly [x: number, y: number];
 
 const maxPoints = 50_000;
+
+/** The metres in one degree of latitude, or in one degree of longitude at the equator. */
+export const metresPerDegree = 111_320;
+
+/** Rounds `maxLength` down to 1, 2 or 5 times a power of ten, as the length of a scale bar. */
+export function roundScaleLength(maxLength: number): number {
+  const power = 10 ** Math.floor(Math.log10(maxLength));
+  return ([5, 2].find((factor) => factor * power <= maxLength) ?? 1) * power;
+}
 
 /**
  * Undefined if the geometry is not an area, or has too many points. Coordinates are degrees or, if they are too large

@@ -1,0 +1,68 @@
+/** The receipt for an instrument's fees, or the notice that a paper was rejected. */
+import { AttestryError } from "@attestry/core";
+import { formatAmount } from "@attestry/core/internal/amount";
+import { type Bill, localize } from "@attestry/core/internal/register";
+import type { CertificateLanguage } from "../../../pdf/localization.ts";
+import type { Paper } from "../../../pdf/paper.ts";
+import { paperMessages } from "../../../pdf/paper-messages.ts";
+import type { LabeledRow } from "../../../pdf/paper-sections.ts";
+import { billOf, fieldRows, type PaperInput, portalLinkOf, timeStyleOf } from "./paper-input.ts";
+
+const receiptMessages = {
+  en: {
+    receipt: "Receipt",
+    rejection: "Notice of Rejection",
+    number: (number: string) => `Number ${number}`,
+    paper: "Document",
+    fees: "Fees",
+    total: "Total",
+    recorded: (agency: string) => `${agency} has recorded this document, and has charged the fees above.`,
+    rejected: (agency: string) => `${agency} has not recorded this document, for the reason above.`,
+  },
+  es: {
+    receipt: "Recibo",
+    rejection: "Aviso de rechazo",
+    number: (number: string) => `Número ${number}`,
+    paper: "Documento",
+    fees: "Tasas",
+    total: "Total",
+    recorded: (agency: string) => `${agency} ha inscrito este documento y ha cargado las tasas indicadas.`,
+    rejected: (agency: string) => `${agency} no ha inscrito este documento, por el motivo indicado.`,
+  },
+} as const;
+
+/** @throws NOT_FOUND for a record that did not come over the counter */
+export function describeReceipt(input: PaperInput): Paper {
+  const { context, profile, notary, number, fieldValues, language, officer } = input;
+  const messages = receiptMessages[language];
+  const bill = billOf(input);
+  if (bill === undefined && fieldValues["reason"] === undefined)
+    throw new AttestryError("NOT_FOUND", `${number} did not come over this counter, and has no receipt.`);
+  const agencyName = notary.agency?.name ?? paperMessages[language].unnamedAgency;
+  return {
+    ...timeStyleOf(input),
+    agency: notary.agency,
+    title: bill === undefined ? messages.rejection : messages.receipt,
+    subtitle: `${localize(profile.title, language) ?? input.rules.title} · ${messages.number(number)}`,
+    sections: [
+      { heading: messages.paper, rows: fieldRows(input, ["recorded", "kind", "pages", "reason", "clerk"]) },
+      ...(bill === undefined ? [] : [{ heading: messages.fees, rows: feeRows(bill, language) }]),
+    ],
+    statement: bill === undefined ? messages.rejected(agencyName) : messages.recorded(agencyName),
+    officer,
+    issuedAt: context.now(),
+    code: bill && portalLinkOf(input, "records"),
+  };
+}
+
+function feeRows({ lines, total, currency }: Bill, language: CertificateLanguage): LabeledRow[] {
+  const format = (amount: number): string => formatAmount({ amount, currency }, language);
+  return [
+    ...lines.map(({ label, count, amount }) => ({
+      label: localize(label, language),
+      value: format(amount),
+      ...(count > 1 && { note: `${count} × ${format(amount / count)}` }),
+    })),
+    { label: receiptMessages[language].total, value: format(total) },
+  ];
+}

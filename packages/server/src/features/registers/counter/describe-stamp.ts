@@ -1,0 +1,57 @@
+/** The stamp on each page of an instrument, as the profile words it. */
+import { formatAmount } from "@attestry/core/internal/amount";
+import { formatTime, localeOf } from "@attestry/core/internal/format";
+import { choiceLabel, formatStampLines, type StampLayout } from "@attestry/core/internal/register";
+import { tryParseJson, v } from "@attestry/core/internal/schema";
+import { zoneNameAt } from "@attestry/core/internal/time-zone";
+import { formatMoney, isGranted } from "@attestry/core/register";
+import type { TimeStyle } from "../../../pdf/localization.ts";
+import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
+import { billOf, type PaperInput, timeStyleOf } from "./paper-input.ts";
+
+/**
+ * Stored with an instrument's bill. A stamp that was handed out must look the same whenever it is printed again, so
+ * instruments without this mark keep the 24-hour clock and the "USD 10.00" of version 0.3.0.
+ */
+export const stampFormatMark = { stampFormat: 2 } as const;
+const markSchema = v.object({ stampFormat: v.literal(stampFormatMark.stampFormat) });
+
+function formatTimeAsFirstReleased(seconds: number, { language, timeZone = "UTC" }: TimeStyle): string {
+  const locale = localeOf(language);
+  const options = { dateStyle: "long", timeStyle: "medium", hourCycle: "h23", timeZone } as const;
+  return `${new Intl.DateTimeFormat(locale, options).format(seconds * 1000)} ${zoneNameAt(seconds, timeZone, locale)}`;
+}
+
+/** @param extraLines added on every page */
+export function describeStamp(input: PaperInput, pages: number, extraLines: readonly string[] = []): Endorsement {
+  const { rules, profile, language, notary, fieldValues, number } = input;
+  const { lines, laterPages = { en: "{number}" }, ...frame } = profile.stamp as StampLayout;
+  const bill = billOf(input);
+  const recorded = fieldValues["recorded"];
+  const formats =
+    tryParseJson(fieldValues["counter-bill"], markSchema) === undefined
+      ? { time: formatTimeAsFirstReleased, money: formatMoney }
+      : { time: formatTime, money: formatAmount };
+  const publicValues = Object.entries(fieldValues).filter(([field]) =>
+    isGranted(rules.visibility.public, "field", field),
+  );
+  const placeholders = {
+    ...Object.fromEntries(
+      publicValues.map(([field, value]) => [field, value && choiceLabel(profile, field, value, language)]),
+    ),
+    agency: notary.agency?.name ?? notary.origin,
+    number,
+    time: recorded && formats.time(Date.parse(recorded) / 1000, timeStyleOf(input)),
+    pages: String(pages),
+    fee: bill && formats.money({ amount: bill.total, currency: bill.currency }, language),
+  };
+  const linesForPage = (_: unknown, pageIndex: number): string[] => [
+    ...formatStampLines(
+      pageIndex === 0 ? lines : [laterPages],
+      { ...placeholders, page: String(pageIndex + 1) },
+      language,
+    ),
+    ...extraLines,
+  ];
+  return { ...frame, linesByPage: Array.from({ length: pages }, linesForPage) };
+}

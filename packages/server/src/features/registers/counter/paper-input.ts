@@ -1,0 +1,74 @@
+/** What the counter's papers are made from, and the facts that they share. */
+import { formatTime } from "@attestry/core/internal/format";
+import { type Bill, choiceLabel, type Profile, profileLabelOf } from "@attestry/core/internal/register";
+import { type Schema, v } from "@attestry/core/internal/schema";
+import type { Rules } from "@attestry/core/register";
+import type { Notary } from "../../../notary/notary.ts";
+import type { CertificateLanguage, TimeStyle } from "../../../pdf/localization.ts";
+import type { PaperOfficer } from "../../../pdf/paper-certification.ts";
+import type { LabeledRow } from "../../../pdf/paper-sections.ts";
+import { parseStoredJson } from "../../../platform/system/stored-json.ts";
+import type { RegisterContext } from "../store/state/register-context.ts";
+
+export interface PaperInput {
+  readonly profile: Profile;
+  readonly context: Pick<RegisterContext, "now" | "timeZone">;
+  readonly rules: Rules;
+  readonly notary: Pick<Notary, "agency" | "origin">;
+  readonly number: string;
+  readonly fieldValues: Readonly<Record<string, string | undefined>>;
+  readonly language: CertificateLanguage;
+  /** The notary's public address. Without one that it can vouch for, the paper has no QR code. */
+  readonly baseUrl: string | undefined;
+  /** The clerk who asked for the paper. Undefined for anybody else. */
+  readonly officer: PaperOfficer | undefined;
+}
+
+const textSchema = v.string();
+const numberSchema = v.number();
+const billSchema: Schema<Bill> = v.object({
+  currency: textSchema,
+  lines: v.array(
+    v.object({
+      label: v.object({ en: textSchema, es: v.optional(textSchema) }),
+      count: numberSchema,
+      amount: numberSchema,
+    }),
+  ),
+  total: numberSchema,
+});
+
+export function billOf({ fieldValues }: PaperInput): Bill | undefined {
+  const billJson = fieldValues["counter-bill"];
+  return billJson === undefined ? undefined : parseStoredJson(billJson, billSchema, "The stored bill");
+}
+
+export function timeStyleOf({ language, context }: PaperInput): TimeStyle {
+  return { language, timeZone: context.timeZone };
+}
+
+/** A row for each of these fields that has a value. */
+export function fieldRows(input: PaperInput, fields: readonly string[]): LabeledRow[] {
+  const { profile, fieldValues, language } = input;
+  return fields.flatMap((field) => {
+    const value = fieldValues[field];
+    if (!value) return [];
+    const text =
+      field === "recorded"
+        ? formatTime(Date.parse(value) / 1000, timeStyleOf(input))
+        : choiceLabel(profile, field, value, language);
+    return { label: profileLabelOf(profile, "fields", field, language), value: text };
+  });
+}
+
+/** The address of one of the instrument's pages in the portal. */
+export function portalLinkOf(
+  { baseUrl, rules, number, language }: PaperInput,
+  page: "records" | "copies",
+  parameters: Readonly<Record<string, string>> = {},
+): { readonly link: string } | undefined {
+  if (baseUrl === undefined) return undefined;
+  const query = String(new URLSearchParams({ ...parameters, ...(language !== "en" && { lang: language }) }));
+  const path = `/registers/${encodeURIComponent(rules.register)}/${page}/${encodeURIComponent(number)}`;
+  return { link: `${baseUrl}${path}${query && `?${query}`}` };
+}

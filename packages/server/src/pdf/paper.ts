@@ -1,0 +1,98 @@
+/**
+ * The frame of every paper that the agency issues. A feature describes its paper as data, and draws nothing itself.
+ *
+ * The first page has the agency and its seal, the facts, and at its foot the certification with the QR code. Facts that
+ * do not fit go on. Hashes, keys and commands are only for `technical`, which comes last, and never on the first page.
+ */
+import { layOutCertification, type PaperCertification } from "./paper-certification.ts";
+import {
+  drawHeading,
+  drawLead,
+  drawNotice,
+  type PaperHeading,
+  type PaperLead,
+  type PaperNotice,
+} from "./paper-heading.ts";
+import { paperMessages } from "./paper-messages.ts";
+import { drawSection, type PaperSection } from "./paper-sections.ts";
+import {
+  colour,
+  contentWidth,
+  createPdfDocument,
+  createTaggedWriter,
+  finishDocument,
+  pageSize,
+  type TaggedPdfWriter,
+} from "./pdf-document.ts";
+
+export interface Paper extends PaperHeading, PaperCertification {
+  readonly notices?: readonly PaperNotice[];
+  readonly lead?: PaperLead;
+  readonly sections?: readonly PaperSection[];
+  readonly technical?: readonly PaperSection[];
+  /** Set for a certificate that goes before other pages, which have numbers of their own. */
+  readonly isCover?: boolean;
+}
+
+/** @throws UNAVAILABLE_FONT */
+export async function createPaper(paper: Paper): Promise<Uint8Array> {
+  const { agency, title, subtitle, language, notices = [], lead, sections = [], technical = [] } = paper;
+  const doc = await createPdfDocument({
+    title: `${title}, ${subtitle}`,
+    language,
+    subject: subtitle,
+    author: agency?.name ?? "Attestry",
+    createdAt: new Date(paper.issuedAt * 1000),
+  });
+  const root = doc.struct("Document");
+  doc.addStructure(root);
+  const writer = createTaggedWriter(doc);
+  const certification = layOutCertification(writer, paper);
+  const certificationTop = doc.page.maxY() - certification.height;
+  doc.page.margins.bottom += certification.height + 4;
+
+  drawHeading(writer, root, paper);
+  for (const notice of notices) drawNotice(writer, root, notice);
+  if (lead !== undefined) drawLead(writer, root, lead);
+  for (const section of sections) drawSection(writer, root, section, language);
+
+  const [factPages, factsBottom] = [doc.bufferedPageRange().count, doc.y];
+  doc.switchToPage(0);
+  doc.page.margins.bottom = 0; // otherwise text below the margin would start a new page
+  doc.y = certificationTop;
+  certification.draw(root);
+
+  if (technical.length > 0) {
+    if (factPages === 1) doc.addPage();
+    else {
+      doc.switchToPage(factPages - 1);
+      doc.y = factsBottom + 24;
+    }
+    const { heading, remark } = paperMessages[language].technical;
+    for (const section of [{ heading, remark }, ...technical]) drawSection(writer, root, section, language);
+  }
+  root.end();
+  drawBordersAndFooters(writer, paper);
+  return finishDocument(doc);
+}
+
+function drawBordersAndFooters({ doc, drawArtifact }: TaggedPdfWriter, paper: Paper): void {
+  const { count } = doc.bufferedPageRange();
+  const drawBorder = (inset: number, lineWidth: number, lineColour: string): void =>
+    void doc.rect(inset, inset, pageSize.width - 2 * inset, pageSize.height - 2 * inset).lineWidth(lineWidth).stroke(lineColour); // biome-ignore format: one line
+  for (let index = 0; index < count; index++) {
+    doc.switchToPage(index);
+    doc.page.margins.bottom = 0;
+    drawArtifact(() => {
+      drawBorder(24, 3, colour.navy);
+      drawBorder(30, 0.6, colour.navyLine);
+      if (paper.isCover) return;
+      const y = pageSize.height - 48;
+      doc.font("regular").fontSize(7.5).fillColor(colour.muted);
+      const name = [paper.agency?.name, paper.subtitle].filter(Boolean).join(" · ");
+      doc.text(name, pageSize.left, y, { width: contentWidth - 90, height: 10, ellipsis: true });
+      const pageNumber = paperMessages[paper.language].page(index + 1, count);
+      doc.text(pageNumber, pageSize.left, y, { width: contentWidth, align: "right", lineBreak: false });
+    });
+  }
+}
