@@ -14,6 +14,7 @@ import { sanitize } from "../terminal/output.ts";
 
 interface Options extends AdministratorOptions {
   readonly server?: string;
+  readonly to?: string;
 }
 
 export function configure(command: Command): void {
@@ -26,6 +27,7 @@ export function configure(command: Command): void {
   const testCommand = addAdministratorOptions(command.command("test"))
     .description("Makes the notary read those settings again, and send a test notice.")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--to <address>", "mail this address instead, to try sending outside the agency")
     .option("--json", "print one JSON object with ok and results");
   addExamplesHelp(testCommand, examples);
   addExitCodesHelp(testCommand, "0 every receiver accepted it · 1 one did not");
@@ -34,7 +36,7 @@ export function configure(command: Command): void {
 
 async function sendTest({ output }: CommandContext, options: Options): Promise<ExitCode> {
   const access = createAccessClient({ url: serverUrl(options.server), token: readAdministratorToken(options) });
-  const results = await access.sendTestNotice();
+  const results = await access.sendTestNotice(options.to);
   if (results.length === 0)
     throw new AttestryError(
       "USAGE",
@@ -42,7 +44,11 @@ async function sendTest({ output }: CommandContext, options: Options): Promise<E
     );
   const ok = results.every(({ problem }) => problem === undefined);
   output.printJson({ ok, results });
-  for (const { channel, problem } of results)
-    output.line(sanitize(problem === undefined ? `✓ The ${channel} was accepted.` : `✗ ${problem}`));
+  for (const { channel, problem, recipients } of results) {
+    for (const { address, isAccepted, status } of recipients ?? [])
+      if (isAccepted) output.line(sanitize(`✓ The mail was accepted for ${address} (${status}).`));
+    if (problem !== undefined) output.line(sanitize(`✗ ${problem}`));
+    else if (recipients === undefined) output.line(sanitize(`✓ The ${channel} was accepted.`));
+  }
   return ok ? 0 : 1;
 }

@@ -45,9 +45,21 @@ export interface AccessClient {
   startAudit(): Promise<AuditState>;
   /**
    * Sends a test notice to the people on duty. Returns one result for each channel; `problem` is absent if the channel
-   * accepted the notice.
+   * accepted the notice for every recipient.
+   * @param to a mail address to send to instead
    */
-  sendTestNotice(): Promise<readonly { readonly channel: string; readonly problem?: string }[]>;
+  sendTestNotice(to?: string): Promise<
+    readonly {
+      readonly channel: string;
+      readonly problem?: string;
+      /** The mail server's codes for each address, such as "550 5.7.54". */
+      readonly recipients?: readonly {
+        readonly address: string;
+        readonly isAccepted: boolean;
+        readonly status: string;
+      }[];
+    }[]
+  >;
   /** Lists the administrative actions before the given sequence number, newest first. */
   listActions(limit?: number, before?: number): Promise<readonly AdministrativeAction[]>;
   /** Path of a one-time link that opens the portal. Requires the token from the notary's data folder. */
@@ -78,8 +90,10 @@ export function createAccessClient(options: HttpOptions): AccessClient {
     backups: () => getJson(send, "/v1/backups", []),
     startBackup: () => postJson(send, "/v1/backups", {}),
     startRestoreTrial: () => postJson(send, "/v1/backups/trial", {}),
-    sendTestNotice: async () =>
-      (await postJson<{ results: { channel: string }[] }>(send, "/v1/notices/test", {})).results,
+    sendTestNotice: async (to) => {
+      const path = to === undefined ? "/v1/notices/test" : `/v1/notices/test?${new URLSearchParams({ to })}`;
+      return (await postJson<{ results: { channel: string }[] }>(send, path, {})).results;
+    },
     async listActions(limit = 100, before?: number): Promise<readonly AdministrativeAction[]> {
       const query = `limit=${limit}${before === undefined ? "" : `&before=${before}`}`;
       return (await getJson<{ actions: AdministrativeAction[] }>(send, `/v1/actions?${query}`, ["actions"])).actions;

@@ -56,6 +56,9 @@ export async function startBaseServices(
   const notices = await loadNotices({
     folder,
     origin: notary.origin,
+    agency,
+    publicUrl: options.publicUrl,
+    clock: options.clock,
     timeZone,
     peers,
     logger,

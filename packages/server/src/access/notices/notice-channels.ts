@@ -1,8 +1,14 @@
-/** Sends messages by mail (SMTP with TLS) or to a webhook. Error messages never contain a secret. */
-import { AttestryError } from "@attestry/core";
-import type { MailConfig, NoticeConfig } from "./notice-config.ts";
+/** Sends messages by mail or to a webhook, and records how that went. Error messages never contain a secret. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { DeliveryRecorder } from "./delivery-record.ts";
+import type { MailConfig } from "./mail/mail-config.ts";
+import { frameMail, type MailContent, type MailSender, toSingleLine } from "./mail/mail-frame.ts";
+import { createMailLimiter, type MailAudience } from "./mail/mail-limiter.ts";
+import { createSmtpClient, type RecipientResult } from "./mail/smtp-client.ts";
+import { describeConnectionError, hintFor } from "./mail/smtp-errors.ts";
+import type { NoticeChannel, NoticeConfig } from "./notice-config.ts";
 
-export type NoticeChannel = "mail" | "webhook";
+export type { NoticeChannel };
 
 export interface NoticeMessage {
   /** The subject, which contains only the product's own text and the log's name. */
@@ -24,99 +30,119 @@ export interface PublicMailMessage {
   readonly subject: string;
   /** The paragraphs may contain text that users wrote. */
   readonly paragraphs: readonly string[];
+  readonly language: MailContent["language"];
   /** The URL of the page where the recipient can unsubscribe (RFC 2369). */
   readonly unsubscribeUrl?: string;
 }
 
-/** The time-out for each phase of a delivery. */
-const timeoutMs = 15_000;
+export interface NoticeSender {
+  /**
+   * Resolves with the answer for each recipient of a mail; a webhook has none.
+   * @throws UNAVAILABLE_SERVER; USAGE if the channel is not configured
+   */
+  deliver(channel: NoticeChannel, message: NoticeMessage): Promise<RecipientResult[]>;
+  /** Resolves when the mail server has accepted the mail. @throws UNAVAILABLE_SERVER, PUSHBACK, USAGE */
+  sendPublicMail(audience: Exclude<MailAudience, "duty">, mail: PublicMailMessage): Promise<void>;
+  /** Connects to the mail server and logs in. @throws UNAVAILABLE_SERVER, USAGE */
+  probeMail(): Promise<void>;
+}
+
+export interface NoticeSenderDeps {
+  getConfig(): NoticeConfig;
+  /** The agency, or else the notary's name. */
+  readonly sender: MailSender;
+  /** The notary's public host name. */
+  readonly host?: string | undefined;
+  readonly recorder?: DeliveryRecorder;
+}
+
+const webhookTimeoutMs = 15_000;
+/** A relay's refusal to send outside the agency, as opposed to a mistyped address. */
+const relayRefusalPattern = / 5\.7\.(1|54|64)$/;
 
 export function channelsOf({ mail, webhook }: NoticeConfig): NoticeChannel[] {
   return [...(mail ? (["mail"] as const) : []), ...(webhook ? (["webhook"] as const) : [])];
 }
 
-/**
- * Resolves when the receiver has accepted the message.
- * @throws UNAVAILABLE_SERVER; USAGE if the channel is not configured
- */
-export async function deliverNotice(
-  config: NoticeConfig,
-  channel: NoticeChannel,
-  message: NoticeMessage,
-): Promise<void> {
-  if (channel === "mail" && config.mail) return sendMail(config.mail, message);
-  if (channel === "webhook" && config.webhook) return postWebhook(config.webhook, message);
-  throw new AttestryError("USAGE", `notices.json has no ${channel}.`);
+export function describeRefusal({ address, status }: RecipientResult): string {
+  return `The mail server refused ${address} with status ${status}. ${hintFor(status)}`;
 }
 
-/** Replaces line breaks, and characters that reorder or hide text, with spaces. */
-const toSingleLine = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, " ");
+export function createNoticeSender({ getConfig, sender, host, recorder }: NoticeSenderDeps): NoticeSender {
+  const smtp = createSmtpClient(host);
+  const limiter = createMailLimiter();
 
-function sendMail(config: MailConfig, { subject, lines, more, advice, to }: NoticeMessage): Promise<void> {
-  const list = [...lines.map((line) => `- ${toSingleLine(line)}`), ...(more > 0 ? [`- and ${more} more`] : [])];
-  return sendOverSmtp(config, to === undefined ? config.to : [to], subject, `${list.join("\n")}\n\n${advice}\n`);
-}
-
-/**
- * Resolves when the mail server has accepted the mail.
- * @throws UNAVAILABLE_SERVER
- */
-export function sendPublicMail(
-  config: MailConfig,
-  { to, subject, paragraphs, unsubscribeUrl }: PublicMailMessage,
-): Promise<void> {
-  const headers = unsubscribeUrl === undefined ? {} : { "List-Unsubscribe": `<${unsubscribeUrl}>` };
-  return sendOverSmtp(config, [to], subject, `${paragraphs.map(toSingleLine).join("\n\n")}\n`, headers);
-}
-
-async function sendOverSmtp(
-  config: MailConfig,
-  to: readonly string[],
-  subject: string,
-  text: string,
-  headers: Readonly<Record<string, string>> = {},
-): Promise<void> {
-  const { createTransport } = await import("nodemailer");
-  const { host, port, login, ca } = config;
-  const transport = createTransport({
-    host,
-    port,
-    secure: config.isImplicitTls,
-    requireTLS: true,
-    tls: { minVersion: "TLSv1.2", ...(ca !== undefined && { ca }) },
-    ...(login && { auth: { user: login.user, pass: login.password } }),
-    connectionTimeout: timeoutMs,
-    greetingTimeout: timeoutMs,
-    socketTimeout: timeoutMs,
-    disableFileAccess: true,
-    disableUrlAccess: true,
-  });
-  try {
-    await transport.sendMail({
-      from: config.from,
-      to: to.map((address) => ({ name: "", address })),
-      subject: toSingleLine(subject),
-      text,
-      headers: { ...headers, "Auto-Submitted": "auto-generated" }, // RFC 3834: no out-of-office replies
-    });
-  } catch (error) {
-    throw new AttestryError("UNAVAILABLE_SERVER", `The mail server ${host}:${port} ${describeSendFailure(error)}`);
-  } finally {
-    transport.close();
+  function requireChannel<Channel extends NoticeChannel>(channel: Channel): NonNullable<NoticeConfig[Channel]> {
+    const config = getConfig()[channel];
+    if (config === undefined) throw new AttestryError("USAGE", `The settings have no ${channel} for notices.`);
+    return config;
   }
-}
 
-/** Describes why sending failed. The mail server's reply is left out, since it may contain the login. */
-function describeSendFailure(error: unknown): string {
-  const { code, responseCode, message } = error as Error & { code?: string; responseCode?: number };
-  if (code === "EAUTH") return 'refused the login. Check "user" and "passwordFile".';
-  if (code === "ETLS" && responseCode !== undefined) return "does not offer TLS, and nothing is sent without it.";
-  if (responseCode !== undefined) return `refused the mail with status ${responseCode}. Check "from" and "to".`;
-  if (/certificate/i.test(message)) return 'has a certificate that is not trusted. Check "server", or set "caFile".';
-  return `cannot be reached (${code ?? "no answer"}).`;
+  async function recordAttempt<T>(channel: NoticeChannel, attempt: Promise<T>): Promise<T> {
+    const result = await attempt.catch((error: Error) => {
+      const isConnected = isAttestryError(error) && error.data?.isConnected === true;
+      if (isConnected) recorder?.endFailures(channel, (scope) => scope === "connection");
+      recorder?.noteFailure(channel, isConnected ? "sending" : "connection", error.message);
+      throw error;
+    });
+    recorder?.noteSuccess(channel, "lastConnectedAt");
+    recorder?.endFailures(channel, (scope) => scope === "connection");
+    return result;
+  }
+
+  function recordRecipient({ to }: MailConfig, result: RecipientResult): void {
+    const isOnDuty = to.includes(result.address);
+    const ownScope = isOnDuty ? (`to:${result.address}` as const) : "public";
+    if (result.isAccepted) {
+      recorder?.noteSuccess("mail", "lastAcceptedAt");
+      recorder?.endFailures("mail", (scope) => scope === "sending" || scope === ownScope);
+    } else if (isOnDuty) recorder?.noteFailure("mail", ownScope, describeRefusal(result));
+    else if (relayRefusalPattern.test(result.status)) {
+      const refusal = describeRefusal({ ...result, address: "an address outside the agency" });
+      recorder?.noteFailure("mail", ownScope, `${refusal} Then run: attestry notices test --to ADDRESS`);
+    }
+  }
+
+  async function sendMail(
+    audience: MailAudience,
+    to: string | undefined,
+    content: MailContent,
+    headers: Readonly<Record<string, string>> = {},
+  ): Promise<RecipientResult[]> {
+    const config = requireChannel("mail");
+    const mail = { ...frameMail(sender, content), to: to === undefined ? config.to : [to], headers };
+    const results = await limiter.run(audience, config.limits, () => recordAttempt("mail", smtp.send(config, mail)));
+    for (const result of results) recordRecipient(config, result);
+    return results;
+  }
+
+  return {
+    async deliver(channel, message) {
+      if (channel === "webhook") {
+        await recordAttempt(channel, postWebhook(requireChannel(channel), message));
+        recorder?.noteSuccess(channel, "lastAcceptedAt");
+        return [];
+      }
+      const { subject, lines, more, advice, to } = message;
+      const list = [...lines, ...(more > 0 ? [`and ${more} more`] : [])].map((line) => `- ${line}`);
+      return sendMail("duty", to, { subject, paragraphs: [list, advice.split("\n")], language: "en" });
+    },
+    async sendPublicMail(audience, { to, subject, paragraphs, language, unsubscribeUrl }) {
+      const headers = unsubscribeUrl === undefined ? {} : { "List-Unsubscribe": `<${unsubscribeUrl}>` };
+      const content = { subject, paragraphs: paragraphs.map((paragraph) => [paragraph]), language };
+      const refused = (await sendMail(audience, to, content, headers)).find(({ isAccepted }) => !isAccepted);
+      // The message reaches the notary's output, which must not have a citizen's address.
+      if (refused)
+        throw new AttestryError("UNAVAILABLE_SERVER", describeRefusal({ ...refused, address: "the address" }));
+    },
+    probeMail: async () => recordAttempt("mail", smtp.probe(requireChannel("mail"))),
+  };
 }
 
 async function postWebhook(url: URL, { subject, lines, more, advice }: NoticeMessage): Promise<void> {
+  // Only the host is named, because a webhook's path often contains its secret.
+  const toError = (reason: string): AttestryError =>
+    new AttestryError("UNAVAILABLE_SERVER", `The webhook at ${url.host} ${reason}`);
   // Chat programs show `text` with markup, so it must not contain anything that a user wrote.
   const text = `${toSingleLine(subject)} (${lines.length + more}). ${advice}`;
   const response = await fetch(url, {
@@ -124,11 +150,10 @@ async function postWebhook(url: URL, { subject, lines, more, advice }: NoticeMes
     headers: { "content-type": "application/json" },
     body: JSON.stringify({ text, subject, lines, more }),
     redirect: "manual",
-    signal: AbortSignal.timeout(timeoutMs),
-  }).catch(() => undefined); // harmless: reported
-  await response?.body?.cancel().catch(() => {}); // harmless: clean-up
-  if (response?.ok) return;
-  const reason = response === undefined ? "cannot be reached" : `answered with status ${response.status}`;
-  // Only the host is named, because a webhook's path often contains its secret.
-  throw new AttestryError("UNAVAILABLE_SERVER", `The webhook at ${url.host} ${reason}.`);
+    signal: AbortSignal.timeout(webhookTimeoutMs),
+  }).catch((error: unknown) => {
+    throw toError(describeConnectionError(error));
+  });
+  await response.body?.cancel().catch(() => {}); // harmless: clean-up
+  if (!response.ok) throw toError(`answered with status ${response.status}.`);
 }

@@ -3,28 +3,15 @@
  * (docs/notices.md).
  */
 
-import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { AttestryError, decodeSavedText } from "@attestry/core";
 import { exactObject, type Schema, textMatching, v, withParser } from "@attestry/core/internal/schema";
 import { readSettingsSection } from "../../platform/settings/settings-file.ts";
 import { isLoopback } from "../../platform/system/loopback.ts";
-import { readSecretFile } from "../../platform/system/private-file.ts";
+import type { MailConfig, MailLimits, OauthLogin } from "./mail/mail-config.ts";
+import { findMailProvider } from "./mail/mail-providers.ts";
+import { readMailFiles } from "./mail/smtp-client.ts";
 
-export interface MailConfig {
-  readonly host: string;
-  readonly port: number;
-  /** True: TLS from the first byte (RFC 8314). False: STARTTLS (RFC 3207), which the server must offer. */
-  readonly isImplicitTls: boolean;
-  readonly from: string;
-  /** The mail addresses of the people on duty. */
-  readonly to: readonly string[];
-  /** Whether people may ask for the registers' alerts by mail. */
-  readonly sendsAlerts?: boolean;
-  readonly login?: { readonly user: string; readonly password: string };
-  /** The certificate authorities (PEM) to trust for the mail server, in place of the default ones. */
-  readonly ca?: string;
-}
+export type NoticeChannel = "mail" | "webhook";
 
 export interface NoticeConfig {
   readonly mail?: MailConfig;
@@ -39,19 +26,45 @@ export function isMailAddress(text: unknown): text is string {
   return typeof text === "string" && /^[\w.!#$%&'*+/=?^`{|}~-]{1,64}@[a-z\d]([a-z\d.-]{0,251}[a-z\d])?$/i.test(text);
 }
 
+type MailServer = Pick<MailConfig, "host" | "port" | "tls">;
+
+interface OauthSettings {
+  readonly tenant?: string;
+  readonly clientId: string;
+  readonly secretFile: string;
+  readonly secretExpires?: number;
+  readonly tokenUrl?: URL;
+  readonly scope?: string;
+}
+
+interface MailSettings extends Pick<MailConfig, "from" | "to" | "caFile">, Partial<MailLimits> {
+  readonly server: MailServer;
+  readonly tls?: boolean;
+  readonly user?: string;
+  readonly passwordFile?: string;
+  readonly oauth?: OauthSettings;
+  readonly alerts?: boolean;
+}
+
 interface NoticeFile {
-  readonly mail?: Pick<MailConfig, "from" | "to"> & {
-    readonly server: Pick<MailConfig, "host" | "port" | "isImplicitTls">;
-    readonly user?: string | undefined;
-    readonly passwordFile?: string | undefined;
-    readonly caFile?: string | undefined;
-    readonly alerts?: boolean | undefined;
-  };
+  readonly mail?: MailSettings;
   readonly webhook?: URL;
 }
 
 const addressSchema = textMatching(isMailAddress, 'an address such as "notary@example.gov"');
-const fileNameSchema = v.optional(v.string("it is not the name of a file"));
+const fileNameSchema = v.string("it is not the name of a file");
+const limitSchema = v.custom<number>(
+  (value) => Number.isSafeInteger(value) && Number(value) >= 3,
+  "it is not a whole number of at least 3",
+);
+const oauthSchema = exactObject({
+  tenant: v.exactOptional(textMatching((text) => /^[a-z\d][a-z\d.-]*$/i.test(text), "a tenant's ID or domain")),
+  clientId: v.string(),
+  secretFile: fileNameSchema,
+  secretExpires: v.exactOptional(withParser(v.string(), parseDay)),
+  tokenUrl: v.exactOptional(withParser(v.string(), (text) => parseSecureUrl(text, "login.example.gov/token"))),
+  scope: v.exactOptional(v.string()),
+});
 const mailSettingsSchema = v.pipe(
   exactObject({
     server: withParser(v.string(), parseServer),
@@ -62,65 +75,113 @@ const mailSettingsSchema = v.pipe(
       v.array(addressSchema),
       v.nonEmpty("it lists no address"),
     ),
-    user: v.optional(v.string()),
-    passwordFile: fileNameSchema,
-    caFile: fileNameSchema,
-    alerts: v.optional(v.boolean()),
+    user: v.exactOptional(v.string()),
+    passwordFile: v.exactOptional(fileNameSchema),
+    oauth: v.exactOptional(oauthSchema),
+    tls: v.exactOptional(v.boolean()),
+    caFile: v.exactOptional(fileNameSchema),
+    perMinute: v.exactOptional(limitSchema),
+    perDay: v.exactOptional(limitSchema),
+    alerts: v.exactOptional(v.boolean()),
   }),
   v.check(
-    ({ user, passwordFile }) => (user === undefined) === (passwordFile === undefined),
-    'it needs both "user" and "passwordFile", or neither',
+    (settings) => findConflict(settings) === undefined,
+    ({ input }) => String(findConflict(input)),
   ),
 );
 export const noticeFileSchema: Schema<NoticeFile> = exactObject({
   mail: v.exactOptional(mailSettingsSchema),
-  webhook: v.exactOptional(withParser(v.string(), parseWebhook)),
+  webhook: v.exactOptional(withParser(v.string(), (text) => parseSecureUrl(text, "chat.example.gov/hooks/…"))),
 });
 
 /**
- * Returns an empty configuration if there is none. Errors never quote a value from the file.
+ * Reads the settings, but not the files that they name: an unreadable password must not stop a notary. Returns an empty
+ * configuration if there is none. Errors never quote a value.
  * @throws USAGE, USAGE_FILE
  */
+export function readNoticeSettings(path: string): NoticeConfig {
+  const { mail, ...others } = readSettingsSection(path, noticeFileSchema, "See docs/notices.md.") ?? {};
+  return mail === undefined ? others : { ...others, mail: toMailConfig(mail, dirname(path)) };
+}
+
+/** Like `readNoticeSettings`, and tries the files that they name. */
 export async function readNoticeConfig(path: string): Promise<NoticeConfig> {
-  const { mail, ...otherChannels } = readSettingsSection(path, noticeFileSchema, "See docs/notices.md.") ?? {};
-  if (mail === undefined) return otherChannels;
-  const { server, from, to, user, passwordFile, caFile, alerts } = mail;
-  const resolveSibling = (name: string): string => resolve(dirname(path), name);
-  const settings = {
+  const config = readNoticeSettings(path);
+  if (config.mail !== undefined) await readMailFiles(config.mail);
+  return config;
+}
+
+function findConflict({ server, tls, user, passwordFile, oauth }: MailSettings): string | undefined {
+  if (tls === false && (passwordFile ?? oauth) !== undefined) return 'no login is sent with "tls: false"';
+  if (tls === false && server.tls === "implicit") return '"tls: false" needs a server that begins with smtp://';
+  if (oauth === undefined)
+    return (user === undefined) === (passwordFile === undefined)
+      ? undefined
+      : 'it needs both "user" and "passwordFile", or neither';
+  if (passwordFile !== undefined) return 'it has "passwordFile" and "oauth". Remove one';
+  if (findTokenSource(server, oauth) !== undefined) return undefined;
+  return '"oauth" needs "tenant" and the server smtp.office365.com or outlook.office365.us, or else "tokenUrl" and "scope"';
+}
+
+function findTokenSource(
+  { host }: MailServer,
+  { tenant, ...oauth }: OauthSettings,
+): Pick<OauthLogin, "tokenUrl" | "scope"> | undefined {
+  const known = findMailProvider(host).oauth;
+  const knownUrl = known && tenant !== undefined ? new URL(`/${tenant}/oauth2/v2.0/token`, known.authority) : undefined;
+  const { tokenUrl = knownUrl, scope = known?.scope } = oauth;
+  return tokenUrl === undefined || scope === undefined ? undefined : { tokenUrl, scope };
+}
+
+function toMailConfig(settings: MailSettings, folder: string): MailConfig {
+  const { server, from, to, tls, caFile, alerts } = settings;
+  const { limits } = findMailProvider(server.host);
+  const { perMinute = limits.perMinute, perDay = limits.perDay } = settings;
+  const login = toLogin(settings, folder);
+  return {
     ...server,
+    ...(tls === false && { tls: "none" }),
     from,
     to,
+    limits: { perMinute, perDay },
+    ...(login && { login }),
     ...(alerts && { sendsAlerts: true }),
-    ...(caFile !== undefined && { ca: readText(resolveSibling(caFile)) }),
+    ...(caFile !== undefined && { caFile: resolve(folder, caFile) }),
   };
-  if (user === undefined || passwordFile === undefined) return { ...otherChannels, mail: settings };
-  const password = await readSecretFile(resolveSibling(passwordFile)).catch((cause: Error) => {
-    throw new AttestryError("USAGE_FILE", cause.message, { cause });
-  });
-  return { ...otherChannels, mail: { ...settings, login: { user, password } } };
 }
 
-function readText(path: string): string {
-  try {
-    return decodeSavedText(readFileSync(path), "replace");
-  } catch (cause) {
-    throw new AttestryError("USAGE_FILE", `${path} cannot be read. Check its name and permissions.`, { cause });
-  }
+function toLogin(
+  { server, from, user = from, passwordFile, oauth }: MailSettings,
+  folder: string,
+): MailConfig["login"] {
+  if (passwordFile !== undefined) return { kind: "password", user, secretFile: resolve(folder, passwordFile) };
+  const tokenSource = oauth && findTokenSource(server, oauth);
+  if (oauth === undefined || tokenSource === undefined) return undefined;
+  const { clientId, secretFile, secretExpires } = oauth;
+  const expiry = secretExpires === undefined ? {} : { secretExpiresAt: secretExpires };
+  return { kind: "oauth", user, clientId, secretFile: resolve(folder, secretFile), ...tokenSource, ...expiry };
 }
 
-function parseServer(text: string): Pick<MailConfig, "host" | "port" | "isImplicitTls"> {
+function parseServer(text: string): MailServer {
   const url = URL.parse(text);
   if (url === null || !/^smtps?:\/\/[^@/?#]+\/?$/.test(url.href))
     throw new Error('it is not like "smtp://mail.example.gov:587" or "smtps://…", without a password.');
-  const isImplicitTls = url.protocol === "smtps:";
-  return { host: hostOf(url), port: Number(url.port || (isImplicitTls ? 465 : 587)), isImplicitTls };
+  const [tls, defaultPort] = url.protocol === "smtps:" ? (["implicit", 465] as const) : (["starttls", 587] as const);
+  return { host: hostOf(url), port: Number(url.port || defaultPort), tls };
 }
 
-function parseWebhook(text: string): URL {
+function parseSecureUrl(text: string, example: string): URL {
   const url = URL.parse(text);
   const isSecure = url?.protocol === "https:" || (url?.protocol === "http:" && isLoopback(hostOf(url)));
   if (url !== null && isSecure && url.username + url.password === "") return url;
-  throw new Error('it is not like "https://chat.example.gov/hooks/…", without a user name or password.');
+  throw new Error(`it is not like "https://${example}", without a user name or password.`);
+}
+
+/** The day's start in UTC, in Unix seconds. */
+function parseDay(text: string): number {
+  const day = new Date(`${text}T00:00:00Z`);
+  if (day.toJSON()?.slice(0, 10) !== text) throw new Error('it is not a day like "2028-12-31".');
+  return day.getTime() / 1000;
 }
 
 const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, "");

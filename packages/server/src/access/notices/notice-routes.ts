@@ -11,21 +11,33 @@ export interface NoticeRouteContext {
 
 const testResultSchema = Type.Object({
   channel: Type.String({ description: "mail or webhook" }),
-  problem: Type.Optional(Type.String({ description: "Absent when the receiver accepted the notice" })),
+  problem: Type.Optional(Type.String({ description: "Absent when every receiver accepted the notice" })),
+  recipients: Type.Optional(
+    Type.Array(
+      Type.Object({
+        address: Type.String(),
+        isAccepted: Type.Boolean(),
+        status: Type.String({ description: "The mail server's codes, such as 550 5.7.54" }),
+      }),
+    ),
+  ),
 });
 
 export async function noticeRoutes(app: FastifyInstance, { notices }: NoticeRouteContext): Promise<void> {
   if (notices === undefined) return;
-  app.post("/v1/notices/test", {
+  app.post<{ Querystring: { to?: string } }>("/v1/notices/test", {
     config: { permission: "access:manage" },
     schema: {
       summary: "Send a test notice to the people on duty",
       description:
         "Reads the settings for notices again, and uses them from then on. Without a channel the list is empty.",
+      querystring: Type.Object({
+        to: Type.Optional(Type.String({ maxLength: 320, description: "A mail address to send to instead" })),
+      }),
       response: { 200: Type.Object({ results: Type.Array(testResultSchema) }) },
     },
     handler: async (request) => ({
-      results: await notices.sendTest(principalOf(request).name).catch(exposeConfigError),
+      results: await notices.sendTest(principalOf(request).name, request.query.to).catch(exposeConfigError),
     }),
   });
 }

@@ -36,7 +36,7 @@ test("a thousand notices are bundled into one mail, over STARTTLS and over impli
     await Promise.all(Array.from({ length: 1000 }, (_, at) => notices.send(notice(`record ${at}`))));
     const { to, headers, body } = await smtp.mail(1);
     assert.deepEqual(to, ["duty@example.gov"]);
-    assert.ok(headers.includes("Subject: Something happened (notary.example.gov)"));
+    assert.ok(headers.includes("Subject: [notary.example.gov] Something happened (notary.example.gov)"));
     assert.match(body, /^- record 0\n.*- record 99\n- and 900 more\n\nLook into it\./s);
     await notices.send(notice("the next"));
     assert.match((await smtp.mail(2)).body, /^- the next\n\n/, "nothing was sent in between");

@@ -1,18 +1,23 @@
 /** Notifies people by mail or webhook (docs/notices.md). Any feature may use it. */
 
+import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";
 import { formatLocalTime, zoneNameAt } from "@attestry/core/internal/time-zone";
 import type { Logger } from "pino";
 import type { Peers } from "../../notary/peers/peers.ts";
 import type { DataFolder } from "../../platform/folder/data-folder.ts";
+import { type DeliveryRecord, loadDeliveryRecorder } from "./delivery-record.ts";
+import type { MailSender } from "./mail/mail-frame.ts";
+import type { RecipientResult } from "./mail/smtp-client.ts";
 import {
   channelsOf,
-  deliverNotice,
+  createNoticeSender,
+  describeRefusal,
   type NoticeChannel,
+  type NoticeMessage,
   type PublicMailMessage,
-  sendPublicMail,
 } from "./notice-channels.ts";
-import { isMailAddress, readNoticeConfig } from "./notice-config.ts";
+import { isMailAddress, readNoticeConfig, readNoticeSettings } from "./notice-config.ts";
 import { loadNoticeOutbox, type NoticeBundle, type OutboxDelays } from "./notice-outbox.ts";
 
 export interface Notice {
@@ -28,8 +33,10 @@ export interface Notice {
 
 export interface NoticeTestResult {
   readonly channel: NoticeChannel;
-  /** Why the test notice was not delivered; absent if the receiver accepted it. */
+  /** Why the test notice was not delivered; absent if every receiver accepted it. */
   readonly problem?: string;
+  /** The mail server's answer for each address. */
+  readonly recipients?: readonly RecipientResult[];
 }
 
 /** Mail to the public. It does not pass through the outbox, so that no address is written to the disk. */
@@ -38,7 +45,7 @@ export interface PublicMail {
   isEnabled(): boolean;
   /**
    * Resolves when the mail server has accepted the mail.
-   * @throws UNAVAILABLE_SERVER, also while mail to the public is turned off
+   * @throws UNAVAILABLE_SERVER, also while mail to the public is turned off; PUSHBACK at the mail server's limits
    */
   send(mail: PublicMailMessage): Promise<void>;
 }
@@ -57,15 +64,26 @@ export interface Notices {
   send(notice: Notice): Promise<void>;
   /** A time for the start of a notice's line: in the agency's zone, which it names, or else as given. @param iso RFC 3339 */
   formatTime(iso: string): string;
-  /** Reads the configuration again, and sends a notice through each channel at once. @throws USAGE, USAGE_FILE */
-  sendTest(requester: string): Promise<NoticeTestResult[]>;
+  /**
+   * Reads the configuration again, and sends a notice through each channel at once.
+   * @param to a mail address to send to instead
+   * @throws USAGE, USAGE_FILE, MALFORMED_REQUEST
+   */
+  sendTest(requester: string, to?: string): Promise<NoticeTestResult[]>;
+  /** Connects to the mail server, if there is one, and logs in. Never rejects: the result is in the delivery record. */
+  probeMail(): Promise<void>;
+  getDeliveryRecord(): DeliveryRecord;
   /** The messages that are not delivered yet. */
   listPending(): NoticeBundle[];
   close(): Promise<void>;
 }
 
 export interface NoticeDeps {
-  readonly folder: Pick<DataFolder, "notices" | "outbox">;
+  readonly folder: Pick<DataFolder, "notices" | "outbox" | "deliveries">;
+  readonly agency?: MailSender | undefined;
+  readonly publicUrl?: string | undefined;
+  /** The time in milliseconds. */
+  readonly clock?: (() => number) | undefined;
   /** The log's name, which each subject ends with. */
   readonly origin: string;
   /** The agency's time zone. */
@@ -80,15 +98,56 @@ export interface NoticeDeps {
 }
 
 /** @throws USAGE, USAGE_FILE when the configuration is not valid */
-export async function loadNotices({ folder, origin, timeZone, peers, logger, delays }: NoticeDeps): Promise<Notices> {
-  let config = await readNoticeConfig(folder.notices);
-  const outbox = loadNoticeOutbox({
-    path: folder.outbox,
-    delays,
-    logger,
-    // Messages queued for a channel that the operator has removed are dropped.
-    deliver: async (channel, message) => config[channel] && deliverNotice(config, channel, message),
+export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
+  const { folder, origin, agency, timeZone, peers, logger, delays, clock = Date.now } = deps;
+  let config = readNoticeSettings(folder.notices);
+  const recorder = loadDeliveryRecorder(folder.deliveries, clock, logger);
+  const host = findPublicHost(deps);
+  const sender = createNoticeSender({
+    getConfig: () => config,
+    sender: agency ?? { name: host ?? origin },
+    host,
+    recorder,
   });
+
+  function endFailuresOfRemoved(): void {
+    const dutyScopes = config.mail?.to.map((address) => `to:${address}`);
+    recorder.endFailures("mail", (scope) => !dutyScopes || (scope.startsWith("to:") && !dutyScopes.includes(scope)));
+    recorder.endFailures("webhook", () => config.webhook === undefined);
+  }
+
+  async function deliverQueued(channel: NoticeChannel, message: NoticeMessage): Promise<void> {
+    if (config[channel] === undefined) return; // the operator has removed the channel
+    const results = await sender.deliver(channel, message);
+    const refusals = results.filter(({ isAccepted }) => !isAccepted);
+    if (refusals.length > 0 && refusals.length === results.length)
+      throw new AttestryError("UNAVAILABLE_SERVER", refusals.map(describeRefusal).join(" "));
+    // Those who have the mail must not get it again.
+    for (const { address } of refusals) await outbox.add(channel, { ...message, to: address });
+  }
+
+  async function testChannel(channel: NoticeChannel, message: NoticeMessage): Promise<NoticeTestResult> {
+    try {
+      const recipients = await sender.deliver(channel, message);
+      const problems = recipients.filter(({ isAccepted }) => !isAccepted).map(describeRefusal);
+      return {
+        channel,
+        ...(problems.length > 0 && { problem: problems.join(" ") }),
+        ...(recipients.length > 0 && { recipients }),
+      };
+    } catch (error) {
+      return { channel, problem: (error as Error).message };
+    }
+  }
+
+  function channelsFor(to: string | undefined): NoticeChannel[] {
+    if (to !== undefined && !isMailAddress(to))
+      throw new AttestryError("MALFORMED_REQUEST", "That is not a mail address such as name@example.org.");
+    return channelsOf(config).filter((channel) => to === undefined || channel === "mail");
+  }
+
+  endFailuresOfRemoved();
+  const outbox = loadNoticeOutbox({ path: folder.outbox, delays, logger, deliver: deliverQueued });
   peers?.publish("outbox", outbox.listPending);
   peers?.onPeerEnded<NoticeBundle[]>("outbox", (bundles = []) => outbox.takeOver(bundles));
   const toMessage = ({ subject, line, ...rest }: Notice) => ({
@@ -102,40 +161,49 @@ export async function loadNotices({ folder, origin, timeZone, peers, logger, del
       isEnabled: () => config.mail?.sendsAlerts === true,
       async send(mail) {
         if (!config.mail?.sendsAlerts) throw new AttestryError("UNAVAILABLE_SERVER", "Alerts by mail are turned off.");
-        await sendPublicMail(config.mail, mail);
+        await sender.sendPublicMail("public", mail);
       },
     },
     directMail: {
       isEnabled: () => config.mail !== undefined,
       async send(mail) {
         if (!config.mail) throw new AttestryError("UNAVAILABLE_SERVER", "The notary has no mail server.");
-        await sendPublicMail(config.mail, mail);
+        await sender.sendPublicMail("direct", mail);
       },
     },
     listChannels: () => channelsOf(config),
     async send(notice) {
-      if (notice.to !== undefined && !isMailAddress(notice.to))
-        throw new AttestryError("MALFORMED_REQUEST", "That is not a mail address such as name@example.org.");
-      const channels = channelsOf(config).filter((channel) => notice.to === undefined || channel === "mail");
-      await Promise.all(channels.map((channel) => outbox.add(channel, toMessage(notice))));
+      await Promise.all(channelsFor(notice.to).map((channel) => outbox.add(channel, toMessage(notice))));
     },
     formatTime(iso) {
       if (timeZone === undefined) return iso;
       const time = Date.parse(iso) / 1000;
       return `${formatLocalTime(time, timeZone).replace("T", " ")} ${zoneNameAt(time, timeZone, "en-US")}`;
     },
-    async sendTest(requester) {
+    async sendTest(requester, to) {
       config = await readNoticeConfig(folder.notices);
+      endFailuresOfRemoved();
       const advice = "Nothing is wrong. The notary's notices will reach you this way.";
       const message = toMessage({ subject: "Attestry: a test notice", line: `Requested by ${requester}.`, advice });
-      const testChannel = (channel: NoticeChannel): Promise<NoticeTestResult> =>
-        deliverNotice(config, channel, message).then(
-          () => ({ channel }),
-          (error: Error) => ({ channel, problem: error.message }),
-        );
-      return Promise.all(channelsOf(config).map(testChannel));
+      const results = await Promise.all(channelsFor(to).map((channel) => testChannel(channel, { ...message, to })));
+      await recorder.flush();
+      return results;
     },
+    async probeMail() {
+      if (config.mail !== undefined) await sender.probeMail().catch(() => {}); // harmless: reported
+      await recorder.flush();
+    },
+    getDeliveryRecord: recorder.get,
     listPending: outbox.listPending,
-    close: outbox.close,
+    async close() {
+      await Promise.all([outbox.close(), recorder.close()]);
+    },
   };
+}
+
+/** The notary's name in the DNS. Relays refuse a greeting with an IP address or a bare name. */
+export function findPublicHost({ publicUrl, origin }: Pick<NoticeDeps, "publicUrl" | "origin">): string | undefined {
+  return [publicUrl ?? "", `https://${origin}`]
+    .map((url) => URL.parse(url)?.hostname ?? "")
+    .find((host) => host.includes(".") && isIP(host) === 0);
 }

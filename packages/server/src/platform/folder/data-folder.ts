@@ -65,6 +65,8 @@ const relativePaths = {
   notices: "notices.json",
   /** Notices that are not delivered yet. */
   outbox: "outbox.json",
+  /** When mail and the webhook last worked, and how they fail. */
+  deliveries: "deliveries.json",
   /** Retention periods, and where the vault's keys are; written by the operator. */
   vaultConfig: "vault.json",
   vaultKeyring: "keys/vault.keyring",

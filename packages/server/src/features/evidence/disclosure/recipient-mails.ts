@@ -20,6 +20,7 @@ export function buildLinkMail(deps: DisclosureDeps, disclosure: Disclosure, to: 
     const instructions = `Al abrir el enlace se le enviará un código a esta dirección. El enlace vence el ${expiry}.`;
     return {
       to,
+      language,
       subject: "Le han entregado pruebas",
       paragraphs: [`${agencyName} entrega pruebas a ${recipient}:`, link, instructions],
     };
@@ -27,6 +28,7 @@ export function buildLinkMail(deps: DisclosureDeps, disclosure: Disclosure, to: 
   const instructions = `When you open the link, a code is sent to this address. The link expires on ${expiry}.`;
   return {
     to,
+    language,
     subject: "Evidence was disclosed to you",
     paragraphs: [`${agencyName} discloses evidence to ${recipient}:`, link, instructions],
   };
@@ -34,10 +36,16 @@ export function buildLinkMail(deps: DisclosureDeps, disclosure: Disclosure, to: 
 
 export function buildCodeMail({ language }: Disclosure, to: string, code: string): PublicMailMessage {
   return language === "es"
-    ? { to, subject: "Su código", paragraphs: [`Su código es ${code}.`, "Vale diez minutos. No se lo diga a nadie."] }
+    ? {
+        to,
+        language,
+        subject: "Su código para abrir las pruebas",
+        paragraphs: [`Su código es ${code}.`, "Vale diez minutos. No se lo diga a nadie."],
+      }
     : {
         to,
-        subject: "Your code",
+        language: "en",
+        subject: "Your code to open the evidence",
         paragraphs: [`Your code is ${code}.`, "It works for ten minutes. Tell it to nobody."],
       };
 }

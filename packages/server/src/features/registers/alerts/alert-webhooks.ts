@@ -79,6 +79,7 @@ const minAttempts = 10;
 const retryPeriodSeconds = 3 * 24 * 3600;
 /** Seconds for which a delivery is reserved for one attempt. After that it is due again. */
 const reservationSeconds = 30;
+const mailLimitDelaySeconds = 60;
 /** The most concurrent deliveries. An unanswered one occupies its slot until the timeout. */
 const concurrency = 256;
 
@@ -166,6 +167,8 @@ export function createWebhookAlerts({
       : notify(subscription, item));
     if (status === 0 && abortController.signal.aborted) return;
     const time = now();
+    // A wave of alerts goes out at the mail server's pace. Growing delays would stretch it over days.
+    if (isMail && status === 429) return delayDelivery(store, delivery, time + mailLimitDelaySeconds);
     const isGivenUp = attempts >= minAttempts && item.time < time - retryPeriodSeconds;
     // Giving up on a mail does not end the subscription, since the fault is with the notary's own mail server.
     if ((status >= 200 && status < 300) || (isMail && isGivenUp))

@@ -88,7 +88,7 @@ test("alerts by mail", async (t) => {
     const spanish = ["Alguien ha solicitado un cambio"];
     assert.deepEqual(await news(), { buyer: [needed], officer: [needed], bank: spanish });
     const request = await smtp.mailTo("buyer@example.org", /awaits/);
-    assert.ok(request.headers.includes("Subject: Your approval is needed"));
+    assert.ok(request.headers.some((header) => /^Subject: \[.+\] Your approval is needed$/.test(header)));
     assert.match(
       request.body,
       new RegExp(`on record 1:\\s+http://localhost:\\d+/registers/land/applications/${sale.application}\\?`),

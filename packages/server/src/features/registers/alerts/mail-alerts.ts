@@ -185,6 +185,7 @@ export function createMailAlerts(deps: MailAlertDeps): MailAlerts {
       await mail
         .send({
           to: address,
+          language,
           subject,
           paragraphs: [name === undefined ? recordRequest(number) : nameRequest, confirmPrompt, link, ignoreHint],
         })

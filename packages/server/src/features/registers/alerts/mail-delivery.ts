@@ -1,5 +1,6 @@
 /** Turns an application's event into a mail that contains only what the subscriber may see. */
 import { addAbortListener } from "node:events";
+import { hasCode } from "@attestry/core/internal/fallback";
 import { isPublicRegister, recordsOf } from "@attestry/core/register";
 import type { Logger } from "pino";
 import type { PublicMailMessage } from "../../../access/notices/notice-channels.ts";
@@ -14,8 +15,8 @@ import { type Alert, findAlert } from "./find-alert.ts";
 import { decryptMailbox, type Mailbox } from "./mailbox.ts";
 
 /**
- * Resolves to an HTTP status, like a webhook's delivery: 204 if the mail was sent or none is needed, and 0 if sending
- * must be tried again.
+ * Resolves to an HTTP status, like a webhook's delivery: 204 if the mail was sent or none is needed, 429 while the mail
+ * server's limit is reached, and 0 if sending has failed.
  */
 export type MailDelivery = (
   subscription: Subscription,
@@ -82,6 +83,7 @@ export function createMailDelivery({ context, mail, baseUrl, logger }: MailDeliv
     const unsubscribeUrl = pageUrl("alerts", `#stop=${token}`);
     return {
       to: address,
+      language,
       subject,
       paragraphs: [text, ...linkParagraphs, texts.unsubscribePrompt, unsubscribeUrl],
       unsubscribeUrl,
@@ -104,6 +106,7 @@ export function createMailDelivery({ context, mail, baseUrl, logger }: MailDeliv
     const sending = mail.send(composeMail(mailbox, application, alert)).then(
       () => 204,
       (error: unknown) => {
+        if (hasCode("PUSHBACK")(error)) return 429;
         logger.error({ err: error, follow: subscription.id }, "an alert could not be mailed");
         return 0;
       },

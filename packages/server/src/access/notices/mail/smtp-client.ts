@@ -1,0 +1,123 @@
+/** Sends mail over SMTP, one connection for each mail. Error messages never contain a secret or a recipient. */
+import { readFile } from "node:fs/promises";
+import { AttestryError, decodeSavedText } from "@attestry/core";
+import type { Transporter } from "nodemailer";
+import { readSecretFile } from "../../../platform/system/private-file.ts";
+import type { MailConfig } from "./mail-config.ts";
+import type { FramedMail } from "./mail-frame.ts";
+import { createTokenCache } from "./oauth-tokens.ts";
+import { describeSmtpError, type SmtpError, statusOf } from "./smtp-errors.ts";
+
+export interface OutgoingMail extends FramedMail {
+  readonly to: readonly string[];
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+export interface RecipientResult {
+  readonly address: string;
+  readonly isAccepted: boolean;
+  /** The server's own codes, such as "550 5.7.54". */
+  readonly status: string;
+}
+
+export interface SmtpClient {
+  /**
+   * Resolves also if recipients were refused.
+   * @throws UNAVAILABLE_SERVER, with `data.isConnected` if the server took the login and refused the mail
+   */
+  send(config: MailConfig, mail: OutgoingMail): Promise<RecipientResult[]>;
+  /** Connects and logs in, and sends nothing. @throws UNAVAILABLE_SERVER */
+  probe(config: MailConfig): Promise<void>;
+}
+
+/** The time-out for each phase of a delivery. */
+const timeoutMs = 15_000;
+
+/** @throws USAGE_FILE */
+export async function readMailFiles({ login, caFile }: MailConfig): Promise<{ secret?: string; ca?: string }> {
+  const readCa = (path: string): Promise<Uint8Array> =>
+    readFile(path).catch((cause: unknown) => {
+      throw new AttestryError("USAGE_FILE", `${path} cannot be read. Check its name and permissions.`, { cause });
+    });
+  const readSecret = (path: string): Promise<string> =>
+    readSecretFile(path).catch((cause: Error) => {
+      throw new AttestryError("USAGE_FILE", cause.message, { cause });
+    });
+  return {
+    ...(login && { secret: await readSecret(login.secretFile) }),
+    ...(caFile !== undefined && { ca: decodeSavedText(await readCa(caFile), "replace") }),
+  };
+}
+
+/** @param greeting the host name that the server is greeted with; by default this machine's */
+export function createSmtpClient(greeting: string | undefined): SmtpClient {
+  const tokens = createTokenCache();
+
+  async function createTransporter(config: MailConfig): Promise<Transporter> {
+    const { host, port, tls, login } = config;
+    const { secret = "", ca } = await readMailFiles(config).catch((cause: Error) => {
+      throw new AttestryError("UNAVAILABLE_SERVER", `No mail can be sent: ${cause.message}`, { cause });
+    });
+    const { createTransport } = await import("nodemailer");
+    return createTransport({
+      host,
+      port,
+      ...(greeting !== undefined && { name: greeting }),
+      secure: tls === "implicit",
+      requireTLS: tls === "starttls",
+      ignoreTLS: tls === "none",
+      tls: { minVersion: "TLSv1.2", ...(ca !== undefined && { ca }) },
+      ...(login?.kind === "password" && { auth: { user: login.user, pass: secret } }),
+      ...(login?.kind === "oauth" && {
+        auth: { type: "OAuth2", user: login.user, accessToken: await tokens.get(login, secret) },
+      }),
+      connectionTimeout: timeoutMs,
+      greetingTimeout: timeoutMs,
+      socketTimeout: timeoutMs,
+      disableFileAccess: true,
+      disableUrlAccess: true,
+    });
+  }
+
+  async function connect<T>(config: MailConfig, use: (transporter: Transporter) => Promise<T>): Promise<T> {
+    const transporter = await createTransporter(config);
+    try {
+      return await use(transporter);
+    } catch (error) {
+      const { code } = error as SmtpError;
+      if (code === "EAUTH") tokens.clear();
+      const message = `The mail server ${config.host}:${config.port} ${describeSmtpError(error as SmtpError, config)}`;
+      const isConnected = code === "EENVELOPE" || code === "EMESSAGE";
+      throw new AttestryError("UNAVAILABLE_SERVER", message, { data: { isConnected } });
+    } finally {
+      transporter.close();
+    }
+  }
+
+  return {
+    send: (config, { to, senderName, subject, text, headers }) =>
+      connect(config, async (transporter) => {
+        const reply: SmtpError = await transporter
+          .sendMail({
+            from: { name: senderName, address: config.from },
+            to: to.map((address) => ({ name: "", address })),
+            subject,
+            text,
+            headers: { ...headers, "Auto-Submitted": "auto-generated" }, // RFC 3834: no out-of-office replies
+          })
+          .catch((error: SmtpError) => {
+            if (error.command !== "RCPT TO" || error.rejectedErrors === undefined) throw error;
+            return error;
+          });
+        return to.map((address) => {
+          // nodemailer writes an address's domain in lower case.
+          const refusal = reply.rejectedErrors?.find(
+            ({ recipient }) => recipient?.toLowerCase() === address.toLowerCase(),
+          );
+          const status = statusOf(refusal ?? reply) ?? "";
+          return { address, isAccepted: status.startsWith("2"), status };
+        });
+      }),
+    probe: (config) => connect(config, async (transporter) => void (await transporter.verify())),
+  };
+}
