@@ -1,11 +1,12 @@
 /** Sends messages by mail or to a webhook, and records how that went. Error messages never contain a secret. */
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import type { DeliveryRecorder } from "./delivery-record.ts";
 import type { MailConfig } from "./mail/mail-config.ts";
 import { frameMail, type MailContent, type MailSender, toSingleLine } from "./mail/mail-frame.ts";
 import { createMailLimiter, type MailAudience } from "./mail/mail-limiter.ts";
 import { createSmtpClient, type RecipientResult } from "./mail/smtp-client.ts";
-import { describeConnectionError, hintFor } from "./mail/smtp-errors.ts";
+import { hintFor } from "./mail/smtp-errors.ts";
 import type { NoticeChannel, NoticeConfig } from "./notice-config.ts";
 
 export type { NoticeChannel };
@@ -152,7 +153,7 @@ async function postWebhook(url: URL, { subject, lines, more, advice }: NoticeMes
     redirect: "manual",
     signal: AbortSignal.timeout(webhookTimeoutMs),
   }).catch((error: unknown) => {
-    throw toError(describeConnectionError(error));
+    throw toError(describeConnectionFailure(error));
   });
   await response.body?.cancel().catch(() => {}); // harmless: clean-up
   if (!response.ok) throw toError(`answered with status ${response.status}.`);

@@ -90,7 +90,7 @@ test("the password goes only to a trusted server over TLS, and into no message",
   assert.match(await problem(), /does not offer TLS/);
   const smtp = await startMailServer(t);
   smtp.configure(data, { caFile: undefined });
-  assert.match(await problem(), /certificate that is not trusted/);
+  assert.match(await problem(), /its certificate is not accepted/);
   assert.deepEqual([plain.passwords, smtp.passwords], [[], []]);
   smtp.configure(data);
   assert.equal(await problem(), "");

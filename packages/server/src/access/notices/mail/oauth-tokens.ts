@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import { readBodyUpTo } from "@attestry/core/internal/body";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
-import { describeConnectionError } from "./smtp-errors.ts";
+import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import type { OauthLogin } from "./mail-config.ts";
 
 export interface TokenCache {
@@ -58,7 +58,7 @@ async function requestToken(
     return { status: response.status, text: new TextDecoder().decode(bytes) };
   };
   const { status, text } = await post().catch((error: unknown) => {
-    throw toError(describeConnectionError(error));
+    throw toError(describeConnectionFailure(error));
   });
   const token = status === 200 ? tryParseJson(text, tokenSchema) : undefined;
   if (token !== undefined) return token;

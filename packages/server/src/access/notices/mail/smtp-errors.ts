@@ -2,11 +2,13 @@
  * Says why a mail was not taken, and what to do. Of the server's reply only its codes are kept (RFC 5321, 4.2;
  * RFC 3463), since its text may repeat the login or a citizen's address.
  */
+import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import type { MailConfig } from "./mail-config.ts";
 
 /** What nodemailer adds to its errors. */
 export interface SmtpError {
   readonly code?: string | undefined;
+  readonly originalCode?: string | undefined;
   readonly command?: string | undefined;
   readonly response?: string | undefined;
   readonly recipient?: string | undefined;
@@ -37,18 +39,11 @@ export function hintFor(status: string, otherwise = "Its log says why."): string
 /** The rest of a sentence that begins with the server's name. */
 export function describeSmtpError(error: SmtpError, { login }: MailConfig): string {
   const status = statusOf(error);
-  if (status === undefined) return describeConnectionError(error);
+  const code = error.originalCode ?? error.code ?? "no answer";
+  if (status === undefined) return describeConnectionFailure(error, `cannot be reached (${code}).`);
   if (error.code === "ETLS") return `does not offer TLS (${status}). For a relay without a login, set "tls: false".`;
   if (error.code !== "EAUTH") return `refused the mail with status ${status}. ${hintFor(status, 'Check "from".')}`;
   if (login?.kind !== "oauth")
     return `refused the login (${status}). ${hintFor(status, 'Check "user" and "passwordFile".')}`;
   return `refused the token (${status}). The application needs its rights to the mailbox, and the mailbox SMTP (docs/notices.md).`;
-}
-
-/** The rest of a sentence that begins with the server's name. */
-export function describeConnectionError(error: unknown): string {
-  const { code, originalCode, message, cause } = error as Error & { code?: string; originalCode?: string };
-  if (cause !== undefined) return describeConnectionError(cause);
-  if (/certificate/i.test(message)) return 'has a certificate that is not trusted. Check "server", or set "caFile".';
-  return `cannot be reached (${originalCode ?? code ?? "no answer"}).`;
 }

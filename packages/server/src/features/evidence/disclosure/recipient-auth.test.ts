@@ -134,7 +134,12 @@ test("a recipient's credentials", async (t) => {
       assert.doesNotMatch(JSON.stringify(letters), new RegExp(`Doe|${sent.exhibits}`));
       return letters.map(({ subject }) => subject);
     });
-    assert.deepEqual(subjects, ["Evidence was disclosed to you", "Your code to open the evidence", "Le han entregado pruebas", "Su código para abrir las pruebas"]);
+    assert.deepEqual(subjects, [
+      "Evidence was disclosed to you",
+      "Your code to open the evidence",
+      "Le han entregado pruebas",
+      "Su código para abrir las pruebas",
+    ]);
   });
 
   const storedGuesses = ({ id }: Disclosure) => rows.find({ id: `${id} guesses` });
