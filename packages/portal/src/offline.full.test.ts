@@ -16,7 +16,7 @@ test("once visited, the page works offline, in either language, and verifies a f
   await server.close();
 
   await page.goto(`${server.url}/?lang=es`);
-  await page.getByRole("heading", { name: "Verificar un archivo" }).waitFor();
+  await page.getByRole("heading", { name: "Comprobar un documento" }).waitFor();
   await page
     .locator(".file-drop input")
     .first()

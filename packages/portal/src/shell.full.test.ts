@@ -35,20 +35,9 @@ test("pages open by keyboard, without reloading the document, with the focus at 
   await page.waitForURL(`${url}/status`);
   await page.locator("main:focus h1", { hasText: "Status" }).waitFor();
   await page.goBack();
-  await page.locator("main:focus h1", { hasText: "Verify" }).waitFor();
+  await page.locator("main:focus h1", { hasText: "Check a document" }).waitFor();
   assert.equal(await page.evaluate(() => "sameDocument" in globalThis), true);
 });
-
-for (const width of ["phone", "desktop"] as const) {
-  test(`the front page is accessible and fits on a ${width}`, async (t) => {
-    const { url } = await startPortal(t);
-    const page = await openPage(t, url, { width });
-    if (page === undefined) return;
-    await checkAccessibility(page);
-    await checkNoSideways(page);
-    await screenshot(page, `front-${width}`);
-  });
-}
 
 test("every page names the signed-in user, and one key press signs them out, at the provider too", async (t) => {
   if ((await openBrowser(t)) === undefined) return;

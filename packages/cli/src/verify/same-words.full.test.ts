@@ -34,14 +34,14 @@ async function expectTexts(
   await look(page, `verify-${title}-en`);
 
   await page.locator(".site-header__languages [lang=es]").click();
-  await page.getByRole("heading", { name: "Verificar un archivo" }).waitFor();
+  await page.getByRole("heading", { name: "Comprobar un documento" }).waitFor();
   assert.match(await readPage(), texts.es);
   await page.setViewportSize(widths.phone);
   await checkNoSideways(page);
   await screenshot(page, `verify-${title}-es`);
   await page.setViewportSize(widths.desktop);
   await page.locator(".site-header__languages [lang=en]").click();
-  await page.getByRole("heading", { name: "Verify a file" }).waitFor();
+  await page.getByRole("heading", { name: "Check a document" }).waitFor();
 
   save(file, reader);
   const { stdout, stderr } = await run(["verify", file.name, "--server", server.url, "--trust", trust], { home });

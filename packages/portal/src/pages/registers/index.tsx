@@ -39,9 +39,10 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
         <p>{words.search.noRegisters}</p>
       </div>
     );
+  const namedRegister = registerList?.find(({ name }) => name === (query.get("in") ?? readRoute(route).register));
   return (
     <div class="registers">
-      <h1>{words.title}</h1>
+      <h1>{namedRegister ? registerTitleOf(namedRegister) : words.title}</h1>
       <p class="intro">{words.intro}</p>
       {problem && (problem.code === "NOT_FOUND" ? <p>{words.search.noRegisters}</p> : <ProblemAlert error={problem} />)}
       {!registerList && !problem && <p role="status">{words.loading}</p>}

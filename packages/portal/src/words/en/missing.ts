@@ -2,6 +2,6 @@
 export const words = {
   title: "Page not found",
   text: "There is nothing at this address. Check that it was typed or copied completely. This says nothing about your document.",
-  verify: "Verify a file",
+  verify: "Check a document",
   search: "Search by record number",
 };

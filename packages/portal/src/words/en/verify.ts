@@ -44,7 +44,7 @@ export const words = {
     yes: "yes",
     no: "no",
   },
-  title: "Verify a file",
+  title: "Check a document",
   intro:
     "Check who signed a document, photo or recording, when it existed, and that nothing in it has changed since. No account is needed.",
   drop: "Drop a file here, with its proof if you have one, or",

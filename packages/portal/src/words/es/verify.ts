@@ -42,7 +42,7 @@ export const words: typeof en = {
     yes: "sí",
     no: "no",
   },
-  title: "Verificar un archivo",
+  title: "Comprobar un documento",
   intro:
     "Compruebe quién firmó un documento, una foto o una grabación, cuándo existía ya, y que nada en ello ha cambiado desde entonces. No hace falta cuenta.",
   drop: "Suelte aquí un archivo, con su prueba si la tiene, o",
