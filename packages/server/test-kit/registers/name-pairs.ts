@@ -77,6 +77,7 @@ export const namePairs: Readonly<Record<NameMatch | "none", readonly Pair[]>> = 
     Jane Doe | DOE, J
     Doe Jane | DOE, J
     Block, J A | BLOCK, J
+    Maria E Doe | DOE, MARIA
     Émile Zola | ZOLA, E
     John Paul Lark | LARK, JP
     Nancy Ann Doe | DOE, N A
@@ -126,6 +127,8 @@ export const namePairs: Readonly<Record<NameMatch | "none", readonly Pair[]>> = 
     Doe | ROE, D
     J Jones | JONES, MARY
     Jane Beth Doe | DOE, JANE A
+    Maria E Doe | DOE, MARIA B
+    John A Adams | ADAMS, JOHN Q
     Jane B Doe | JANE A DOE
     Jane Alexandra Doe | ROE, JANE ALEXANDRA
     Jane Alexandra Doe | JANE ALEXANDRA ROE

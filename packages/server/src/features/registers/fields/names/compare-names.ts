@@ -6,6 +6,7 @@
 import { identifiersIn, isSameIdentifier, keepsNumbersInPlace } from "./identifiers.ts";
 import { withoutEndings } from "./name-endings.ts";
 import {
+  foldWords,
   isInitial,
   isNumber,
   isParticle,
@@ -17,7 +18,6 @@ import {
   type WordRun,
 } from "./name-words.ts";
 import { commaIn, countSurnames, isSamePerson, type PersonName, readPersons, splitPersons } from "./person-names.ts";
-import { foldVowels } from "./plain-letters.ts";
 
 /**
  * How a stored name matches a typed one, the closest first.
@@ -71,7 +71,7 @@ export function compareNames(typed: Name, stored: Name): NameMatch | undefined {
   if (typed.allWords.some(isNumber)) {
     if (isSameIdentifier(typed.allWords, stored.allWords)) return "exact";
     if (identifiersIn(stored.allWords).some((parts) => isSameIdentifier(typed.allWords, parts))) return "words";
-  } else if (isSameButForSpaces(typed, stored)) return "exact";
+  } else if (rotationsOf(typed.allWords).map(foldWords).includes(foldWords(stored.allWords))) return "exact";
   if (!keepsNumbersInPlace(typed.allWords, stored.allWords)) return undefined;
 
   const keepsEnding = typed.mayLackEnding && !stored.isCompany && commaIn(stored.words) > 0;
@@ -92,24 +92,9 @@ export function compareNames(typed: Name, stored: Name): NameMatch | undefined {
   return hasEachWord(words, runs, stored.allRuns, isFound) ? "beginning" : undefined;
 }
 
-function isSameButForSpaces(a: Name, b: Name): boolean {
-  // Filing keys fold vowels, but "A & E" is not "A & A".
-  const initialsOf = ({ allWords }: Name): string[] =>
-    allWords
-      .filter(isInitial)
-      .map(({ text }) => text)
-      .sort();
-  const [initialsOfA, initialsOfB] = [initialsOf(a), initialsOf(b)];
-  const hasOtherInitials = initialsOfA.length === initialsOfB.length && initialsOfA.join() !== initialsOfB.join();
-  return !hasOtherInitials && rotationsOf(a).includes(filingKeyOf(b.allWords));
-}
-
-/** Where the words stand in an alphabet that ignores spaces. */
-export const filingKeyOf = (words: readonly NameWord[]): string => foldVowels(joinWords(words));
-
-/** The filing keys of the name, begun at each of its words. */
-export function rotationsOf({ allWords }: Name): string[] {
-  return allWords.map((_, start) => filingKeyOf([...allWords.slice(start), ...allWords.slice(0, start)]));
+/** The words, begun at each of them. */
+export function rotationsOf(words: readonly NameWord[]): NameWord[][] {
+  return words.map((_, start) => [...words.slice(start), ...words.slice(0, start)]);
 }
 
 /** A word of one or two letters may be an initial. */
@@ -123,7 +108,8 @@ export function prefixOf(words: readonly NameWord[], { start, end, text }: WordR
   const longest = words.every(isShort) ? words.toSorted((a, b) => b.text.length - a.text.length)[0] : undefined;
   if (longest !== undefined && words.slice(start, end).includes(longest)) return undefined;
   // "Müll" begins "Mueller", but "Doe" does not begin "Douglas".
-  return foldVowels(text).length > 2 ? foldVowels(text) : text;
+  const folded = foldWords(words.slice(start, end));
+  return folded.length > 2 ? folded : text;
 }
 
 /** Whether a stored run is found by its beginning: a word, or a surname such as "MC DONALD". */

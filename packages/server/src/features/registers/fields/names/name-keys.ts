@@ -7,9 +7,9 @@
  * - `#` an identifier
  * - otherwise a word
  */
-import { filingKeyOf, isFoundByPrefix, isShort, type Name, prefixOf, rotationsOf } from "./compare-names.ts";
+import { isFoundByPrefix, isShort, type Name, prefixOf, rotationsOf } from "./compare-names.ts";
 import { identifierKeyOf, identifiersIn } from "./identifiers.ts";
-import { isInitial, isNumber, type NameWord, runsOf, type WordRun } from "./name-words.ts";
+import { foldWords, isInitial, isNumber, joinWords, type NameWord, runsOf, type WordRun } from "./name-words.ts";
 import { commaIn, type PersonName } from "./person-names.ts";
 
 export interface NameTerm {
@@ -34,15 +34,22 @@ const maxQueryWords = 6;
 
 const exactTerm = (key: string): NameTerm => ({ key, isPrefix: false });
 
+/** The alphabet ignores spaces, but a surname's end counts: "DOE, ZED" comes before "DOERING, AL". */
+function filingKeyOf(words: readonly NameWord[], comma = commaIn(words)): string {
+  return (
+    filingMark + (comma < 1 ? joinWords(words) : `${joinWords(words.slice(0, comma))} ${joinWords(words.slice(comma))}`)
+  );
+}
+
 /** A name is filed as it is written. Without a comma it may end with the surname, and is then filed under that too. */
 export function filingsOf(text: string, { allWords, words, isCompany }: Name): NameFiling[] {
   if (allWords.length === 0) return [];
-  const asWritten = { key: filingMark + filingKeyOf(allWords), heading: text };
+  const asWritten = { key: filingKeyOf(allWords), heading: text };
   const cut = allWords.findLastIndex(({ separator }) => separator === "space");
   const [surname = "", ...givenNames] = text.split(" ").toReversed();
   const isPlain = !isCompany && words.length === allWords.length && commaIn(words) < 0 && !words.some(isNumber);
   if (!isPlain || cut < 1 || givenNames.length > 3 || isInitial(allWords.at(-1) as NameWord)) return [asWritten];
-  const key = filingMark + filingKeyOf([...allWords.slice(cut), ...allWords.slice(0, cut)]);
+  const key = filingKeyOf([...allWords.slice(cut), ...allWords.slice(0, cut)], allWords.length - cut);
   return [asWritten, { key, heading: `${surname}, ${givenNames.toReversed().join(" ")}` }];
 }
 
@@ -63,9 +70,10 @@ export function nameKeysOf(text: string, name: Name): Set<string> {
 export function nameQueriesOf(name: Name): NameQuery[] {
   const { allWords, words, persons, isOnePerson } = name;
   if (words.length === 0) return [];
+  const rotations = allWords.length > maxQueryWords ? [allWords] : rotationsOf(allWords);
   const wholeKeys = allWords.some(isNumber)
     ? [`#${identifierKeyOf(allWords)}`]
-    : rotationsOf(name).map((key) => filingMark + key);
+    : rotations.flatMap((rotation) => rotation.map((_, comma) => filingKeyOf(rotation, comma)));
   const hasLongWord = words.some((word) => !isShort(word) && !isNumber(word));
   return [
     [wholeKeys.map(exactTerm)],
@@ -77,9 +85,9 @@ export function nameQueriesOf(name: Name): NameQuery[] {
 
 /** Two names that match as `exact`, `spelling` or `initials` nearly always share one of these few keys. */
 export function samePersonKeysOf({ words, persons }: Name): string[] {
-  const sortedWords = words.map((word) => filingKeyOf([word])).sort();
+  const sortedWords = words.map((word) => foldWords([word])).sort();
   const initialKeys = persons.flatMap((person) => personKeysOf(person, [initialOf(person)]));
-  return [...new Set([filingKeyOf(words), sortedWords.join(""), ...initialKeys])];
+  return [...new Set([foldWords(words), sortedWords.join(""), ...initialKeys])];
 }
 
 function wordQueryOf({ words, runs }: Name, mayBegin: (run: WordRun) => boolean): NameQuery {

@@ -44,7 +44,7 @@ export const isInitial = ({ text }: Pick<NameWord, "text">): boolean => /^[a-z]$
 /** Whether the word may be only the beginning of a surname, as in "De La Cruz". */
 export const isParticle = ({ text }: Pick<NameWord, "text">): boolean => particles.has(text);
 
-export const joinWords = (words: readonly NameWord[]): string => words.map(({ text }) => text).join("");
+export const joinWords = (words: readonly Pick<NameWord, "text">[]): string => words.map(({ text }) => text).join("");
 export const withoutLeadingZeros = (text: string): string => text.replace(/^0+(?=\d)/, "");
 
 export const shareSpelling = (a: Pick<WordRun, "spellings">, b: Pick<WordRun, "spellings">): boolean =>
@@ -70,17 +70,24 @@ function separatorOf(gap: string): NameWord["separator"] {
   return /\s/.test(gap) && !gap.includes("-") ? "space" : "mark";
 }
 
-/** The ways to write these words as one. They are joined before their vowels are folded: "DE LA ESTROVA". */
+/**
+ * Joins words before their vowels are folded, so that "DE LA ESTROVA" is "Delaestrova". Initials stay, since "MARIA E" is
+ * no spelling of "Maria".
+ */
+export function foldWords(words: readonly Pick<NameWord, "text">[]): string {
+  return foldVowels(words.map((word) => (isInitial(word) ? ` ${word.text} ` : word.text)).join("")).replaceAll(" ", "");
+}
+
+/** The ways to write these words as one. */
 export function spellingsOf(words: readonly NameWord[]): string[] {
   const text = joinWords(words);
-  const abbreviated = words.map((word) => abbreviations.get(word.text) ?? word.text).join("");
-  const withAnd = words.map((word, index) => (index > 0 && word.separator === "and" ? "and" : "") + word.text).join("");
-  // "A E" and "AA" are initials, and no spelling of "Ä".
-  const hasInitials = words.filter(isInitial).length > 1;
-  const folded = hasInitials
-    ? [withAnd]
-    : [text, abbreviated, withAnd].map(foldVowels).filter(({ length }) => length > 1);
-  return [...new Set([text, withoutLeadingZeros(text), abbreviated, ...folded])];
+  const abbreviated = words.map((word) => ({ text: abbreviations.get(word.text) ?? word.text }));
+  const withAnd = words.flatMap((word, index) =>
+    index > 0 && word.separator === "and" ? [{ text: "and" }, word] : word,
+  );
+  // "AA" is two initials, and no spelling of "A".
+  const folded = [words, abbreviated, withAnd].map(foldWords).filter(({ length }) => length > 1);
+  return [...new Set([text, withoutLeadingZeros(text), joinWords(abbreviated), ...folded])];
 }
 
 /** Each word, and each run of neighbors. No run crosses a comma or joins two numbers, since 3-14 is not 31-4. */
