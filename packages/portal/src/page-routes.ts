@@ -132,6 +132,15 @@ export const pages: readonly PageEntry[] = [
   ),
   definePage(
     "registers",
+    /^\/registers\/(?<register>[^/]+)\/fees$/,
+    () => import("./pages/registers/counter/terms/index.tsx"),
+    {
+      en: () => import("./words/en/counter-terms.ts"),
+      es: () => import("./words/es/counter-terms.ts"),
+    },
+  ),
+  definePage(
+    "registers",
     /^\/registers\/(?<register>[^/]+)\/old-index$/,
     () => import("./pages/registers/counter/old-index.tsx"),
     counterWords,

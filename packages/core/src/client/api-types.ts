@@ -380,6 +380,37 @@ export interface CounterAnswer {
   readonly isRepeated: boolean;
 }
 
+/** The fees of an instrument as they were charged, in the currency's smallest unit */
+export interface CounterBill {
+  readonly currency: string;
+  readonly lines: readonly {
+    readonly label: {
+      readonly en: string;
+      readonly es?: string;
+    };
+    readonly count: number;
+    readonly amount: number;
+    /** What a tax was charged on */
+    readonly price?: number;
+    readonly exemption?: {
+      readonly label: {
+        readonly en: string;
+        readonly es?: string;
+      };
+      readonly reason: string;
+    };
+  }[];
+  readonly total: number;
+}
+
+/** The members `fees` and `access` of a profile (docs/format/register.md) */
+export interface CounterTerms {
+  /** The version of the profile that they replace */
+  readonly version: number;
+  readonly fees: Readonly<Record<string, unknown>>;
+  readonly access: Readonly<Record<string, string>>;
+}
+
 /** A court's order; `hash` is what was signed */
 export interface CourtOrder {
   /** A record's number: 1 to 128 characters, without NUL */
@@ -478,6 +509,7 @@ export interface DayBookLine {
   readonly day: string;
   readonly entryIndex: number;
   readonly changes: readonly StepChange[];
+  readonly bill?: CounterBill;
 }
 
 /** Which days to list; default: today */
@@ -687,6 +719,10 @@ export interface FoundRecord {
   readonly kind?: string;
   /** The day in its field `recorded` */
   readonly day?: string;
+  /** The recorded order by which a court has struck it */
+  readonly voidedBy?: string;
+  /** Its kind is for entitled persons only, so the caller finds it only by its number */
+  readonly isRestricted?: boolean;
 }
 
 /** What a scan found, one group of it, or that a guard has stopped reporting */
@@ -833,6 +869,8 @@ export interface IndexCorrection {
   readonly ended?: readonly string[];
   /** The wrong references */
   readonly wrongRefers?: readonly string[];
+  /** The recorded order by which a court has struck it. In `wrongRefers`, an order no longer counts */
+  readonly voidedBy?: string;
   readonly lines?: readonly IndexLine[];
   /** By field, such as `kind` */
   readonly values?: Readonly<Record<string, string>>;
@@ -852,6 +890,13 @@ export interface IndexLine {
   readonly name: string;
   /** Only staff see the name */
   readonly isProtected?: boolean;
+}
+
+/** A page of a scan that is recorded */
+export interface KeptPage {
+  readonly page: number;
+  /** Quarter turns, clockwise */
+  readonly turns: number;
 }
 
 /** A record that links to another */
@@ -930,11 +975,24 @@ export interface NewInstrument {
   readonly refers?: readonly string[];
   /** Accepts numbers in `refers` that the index lacks */
   readonly refersOutside?: boolean;
+  /** The pages that stay; default: all. `hidden` is of these, as they are turned */
+  readonly pages?: readonly KeptPage[];
   readonly hidden?: readonly HiddenArea[];
   /** Those of `values` that only staff see */
   readonly protectedFields?: readonly string[];
   /** Names and values that may be public, although they are like protected ones */
   readonly publicNames?: readonly string[];
+  /** The public gets no image until a clerk releases it */
+  readonly isWithheld?: boolean;
+  /** What a tax is charged on, in the currency's smallest unit */
+  readonly price?: number;
+  /** By their names in today's table of fees */
+  readonly exemptions?: readonly {
+    readonly name: string;
+    readonly reason: string;
+  }[];
+  /** Nothing is recorded if the fees come to another total */
+  readonly expectedTotal?: number;
 }
 
 /** A paper that is not recorded */
@@ -1374,6 +1432,8 @@ export interface Shielding {
   /** Further protected names, or values of typed fields */
   readonly names?: readonly string[];
   readonly hidden?: readonly HiddenArea[];
+  /** The public gets no image until a clerk releases it */
+  readonly isWithheld?: boolean;
 }
 
 /** A link that works once; it is not shown again */
@@ -1531,6 +1591,8 @@ export interface StepCounts {
   /** A day in the agency's time zone: 2026-12-31 */
   readonly to: string;
   readonly timeZone: string;
+  /** At a counter: imported records, which `counts` leaves out */
+  readonly imported?: number;
   readonly counts: readonly {
     /** 2026, 2026-12 or 2026-12-31 */
     readonly period: string;

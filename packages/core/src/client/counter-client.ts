@@ -2,10 +2,12 @@
 import { AttestryError } from "../errors.ts";
 import type {
   CounterAnswer,
+  CounterTerms,
   ImageRelease,
   IndexCorrection,
   NewInstrument,
   NewRejection,
+  RegisterProfile,
   ScanAnswer,
   Shielding,
 } from "./api-types.ts";
@@ -30,6 +32,11 @@ export interface CounterClient {
   shield(number: string, shielding: Shielding): Promise<void>;
   /** Makes a withheld image public, with its black areas. Sending it again is safe. */
   release(number: string, release: ImageRelease): Promise<void>;
+  /**
+   * Replaces the fees, and what is public of each kind. It is for the recorder and for administrators.
+   * @throws MALFORMED_RULES; CONFLICT_EXISTS if the profile is no longer at that version
+   */
+  changeTerms(terms: CounterTerms): Promise<RegisterProfile>;
   /** A PDF. Both kinds of copy are sealed. The receipt of a rejected paper is its notice. */
   paper(
     number: string,
@@ -59,6 +66,7 @@ export function createCounterClient(register: string, options: HttpOptions): Cou
     correct: async (number, correction) => void (await postJson(send, recordPath(number, "corrections"), correction)),
     shield: async (number, shielding) => void (await postJson(send, recordPath(number, "shielding"), shielding)),
     release: async (number, release) => void (await postJson(send, recordPath(number, "release"), release)),
+    changeTerms: (terms) => postJson(send, `${basePath}/counter-terms`, terms),
     paper: (number, kind, language = "en") =>
       send({
         path: recordPath(number, kind),

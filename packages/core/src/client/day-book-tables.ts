@@ -28,9 +28,11 @@ function encodeTable(rows: readonly (readonly (string | number | undefined)[])[]
   return `\ufeff${rows.map((row) => `${row.map((cell) => encodeCell(String(cell ?? ""))).join(",")}\r\n`).join("")}`;
 }
 
-/** One row for each change, so that names and amounts have columns. A step without any has one row too. */
+type RowChange = Partial<Omit<StepChange, "verb">> & { readonly verb?: string };
+
+/** One row for each change and each line of a bill, so that names and amounts have columns. A step without any has one row too. */
 export function formatDayBookTable({ lines, timeZone }: DayBook): string {
-  const rows = lines.flatMap(({ day, registeredAt, application, record, name, kind, changes }) => {
+  const rows = lines.flatMap(({ day, registeredAt, application, record, name, kind, changes, bill }) => {
     const stepCells = [
       day,
       formatLocalTime(Date.parse(registeredAt) / 1000, timeZone).slice(11),
@@ -39,14 +41,18 @@ export function formatDayBookTable({ lines, timeZone }: DayBook): string {
       name,
       kind,
     ];
-    const rowChanges: readonly Partial<StepChange>[] = changes.length === 0 ? [{}] : changes;
+    const fees = (bill?.lines ?? []).map(({ label, amount, exemption }) => ({
+      ...{ verb: "fee", role: label.en, amount, currency: bill?.currency ?? "" },
+      ...(exemption && { text: `${exemption.label.en}: ${exemption.reason}` }),
+    }));
+    const rowChanges: readonly RowChange[] = changes.length === 0 ? [{}] : [...changes, ...fees];
     // A spreadsheet would read "1/2" as a date.
     return rowChanges.map((change) => [...stepCells, change.verb, change.role, change.from, change.to, change.share?.replace("/", " of "), formatAmount(change), change.currency, change.text]); // biome-ignore format: one line
   });
   return encodeTable(["day,time,application,record,step,kind,change,role,from,to,share,amount,currency,text".split(","), ...rows]); // biome-ignore format: one line
 }
 
-function formatAmount({ amount, currency }: Partial<StepChange>): string | undefined {
+function formatAmount({ amount, currency }: RowChange): string | undefined {
   return amount === undefined ? undefined : writeMoney({ amount, currency }).split(" ")[0];
 }
 

@@ -1,15 +1,19 @@
 /** What a register's counter expects of its rules and profile (docs/format/register.md). */
-import { type Bill, calculateFees } from "./profile/fees-and-stamps.ts";
-import type { Profile } from "./profile/register-profile.ts";
+import { type Bill, calculateFees, type FeeQuery } from "./profile/calculate-fees.ts";
+import { resolveChoices } from "./profile/profile-labels.ts";
+import type { FeeSchedule, Profile } from "./profile/register-profile.ts";
 
 /** The kind of link from an instrument to an earlier one that it names. */
 export const referenceLinkKind = "refers";
+
+/** The kind of link from an instrument to the recorded order by which a court has struck it. */
+export const voidLinkKind = "voided-by";
 
 /** Asks for a specimen of the stamp, in place of a kind of certificate. */
 export const stampSpecimenKind = "stamp";
 
 /** The fields that only programs read. */
-export const counterDataFields: readonly string[] = ["counter-scan", "counter-bill", "counter-hidden", "counter-wrong"];
+export const counterDataFields: readonly string[] = ["counter-scan", "counter-bill", "counter-hidden", "counter-wrong", "counter-basis", "counter-pages"]; // biome-ignore format: one list
 
 /** The fields that the counter fills in, and that no clerk enters. */
 export const counterFields: readonly string[] = ["recorded", "pages", "fee", "copy", "protected", "clerk", "reason", "note", ...counterDataFields]; // biome-ignore format: one list
@@ -17,6 +21,11 @@ export const counterFields: readonly string[] = ["recorded", "pages", "fee", "co
 /** Whether a clerk types the field's value, which can therefore be shielded. */
 export function isTypedField(field: string): boolean {
   return field === "reason" || (field !== "kind" && !counterFields.includes(field));
+}
+
+/** Whether the text can be a line of the index. "|" separates protected names. */
+export function isIndexName(text: string): boolean {
+  return /[\p{L}\p{N}]/u.test(text) && !text.includes("|");
 }
 
 /** The references of an instrument that were indexed in error, given its value of `counter-wrong`. A link never ends. */
@@ -28,14 +37,40 @@ export function hasCounter(profile: Profile | undefined): boolean {
   return profile?.stamp !== undefined && profile.fees !== undefined;
 }
 
-interface PresentedInstrument {
+/** The number of the order that makes an instrument void, given its links and its value of `counter-wrong`. */
+export function findVoidingOrder(
+  links: readonly { readonly kind: string; readonly record?: string | undefined }[],
+  wrongValue: string | undefined,
+): string | undefined {
+  const wrongNumbers = parseWrongReferences(wrongValue);
+  return links.findLast(({ kind, record = "" }) => kind === voidLinkKind && !wrongNumbers.includes(record))?.record;
+}
+
+/** For papers. */
+export function describeVoid(order: string, language: string): string {
+  return language === "es"
+    ? `NULO por la orden judicial inscrita con el número ${order}`
+    : `VOID by the court order recorded as ${order}`;
+}
+
+interface PresentedInstrument extends Partial<Pick<FeeQuery, "day" | "price" | "exemptions">> {
   readonly pages: number;
   readonly lines: readonly { readonly role: string }[];
   readonly fieldValues: Readonly<Record<string, string>>;
 }
 
-/** The fees for recording. Every line of the index counts as a name, except those of the kind `parcel`. */
-export function billFor(profile: Profile, { pages: pageCount, lines, fieldValues }: PresentedInstrument): Bill {
-  const nameCount = lines.filter(({ role }) => role !== "parcel").length;
-  return calculateFees(profile, { serviceName: "record", pageCount, nameCount, fieldValues }) as Bill;
+/**
+ * The fees for recording, at a register that has a counter. Every line of the index counts as a name, except those of
+ * the kind `parcel`.
+ * @throws as `calculateFees`
+ */
+export function billFor(profile: Profile, { pages, lines, fieldValues, ...basis }: PresentedInstrument): Bill {
+  return calculateFees(profile.fees as FeeSchedule, {
+    day: "",
+    ...basis,
+    serviceName: "record",
+    pageCount: pages,
+    nameCount: lines.filter(({ role }) => role !== "parcel").length,
+    fieldValues: resolveChoices(profile, fieldValues),
+  });
 }

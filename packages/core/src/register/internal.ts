@@ -5,16 +5,30 @@ export {
   billFor,
   counterDataFields,
   counterFields,
+  describeVoid,
+  findVoidingOrder,
   hasCounter,
+  isIndexName,
   isTypedField,
   parseWrongReferences,
   referenceLinkKind,
   stampSpecimenKind,
+  voidLinkKind,
 } from "./counter-fields.ts";
 export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
 export { needsNewVerifier } from "./needs-new-verifier.ts";
-export { type Bill, calculateFees, type FeeQuery, formatStampLines } from "./profile/fees-and-stamps.ts";
-export { checkProfile, parseProfile } from "./profile/parse-profile.ts";
+export {
+  type Bill,
+  type BillLine,
+  type ClaimedExemption,
+  calculateFees,
+  feeTableOn,
+  listApplicableFees,
+} from "./profile/calculate-fees.ts";
+export { describeBill, parseBill } from "./profile/describe-bill.ts";
+export { accessOf, isRestrictedFieldPublic } from "./profile/document-access.ts";
+export { pruneFees } from "./profile/parse-fees.ts";
+export { checkCounterTerms, checkProfile, parseProfile } from "./profile/parse-profile.ts";
 export {
   choiceLabel,
   humanizeName,
@@ -26,6 +40,7 @@ export {
   type TermGroup,
 } from "./profile/profile-labels.ts";
 export * from "./profile/register-profile.ts";
+export { formatStampLines } from "./profile/stamp-lines.ts";
 export { normalizeRecordNumber } from "./record-numbers.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";

@@ -21,6 +21,7 @@ const expected: Readonly<Record<Permission, string>> = {
   "register:read": "nnnnyynn",
   "register:decide": "nnnnnynn",
   "register:appoint": "nnnynnnn",
+  "register:configure": "nnnynynn",
   "device:read": "nnnyynnn",
   "device:report": "nnnnnnyn",
   "guard:read": "nnnyyynn",

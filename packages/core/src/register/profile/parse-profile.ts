@@ -1,30 +1,20 @@
 /** Reads a profile's JSON, and checks it against a rule file. Each error names the place and the fix. */
-import { AttestryError } from "../../errors.ts";
-import {
-  exactObject,
-  optionalList,
-  parseJson,
-  type Schema,
-  type SchemaErrorFactory,
-  textMatching,
-  v,
-  wholeNumber,
-} from "../../json/json-schema.ts";
-import { isAllVisible } from "../../text/invisible-characters.ts";
+import { exactObject, parseJson, type Schema, v, wholeNumber } from "../../json/json-schema.ts";
 import { isFieldOf } from "../certificate-rules.ts";
-import { currencies } from "../money.ts";
 import { expiredState } from "../record-validity.ts";
 import { allows, type Rules } from "../register-rules.ts";
 import {
   labelSchema as fieldName,
   flagSchema,
-  minIntegerSchema,
   namedMembersSchema,
   nameListSchema,
   nameSchema,
 } from "../rule-schemas.ts";
 import { isGranted } from "../visibility.ts";
+import { checkFees, feeScheduleSchema } from "./parse-fees.ts";
+import { checkNames, localizedTextSchema, profileError, shortTextSchema } from "./profile-schemas.ts";
 import {
+  accessLevels,
   certificationPlaceholders,
   type LocalizedText,
   type Profile,
@@ -35,38 +25,9 @@ import {
 
 const maxProfileLength = 64 * 1024;
 
-const profileError: SchemaErrorFactory = (jsonPath, problem) => {
-  const place = jsonPath || "the file";
-  return new AttestryError("MALFORMED_RULES", `The profile cannot be used: ${place}: ${problem}.`, { data: { place } });
-};
-
-/** One text for all languages, or an object with a text for each. */
-function localizedTextSchema(maxCharacters: number): Schema<LocalizedText> {
-  const text = textMatching(
-    (input) => input.trim() !== "" && input.length <= maxCharacters && isAllVisible(input),
-    `text of 1 to ${maxCharacters} visible characters`,
-  );
-  const perLanguage = exactObject({ en: text, es: v.optional(text) });
-  const singleText = v.pipe(
-    text,
-    v.transform((en) => ({ en })),
-  );
-  return v.lazy((input) => (typeof input === "object" ? perLanguage : singleText));
-}
-
-const shortTextSchema = localizedTextSchema(128);
 const labelSchema = v.optional(shortTextSchema);
 const sentenceSchema = v.optional(localizedTextSchema(512));
 const termSchemas = { label: labelSchema, hint: sentenceSchema };
-
-const feeSchema = exactObject({
-  label: shortTextSchema,
-  for: nameListSchema,
-  amount: wholeNumber(0, 100_000_000),
-  per: v.optional(v.picklist(["page", "name"])),
-  after: v.optional(minIntegerSchema(0), 0),
-  when: namedMembersSchema(nameListSchema),
-});
 
 const profileSchema: Schema<Profile> = exactObject({
   register: nameSchema,
@@ -118,29 +79,14 @@ const profileSchema: Schema<Profile> = exactObject({
       laterPages: labelSchema,
     }),
   ),
-  fees: v.optional(
-    exactObject({
-      currency: textMatching((code) => currencies().includes(code), "the code of a currency, like USD"),
-      items: optionalList(feeSchema),
-    }),
-  ),
+  fees: v.optional(feeScheduleSchema),
+  access: v.optional(namedMembersSchema(v.picklist(accessLevels))),
 });
 
 /** @throws MALFORMED_RULES */
 export function parseProfile(text: string): Profile {
   if (text.length > maxProfileLength) throw profileError("", `it is longer than ${maxProfileLength} characters`);
   return parseJson(text, profileSchema, profileError);
-}
-
-/** Refuses the first of these names that fails the test. @param expectation completes "… is not" */
-function checkNames(
-  jsonPath: string,
-  candidates: readonly string[],
-  isKnown: (name: string) => unknown,
-  expectation: string,
-): void {
-  const unknownName = candidates.find((candidate) => !isKnown(candidate));
-  if (unknownName !== undefined) throw profileError(jsonPath, `"${unknownName}" is not ${expectation}`);
 }
 
 /**
@@ -200,7 +146,7 @@ export function checkProfile(profile: Profile, rules: Rules): void {
   const usedFacts = placeholdersIn(Object.values(profile.papers ?? {}));
   checkNames("papers", usedFacts, isCertifiedFact, `one of ${certificationPlaceholders.join(", ")}`);
   checkStamp(profile, rules);
-  checkFees(profile, rules);
+  checkCounterTerms(profile, rules);
 }
 
 function placeholdersIn(texts: readonly (LocalizedText | undefined)[]): string[] {
@@ -223,24 +169,8 @@ function checkStamp({ stamp }: Profile, rules: Rules): void {
   );
 }
 
-function checkFees({ fees }: Profile, { steps, certificates, fields }: Rules): void {
-  for (const [index, item] of (fees?.items ?? []).entries()) {
-    const path = `fees.items[${index}]`;
-    if (item.for.length === 0)
-      throw profileError(`${path}.for`, "name the steps or certificates that it is charged for");
-    if (item.after > 0 && item.per === undefined) throw profileError(path, `"after" needs "per"`);
-    checkNames(
-      `${path}.for`,
-      item.for,
-      (service) => service in steps || service in certificates,
-      "a step or a certificate",
-    );
-    for (const [field, values] of Object.entries(item.when))
-      checkNames(
-        `${path}.when.${field}`,
-        values,
-        (value) => fields[field]?.of.includes(value),
-        "a choice of that field",
-      );
-  }
+/** Checks the parts that the recorder may change. @throws MALFORMED_RULES */
+export function checkCounterTerms({ fees, access = {} }: Profile, rules: Rules): void {
+  if (fees !== undefined) checkFees(fees, rules);
+  checkNames("access", Object.keys(access), (kind) => rules.fields["kind"]?.of.includes(kind), "a kind of document");
 }

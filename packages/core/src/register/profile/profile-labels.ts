@@ -26,7 +26,7 @@ export function localize(text: LocalizedText | undefined, language: string): str
 }
 
 /** Also for a profile that was copied to another thread, whose tables have a prototype again. */
-function getOwn<T>(table: Readonly<Record<string, T>> | undefined, name: string): T | undefined {
+export function getOwn<T>(table: Readonly<Record<string, T>> | undefined, name: string): T | undefined {
   return table !== undefined && Object.hasOwn(table, name) ? table[name] : undefined;
 }
 
@@ -50,14 +50,26 @@ export function profileHintOf(
   return localize(getOwn(profile?.[group], name)?.hint, language);
 }
 
-/** A field's value in words. Imported choices may be in capitals, or initials. Any other value stays as it is. */
-export function choiceLabel(profile: Profile | undefined, field: string, value: string, language: string): string {
-  const { choices = {} } = getOwn(profile?.fields, field) ?? {};
+/** The choice that a value stands for. Imported choices may be in capitals, or initials. */
+function findChoice(profile: Profile | undefined, field: string, value: string): string | undefined {
+  const choices = Object.keys(getOwn(profile?.fields, field)?.choices ?? {});
   const lowerCaseValue = value.toLowerCase();
-  const [match, secondMatch] = Object.entries(choices).filter(([choice]) => choice[0] === lowerCaseValue);
-  return (
-    localize(getOwn(choices, lowerCaseValue) ?? (secondMatch === undefined ? match?.[1] : undefined), language) ?? value
+  if (choices.includes(lowerCaseValue)) return lowerCaseValue;
+  const [match, secondMatch] = choices.filter((choice) => choice[0] === lowerCaseValue);
+  return secondMatch === undefined ? match : undefined;
+}
+
+/** The values, with each choice written as the rules list it. */
+export function resolveChoices(profile: Profile, values: Readonly<Record<string, string>>): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(values).map(([field, value]) => [field, findChoice(profile, field, value.trim()) ?? value.trim()]),
   );
+}
+
+/** A field's value in words. A value that is no choice stays as it is. */
+export function choiceLabel(profile: Profile | undefined, field: string, value: string, language: string): string {
+  const choice = findChoice(profile, field, value);
+  return (choice && localize(getOwn(getOwn(profile?.fields, field)?.choices, choice), language)) ?? value;
 }
 
 /** The register's fields in the profile's order, or those that the form of one step asks for. */

@@ -5,9 +5,9 @@ import { findFieldProblem } from "../field-rules.ts";
 import { legalForceOf } from "../record-validity.ts";
 import { parseRules } from "../rule-file.ts";
 import { birthRules, landRules } from "../rules/shipped-rules.ts";
-import { calculateFees, formatStampLines } from "./fees-and-stamps.ts";
 import { checkProfile, parseProfile } from "./parse-profile.ts";
 import { choiceLabel, listProfileFields, profileLabelOf } from "./profile-labels.ts";
+import { formatStampLines } from "./stamp-lines.ts";
 
 const file = {
   register: "dogs",
@@ -114,15 +114,7 @@ test("a profile orders and names the fields; what it leaves out is still readabl
   assert.deepEqual(choices, ["Small dog", "Small dog", "large"]);
 });
 
-test("fees count pages and names beyond the free ones, and a stamp leaves out a line whose fact is missing", () => {
-  const items = [
-    { label: "First page", for: ["issue"], amount: 1000 },
-    { label: "Pages", for: ["issue"], amount: 850, per: "page", after: 1 },
-    { label: "Names", for: ["issue"], amount: 100, per: "name", after: 4 },
-    { label: "Large", for: ["issue", "tag"], amount: 7, when: { size: ["large"] } },
-  ];
-  const profile = profileWith({ fees: { currency: "USD", items }, stamp: { lines: ["No. {number}", "Fee {fee}"] } });
-  assert.equal(calculateFees(profile, { serviceName: "issue", pageCount: 3, nameCount: 2 })?.total, 2700);
-  assert.equal(calculateFees(profile, { serviceName: "tag", pageCount: 3, fieldValues: { size: "Large" } })?.total, 7);
+test("a stamp leaves out a line whose fact is missing", () => {
+  const profile = profileWith({ stamp: { lines: ["No. {number}", "Fee {fee}"] } });
   assert.deepEqual(formatStampLines(profile.stamp?.lines ?? [], { number: "{fee}" }, "en"), ["No. {fee}"]);
 });

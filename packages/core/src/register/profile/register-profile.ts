@@ -1,6 +1,6 @@
 /**
- * A register's profile: how its rules are presented (docs/format/register.md). No decision and no view depends on a
- * profile, so it cannot change what is valid, or who sees what.
+ * A register's profile: how its rules are presented (docs/format/register.md). No decision depends on a profile, so
+ * it cannot change what is valid. It can show less than the rules do, by `access`, and never more.
  */
 
 /** A text in each language that has one. */
@@ -82,7 +82,9 @@ export interface Profile {
   readonly texts: Readonly<Record<string, LocalizedText>>;
   readonly papers?: PaperWording | undefined;
   readonly stamp?: StampLayout | undefined;
-  readonly fees?: FeeTable | undefined;
+  readonly fees?: FeeSchedule | undefined;
+  /** What the public gets of a counter's documents, by their kinds. For a kind that it leaves out, see `accessOf`. */
+  readonly access?: Readonly<Record<string, Access>> | undefined;
 }
 
 /** The agency's own certifying sentences, by the kind of paper. They may name `certificationPlaceholders` in braces. */
@@ -139,22 +141,66 @@ export interface StampLayout {
   readonly laterPages?: LocalizedText | undefined;
 }
 
-export interface FeeTable {
-  /** ISO 4217. */
+/** From the most open to the strictest. For `entitled`, the public gets neither the image, nor names or typed values. */
+export const accessLevels = ["public", "image-withheld", "entitled"] as const;
+export type Access = (typeof accessLevels)[number];
+
+/** The first table, which has no first day, and those that replace it. */
+export interface FeeSchedule extends FeeTable {
+  /** ISO 4217. All amounts are in its smallest unit. */
   readonly currency: string;
-  readonly items: readonly Fee[];
+  /** By their first days, ascending. */
+  readonly later?: readonly (FeeTable & { readonly from: string })[] | undefined;
 }
+
+export interface FeeTable {
+  readonly items: readonly Fee[];
+  /** What a clerk may claim for a document, by names that `waivedBy` lists. */
+  readonly exemptions?: Readonly<Record<string, LocalizedText>> | undefined;
+}
+
+/** The values of choices, by field. */
+export type FieldChoices = Readonly<Record<string, readonly string[]>>;
 
 export interface Fee {
   readonly label: LocalizedText;
   /** The steps and kinds of certificate that it is charged for. */
   readonly for: readonly string[];
-  /** In the smallest unit of the currency. */
+  /** 0 if it has a rate. */
   readonly amount: number;
   /** Undefined if it is charged once. */
   readonly per?: "page" | "name" | undefined;
   /** How many pages or names are free of it. */
   readonly after: number;
+  /** A tax on the price, in place of an amount. */
+  readonly rate?: Rate | undefined;
   /** It is charged only if each of these fields has one of the listed values. */
-  readonly when: Readonly<Record<string, readonly string[]>>;
+  readonly when: FieldChoices;
+  /** It is not charged if one of these fields has one of the listed values. */
+  readonly unless?: FieldChoices | undefined;
+  /** It is charged only if a tax on the price is due (true), or only if none is (false). */
+  readonly ifTaxed?: boolean | undefined;
+  readonly waivedBy?: readonly string[] | undefined;
+}
+
+export const roundings = ["up", "nearest", "down"] as const;
+export type Rounding = (typeof roundings)[number];
+
+export interface Rate {
+  /** The part of the price that a bracket's `amount` is charged for. Without it, the brackets have percentages. */
+  readonly unit?: number | undefined;
+  /** Of the price to whole units. Without a unit, of the tax to the currency's smallest unit. A half goes up. */
+  readonly rounding: Rounding;
+  /** Whether each bracket taxes its own part of the price. Otherwise the price's bracket taxes all of it. */
+  readonly marginal: boolean;
+  /** Ascending. */
+  readonly brackets: readonly Bracket[];
+}
+
+export interface Bracket {
+  /** The highest price in it. Only the last bracket has none. */
+  readonly upTo?: number | undefined;
+  readonly amount?: number | undefined;
+  /** With at most six decimals. */
+  readonly percent?: number | undefined;
 }

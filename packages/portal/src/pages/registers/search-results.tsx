@@ -97,6 +97,12 @@ export function SearchResultItem({ words, register, record }: SearchResultItemPr
       <h3>
         <a href={recordHref(register, number)}>{number}</a>
       </h3>
+      {record.voidedBy !== undefined && (
+        <p>
+          <strong>{filter.voidedBy(record.voidedBy)}</strong>
+        </p>
+      )}
+      {record.isRestricted && <p>{filter.restricted}</p>}
       <SummaryLine texts={about} />
       {matches
         .filter(({ name, isFormer }) => isFormer || !about?.includes(name))

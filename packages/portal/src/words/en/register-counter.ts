@@ -1,8 +1,15 @@
 /** English words of a register's counter. */
+
+import { words as charges } from "./counter-charges.ts";
 import { names } from "./register-names.ts";
 
 export const words = {
-  title: "Counter",
+  charge: charges.charge as typeof charges.charge,
+  access: charges.access as typeof charges.access,
+  voiding: charges.voiding as typeof charges.voiding,
+  pages: charges.pages as typeof charges.pages,
+  chargeFaults: charges.chargeFaults as typeof charges.chargeFaults,
+  title: "Record a document",
   intro: "Record a scanned document, and hand back its stamped copy and its receipt.",
   names: names as typeof names,
   loading: "Loading…",
@@ -13,8 +20,9 @@ export const words = {
   },
   links: {
     search: "Search the index",
-    counter: "Counter",
-    "day-book": "Day book",
+    counter: "Record a document",
+    "day-book": "Daily report",
+    fees: "Fees and withholding",
     "old-index": "Import an old index",
     "name-alerts": "Alerts for your name",
   },

@@ -117,8 +117,8 @@ export const words = {
   },
   stampHint: "The facts take the place of the words in braces.",
   line: (number: number): string => `Line ${number}`,
-  fee: (number: number): string => `Fee ${number}`,
-  amount: (number: number, currency: string): string => `Amount of fee ${number}, in ${currency}`,
+  feesLater: "Once the register is made, set its fees under “Fees and withholding”.",
+  openFees: "Set the fees, and what is withheld",
   preview: {
     submit: "See the form and the certificate",
     heading: "This is what people will get",

@@ -1,10 +1,12 @@
 /** Spanish words of a register's counter. */
 import type { words as en } from "../en/register-counter.ts";
+import { words as charges } from "./counter-charges.ts";
 
 import { names } from "./register-names.ts";
 
 export const words: typeof en = {
-  title: "Ventanilla",
+  ...charges,
+  title: "Inscribir un documento",
   intro: "Inscriba un documento escaneado y entregue su copia sellada y su recibo.",
   names,
   loading: "Cargando…",
@@ -15,8 +17,9 @@ export const words: typeof en = {
   },
   links: {
     search: "Buscar en el índice",
-    counter: "Ventanilla",
-    "day-book": "Libro diario",
+    counter: "Inscribir un documento",
+    "day-book": "Informe diario",
+    fees: "Tasas y reserva",
     "old-index": "Importar un índice anterior",
     "name-alerts": "Avisos para su nombre",
   },

@@ -118,8 +118,8 @@ export const words: typeof en = {
   },
   stampHint: "El sistema pone los datos en lugar de las palabras entre llaves.",
   line: (number) => `Línea ${number}`,
-  fee: (number) => `Tasa ${number}`,
-  amount: (number, currency) => `Importe de la tasa ${number}, en ${currency}`,
+  feesLater: "Una vez creado, fije sus tasas en «Tasas y reserva».",
+  openFees: "Fijar las tasas, y lo que se reserva",
   preview: {
     submit: "Ver el formulario y el certificado",
     heading: "Esto es lo que verá la gente",

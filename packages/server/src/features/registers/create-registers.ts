@@ -24,6 +24,7 @@ import { signersOf } from "./applications/approvals.ts";
 import { acceptCourtOrder, endOrder, orderNotFoundError } from "./applications/orders/court-orders.ts";
 import { findKnownParty } from "./applications/stranger-applications.ts";
 import { createCasework } from "./casework.ts";
+import { changeCounterTerms } from "./counter/counter-terms.ts";
 import { exportRecords } from "./import/export-records.ts";
 import { importRecords } from "./import/import-records.ts";
 import { confidentialityOf } from "./records/audience/confidential.ts";
@@ -285,6 +286,7 @@ export function createRegisters(
       await context.profiles.put(principal, register, text);
       return context.profiles.read(register);
     },
+    changeCounterTerms: (...change) => changeCounterTerms(context, ...change),
     proposeOfficials: (...appointment) => proposeOfficials(context, ...appointment),
     recoverOffices: (...recovery) => recoverOffices(context, ...recovery),
     approveRules: (register, id, approval) => approveRules(context, register, id, approval),

@@ -5,6 +5,7 @@
 
 import type {
   ApplicationState,
+  CounterTerms,
   CourtOrder,
   DayBook,
   DayBookQuery,
@@ -37,6 +38,7 @@ import type { dismissObjection, SignedResponse } from "./applications/applicatio
 import type { NewOrder } from "./applications/orders/court-orders.ts";
 import type { Casework } from "./casework.ts";
 import type { Counter } from "./counter/counter.ts";
+import type { TermsEditor } from "./counter/counter-terms.ts";
 import type { ExportOptions } from "./import/export-records.ts";
 import type { ImportOptions, ImportResult } from "./import/import-records.ts";
 import type { Viewer } from "./records/audience/viewer.ts";
@@ -214,6 +216,8 @@ export interface Registers extends OwnRecordService {
   getProfile(register: string): Promise<RegisterProfile>;
   /** @throws MALFORMED_RULES if it does not fit the rules in force */
   proposeProfile(register: string, text: string, principal: Principal): Promise<RegisterProfile>;
+  /** @throws as `changeCounterTerms` */
+  changeCounterTerms(register: string, terms: CounterTerms, editor: TermsEditor): Promise<RegisterProfile>;
   /** Proposes a rule file that differs from the current one only in who holds these offices. */
   proposeOfficials(
     register: string,

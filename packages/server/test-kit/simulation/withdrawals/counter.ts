@@ -144,6 +144,17 @@ async function release(world: World, instrument: Instrument): Promise<void> {
   await checkSecret(world, instrument.secrets[0] as Secret, world.stranger);
 }
 
+/** It leaves the instruments that other acts pick from, since its image cannot be released. */
+async function restrictKind(world: World, instrument: Instrument): Promise<void> {
+  const { number, lines } = instrument;
+  note(world, `${number} turns out to be a military discharge`);
+  const { version } = await createRegisterClient(world.local).record(register, number);
+  const correction = { version, note: "Misread", values: { kind: "military-discharge" } };
+  await createCounterClient(register, world.local).correct(number, correction);
+  for (const line of lines) line.isHidden = true;
+  world.instruments.splice(world.instruments.indexOf(instrument), 1);
+}
+
 const listPublicNames = ({ instruments }: World): Line[] =>
   instruments.flatMap(({ lines }) => lines.filter(({ name, isHidden }) => name !== undefined && !isHidden));
 
@@ -162,6 +173,12 @@ export const counterWithdrawals: Readonly<Record<string, Withdrawal>> = {
       return listPublicNames(world).at(-1);
     },
     run: shieldName,
+  },
+  "restricted kind": {
+    ends: ["name", "image"],
+    listTargets: ({ instruments }) => instruments.filter(({ lines, isWithheld }) => !isWithheld && !lines[2].isHidden),
+    createTarget: record,
+    run: restrictKind,
   },
   "second shielded name": {
     ends: ["name", "image"],
@@ -197,7 +214,7 @@ export const counterGrants: Readonly<Record<string, Grant>> = {
     const { request, number } = await record(world);
     note(world, `${number} is sent again with protected names, and a rejection with another reason`);
     const send = (path: string, body: object) => world.local.post(`${registerPath}/${path}`, body);
-    const rejection = { request: `paper ${world.instruments.length}`, reason: "unsigned" };
+    const rejection = { request: `paper ${number}`, reason: "unsigned" };
     const lines = request.lines.map((line) => ({ ...line, isProtected: true }));
     for (const [path, body, change] of [
       ["instruments", request, { lines }],

@@ -3,7 +3,7 @@
  * pages, so the page vouches for the record alone, and offers today's copy to compare.
  */
 import type { RegisterRecord } from "@attestry/core/client";
-import { choiceLabel, profileLabelOf } from "@attestry/core/internal/register";
+import { choiceLabel, findVoidingOrder, profileLabelOf } from "@attestry/core/internal/register";
 import { isPublicRegister } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { agency } from "../../../agency.ts";
@@ -17,6 +17,7 @@ import type { words as en } from "../../../words/en/register-copy.ts";
 import { type CounterContext, loadCounterContext } from "../counter/counter-context.ts";
 import { CounterError } from "../counter/counter-error.tsx";
 import { PaperButtons } from "../counter/paper-buttons.tsx";
+import { VoidNotice } from "../counter/void-form.tsx";
 import { Notice } from "../notice.tsx";
 import { findRecord } from "../register-client.ts";
 import { readRoute, recordHref } from "../register-hrefs.ts";
@@ -40,6 +41,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   const [context, record] = value ?? [];
   const isPublic = context !== undefined && isPublicRegister(context.rules);
   const standing = copyStandingOf(record, route.query.get("version") ?? "", isPublic);
+  const voidedBy = findVoidingOrder(record?.links ?? [], fieldOf(record, "counter-wrong"));
   return (
     <div class="registers answer">
       <h1>
@@ -47,8 +49,12 @@ export function Page({ words, route }: PageProps<Words>): VNode {
       </h1>
       <CounterError words={words.counter} error={problem} />
       {!value && !problem && <p role="status">{words.counter.loading}</p>}
+      {voidedBy !== undefined && <VoidNotice words={words.counter} register={register} order={voidedBy} />}
       {value && (
-        <Notice tone={tones[standing]} heading={words[standing].heading(agency?.name ?? words.thisOffice)}>
+        <Notice
+          tone={voidedBy !== undefined && standing === "current" ? "caution" : tones[standing]}
+          heading={words[standing].heading(agency?.name ?? words.thisOffice)}
+        >
           <p>{words[standing].text}</p>
         </Notice>
       )}

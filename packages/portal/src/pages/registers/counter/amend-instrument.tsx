@@ -1,17 +1,26 @@
 /** A clerk's changes to a recorded instrument: correcting its index, shielding, and releasing its image. */
 
-import type { HiddenArea, RegisterRecord } from "@attestry/core/client";
-import { isTypedField, parseWrongReferences, profileLabelOf } from "@attestry/core/internal/register";
+import type { RegisterRecord } from "@attestry/core/client";
+import {
+  accessOf,
+  isTypedField,
+  parseWrongReferences,
+  profileLabelOf,
+  voidLinkKind,
+} from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button, SubmitButton } from "../../../parts/button.tsx";
+import { Checkbox } from "../../../parts/checkbox.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
 import { FormRefusal } from "./form-refusal.tsx";
-import { CheckboxGroup, emptyIndexInput, IndexFields, toInstrumentFields } from "./index-fields.tsx";
+import { CheckboxGroup, emptyIndexInput, IndexFields, indexFaultOf, toInstrumentFields } from "./index-fields.tsx";
+import { type Arrangement, allPagesOf } from "./page-arrangement.ts";
+import { resolveReferences } from "./references.tsx";
 import { ScanPages } from "./scan-pages.tsx";
 
 interface AmendInstrumentProps {
@@ -41,6 +50,7 @@ export function CorrectionForm({ words, context, record, fieldValues, onChanged 
   async function correct(): Promise<void> {
     await context.client.correct(number, {
       ...correction,
+      refers: await resolveReferences(context.register, correction.refers),
       lines: correction.lines.map((line) => ({ ...line, isProtected: shieldedNames.includes(line.name) })),
       version,
       ended: endedIds,
@@ -65,11 +75,18 @@ export function CorrectionForm({ words, context, record, fieldValues, onChanged 
     ({ id, kind, name = words.withheld }) =>
       [id, `${profileLabelOf(context.profile, "entries", kind, language)}: ${name}`] as const,
   );
+  const fault = indexFaultOf(error);
+  const lacksNote = error?.data["fault"] === "reason";
   const markedWrong = parseWrongReferences(fieldValues["counter-wrong"]);
-  const references = links.flatMap(({ record: linkedRecord }) =>
+  const references = links.flatMap(({ kind, record: linkedRecord }) =>
     linkedRecord === undefined || markedWrong.includes(linkedRecord)
       ? []
-      : [[linkedRecord, `${words.refersTo}: ${linkedRecord}`] as const],
+      : [
+          [
+            linkedRecord,
+            `${kind === voidLinkKind ? words.voiding.voidedBy : words.refersTo}: ${linkedRecord}`,
+          ] as const,
+        ],
   );
   return (
     <details class="counter__more">
@@ -88,6 +105,7 @@ export function CorrectionForm({ words, context, record, fieldValues, onChanged 
           context={context}
           step="correct-index"
           indexInput={indexInput}
+          fault={fault}
           onChange={setIndexInput}
         />
         <CheckboxGroup
@@ -101,11 +119,17 @@ export function CorrectionForm({ words, context, record, fieldValues, onChanged 
             {words.staleSelection}
           </p>
         )}
-        <TextField id="note" label={words.correctionReason} value={note} onInput={setNote} />
+        <TextField
+          id="note"
+          label={words.correctionReason}
+          error={lacksNote ? words.faults.reason : undefined}
+          value={note}
+          onInput={setNote}
+        />
         <FormRefusal
           words={words}
           register={context.register}
-          error={error}
+          error={fault === undefined && !lacksNote ? error : undefined}
           publicNames={publicNames}
           onChange={setPublicNames}
         />
@@ -125,9 +149,13 @@ export function ShieldForm({
 }: AmendInstrumentProps): VNode {
   const { busy, error, run } = useAction();
   const [names, setNames] = useState<string[]>([]);
-  const [hiddenAreas, setHiddenAreas] = useState<readonly HiddenArea[]>(() =>
-    JSON.parse(fieldValues["counter-hidden"] ?? "[]"),
-  );
+  const { "counter-scan": scan, pages, copy, "counter-pages": keptPages } = fieldValues;
+  const [arrangement, setArrangement] = useState<Arrangement>(() => ({
+    pages: keptPages === undefined ? allPagesOf(Number(pages ?? 0)) : JSON.parse(keptPages),
+    areas: JSON.parse(fieldValues["counter-hidden"] ?? "[]"),
+  }));
+  const hiddenAreas = arrangement.areas;
+  const [isWithheld, setWithheld] = useState(false);
   const [isReleased, setReleased] = useState(false);
   const [isOpen, setOpen] = useState(false);
   const [isSaved, setSaved] = useState(false);
@@ -142,8 +170,11 @@ export function ShieldForm({
     setReleased(false);
     const shield = (): Promise<void> =>
       context.client
-        .shield(number, { version, names, hidden: hiddenAreas })
-        .then(() => setNames([]))
+        .shield(number, { version, names, hidden: hiddenAreas, isWithheld })
+        .then(() => {
+          setNames([]);
+          setWithheld(false);
+        })
         .then(onChanged);
     if (!busy) void run(shield).then(setSaved);
   };
@@ -154,8 +185,8 @@ export function ShieldForm({
         setReleased,
       );
   };
-  const { "counter-scan": scan, pages, copy } = fieldValues;
-  const mayRelease = scan !== undefined && copy === "withheld" && names.length === 0;
+  const hasPublicKind = accessOf(context.profile, fieldValues["kind"] ?? "", fieldValues["old-kind"]) === "public";
+  const mayRelease = scan !== undefined && hasPublicKind && copy === "withheld" && names.length === 0;
   return (
     <details class="counter__more" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{words.shield}</summary>
@@ -167,17 +198,24 @@ export function ShieldForm({
           selected={names}
           onChange={setNames}
         />
-        {isOpen && scan && (
-          <ScanPages
-            words={words.scan}
-            register={context.register}
-            scanId={scan}
-            pageCount={Number(pages)}
-            hiddenAreas={hiddenAreas}
-            onHiddenAreasChange={setHiddenAreas}
+        {scan && copy !== "withheld" && (
+          <Checkbox
+            class="counter__tick"
+            label={words.access.withholdImage}
+            isChecked={isWithheld}
+            onChange={setWithheld}
           />
         )}
-        <p>{scan && names.length > 0 && words.willWithhold}</p>
+        {isOpen && scan && (
+          <ScanPages
+            words={words}
+            register={context.register}
+            scanId={scan}
+            arrangement={arrangement}
+            onChange={setArrangement}
+          />
+        )}
+        <p>{scan && (names.length > 0 || isWithheld) && words.willWithhold}</p>
         <CounterError words={words} error={error} />
         <SubmitButton label={words.submitShield} />
         <p role="status">
@@ -185,9 +223,11 @@ export function ShieldForm({
         </p>
         {mayRelease && (
           <>
-            <p>
-              {words.checkAreas} <strong>{fieldValues["protected"]}</strong>
-            </p>
+            {fieldValues["protected"] && (
+              <p>
+                {words.checkAreas} <strong>{fieldValues["protected"]}</strong>
+              </p>
+            )}
             <Button label={words.release} onClick={release} />
           </>
         )}

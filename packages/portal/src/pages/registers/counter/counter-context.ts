@@ -2,7 +2,9 @@
 import { AttestryError } from "@attestry/core";
 import { type CounterClient, createCounterClient } from "@attestry/core/client";
 import { hasCounter, type Profile, parseProfile } from "@attestry/core/internal/register";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import type { Rules } from "@attestry/core/register";
+import { timeZone } from "../../../office.ts";
 import { fetchAs, type Session } from "../../../session.ts";
 import type { words } from "../../../words/en/register-counter.ts";
 import { fetchRules, registers } from "../register-client.ts";
@@ -13,6 +15,7 @@ export interface CounterContext {
   readonly register: string;
   readonly rules: Rules;
   readonly profile: Profile;
+  readonly profileVersion: number;
   /** The kinds of line in the index, in the profile's order. */
   readonly roles: readonly string[];
   readonly client: CounterClient;
@@ -20,10 +23,10 @@ export interface CounterContext {
 
 /** @throws NOT_FOUND for a register without a counter */
 export async function loadCounterContext(register: string, session: Session | undefined): Promise<CounterContext> {
-  const [rules, { text }] = await Promise.all([fetchRules(register), registers.profile(register)]);
+  const [rules, { text, version }] = await Promise.all([fetchRules(register), registers.profile(register)]);
   const profile = parseProfile(text);
   if (!hasCounter(profile)) throw new AttestryError("NOT_FOUND", undefined, { data: { fault: "no_counter" } });
-  return createCounterContext(rules, profile, session);
+  return { ...createCounterContext(rules, profile, session), profileVersion: version };
 }
 
 export function createCounterContext(rules: Rules, profile: Profile, session?: Session): CounterContext {
@@ -32,9 +35,15 @@ export function createCounterContext(rules: Rules, profile: Profile, session?: S
     (role) => role in rules.entries,
   );
   const client = createCounterClient(register, { url: location.origin, ...(session && { fetch: fetchAs(session) }) });
-  return { register, rules, profile, roles, client };
+  return { register, rules, profile, profileVersion: 0, roles, client };
 }
 
-export function counterHref(register: string, page: "counter" | "old-index" | "name-alerts" | "day-book"): string {
+/** By this computer's clock. The notary charges by its own, and refuses a total that differs. */
+export const officeToday = (): string => formatLocalDay(Math.floor(Date.now() / 1000), timeZone ?? "UTC");
+
+export function counterHref(
+  register: string,
+  page: "counter" | "old-index" | "name-alerts" | "day-book" | "fees",
+): string {
   return `/registers/${encodeURIComponent(register)}/${page}`;
 }

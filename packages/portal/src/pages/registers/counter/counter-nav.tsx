@@ -12,7 +12,7 @@ interface CounterNavProps {
 
 export function CounterNav({ words: { links }, register, isClerk }: CounterNavProps): VNode {
   const pages = isClerk
-    ? (["counter", "day-book", "old-index", "name-alerts"] as const)
+    ? (["counter", "day-book", "fees", "old-index", "name-alerts"] as const)
     : (["name-alerts", "day-book"] as const);
   const targets: [string, string][] = [
     [searchHref(register), links.search],

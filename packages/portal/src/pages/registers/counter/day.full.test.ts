@@ -76,7 +76,7 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     const letThrough = await held.promise;
     await index(tiff, "M", "BIRCH, EVA\nBIRCH, AL", "FIRST BANK", "02-022-005");
     await Promise.all([clerk.waitForResponse(/\/scans$/), letThrough()]);
-    await shows(clerk, /Fee: USD\s27\.00/);
+    await clerk.locator(".counter__bill tfoot").getByText("$27.00").waitFor();
     await clerk.locator('.counter__sheet[aria-busy="false"]').waitFor();
     await look(clerk, "counter-form");
     await record(mortgage);
@@ -173,10 +173,10 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     const balance = clerk.getByRole("region", { name: words.balance.title });
     assert.match(
       await balance.innerText(),
-      new RegExp(`${mortgage} – ${release}.*3.*${rejected} was rejected\\sIt is not signed.*USD\\s47\\.00`, "s"),
+      new RegExp(`${mortgage} – ${release}.*3.*${rejected} was rejected\\sIt is not signed.*\\$47\\.00`, "s"),
     );
     assert.doesNotMatch(await clerk.locator("main").innerText(), /[0-9a-f]{32}|[{[]|\d{4}-\d\d-\d\d/);
-    await shows(clerk, /Received: \w+ \d+, \d{4}.* P[SD]T/);
+    await shows(clerk, "Further pages: $17.00 · 2 × $8.50");
     await look(clerk, "counter-day-book");
   });
 

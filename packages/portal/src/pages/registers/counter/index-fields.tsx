@@ -1,11 +1,12 @@
 /** The part of a form in which a clerk indexes an instrument: its kind, its names and parcels, and what it refers to. */
 
-import type { IndexLine, NewInstrument, RegisterRecord } from "@attestry/core/client";
+import type { AttestryError } from "@attestry/core";
+import type { IndexLine, NewInstrument } from "@attestry/core/client";
 import {
   choiceLabel,
   counterFields,
+  isIndexName,
   listProfileFields,
-  normalizeRecordNumber,
   profileHintOf,
   profileLabelOf,
 } from "@attestry/core/internal/register";
@@ -14,9 +15,8 @@ import { useState } from "preact/hooks";
 import { Checkbox, toggleItem } from "../../../parts/checkbox.tsx";
 import { ChoiceField, Field, TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
-import { useRemote } from "../../../use-remote.ts";
-import { findRecord, registers } from "../register-client.ts";
 import { type CounterContext, type CounterWords, createCounterContext } from "./counter-context.ts";
+import { ReferencedRecords } from "./references.tsx";
 
 export interface IndexInput {
   /** By field. */
@@ -24,8 +24,6 @@ export interface IndexInput {
   /** By role: one name on each line. */
   readonly namesByRole: Readonly<Record<string, string>>;
   readonly referencesText: string;
-  /** The numbers as the index writes them, by what was typed. */
-  readonly canonicalNumbers?: ReadonlyMap<string, string>;
   readonly refersOutside: boolean;
 }
 
@@ -40,14 +38,22 @@ const splitUnique = (text: string, separator: RegExp): string[] => [
   ...new Set(text.split(separator).flatMap((item) => item.trim() || [])),
 ];
 
+const splitReferences = ({ referencesText }: IndexInput): string[] => splitUnique(referencesText, /[,;]/);
+
+const indexFaults = ["kind", "name", "not_indexed", "rejected"] as const;
+type IndexFault = (typeof indexFaults)[number] | "no_lines";
+
+/** The refusal's fault, if one of these fields shows it. */
+export const indexFaultOf = (error: AttestryError | undefined): IndexFault | undefined =>
+  indexFaults.find((fault) => fault === error?.data["fault"]);
+
+/** The references are as they were typed: see `resolveReferences`. */
 export function toInstrumentFields({ roles }: CounterContext, indexInput: IndexInput): Omit<NewInstrument, "scan"> {
   const lines: IndexLine[] = roles.flatMap((role) =>
     splitUnique(indexInput.namesByRole[role] ?? "", /\n/).map((name) => ({ role, name })),
   );
   const values = Object.fromEntries(Object.entries(indexInput.fieldValues).filter(([, value]) => value.trim() !== ""));
-  const refers = splitUnique(indexInput.referencesText, /[,;]/).map(
-    (number) => indexInput.canonicalNumbers?.get(number) ?? number,
-  );
+  const refers = splitReferences(indexInput);
   return { values, lines, refers, refersOutside: indexInput.refersOutside };
 }
 
@@ -56,11 +62,19 @@ interface IndexFieldsProps {
   readonly context: CounterContext;
   readonly step: "record" | "correct-index";
   readonly indexInput: IndexInput;
+  readonly fault?: IndexFault | undefined;
   onChange(change: (previous: IndexInput) => IndexInput): void;
 }
 
-export function IndexFields({ words, context, step, indexInput, onChange }: IndexFieldsProps): VNode {
+export function IndexFields({ words, context, step, indexInput, fault, onChange }: IndexFieldsProps): VNode {
   const { language } = useShell();
+  const errorFor = (...faults: IndexFault[]): string | undefined =>
+    fault !== undefined && faults.includes(fault) ? { ...words.faults, no_lines: words.noLines }[fault] : undefined;
+  const namesErrorFor = (role: string, index: number): string | undefined => {
+    const hasWrongName = splitUnique(indexInput.namesByRole[role] ?? "", /\n/).some((name) => !isIndexName(name));
+    if (hasWrongName) return errorFor("name");
+    return index === 0 ? errorFor("no_lines") : undefined;
+  };
   const { rules, profile, roles } = context;
   const fields = listProfileFields(rules, profile, step).filter((field) => !counterFields.includes(field));
   return (
@@ -71,6 +85,7 @@ export function IndexFields({ words, context, step, indexInput, onChange }: Inde
           id: `field-${field.replaceAll(" ", "-")}`,
           label: profileLabelOf(profile, "fields", field, language),
           hint: profileHintOf(profile, "fields", field, language) ?? "",
+          error: field === "kind" ? errorFor("kind") : undefined,
           value: indexInput.fieldValues[field] ?? "",
         };
         const setValue = (value: string): void =>
@@ -94,6 +109,7 @@ export function IndexFields({ words, context, step, indexInput, onChange }: Inde
             id={`role-${index}`}
             label={profileLabelOf(profile, "entries", role, language)}
             hint={profileHintOf(profile, "entries", role, language)}
+            error={namesErrorFor(role, index)}
           >
             {(controlProps) => (
               <textarea
@@ -113,10 +129,18 @@ export function IndexFields({ words, context, step, indexInput, onChange }: Inde
         id="refers"
         label={words.refersTo}
         hint={words.refersToHint}
+        error={errorFor("not_indexed", "rejected")}
         value={indexInput.referencesText}
         onInput={(referencesText) => onChange((previous) => ({ ...previous, referencesText, refersOutside: false }))}
       />
-      <References words={words} context={context} step={step} indexInput={indexInput} onChange={onChange} />
+      <ReferencedRecords words={words} context={context} numbers={splitReferences(indexInput)}>
+        <Checkbox
+          class="counter__tick"
+          label={words.refersOutside}
+          isChecked={indexInput.refersOutside}
+          onChange={(refersOutside) => onChange((previous) => ({ ...previous, refersOutside }))}
+        />
+      </ReferencedRecords>
     </>
   );
 }
@@ -137,61 +161,6 @@ export function SampleFields({
       indexInput={{ ...indexInput, referencesText: "" }}
       onChange={setIndexInput}
     />
-  );
-}
-
-/** The record with that number, or else the only one whose number differs just in its zeros and separators. */
-async function findByLooseNumber(register: string, input: string): Promise<RegisterRecord | undefined> {
-  const exactMatch = await findRecord(register, input);
-  if (exactMatch !== undefined) return exactMatch;
-  const { records } = await registers.lookUp(register, input);
-  const [match, secondMatch] = records.filter(
-    ({ number }) => normalizeRecordNumber(number) === normalizeRecordNumber(input),
-  );
-  return match === undefined || secondMatch !== undefined ? undefined : findRecord(register, match.number);
-}
-
-/** Shows what the typed numbers stand for, so that a release does not end up on a stranger's mortgage. */
-function References({ words, context, indexInput, onChange }: IndexFieldsProps): VNode {
-  const { language } = useShell();
-  const referencedNumbers = splitUnique(indexInput.referencesText, /[,;]/);
-  const { value: referencedRecords = [] } = useRemote(async () => {
-    const records = await Promise.all(referencedNumbers.map((number) => findByLooseNumber(context.register, number)));
-    const canonicalPairs = referencedNumbers.map(
-      (number, index) => [number, records[index]?.number ?? number] as const,
-    );
-    onChange((previous) => ({
-      ...previous,
-      canonicalNumbers: new Map([...(previous.canonicalNumbers ?? []), ...canonicalPairs]),
-    }));
-    return records;
-  }, referencedNumbers.join());
-  return (
-    <>
-      <div role="status">
-        {referencedRecords.map((record, index) => {
-          const kind = record?.fields.find(({ name }) => name === "kind")?.value;
-          const kindLabel =
-            kind === undefined
-              ? profileLabelOf(context.profile, "states", record?.state ?? "", language)
-              : choiceLabel(context.profile, "kind", kind, language);
-          const summary = record && [kindLabel, ...record.entries.flatMap(({ name }) => name ?? [])].join(" · ");
-          return (
-            <p key={referencedNumbers[index]}>
-              <strong>{record?.number ?? referencedNumbers[index]}:</strong> {summary ?? words.notIndexed}
-            </p>
-          );
-        })}
-      </div>
-      {referencedRecords.includes(undefined) && (
-        <Checkbox
-          class="counter__tick"
-          label={words.refersOutside}
-          isChecked={indexInput.refersOutside}
-          onChange={(refersOutside) => onChange((previous) => ({ ...previous, refersOutside }))}
-        />
-      )}
-    </>
   );
 }
 

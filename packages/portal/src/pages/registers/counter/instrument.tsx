@@ -1,11 +1,14 @@
 /** A record of a register that has a counter: its lines of the index, also the wrong ones, and its copies. */
 import type { RegisterRecord } from "@attestry/core/client";
 import {
+  accessOf,
   choiceLabel,
   counterDataFields,
+  findVoidingOrder,
   listProfileFields,
   parseWrongReferences,
   profileLabelOf,
+  voidLinkKind,
 } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -21,6 +24,7 @@ import { type CounterContext, type CounterWords, loadCounterContext } from "./co
 import { CounterError } from "./counter-error.tsx";
 import { CounterNav } from "./counter-nav.tsx";
 import { type Paper, PaperButtons } from "./paper-buttons.tsx";
+import { VoidForm, VoidNotice } from "./void-form.tsx";
 import "../../../style/counter.scss";
 
 export interface InstrumentProps {
@@ -38,8 +42,14 @@ export function Instrument({ words, record: initialRecord, session }: Instrument
   const fieldValues = Object.fromEntries(record.fields.map(({ name, value }) => [name, value]));
   const isClerk = hasPermission(session, "register:decide");
   const isRecorded = record.state !== "rejected";
+  const access = accessOf(context.profile, fieldValues["kind"] ?? "", fieldValues["old-kind"]);
+  const voidedBy = findVoidingOrder(record.links ?? [], fieldValues["counter-wrong"]);
+  const isImageOpen = fieldValues["copy"] === "whole" || fieldValues["copy"] === "redacted";
   const availablePapers: Record<Paper, unknown> = {
-    "certified-copy": fieldValues["copy"] === "whole" || fieldValues["copy"] === "redacted",
+    "certified-copy":
+      access === "public"
+        ? isImageOpen
+        : isClerk && fieldValues["counter-scan"] && (isImageOpen || !fieldValues["protected"]),
     "stamped-copy": isClerk && fieldValues["counter-scan"],
     receipt: isClerk && fieldValues["counter-bill"],
     notice: isClerk && !isRecorded,
@@ -54,11 +64,16 @@ export function Instrument({ words, record: initialRecord, session }: Instrument
   return (
     <div class="counter">
       {!isRecorded && <p class="stopped">{words.wasRejected}</p>}
-      <Particulars context={context} fieldValues={fieldValues} />
+      {voidedBy !== undefined && <VoidNotice words={words} register={register} order={voidedBy} />}
+      {access !== "public" && <p>{words.access.notices[access]}</p>}
+      <Particulars
+        context={context}
+        fieldValues={access === "public" ? fieldValues : { ...fieldValues, copy: "withheld" }}
+      />
       {isRecorded && <IndexLines words={words} context={context} record={record} />}
       <RelatedInstruments key={record.version} words={words} context={context} record={record} />
-      {isRecorded && !availablePapers["certified-copy"] && <p>{words.noCopy}</p>}
-      {isClerk && fieldValues["copy"] === "withheld" && <p>{words.awaitsRelease}</p>}
+      {isRecorded && access === "public" && !availablePapers["certified-copy"] && <p>{words.noCopy}</p>}
+      {isClerk && access === "public" && fieldValues["copy"] === "withheld" && <p>{words.awaitsRelease}</p>}
       <PaperButtons
         words={words}
         context={context}
@@ -67,6 +82,7 @@ export function Instrument({ words, record: initialRecord, session }: Instrument
       />
       {isClerk && isRecorded && <CorrectionForm {...amendProps} />}
       {isClerk && <ShieldForm {...amendProps} />}
+      {isClerk && isRecorded && voidedBy === undefined && <VoidForm {...amendProps} />}
       <CounterNav words={words} register={register} isClerk={isClerk} />
     </div>
   );
@@ -149,12 +165,16 @@ function RelatedInstruments({
     const { linkedFrom } = await pollUntilIndexed(() => registers.linkedFrom(register, number));
     const incomingLinks = linkedFrom.filter((link) => link.register === register);
     const references = [
-      ...links.map(({ record }) => ({ otherNumber: record ?? "", isIncoming: false })),
-      ...incomingLinks.map(({ record }) => ({ otherNumber: record, isIncoming: true })),
+      ...links.map(({ record, kind }) => ({ otherNumber: record ?? "", isIncoming: false, linkKind: kind })),
+      ...incomingLinks.map(({ record, kind }) => ({ otherNumber: record, isIncoming: true, linkKind: kind })),
     ];
     return Promise.all(
-      references.map(async ({ otherNumber, isIncoming }) => {
-        const label = isIncoming ? words.referredBy : words.refersTo;
+      references.map(async ({ otherNumber, isIncoming, linkKind }) => {
+        const [outgoingLabel, incomingLabel] =
+          linkKind === voidLinkKind
+            ? [words.voiding.voidedBy, words.voiding.voids]
+            : [words.refersTo, words.referredBy];
+        const label = isIncoming ? incomingLabel : outgoingLabel;
         const otherRecord = await findRecord(register, otherNumber);
         const kind = otherRecord?.fields.find(({ name }) => name === "kind")?.value;
         const link = (

@@ -1,18 +1,23 @@
-/** Shows a scan page by page. The clerk blacks out areas for the public copy by dragging, or with the arrow keys. */
+/**
+ * Shows a scan page by page. The clerk blacks out areas for the public copy by dragging, or with the arrow keys, and can
+ * turn and remove pages before they are recorded.
+ */
 
-import type { HiddenArea } from "@attestry/core/client";
+import type { HiddenArea, KeptPage } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
 import type { CounterWords } from "./counter-context.ts";
+import { type Arrangement, type RemovedPage, removePage, restorePage, turnPage } from "./page-arrangement.ts";
 
 interface ScanPagesProps {
-  readonly words: CounterWords["scan"];
+  readonly words: CounterWords;
   readonly register: string;
   readonly scanId: string;
-  readonly pageCount: number;
-  readonly hiddenAreas: readonly HiddenArea[];
-  onHiddenAreasChange(change: (previous: readonly HiddenArea[]) => readonly HiddenArea[]): void;
+  readonly arrangement: Arrangement;
+  /** Whether pages can still be turned and removed. */
+  readonly isArrangeable?: boolean;
+  onChange(change: (previous: Arrangement) => Arrangement): void;
 }
 
 /** How far an arrow key moves or resizes an area, as a fraction of the page. */
@@ -44,16 +49,37 @@ function applyArrowKey(area: HiddenArea, [dx, dy]: readonly [number, number], re
 }
 
 export function ScanPages({
-  words,
+  words: { scan: words, pages: pageWords },
   register,
   scanId,
-  pageCount,
-  hiddenAreas,
-  onHiddenAreasChange,
+  arrangement,
+  isArrangeable,
+  onChange,
 }: ScanPagesProps): VNode {
+  const { pages, areas: hiddenAreas } = arrangement;
+  const pageCount = pages.length;
   const [page, setPage] = useState(1);
   const [draftArea, setDraftArea] = useState<HiddenArea>();
-  const [loadedPage, setLoadedPage] = useState<number | "failed">();
+  const [loadedUrl, setLoadedUrl] = useState<string>();
+  const [failedUrl, setFailedUrl] = useState<string>();
+  const [isEnlarged, setEnlarged] = useState(false);
+  const [removedPages, setRemovedPages] = useState<readonly RemovedPage[]>([]);
+  const { page: scanPage, turns } = pages[page - 1] as KeptPage;
+  const url = `/v1/registers/${encodeURIComponent(register)}/scans/${scanId}/pages/${scanPage}${turns > 0 ? `?turns=${turns}` : ""}`;
+  const onHiddenAreasChange = (change: (areas: readonly HiddenArea[]) => readonly HiddenArea[]): void =>
+    onChange((previous) => ({ ...previous, areas: change(previous.areas) }));
+  const lastRemoved = removedPages.at(-1);
+  const remove = (): void => {
+    const [next, removed] = removePage(arrangement, page);
+    onChange(() => next);
+    setRemovedPages([...removedPages, removed]);
+    setPage(Math.min(page, pageCount - 1));
+  };
+  const restore = (removed: RemovedPage): void => {
+    onChange((previous) => restorePage(previous, removed));
+    setRemovedPages(removedPages.slice(0, -1));
+    setPage(removed.position);
+  };
   const pageElement = useRef<HTMLDivElement>(null);
   const addButton = useRef<HTMLButtonElement>(null);
   const dragStart = useRef<readonly [number, number] | undefined>(undefined);
@@ -112,6 +138,14 @@ export function ScanPages({
             <Button label={words.next} onClick={() => setPage((page % pageCount) + 1)} />
           </>
         )}
+        <Button label={isEnlarged ? pageWords.shrink : pageWords.enlarge} onClick={() => setEnlarged(!isEnlarged)} />
+        {isArrangeable && (
+          <Button label={pageWords.turn} onClick={() => onChange((previous) => turnPage(previous, page))} />
+        )}
+        {isArrangeable && pageCount > 1 && <Button label={pageWords.remove} onClick={remove} />}
+        {lastRemoved && (
+          <Button label={pageWords.restore(lastRemoved.page.page)} onClick={() => restore(lastRemoved)} />
+        )}
         <button
           type="button"
           class="usa-button usa-button--outline"
@@ -131,38 +165,47 @@ export function ScanPages({
       </div>
       <p role="status">
         {words.page(page, pageCount)}. {hiddenAreas.length > 0 && words.hiddenAreaCount(hiddenAreas.length)}{" "}
-        {loadedPage === "failed" && words.failed}
+        {failedUrl === url && loadedUrl !== url && words.failed}
       </p>
-      <div class="counter__sheet" ref={pageElement} aria-busy={loadedPage !== page}>
-        <img
-          src={`/v1/registers/${encodeURIComponent(register)}/scans/${scanId}/pages/${page}`}
-          alt={words.page(page, pageCount)}
-          draggable={false}
-          onLoad={() => setLoadedPage(page)}
-          onError={() => setLoadedPage("failed")}
-          onPointerDown={(event) => {
-            event.currentTarget.setPointerCapture(event.pointerId);
-            dragStart.current = loadedPage === page ? pointOf(event) : undefined;
-          }}
-          onPointerMove={(event) => setDraftArea(draggedAreaOf(event))}
-          onPointerUp={finishDrag}
-          onPointerCancel={finishDrag}
-        />
-        {hiddenAreas.map(
-          (area, areaIndex) =>
-            area.page === page && (
-              <button
-                key={`area ${areaIndex}`}
-                type="button"
-                class="counter__area"
-                style={styleOf(area)}
-                aria-label={words.area(areaIndex + 1)}
-                aria-describedby="areas-hint"
-                onKeyDown={(event) => onAreaKeyDown(event, areaIndex)}
-              />
-            ),
-        )}
-        {draftArea && <span class="counter__area" style={styleOf(draftArea)} />}
+      <div
+        {...(isEnlarged && {
+          class: "counter__enlarged",
+          role: "region",
+          tabIndex: 0,
+          "aria-label": pageWords.enlarged,
+        })}
+      >
+        <div class="counter__sheet" ref={pageElement} aria-busy={loadedUrl !== url}>
+          <img
+            src={url}
+            alt={words.page(page, pageCount)}
+            draggable={false}
+            onLoad={() => setLoadedUrl(url)}
+            onError={() => setFailedUrl(url)}
+            onPointerDown={(event) => {
+              event.currentTarget.setPointerCapture(event.pointerId);
+              dragStart.current = loadedUrl === url ? pointOf(event) : undefined;
+            }}
+            onPointerMove={(event) => setDraftArea(draggedAreaOf(event))}
+            onPointerUp={finishDrag}
+            onPointerCancel={finishDrag}
+          />
+          {hiddenAreas.map(
+            (area, areaIndex) =>
+              area.page === page && (
+                <button
+                  key={`area ${areaIndex}`}
+                  type="button"
+                  class="counter__area"
+                  style={styleOf(area)}
+                  aria-label={words.area(areaIndex + 1)}
+                  aria-describedby="areas-hint"
+                  onKeyDown={(event) => onAreaKeyDown(event, areaIndex)}
+                />
+              ),
+          )}
+          {draftArea && <span class="counter__area" style={styleOf(draftArea)} />}
+        </div>
       </div>
       <p class="field__hint" id="areas-hint">
         {words.hint}

@@ -1,8 +1,11 @@
 /** A register's day book, and its counts by kind and period. The address holds the days. */
 
 import { AttestryError } from "@attestry/core";
-import type { DayBook, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
+import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
+import { formatAmount } from "@attestry/core/internal/amount";
 import { formatCountsTable, formatDayBookTable, readDayBook } from "@attestry/core/internal/day-book";
+import { describeBill } from "@attestry/core/internal/register";
+import { parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
@@ -27,6 +30,7 @@ import "../../../style/registers.scss";
 const periods = ["day", "month", "year"] as const;
 
 export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNode {
+  const { language } = useShell();
   const { register } = readRoute(route);
   const words = withRegisterTerms(baseWords, register);
   const labels = words.history.dayBook;
@@ -59,8 +63,11 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
         {dayBook?.incomplete ? labels.incomplete : dayBook?.lines.length === 0 && labels.nothing}
       </p>
       {dayBook && hasCounter && <CounterPart register={register} days={{ from: dayBook.from, to: dayBook.to }} />}
+      {counts?.imported !== undefined && <p>{labels.imported(counts.imported.toLocaleString(language))}</p>}
       {counts && counts.counts.length > 0 && <CountsTable words={words} register={register} counts={counts} />}
-      {dayBook && dayBook.lines.length > 0 && <DayBookLines words={words} register={register} book={dayBook} />}
+      {dayBook && dayBook.lines.length > 0 && (
+        <DayBookLines words={words} register={register} book={dayBook} hasCounter={hasCounter === true} />
+      )}
       {dayBook?.next !== undefined && (
         <p>
           <a href={dayBookHref(register, { ...activeQuery, after: String(dayBook.next) })}>{labels.laterEntries}</a>
@@ -156,7 +163,8 @@ function DayBookLines({
   words,
   register,
   book: { lines, from, to, incomplete },
-}: DayBookPartProps & { readonly book: DayBook }): VNode {
+  hasCounter,
+}: DayBookPartProps & { readonly book: DayBook; readonly hasCounter: boolean }): VNode {
   const { language } = useShell();
   const { dayBook: labels } = words.history;
   const { columns } = labels;
@@ -169,21 +177,30 @@ function DayBookLines({
   return (
     <section aria-labelledby="lines">
       <h2 id="lines">{labels.lines}</h2>
-      <Table class="day-book" columns={[columns.time, columns.record, columns.kind, columns.changes]}>
-        {lines.map(({ application, record, kind, registeredAt, changes }) => (
-          <tr key={application}>
+      <Table
+        class="day-book"
+        columns={[columns.time, columns.record, columns.kind, columns.changes, ...(hasCounter ? [columns.fees] : [])]}
+      >
+        {lines.map((line) => (
+          <tr key={line.application}>
             <td>
-              <Time at={registeredAt} />
+              <Time at={line.registeredAt} />
             </td>
             <td>
-              <a href={recordHref(register, record)}>{record}</a>
+              <a href={recordHref(register, line.record)}>{line.record}</a>
             </td>
             <td>
-              {formatKind(words, kind)}
-              <br />
-              <span class="registers__small">{words.record.application(application)}</span>
+              {formatKind(words, line.kind)}
+              {!hasCounter && <div class="registers__small">{words.record.application(line.application)}</div>}
             </td>
-            <td>{changes.map((change) => describeChange(words, change, language)).join("; ")}</td>
+            <td class="day-book__changes">
+              {line.changes
+                .filter(({ verb, role }) => !hasCounter || verb !== "set" || !repeatsColumn(line, role))
+                .map((change, index) => (
+                  <div key={index}>{describeChange(words, change, language)}</div>
+                ))}
+            </td>
+            {hasCounter && <FeeCell line={line} />}
           </tr>
         ))}
       </Table>
@@ -192,5 +209,27 @@ function DayBookLines({
         <Button label={labels.saveLines} disabled={saveAction.busy} onClick={() => void saveAction.run(saveAll)} />
       )}
     </section>
+  );
+}
+
+/** Whether a counter's field says what another column of its row does, or nothing of the day's work. */
+function repeatsColumn({ name }: DayBookLine, field: string): boolean {
+  return field === "recorded" || (name === "record" && ["kind", "fee", "copy"].includes(field));
+}
+
+/** The public gets the total, and staff each line too. */
+function FeeCell({ line: { changes, bill } }: { readonly line: DayBookLine }): VNode {
+  const { language } = useShell();
+  const total = parseMoney(changes.find(({ verb, role }) => verb === "set" && role === "fee")?.text ?? "");
+  return (
+    <td>
+      {typeof total === "object" && <strong>{formatAmount(total, language)}</strong>}
+      {bill &&
+        describeBill(bill, language).map(({ label, value, note }, index) => (
+          <div key={index} class="registers__small">
+            {label}: {value} {note && `· ${note}`}
+          </div>
+        ))}
+    </td>
   );
 }

@@ -97,6 +97,14 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
                 {isCounter ? words.counter.invite : words.appoint}
               </a>
             )}
+            {isCounter && (
+              <a
+                class="usa-button usa-button--outline"
+                href={`/registers/${encodeURIComponent(design.rules.register)}/fees`}
+              >
+                {words.openFees}
+              </a>
+            )}
             {!isCounter && (
               <a class="usa-button usa-button--outline" href={applyHref(design.rules.register, undefined)}>
                 {words.open}

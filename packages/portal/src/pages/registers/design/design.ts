@@ -7,6 +7,7 @@ import {
   listProfileFields,
   type Profile,
   parseProfile,
+  pruneFees,
 } from "@attestry/core/internal/register";
 import { isGranted, parseRules, type Rules } from "@attestry/core/register";
 
@@ -58,6 +59,17 @@ function pruneProfile(profile: Design["profile"], rules: Rules): void {
     term.fields &&= listProfileFields(rules, profile, step);
     term.omits = term.omits.filter((field) => fields.includes(field));
   }
+  pruneCounterTerms(profile, rules.fields);
+}
+
+/** Fees and withholding may name only the choices that there are. */
+function pruneCounterTerms(
+  profile: Design["profile"],
+  fields: Readonly<Record<string, { readonly of?: readonly string[] }>>,
+): void {
+  const isChoice = (field: string, value: string): boolean => fields[field]?.of?.includes(value) === true;
+  if (profile.fees !== undefined) Object.assign(profile, { fees: pruneFees(profile.fees, isChoice) });
+  for (const kind of Object.keys(profile.access ?? {})) if (!isChoice("kind", kind)) delete profile.access?.[kind];
 }
 
 const createBlankField = (): Design["profile"]["fields"][string] => ({ choices: {}, search: false, long: false });
@@ -131,7 +143,7 @@ export function removeField({ rules, profile }: Design, field: string): void {
   for (const { fields = [], omits = [] } of Object.values(profile.steps))
     for (const fieldList of [fields, omits]) setListed(fieldList, field, false);
   for (const kind of Object.keys(rules.certificates)) setCertified({ rules, profile }, kind, field, false);
-  if (profile.fees) profile.fees.items = profile.fees.items.filter(({ when }) => !(field in when));
+  pruneCounterTerms(profile, rules.fields);
 }
 
 export function moveFieldUp({ profile }: Design, field: string): void {
@@ -203,7 +215,5 @@ export function addChoice({ rules, profile }: Design, field: string, label: stri
 export function removeChoice({ rules, profile }: Design, field: string, choice: string): void {
   setListed(rules.fields[field]?.of ?? [], choice, false);
   delete profile.fields[field]?.choices[choice];
-  if (profile.fees === undefined) return;
-  for (const { when } of profile.fees.items) setListed(when[field] ?? [], choice, false);
-  profile.fees.items = profile.fees.items.filter(({ when }) => when[field]?.length !== 0);
+  pruneCounterTerms(profile, rules.fields);
 }

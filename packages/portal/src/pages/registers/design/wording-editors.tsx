@@ -1,4 +1,4 @@
-/** The rest of a profile: certificates, the words for steps, states, offices and entries, the stamp, and fees. */
+/** The rest of a profile: certificates, the words for steps, states, offices and entries, and the stamp. */
 
 import {
   defaultCertifications,
@@ -7,11 +7,9 @@ import {
   parseProfile,
   profileLabelOf,
 } from "@attestry/core/internal/register";
-import { formatMoney, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
-import { useId, useState } from "preact/hooks";
 import { Checkbox } from "../../../parts/checkbox.tsx";
-import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { ChoiceField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { formatTerm, localizeText } from "../terms.ts";
 import type { Design } from "./design.ts";
@@ -174,41 +172,17 @@ export function WordingEditors(
           )}
         </Panel>
       )}
-      {profile.fees && (
+      {hasCounter(profile) && (
         <Panel heading={words.groups.fees}>
-          {profile.fees.items.map(({ label, amount }, index) => (
-            <div key={index}>
-              {renderWording(words.fee(index + 1), label, ({ fees }, next = { en: "" }) =>
-                Object.assign(fees?.items[index] ?? {}, { label: next }),
-              )}
-              <FeeAmountField {...props} index={index} amount={amount} />
-            </div>
-          ))}
+          <p>
+            {props.isNew ? (
+              words.feesLater
+            ) : (
+              <a href={`/registers/${encodeURIComponent(rules.register)}/fees`}>{words.openFees}</a>
+            )}
+          </p>
         </Panel>
       )}
     </section>
-  );
-}
-
-/** An amount that cannot be read is NaN, so that the design is refused until it is corrected. */
-function FeeAmountField({
-  words,
-  design,
-  editDesign,
-  index,
-  amount,
-}: DesignEditorProps & { readonly index: number; readonly amount: number }): VNode {
-  const currency = design.profile.fees?.currency;
-  const id = useId();
-  const [input, setInput] = useState(() => formatMoney({ amount, currency }, "en", false));
-  const onInput = (text: string): void => {
-    setInput(text);
-    const money = parseMoney(text, currency);
-    const parsedAmount = typeof money === "object" && money.currency === currency ? money.amount : Number.NaN;
-    editDesign(({ profile }) => Object.assign(profile.fees?.items[index] ?? {}, { amount: parsedAmount }));
-  };
-  const error = Number.isNaN(amount) ? words.application.apply.amountErrors.unreadable : undefined;
-  return (
-    <TextField id={id} label={words.amount(index + 1, currency ?? "")} error={error} value={input} onInput={onInput} />
   );
 }

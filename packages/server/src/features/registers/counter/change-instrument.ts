@@ -1,7 +1,7 @@
 /** Corrects the index of a recorded instrument. The paper is never altered. */
 import { AttestryError, tidyText } from "@attestry/core";
 import type { IndexCorrection } from "@attestry/core/client";
-import { parseWrongReferences } from "@attestry/core/internal/register";
+import { accessOf, parseWrongReferences, referenceLinkKind, voidLinkKind } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
 import { recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
@@ -49,32 +49,27 @@ export async function correctIndex(
     refers = [],
     wrongRefers: wrongReferenceNumbers = [],
     values = {},
+    voidedBy,
   } = correction;
   await counter.protectedNames.checkNoneExposed(register, correction);
   return changeRecord(counter, number, async (tx, record) => {
     checkVersion(record, version);
     checkIndexInput(correction);
     if (tidyText(note) === "") throw counterRefusalError("A correction needs a reason.", "reason");
-    if (
-      endedEntryIds.length +
-        indexLines.length +
-        refers.length +
-        wrongReferenceNumbers.length +
-        Object.keys(values).length ===
-      0
-    )
+    const namedNumbers = voidedBy === undefined ? refers : [...refers, voidedBy];
+    if ([endedEntryIds, indexLines, namedNumbers, wrongReferenceNumbers, Object.keys(values)].flat().length === 0)
       throw counterRefusalError("The correction changes nothing.", "unchanged");
-    if (refers.includes(number)) throw counterRefusalError("An instrument cannot refer to itself.", "rejected");
-    await checkReferences(tx, register, correction);
-    const isLinked = (referencedNumber: string): boolean =>
-      record.links.some((link) => link.record === referencedNumber);
+    if (namedNumbers.includes(number)) throw counterRefusalError("An instrument cannot refer to itself.", "rejected");
+    await checkReferences(tx, register, { ...correction, refers: namedNumbers });
+    const isLinked = (referencedNumber: string, kind?: string): boolean =>
+      record.links.some((link) => link.record === referencedNumber && (kind ?? link.kind) === link.kind);
     const unlinkedNumber = wrongReferenceNumbers.find((referencedNumber) => !isLinked(referencedNumber));
     if (unlinkedNumber !== undefined)
       throw counterRefusalError(`${number} does not refer to ${unlinkedNumber}.`, "not_referred");
     const storedValues = await readFieldValues(tx, record);
     const previousWrongNumbers = parseWrongReferences(storedValues["counter-wrong"]);
     const wrongNumbers = [...new Set([...previousWrongNumbers, ...wrongReferenceNumbers])].filter(
-      (referencedNumber) => !refers.includes(referencedNumber),
+      (referencedNumber) => !namedNumbers.includes(referencedNumber),
     );
     const wrongField = previousWrongNumbers.length + wrongNumbers.length > 0 && {
       "counter-wrong": JSON.stringify(wrongNumbers),
@@ -90,7 +85,8 @@ export async function correctIndex(
       };
       await registerCounterStep(tx, { ...stepHeader, version, name: "shield", fieldValues });
     }
-    const addedReferences = refers.filter((referencedNumber) => !isLinked(referencedNumber));
+    const addedReferences = refers.filter((referencedNumber) => !isLinked(referencedNumber, referenceLinkKind));
+    const { kind = "", "old-kind": oldKind } = { ...storedValues, ...values };
     await registerCounterStep(tx, {
       ...stepHeader,
       version: newNames.length > 0 ? version + 1 : version,
@@ -98,6 +94,8 @@ export async function correctIndex(
       endedEntryIds,
       indexLines,
       referencedRecords: addedReferences,
+      voidedBy: voidedBy !== undefined && isLinked(voidedBy, voidLinkKind) ? undefined : voidedBy,
+      isRestricted: accessOf(counter.profile, kind, oldKind) === "entitled",
       fieldValues: { ...values, ...wrongField, note },
     });
   });

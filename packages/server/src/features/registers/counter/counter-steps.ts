@@ -2,15 +2,17 @@
  * The steps that the notary takes for a clerk at the counter, as the register's keeper (docs/format/register.md). Besides
  * `clerk`, they set these fields:
  * - `record`: those that the profile lists for this step; `recorded`, `pages`, `fee`, `copy`, `protected` (names),
- *   `counter-scan` (the scan's id), and as JSON `counter-bill` and `counter-hidden` (the black areas).
+ *   `counter-scan` (the scan's id), and as JSON `counter-bill`, `counter-basis` (the price and the exemptions),
+ *   `counter-pages` (if pages are turned or removed) and `counter-hidden` (the black areas).
  * - `reject`: `recorded` and `reason`.
- * - `correct-index`: `note`, the corrected fields, and `counter-wrong`. It also ends and adds entries for indexed names.
+ * - `correct-index`: `note`, the corrected fields, and `counter-wrong`. It also ends and adds entries for indexed names,
+ *   and links the order that makes an instrument void.
  * - `shield`: `copy`, `counter-hidden` and `protected`. What is protected is then erased where it was public.
  */
 import { AttestryError, tidyText } from "@attestry/core";
 import type { IndexLine } from "@attestry/core/client";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
-import { referenceLinkKind } from "@attestry/core/internal/register";
+import { referenceLinkKind, voidLinkKind } from "@attestry/core/internal/register";
 import { formatLocalTime } from "@attestry/core/internal/time-zone";
 import { type Change, type Hash, partyField, type RecordState, type Step } from "@attestry/core/register";
 import { findFollowedNameTargets } from "../alerts/name-alerts.ts";
@@ -24,6 +26,10 @@ export interface CounterStep extends Pick<Step, "register" | "record" | "version
   /** The ids of the entries that end. */
   readonly endedEntryIds?: readonly string[] | undefined;
   readonly referencedRecords?: readonly string[] | undefined;
+  /** The number of the order that strikes the instrument. */
+  readonly voidedBy?: string | undefined;
+  /** Its kind is for entitled persons only, so nobody is alerted of its names. */
+  readonly isRestricted?: boolean | undefined;
   readonly instruments?: readonly Hash[];
 }
 
@@ -60,6 +66,8 @@ export async function registerCounterStep(
     indexLines = [],
     endedEntryIds = [],
     referencedRecords = [],
+    voidedBy,
+    isRestricted = false,
     instruments = [],
     ...stepHeader
   }: CounterStep,
@@ -77,6 +85,7 @@ export async function registerCounterStep(
     ...endedEntryIds.map((entry): Change => ({ verb: "end", entry })),
     ...indexLines.map((line) => toIndexChange(draft, line)),
     ...[...new Set(referencedRecords)].map((record) => draft.addLink(referenceLinkKind, record, false)),
+    ...(voidedBy === undefined ? [] : [draft.addLink(voidLinkKind, voidedBy, false)]),
     ...Object.entries({ ...fieldValues, clerk }).flatMap(([field, value]) =>
       value === undefined ? [] : draft.setField(field, value),
     ),
@@ -92,7 +101,7 @@ export async function registerCounterStep(
   const followedTargets = await findFollowedNameTargets(
     tx,
     stepHeader.register,
-    indexLines.flatMap(({ name, isProtected }) => (isProtected ? [] : name)),
+    indexLines.flatMap(({ name, isProtected }) => (isProtected || isRestricted ? [] : name)),
   );
   const { application } = await applyAsNotary(tx, step, draft.values, async (received) => {
     await beforeRegistering?.(received.number);

@@ -14,13 +14,14 @@ import type {
 } from "@attestry/core/client";
 import { hasCounter } from "@attestry/core/internal/register";
 import { createKeyedLock } from "@attestry/core/lock";
-import { type Hash, isGranted } from "@attestry/core/register";
+import { type Hash, isGranted, type RecordState } from "@attestry/core/register";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import type { DocumentVault } from "../applications/application-documents.ts";
+import { readAccess } from "../records/audience/restricted-kinds.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
-import { createRegisterView } from "../views/register-view.ts";
+import { createRegisterView, type RegisterView } from "../views/register-view.ts";
 import { correctIndex } from "./change-instrument.ts";
 import { readFieldValues } from "./counter-steps.ts";
 import { findReservedNumber } from "./instrument-numbers.ts";
@@ -63,6 +64,20 @@ export interface Counter {
     language: CertificateLanguage,
   ): Promise<Uint8Array>;
   close(): Promise<void>;
+}
+
+/** The image of a restricted kind is certified only at the counter, where a clerk sees who asks for it. */
+async function readPaperValues(
+  context: RegisterContext,
+  view: RegisterView,
+  record: RecordState,
+): Promise<Record<string, string | undefined>> {
+  const values = await readFieldValues(context, record);
+  if ((await readAccess(context, record)) === "public") return values;
+  const isClerk = view.viewer.roles.includes("officers") && isGranted(view.grants, "field");
+  if (!isClerk) return { ...values, copy: "withheld" };
+  if (record.fields.some(({ name }) => name === "protected")) return values;
+  return { ...values, copy: values["counter-hidden"] === "[]" ? "whole" : "redacted" };
 }
 
 export function createCounter(context: RegisterContext, notary: PaperNotary, vault: DocumentVault): Counter {
@@ -131,7 +146,7 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
         const storedRecord = await view.readRecord(number);
         if (storedRecord === undefined || (await view.showSearchSummary(storedRecord)) === undefined)
           throw recordNotFoundError(register, number);
-        const fieldValues = await readFieldValues(context, storedRecord);
+        const fieldValues = await readPaperValues(context, view, storedRecord);
         const pdfWorker = viewer.roles.length > 0 ? staffWorker : publicWorker;
         const record = { rules: view.rules, number, version: storedRecord.version, fieldValues };
         const paper = await renderPaper(

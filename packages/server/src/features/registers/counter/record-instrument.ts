@@ -1,7 +1,15 @@
 /** Records an instrument, or rejects a paper. Either takes the next number, and can be repeated safely. */
 import { AttestryError, encodeHex, encodeUtf8, sha256, tidyText } from "@attestry/core";
 import type { CounterAnswer, HiddenArea, NewInstrument, NewRejection } from "@attestry/core/client";
-import { billFor, counterFields, isTypedField, type Profile } from "@attestry/core/internal/register";
+import {
+  accessOf,
+  billFor,
+  counterFields,
+  isIndexName,
+  isTypedField,
+  type Profile,
+} from "@attestry/core/internal/register";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { writeMoney } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
@@ -30,7 +38,7 @@ export function checkIndexInput({ lines = [], values = {} }: Partial<Pick<NewIns
   const reservedField = Object.keys(values).find((field) => counterFields.includes(field));
   if (reservedField !== undefined)
     throw counterRefusalError(`The counter fills in "${reservedField}" itself.`, "own_field");
-  if (lines.some(({ name }) => !/[\p{L}\p{N}]/u.test(name) || name.includes("|")))
+  if (lines.some(({ name }) => !isIndexName(name)))
     throw counterRefusalError('Each line of the index needs a name or a number, without "|".', "name");
 }
 
@@ -66,6 +74,21 @@ export function checkAreas(areas: readonly HiddenArea[], pages: number): void {
     throw counterRefusalError("A black area covers nothing. Give it a width and a height on the page.", "area");
 }
 
+/** The value of `counter-pages`; undefined if the scan is recorded as it is. @throws MALFORMED_REQUEST */
+function encodeKeptPages(pages: NewInstrument["pages"], scannedPages: number): string | undefined {
+  if (pages === undefined) return undefined;
+  if (
+    pages.length === 0 ||
+    pages.some(({ page }, index) => page > scannedPages || page <= (pages[index - 1]?.page ?? 0))
+  )
+    throw counterRefusalError(
+      `List the pages that stay in their order, each once. The scan has ${scannedPages}.`,
+      "page",
+    );
+  const isUnchanged = pages.length === scannedPages && pages.every(({ turns }) => turns === 0);
+  return isUnchanged ? undefined : JSON.stringify(pages, ["page", "turns"]);
+}
+
 /** Keeps the protected fields' values out of the step. A field that the rules require gets a dash. */
 function withoutProtectedValues(
   { context, register }: CounterContext,
@@ -78,10 +101,35 @@ function withoutProtectedValues(
   return { ...values, ...Object.fromEntries(placeholders) };
 }
 
+/** The fees by the table of that moment's day. @throws MALFORMED_REQUEST */
+function feeValuesOf(
+  { context, profile }: CounterContext,
+  { lines, values: fieldValues, price, exemptions, expectedTotal }: NewInstrument,
+  pages: number,
+  now: number,
+): FirstStep["fieldValues"] {
+  const day = formatLocalDay(now, context.timeZone ?? "UTC");
+  const bill = billFor(profile, { day, pages, lines, fieldValues, price, exemptions });
+  const fee = writeMoney({ amount: bill.total, currency: bill.currency });
+  if ((expectedTotal ?? bill.total) !== bill.total)
+    throw new AttestryError("MALFORMED_REQUEST", `The fees come to ${fee}, so nothing was recorded.`, {
+      data: { fault: "fee_changed", day },
+    });
+  return { fee, "counter-bill": JSON.stringify({ ...bill, ...stampFormatMark }) };
+}
+
+/** The value of `counter-basis`, by which a repeated request with another price or exemption is told apart. */
+function encodeBasis({ price, exemptions = [] }: NewInstrument): string | undefined {
+  const members = ["price", "exemptions", "name", "reason"];
+  return price === undefined && exemptions.length === 0 ? undefined : JSON.stringify({ price, exemptions }, members);
+}
+
+/** @param valuesAt gives the values that depend on the time of recording. A repeated request keeps its first ones */
 async function createNextRecord(
   { context, register, clerk }: CounterContext,
   idempotencyKey: string,
   step: FirstStep,
+  valuesAt?: (now: number) => FirstStep["fieldValues"],
 ): Promise<CounterAnswer> {
   await evictUnlisted(context);
   return context.transact(async (tx) => {
@@ -92,7 +140,7 @@ async function createNextRecord(
     }
     const now = tx.now();
     const record = await findNextInstrumentNumber(tx, register, now);
-    const fieldValues = { ...step.fieldValues, recorded: toLocalTimeText(now, tx.timeZone) };
+    const fieldValues = { ...step.fieldValues, ...valuesAt?.(now), recorded: toLocalTimeText(now, tx.timeZone) };
     const firstStep = { ...step, register, record, version: 0, clerk, fieldValues, instruments: [idempotencyKey] };
     await registerCounterStep(tx, firstStep, (application) =>
       logNumberReservation(tx, register, idempotencyKey, application),
@@ -108,7 +156,7 @@ async function createNextRecord(
 export async function recordInstrument(
   counter: CounterContext,
   instrument: NewInstrument,
-  { pages, saltedHash }: Scan,
+  { pages: scannedPages, saltedHash }: Scan,
 ): Promise<CounterAnswer> {
   const { context, register } = counter;
   const { lines: indexLines, values: fieldValues, refers: referencedRecords, hidden: hiddenAreas = [] } = instrument;
@@ -116,11 +164,13 @@ export async function recordInstrument(
   if (fieldValues["kind"] === undefined && counter.profile.fields["kind"] !== undefined)
     throw counterRefusalError("Say what kind of instrument it is.", "kind");
   await checkReferences(context, register, instrument);
+  const keptPages = encodeKeptPages(instrument.pages, scannedPages);
+  const pages = instrument.pages?.length ?? scannedPages;
   checkAreas(hiddenAreas, pages);
   const publicValues = withoutProtectedValues(counter, instrument);
   if ((await findReservedNumber(context, register, saltedHash)) === undefined)
     await counter.protectedNames.checkNoneExposed(register, instrument);
-  const bill = billFor(counter.profile, { pages, lines: indexLines, fieldValues });
+  const access = accessOf(counter.profile, fieldValues["kind"] ?? "", fieldValues["old-kind"]);
   const protectedNames = [
     ...indexLines.flatMap(({ name, isProtected }) => (isProtected ? name : [])),
     ...(instrument.protectedFields ?? []).flatMap((field) => fieldValues[field] ?? []),
@@ -128,19 +178,21 @@ export async function recordInstrument(
   const publicCopy = hiddenAreas.length > 0 ? "redacted" : "whole";
   const counterValues = {
     pages: String(pages),
-    fee: writeMoney({ amount: bill.total, currency: bill.currency }),
-    "counter-bill": JSON.stringify({ ...bill, ...stampFormatMark }),
+    "counter-basis": encodeBasis(instrument),
     "counter-scan": instrument.scan,
-    copy: protectedNames.length > 0 ? "withheld" : publicCopy,
+    "counter-pages": keptPages,
+    copy: protectedNames.length > 0 || access !== "public" || instrument.isWithheld ? "withheld" : publicCopy,
     "counter-hidden": encodeAreas(hiddenAreas),
     protected: protectedNames.join(nameSeparator) || undefined,
   };
-  return createNextRecord(counter, saltedHash, {
+  const step = {
     name: "record",
     indexLines,
     referencedRecords,
+    isRestricted: access === "entitled",
     fieldValues: { ...publicValues, ...counterValues },
-  });
+  };
+  return createNextRecord(counter, saltedHash, step, (now) => feeValuesOf(counter, instrument, pages, now));
 }
 
 /** The paper goes back to whoever brought it, so nothing of it is kept but the reason. */

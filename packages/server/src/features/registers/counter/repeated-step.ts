@@ -4,7 +4,7 @@ import { hashesIn } from "@attestry/core/register";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { type CounterStep, parseProtectedNames, readFieldValues, toProtectedName } from "./counter-steps.ts";
 
-export type FirstStep = Pick<CounterStep, "name" | "fieldValues" | "indexLines" | "referencedRecords">;
+export type FirstStep = Pick<CounterStep, "name" | "fieldValues" | "indexLines" | "referencedRecords" | "isRestricted">;
 
 /** These follow from the clock, the account, the fees and the notary's version, and not from the request. */
 const derivedFields: readonly string[] = ["recorded", "clerk", "fee", "counter-bill", "copy"];
@@ -32,7 +32,8 @@ export async function checkRepeated(
     if (operation.verb !== "set" || derivedFields.includes(operation.field ?? "")) return [];
     return [[`field ${operation.field}`, operation.digest && findOpening(operation.digest)?.value]];
   });
-  const shieldedNames = parseProtectedNames((await readFieldValues(context, record))["protected"]);
+  const { protected: protectedValue, copy } = await readFieldValues(context, record);
+  const shieldedNames = parseProtectedNames(protectedValue);
   const wasShielded = (value = ""): boolean =>
     shieldedNames.some((name) => name.toLowerCase() === toProtectedName(value).toLowerCase());
   const requested = detailsOf(step);
@@ -42,7 +43,8 @@ export async function checkRepeated(
     );
     return position >= 0 && requested.splice(position, 1).length > 0;
   };
-  if (registered.every(takeMatch) && requested.length === 0) return;
+  const isExposed = step.fieldValues["copy"] === "withheld" && copy !== "withheld" && record.version === 1;
+  if (!isExposed && registered.every(takeMatch) && requested.length === 0) return;
   const message = `This is ${number} already, with other details, and nothing was changed. Correct or shield ${number}.`;
   throw new AttestryError("CONFLICT_EXISTS", message, { data: { fault: "other_details", numbers: [number] } });
 }

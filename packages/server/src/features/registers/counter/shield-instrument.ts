@@ -6,6 +6,7 @@ import { encodeHex, equalBytes, sha256 } from "@attestry/core";
 import type { HiddenArea, ImageRelease, Shielding } from "@attestry/core/client";
 import { isTypedField } from "@attestry/core/internal/register";
 import { encodeErasure, type Hash, partiesIn, type RecordState, valuesIn } from "@attestry/core/register";
+import { readAccess } from "../records/audience/restricted-kinds.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
 import { changeRecord, checkVersion } from "./change-instrument.ts";
 import {
@@ -106,7 +107,7 @@ export async function shieldNames(counter: CounterContext, number: string, shiel
     if (record.state !== "rejected")
       await setPublicFields(tx, counter, record, version, {
         ...(hasScan && {
-          copy: copyAfterShielding(values, areas, exposed.length > 0),
+          copy: copyAfterShielding(values, areas, exposed.length > 0 || shielding.isWithheld === true),
           "counter-hidden": encodeAreas(areas),
         }),
         ...(protectedNames.length > 0 && { protected: protectedNames.join(nameSeparator) }),
@@ -133,8 +134,11 @@ export function releaseImage(
     if (values["counter-scan"] === undefined) throw counterRefusalError(`${number} has no image.`, "no_image");
     const areas = hidden ?? storedAreasOf(values);
     checkAreas(areasMissingFrom(storedAreasOf(values), areas), Number(values["pages"]));
-    if (!areas.some(coversAnything))
+    if ((await readAccess(tx, record)) !== "public")
+      throw counterRefusalError("No image of this kind of document is public.", "restricted_kind");
+    if (record.fields.some(({ name }) => name === "protected") && !areas.some(coversAnything))
       throw counterRefusalError("Black out what is protected before you release the image.", "uncovered");
-    await setPublicFields(tx, counter, record, version, { copy: "redacted", "counter-hidden": encodeAreas(areas) });
+    const copy = areas.length > 0 ? "redacted" : "whole";
+    await setPublicFields(tx, counter, record, version, { copy, "counter-hidden": encodeAreas(areas) });
   });
 }

@@ -1,7 +1,15 @@
 /** JSON schemas of a register's counter. */
 import { type TSchema, Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
-import { hashSchema, nameSchema, positiveIntSchema, recordNumberSchema, strict, textSchema } from "./value-schemas.ts";
+import {
+  hashSchema,
+  nameSchema,
+  positiveIntSchema,
+  recordNumberSchema,
+  strict,
+  textSchema,
+  uintSchema,
+} from "./value-schemas.ts";
 
 const fraction = Type.Number({ minimum: 0, maximum: 1 });
 
@@ -15,6 +23,15 @@ const hiddenAreas = Type.Optional(
     ),
     { maxItems: 500 },
   ),
+);
+
+export const turnsSchema: TSchema = Type.Integer({ minimum: 0, maximum: 3, description: "Quarter turns, clockwise" });
+
+const keptPageSchema = defineResource(
+  "KeptPage",
+  "A page of a scan that is recorded",
+  { page: positiveIntSchema, turns: turnsSchema },
+  strict,
 );
 
 const indexLineSchema = defineResource(
@@ -46,6 +63,7 @@ const publicNames = Type.Optional(
     description: "Names and values that may be public, although they are like protected ones",
   }),
 );
+const isWithheld = Type.Optional(Type.Boolean({ description: "The public gets no image until a clerk releases it" }));
 const seenVersion = { ...positiveIntSchema, description: "The version of the record that the clerk has looked at" };
 
 export const scanResponse: TSchema = defineResource("ScanAnswer", "A scan that the counter has stored", {
@@ -62,6 +80,13 @@ export const newInstrumentSchema: TSchema = defineResource(
     values: fieldValuesSchema,
     lines: Type.Array(indexLineSchema, { minItems: 1, maxItems: 500 }),
     ...referenceProperties,
+    pages: Type.Optional(
+      Type.Array(keptPageSchema, {
+        minItems: 1,
+        maxItems: 500,
+        description: "The pages that stay; default: all. `hidden` is of these, as they are turned",
+      }),
+    ),
     hidden: hiddenAreas,
     protectedFields: Type.Optional(
       Type.Array(Type.String({ maxLength: 64 }), {
@@ -70,6 +95,24 @@ export const newInstrumentSchema: TSchema = defineResource(
       }),
     ),
     publicNames,
+    isWithheld,
+    price: Type.Optional(
+      Type.Integer({
+        minimum: 0,
+        maximum: 10 ** 15,
+        description: "What a tax is charged on, in the currency's smallest unit",
+      }),
+    ),
+    exemptions: Type.Optional(
+      Type.Array(Type.Object({ name: nameSchema, reason: Type.String({ maxLength: 200 }) }, strict), {
+        maxItems: 8,
+        description: "By their names in today's table of fees",
+      }),
+    ),
+    expectedTotal: Type.Optional({
+      ...uintSchema,
+      description: "Nothing is recorded if the fees come to another total",
+    }),
   },
   strict,
 );
@@ -97,6 +140,10 @@ export const indexCorrectionSchema: TSchema = defineResource(
     note: { ...textSchema, description: "Why" },
     ended: Type.Optional(Type.Array(nameSchema, { maxItems: 500, description: "The ids of the wrong entries" })),
     wrongRefers: Type.Optional(Type.Array(recordNumberSchema, { maxItems: 100, description: "The wrong references" })),
+    voidedBy: Type.Optional({
+      ...recordNumberSchema,
+      description: "The recorded order by which a court has struck it. In `wrongRefers`, an order no longer counts",
+    }),
     lines: Type.Optional(Type.Array(indexLineSchema, { maxItems: 500 })),
     values: Type.Optional(fieldValuesSchema),
     ...referenceProperties,
@@ -114,6 +161,7 @@ export const shieldingSchema: TSchema = defineResource(
       Type.Array(textSchema, { maxItems: 500, description: "Further protected names, or values of typed fields" }),
     ),
     hidden: hiddenAreas,
+    isWithheld,
   },
   strict,
 );
@@ -122,5 +170,36 @@ export const imageReleaseSchema: TSchema = defineResource(
   "ImageRelease",
   "A clerk's word that the black areas cover all that is protected. `hidden`, if given, replaces the earlier areas",
   { version: seenVersion, hidden: hiddenAreas },
+  strict,
+);
+
+const labelSchema = Type.Object({ en: Type.String(), es: Type.Optional(Type.String()) });
+
+export const billSchema: TSchema = defineResource(
+  "CounterBill",
+  "The fees of an instrument as they were charged, in the currency's smallest unit",
+  {
+    currency: Type.String(),
+    lines: Type.Array(
+      Type.Object({
+        label: labelSchema,
+        count: uintSchema,
+        amount: uintSchema,
+        price: Type.Optional({ ...uintSchema, description: "What a tax was charged on" }),
+        exemption: Type.Optional(Type.Object({ label: labelSchema, reason: Type.String() })),
+      }),
+    ),
+    total: uintSchema,
+  },
+);
+
+export const counterTermsSchema: TSchema = defineResource(
+  "CounterTerms",
+  "The members `fees` and `access` of a profile (docs/format/register.md)",
+  {
+    version: { ...uintSchema, description: "The version of the profile that they replace" },
+    fees: Type.Record(Type.String(), Type.Unknown()),
+    access: Type.Record(Type.String(), Type.String()),
+  },
   strict,
 );

@@ -2,6 +2,7 @@
 import { type TSchema, Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { nameMatches } from "../fields/names/compare-names.ts";
+import { billSchema } from "./counter-schemas.ts";
 import {
   behindSchema,
   hashSchema,
@@ -71,6 +72,8 @@ export const searchResponse: TSchema = Type.Object({
       ),
       kind: optionalText("Its field `kind`"),
       day: optionalText("The day in its field `recorded`"),
+      voidedBy: optionalText("The recorded order by which a court has struck it"),
+      isRestricted: optionalFlag("Its kind is for entitled persons only, so the caller finds it only by its number"),
     }),
   ),
   more: optionalFlag("More records may match"),
@@ -141,6 +144,7 @@ export const dayBookSchema: TSchema = defineResource(
         day: daySchema,
         entryIndex: uintSchema,
         changes: stepChangesSchema,
+        bill: Type.Optional(billSchema),
       }),
     ),
     next: Type.Optional({ ...uintSchema, description: "Set if there is another page" }),
@@ -160,6 +164,10 @@ export const stepCountsSchema: TSchema = defineResource(
   "How many steps were registered, by period and kind",
   {
     ...periodProperties,
+    imported: Type.Optional({
+      ...uintSchema,
+      description: "At a counter: imported records, which `counts` leaves out",
+    }),
     counts: Type.Array(
       Type.Object({
         period: Type.String({ description: "2026, 2026-12 or 2026-12-31" }),

@@ -1,6 +1,6 @@
 /** Profiles, templates, and the preview of a certificate. */
 import { encodeBase64 } from "@attestry/core";
-import type { CertificateDraft } from "@attestry/core/client";
+import type { CertificateDraft, CounterTerms } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
@@ -8,6 +8,7 @@ import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import type { Registers } from "../registers.ts";
 import { loadTemplates } from "../store/state/templates.ts";
+import { counterTermsSchema } from "./counter-schemas.ts";
 import { previewCertificate } from "./preview-certificate.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import {
@@ -72,6 +73,24 @@ export function addProfileRoutes(app: FastifyInstance, registers: Registers, con
       response: { 200: profileSchema },
     },
     handler: (request) => registers.proposeProfile(request.params.register, request.body.text, principalOf(request)),
+  });
+
+  app.post<{ Params: RegisterParams; Body: CounterTerms }>("/v1/registers/:register/counter-terms", {
+    bodyLimit: 128 * 1024,
+    config: { permission: "register:configure" },
+    schema: {
+      summary: "Change a counter's fees, and what is public of each kind of document",
+      description:
+        "For an administrator, or a signed-in registrar who holds an office that approves changes of the rules.",
+      params: registerParams,
+      body: counterTermsSchema,
+      response: { 200: profileSchema },
+    },
+    async handler(request) {
+      const principal = principalOf(request);
+      const person = principal.kind === "person" ? await context.access?.people.read(principal.id) : undefined;
+      return registers.changeCounterTerms(request.params.register, request.body, { principal, party: person?.party });
+    },
   });
 
   app.get("/v1/register-templates", {

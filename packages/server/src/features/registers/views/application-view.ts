@@ -13,6 +13,7 @@ import {
   type RecordState,
   type RegisterParty,
   type Rules,
+  type Step,
   valuesIn,
 } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
@@ -23,6 +24,7 @@ import { readRecordsForRights } from "../records/audience/hide-damage.ts";
 import { decidesNextStep } from "../records/audience/next-step.ts";
 import { encodePlaceholderStep, placeholderParty } from "../records/audience/placeholder-step.ts";
 import { readRecordsBeforeStep } from "../records/audience/records-before-step.ts";
+import { hasCounterSteps, withholdRestricted } from "../records/audience/restricted-kinds.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import {
   hasKnownSigner,
@@ -72,7 +74,8 @@ export async function findRelation(
   const { step, state, approvals } = application;
   const records = viewer.parties.length === 0 ? [] : await readRecordsForRights(context, rules, step);
   // If records can be made confidential, no application is public: any one may be a request for confidentiality.
-  const publicGrants = rules.visibility.confidentialBy === undefined ? rules.visibility.public : [];
+  const publicGrants =
+    rules.visibility.confidentialBy === undefined ? await readPublicGrantsOnStep(context, rules, step) : [];
   const grants = [
     ...publicGrants,
     ...viewerGrantsOf(rules, viewer, isPartyToAllRecords(viewer, step, records) ? records : []),
@@ -96,6 +99,18 @@ export async function findRelation(
   const isAuditor = viewer.roles.length > 0;
   const isHidden = hasApplicantText(rules, step, touchedRecords) || !(isAuditor || isPublicRegister(rules));
   return isHidden && sentKind === undefined ? undefined : { ...relation, isWithheld: isHidden || !isAuditor };
+}
+
+/** An application has the names and values of its record, so they are withheld with that. */
+async function readPublicGrantsOnStep(context: ReadContext, rules: Rules, step: Step): Promise<Grants> {
+  if (!hasCounterSteps(rules)) return rules.visibility.public;
+  const readGrants = async (): Promise<Grants> => {
+    const record = await context.reader.readRecord(rules.register, step.record);
+    return record === undefined
+      ? rules.visibility.public
+      : withholdRestricted(context, record, rules.visibility.public);
+  };
+  return isPublicRegister(rules) ? readGrants() : readGrants().catch(skipMismatch([]));
 }
 
 /**

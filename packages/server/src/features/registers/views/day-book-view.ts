@@ -1,13 +1,19 @@
-/** The day book, and counts by kind and period. Both are about registered steps, by the days of the agency's time zone. */
+/**
+ * The day book, and counts by kind and period. Both are about registered steps, by the days of the agency's time zone. At a
+ * counter they are the day's work, so they leave out imported records.
+ */
 import { AttestryError } from "@attestry/core";
 import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
+import { parseBill } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay, startOfDay } from "@attestry/core/internal/time-zone";
-import { isGranted, type Part } from "@attestry/core/register";
+import { isGranted, type Part, type RecordState, type Rules } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
-import { kindField } from "../records/mentions.ts";
+import { hasCounterSteps, withholdRestricted } from "../records/audience/restricted-kinds.ts";
+import { findSetDigest, kindField } from "../records/mentions.ts";
 import { describeChanges } from "../records/record-history.ts";
 import { parseTimeKey, timeRange } from "../store/index/index-keys.ts";
 import type { KeyRange } from "../store/index/segment-list.ts";
+import { importStepName } from "../store/state/imported-step.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RegisterView, Shown } from "./register-view.ts";
@@ -29,6 +35,36 @@ function resolveDays(context: ReadContext, { rules }: RegisterView, query: Pick<
   return { range, start, days: { from, to, timeZone } };
 }
 
+/** The range without the keys of imported records. A million of those must not be read to find a day's first deed. */
+function withoutImports({ searchIndex }: ReadContext, range: KeyRange): KeyRange[] {
+  const ranges: [string, string][] = [];
+  let openRange: [string, string] | undefined;
+  for (const key of [...searchIndex.count(range).keys()].sort()) {
+    if (parseTimeKey(key).name === importStepName) openRange = undefined;
+    else if (openRange !== undefined) openRange[1] = key;
+    else {
+      openRange = [key, key];
+      ranges.push(openRange);
+    }
+  }
+  return ranges;
+}
+
+/** At a counter, a correction that makes a document a deed is not one more deed. */
+function kindOfStep(rules: Rules, name: string, kind: string | undefined): string {
+  return kind && (name === "record" || !hasCounterSteps(rules)) ? kind : name;
+}
+
+async function readBill(
+  context: ReadContext,
+  record: RecordState,
+  { parsedStep }: HistoryStep,
+): Promise<DayBookLine["bill"]> {
+  const digest = parsedStep.name === "record" ? findSetDigest(parsedStep, "counter-bill") : undefined;
+  const opening = digest && (await (await context.loadSecrets()).decryptAll([digest], undefined, [record]))(digest);
+  return opening && opening.field === "counter-bill" ? (parseBill(opening.value) as DayBookLine["bill"]) : undefined;
+}
+
 /** A list of all steps would show a hidden record by its gap, so it is only for those from whom none is hidden. */
 const requiredParts: readonly Part[] = ["record", "step"];
 
@@ -41,7 +77,8 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
     const { reader, searchIndex } = context;
     const { range, start, days } = resolveDays(context, view, query);
     const isCaughtUp = await searchIndex.catchUp();
-    const entries = searchIndex.find([[range]], { after: query.after, maxCount: pageSize + 1 });
+    const ranges = hasCounterSteps(view.rules) ? withoutImports(context, range) : [range];
+    const entries = searchIndex.find([ranges], { after: query.after, maxCount: pageSize + 1 });
     const page = entries.slice(0, pageSize);
     const storedSteps = await searchIndex.readStepsAt(page);
     const isComplete = (await searchIndex.checkComplete(start)) && isCaughtUp;
@@ -54,13 +91,28 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
       const index = history.findIndex((step) => step.entry === entry);
       const step = history[index];
       if (record === undefined || step === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
+      const recordGrants = await withholdRestricted(context, record, grants);
       const changes =
-        (await describeChanges(context, record, history, grants, (candidate) => candidate === step))[index] ?? [];
+        (await describeChanges(context, record, history, recordGrants, (candidate) => candidate === step))[index] ?? [];
       const { name } = step.parsedStep;
       const { entered } = step.registeredStep;
-      const kind = changes.findLast(({ verb, role }) => verb === "set" && role === kindField)?.text ?? name;
+      const kind = kindOfStep(
+        view.rules,
+        name,
+        changes.findLast(({ verb, role }) => verb === "set" && role === kindField)?.text,
+      );
+      const bill = isGranted(recordGrants, "field", "counter-bill") ? await readBill(context, record, step) : undefined;
       const times = { registeredAt: toIsoTime(entered), day: formatLocalDay(entered, days.timeZone) };
-      return { application: step.number, record: number, name, kind, ...times, entryIndex: entry, changes };
+      return {
+        application: step.number,
+        record: number,
+        name,
+        kind,
+        ...times,
+        entryIndex: entry,
+        changes,
+        ...(bill && { bill }),
+      };
     }
 
     return {
@@ -89,17 +141,22 @@ export function countSteps(
     const seesKinds = isCaughtUp && isGranted(grants, "field", kindField);
     const countsById = new Map<string, StepCounts["counts"][number]>();
     const periodsByTime = new Map<number, string>();
+    let imported = 0;
     for (const [key, count] of context.searchIndex.count(range)) {
       const { time, name, kind: indexedKind } = parseTimeKey(key);
+      if (name === importStepName && hasCounterSteps(view.rules)) {
+        imported += count;
+        continue;
+      }
       const period =
         periodsByTime.get(time) ?? formatLocalDay(time, days.timeZone).slice(0, periodLengths[query.per ?? "day"]);
       periodsByTime.set(time, period);
-      const kind = (seesKinds && indexedKind) || name;
+      const kind = kindOfStep(view.rules, name, seesKinds ? indexedKind : undefined);
       const id = `${period} ${kind}`;
       countsById.set(id, { period, kind, count: count + (countsById.get(id)?.count ?? 0) });
     }
     const isComplete = (await context.searchIndex.checkComplete(start)) && isCaughtUp;
     const counts = [...countsById.keys()].sort().flatMap((id) => countsById.get(id) ?? []);
-    return { ...days, counts, ...(!isComplete && { incomplete: true }) };
+    return { ...days, counts, ...(imported > 0 && { imported }), ...(!isComplete && { incomplete: true }) };
   });
 }

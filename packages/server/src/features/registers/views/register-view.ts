@@ -21,6 +21,7 @@ import type {
 import {
   type Grants,
   isGranted,
+  isPublicRegister,
   type Part,
   type RecordState,
   type Rules,
@@ -32,6 +33,7 @@ import { createDescriber, describeOutcome } from "../applications/describe-appli
 import { orderNotFoundError, readOrder } from "../applications/orders/court-orders.ts";
 import { isConfidentialOrder, readPublicGrants } from "../records/audience/confidential.ts";
 import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
+import { hasCounterSteps } from "../records/audience/restricted-kinds.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeRecord, holdsOffice, isRecordParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { decryptOutline, describeRecord, describeState } from "../records/describe-record.ts";
@@ -39,6 +41,7 @@ import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.
 import { describeDecidedBy } from "../records/ledger-status.ts";
 import { hasExpired } from "../records/record-expiry.ts";
 import type { SearchHit } from "../records/search-by-words.ts";
+import { readVoidingOrder } from "../records/voiding-order.ts";
 import type { NewsItem } from "../store/register-store.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -159,7 +162,9 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     isGranted(universalGrants, part) ? read : read.catch(skipMismatch(undefined));
 
   async function grantsOn(record: RecordState): Promise<Grants | undefined> {
-    const publicRecordGrants = await readPublicGrants(context, record).catch(skipMismatch([]));
+    // A public register must not deny that a damaged record exists.
+    const pendingGrants = readPublicGrants(context, record);
+    const publicRecordGrants = await (isPublicRegister(rules) ? pendingGrants : pendingGrants.catch(skipMismatch([])));
     const recordGrants = [...publicRecordGrants, ...viewerGrantsOf(rules, viewer, [record])];
     return isGranted(recordGrants, "record") ? recordGrants : undefined;
   }
@@ -259,7 +264,13 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       const parcels = isGranted(recordGrants, "parcels") ? record.parcels : [];
       const about = matchReason ? await readSummaryTexts(context, record, recordGrants) : [];
       const { state } = await describeState(context, record, recordGrants);
-      return markAsShown({ number: record.number, state, parcels, ...(about.length > 0 && { about }), ...matchReason });
+      const voidedBy = isGranted(recordGrants, "links") ? await readVoidingOrder(context, record) : undefined;
+      const summary = { number: record.number, state, parcels, ...(voidedBy !== undefined && { voidedBy }) };
+      if (hasCounterSteps(rules) && isGranted(universalGrants, "names") && !isGranted(recordGrants, "names")) {
+        const { kind, day } = matchReason ?? {};
+        return markAsShown({ ...summary, ...(kind && { kind }), ...(day && { day }), isRestricted: true });
+      }
+      return markAsShown({ ...summary, ...(about.length > 0 && { about }), ...matchReason });
     },
     async describeRecords(records, describe) {
       const description = await describe(

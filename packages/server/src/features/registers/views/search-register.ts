@@ -2,6 +2,7 @@
 
 import { AttestryError, tidyText } from "@attestry/core";
 import type { FoundRecord, LinkingRecord, SearchFilter } from "@attestry/core/client";
+import { normalizeRecordNumber } from "@attestry/core/internal/register";
 import { isDay, isGranted, type RecordState } from "@attestry/core/register";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { seesAllRecords, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
@@ -79,7 +80,11 @@ export async function searchRegister(
     const summaries = newHits.map(({ record, matchDetails }) =>
       view.showSearchSummary(record, matchDetails).catch(skipMismatch(undefined)),
     );
-    for (const summary of await Promise.all(summaries)) if (summary !== undefined) results.set(summary.number, summary);
+    // A hit would link the person to the document, also without the name.
+    const isWithheld = ({ isRestricted, number }: FoundRecord): boolean =>
+      isRestricted === true && text !== "" && normalizeRecordNumber(number) !== normalizeRecordNumber(text);
+    for (const summary of await Promise.all(summaries))
+      if (summary !== undefined && !isWithheld(summary)) results.set(summary.number, summary);
   }
   const isIncomplete = usesIndex && !(await context.searchIndex.catchUp());
   const buildResult = (isTruncated = false): SearchResult => ({

@@ -3,6 +3,7 @@
  */
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../../store/state/register-context.ts";
+import { withholdRestricted } from "./restricted-kinds.ts";
 
 /** What is hidden from the public: nothing more than usual, the record's content, or its existence. */
 export type Confidentiality = "no" | "content" | "existence";
@@ -21,7 +22,7 @@ export async function confidentialityOf(context: ReadContext, record: RecordStat
 export async function readPublicGrants(context: ReadContext, record: RecordState): Promise<Grants> {
   const grants = context.ruleBook.current(record.register).rules.visibility.public;
   const level = await confidentialityOf(context, record);
-  if (level === "no") return grants;
+  if (level === "no") return withholdRestricted(context, record, grants);
   return level === "content" && isGranted(grants, "record") ? ["record"] : [];
 }
 

@@ -10,6 +10,7 @@ import {
   type DerivedCollection,
   defineDerivedCollection,
 } from "../../../../log/state/derived-collection.ts";
+import { batchCalls } from "../../../../platform/system/batch-calls.ts";
 import { loadTemplates } from "./templates.ts";
 
 export const profileRows: DerivedCollection<AccessRow<"profiles">> = defineDerivedCollection({
@@ -44,18 +45,27 @@ export function createProfileStore(access: Pick<AccessControl, "sources" | "acti
     return { version: row?.version ?? 0, text: row?.content ?? defaultText() };
   }
 
+  async function parseCurrent(register: string): Promise<Profile> {
+    const { text } = await read(register);
+    const cached = cache.get(register);
+    const profile = cached?.text === text ? cached.profile : parseProfile(text);
+    cache.set(register, { text, profile });
+    return profile;
+  }
+
+  // A search asks once for each record that it finds.
+  const readParsed = batchCalls(async (registers: readonly string[]) => {
+    const profiles = new Map<string, Profile>();
+    for (const register of new Set(registers)) profiles.set(register, await parseCurrent(register));
+    return registers.map((register) => profiles.get(register) as Profile);
+  });
+
   return {
     async read(register) {
       const { version, text } = await read(register);
       return { register, version, hash: hashText(text), text };
     },
-    async readParsed(register) {
-      const { text } = await read(register);
-      const cached = cache.get(register);
-      const profile = cached?.text === text ? cached.profile : parseProfile(text);
-      cache.set(register, { text, profile });
-      return profile;
-    },
+    readParsed,
     async put(principal, register, text) {
       if (access === undefined || rows === undefined) throw new TypeError("Profiles need the record of actions.");
       const current = await read(register);

@@ -1,0 +1,53 @@
+/** Turns and removes the pages of a scan before it is recorded. The black areas stay on what they cover. */
+import type { HiddenArea, KeptPage } from "@attestry/core/client";
+
+export interface Arrangement {
+  readonly pages: readonly KeptPage[];
+  /** On the pages as they are arranged. */
+  readonly areas: readonly HiddenArea[];
+}
+
+export const allPagesOf = (pageCount: number): KeptPage[] =>
+  Array.from({ length: pageCount }, (_, index) => ({ page: index + 1, turns: 0 }));
+
+/** A quarter turn clockwise. @param position counts the kept pages, from 1 */
+export function turnPage({ pages, areas }: Arrangement, position: number): Arrangement {
+  const turnArea = ({ page, left, top, width, height }: HiddenArea): HiddenArea => ({
+    ...{ page, left: Number(Math.max(0, 1 - top - height).toFixed(4)), top: left },
+    ...{ width: height, height: width },
+  });
+  return {
+    pages: pages.map((kept, index) => (index + 1 === position ? { ...kept, turns: (kept.turns + 1) % 4 } : kept)),
+    areas: areas.map((area) => (area.page === position ? turnArea(area) : area)),
+  };
+}
+
+/** A removed page keeps its turns and its black areas, in case it is put back. */
+export interface RemovedPage {
+  readonly position: number;
+  readonly page: KeptPage;
+  readonly areas: readonly HiddenArea[];
+}
+
+export function removePage({ pages, areas }: Arrangement, position: number): [Arrangement, RemovedPage] {
+  const others = areas.filter(({ page }) => page !== position);
+  return [
+    {
+      pages: pages.toSpliced(position - 1, 1),
+      areas: others.map((area) => (area.page > position ? { ...area, page: area.page - 1 } : area)),
+    },
+    { position, page: pages[position - 1] as KeptPage, areas: areas.filter(({ page }) => page === position) },
+  ];
+}
+
+/** Undoes the last removal. */
+export function restorePage({ pages, areas }: Arrangement, removed: RemovedPage): Arrangement {
+  const { position } = removed;
+  return {
+    pages: pages.toSpliced(position - 1, 0, removed.page),
+    areas: [
+      ...areas.map((area) => (area.page >= position ? { ...area, page: area.page + 1 } : area)),
+      ...removed.areas,
+    ],
+  };
+}
