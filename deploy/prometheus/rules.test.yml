@@ -60,6 +60,14 @@ tests:
         exp_samples: [{ labels: '{instance="bad"}', value: 1 }]
   - interval: 5m
     input_series:
+      - { series: 'attestry_check_level{instance="bad",check="pdf"}', values: "3x36" }
+      - { series: 'attestry_check_level{instance="good",check="pdf"}', values: "2x36" }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="AttestryCheckFails",alertstate="firing"})
+        eval_time: 3h
+        exp_samples: [{ labels: '{instance="bad"}', value: 1 }]
+  - interval: 5m
+    input_series:
       - { series: 'attestry_notices_failing{instance="bad"}', values: "1x36" }
       - { series: 'attestry_notices_failing{instance="good"}', values: "0x36" }
     promql_expr_test:

@@ -44,6 +44,11 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations: { summary: "The people on duty cannot be reached. Run attestry notices test." }
+      - alert: AttestryCheckFails
+        expr: attestry_check_level == 3
+        for: 10m
+        labels: { severity: warning }
+        annotations: { summary: "One of the notary's own checks fails. Run attestry doctor." }
       - alert: AttestryAuditOverdue
         expr: attestry_ready unless on (job, instance) (time() - attestry_audit_ended_seconds < 2 * 86400)
         for: 2h

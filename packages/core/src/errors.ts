@@ -123,6 +123,7 @@ export type ErrorCode =
   | "USAGE_FILE"
   | "USAGE_PASSPHRASE"
   | "USAGE_PENDING"
+  | "USAGE_LOCK_OUT"
   | "FATAL_CORRUPT"
   | "FATAL_CLOCK"
   | "FATAL_VERSION"
@@ -310,6 +311,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
   USAGE: usage(400, "The command was called with an invalid option or argument."),
   USAGE_FILE: usage(400, "The file cannot be read or written."),
   USAGE_PASSPHRASE: usage(400, "The key needs a passphrase, or the one given is wrong."),
+  USAGE_LOCK_OUT: usage(400, "A start with these settings would lock people out."),
   USAGE_PENDING: usage(400, "A start with these options would end pending applications of a register."),
 
   FATAL_CORRUPT: {

@@ -50,6 +50,8 @@ export interface LedgerHealth {
   readonly time: number;
   /** The problems that would prevent an anchor, one sentence each; empty if there are none. */
   readonly problems: readonly string[];
+  /** How many anchors the account can pay for at least, at today's price; absent if they are free. */
+  readonly fundedAnchors?: number;
 }
 
 /**

@@ -86,7 +86,9 @@ export interface TestServer extends RunningServer {
 /** A real server on a free loopback port with an enrolled issuer. Closed when the test ends. */
 export async function startTestServer(t: TestContext, options: Partial<ServerOptions> = {}): Promise<TestServer> {
   const data = options.data ?? temporaryFolder(t);
-  const server = await startServer({ data, port: 0, ...options });
+  // A run in the background would read rows that a test has edited, and send mail that it does not expect.
+  const checkTimes = { firstDelayMs: Number.POSITIVE_INFINITY, intervalMs: Number.POSITIVE_INFINITY };
+  const server = await startServer({ data, port: 0, checkTimes, ...options });
   t.after(() => server.close());
   const issuer = createIssuer();
   await server.notary.issuers.addKey(issuer.signer.publicKey);

@@ -3,6 +3,8 @@ import { isAttestryError } from "@attestry/core";
 import {
   type Alarm,
   type AnchorTargetSummary,
+  type CheckItem,
+  createAccessClient,
   createGuardClient,
   createNotaryClient,
   type GuardState,
@@ -38,7 +40,7 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option(
       "--check",
-      "exit with 1 when stored data needs repair, a guard has an open alarm, the backups fail, or registration is unavailable",
+      "exit with 1 when one of the notary's checks fails, such as those of stored data, backups and certificates",
     )
     .option("--json", "print the notary's status as one JSON object");
   addExamplesHelp(command, { "attestry status": "of the notary on this machine" });
@@ -56,8 +58,9 @@ async function showStatus({ output }: CommandContext, options: Options): Promise
   const status = token === undefined ? publicStatus : await createNotaryClient({ url, ...tokenOptions }).status();
   const problem = await notary.checkReady().then(() => undefined, messageOf);
   const guards = status.guardAlarm && token !== undefined ? await fetchAlarmedGuards(url, token) : undefined;
+  const failures = options.check === true ? await fetchFailures(url, tokenFor(url, options)) : undefined;
   const fingerprint = fingerprintOf(status.verifierKeys);
-  output.printJson({ ...status, fingerprint, guards: guards === "unknown" ? undefined : guards, problem });
+  output.printJson({ ...status, fingerprint, guards: guards === "unknown" ? undefined : guards, problem, failures });
   for (const [name, text] of formatStatusLines(status, output)) output.line(`${name.padEnd(10)}${text}`);
   output.line(`keys      fingerprint ${fingerprint}, for a witness to compare`);
   if (problem !== undefined)
@@ -66,10 +69,26 @@ async function showStatus({ output }: CommandContext, options: Options): Promise
   if (status.guardAlarm) showGuards(guards, output);
   if (status.backupAlarm)
     output.line(`${output.style(["red", "bold"], "The backups fail.")} attestry doctor says why.`);
-  return options.check === true &&
-    (status.repairNeeded || status.guardAlarm || status.backupAlarm || problem !== undefined)
-    ? 1
-    : 0;
+  const hasAlarm = status.repairNeeded || status.guardAlarm || status.backupAlarm || problem !== undefined;
+  for (const { check, message } of failures ?? [])
+    output.line(`${output.style("red", "✗")} ${check}: ${sanitize(message)}`);
+  if (failures === undefined && status.checkAlarm && !hasAlarm)
+    output.line(`${output.style(["red", "bold"], "A check fails.")} attestry doctor says which.`);
+  const hasFailure = failures === undefined ? status.checkAlarm : failures.length > 0;
+  return options.check === true && (hasAlarm || hasFailure) ? 1 : 0;
+}
+
+/** The checks that fail now. Undefined if the notary does not say: its status then has the result of their last run. */
+async function fetchFailures(url: string, tokenOptions: ReturnType<typeof tokenFor>): Promise<CheckItem[] | undefined> {
+  if (tokenOptions.token === undefined) return undefined;
+  try {
+    const { items } = await createAccessClient({ url, ...tokenOptions }).checks();
+    return items.filter(({ result }) => result === "fail");
+  } catch (error) {
+    const isRefused = isAttestryError(error) && /^(POLICY_|NOT_FOUND|UNAVAILABLE_MISMATCH)/.test(error.code);
+    if (isRefused) return undefined;
+    throw error;
+  }
 }
 
 /** Prints a mirror's status. Its size and age are taken from what the log signed, since the mirror could lie. */

@@ -58,6 +58,8 @@ interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOption
   readonly clockIsRight?: boolean;
   readonly serveOnly?: boolean;
   readonly endPendingApplications?: boolean;
+  readonly acceptLockOut?: boolean;
+  readonly pingUrl?: string;
 }
 
 /** The folder that `npm run portal` writes to; without a build the notary has no portal. */
@@ -146,6 +148,8 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
     ...(options.clockIsRight === true && { clockIsRight: true }),
     serveOnly: options.serveOnly,
     endPendingApplications: options.endPendingApplications,
+    acceptLockOut: options.acceptLockOut,
+    pingUrl: options.pingUrl,
     securityLog: options.securityLog,
     pdfCertificate: await loadPdfCertificate(options),
   };

@@ -105,7 +105,7 @@ for (const [program, argumentsFor] of Object.entries(proxies)) {
       const options = { home, env: { NODE_EXTRA_CA_CERTS: join(home, "cert.pem") } };
       const { checks } = (await runJson(["doctor", "--server", server], options)).values[0];
       const results = ["uploads", "tls"].map((name) => checks.find(({ check }: Json) => check === name)?.result);
-      assert.deepEqual(results, ["pass", "warn"], JSON.stringify(checks)); // the certificate expires in five days
+      assert.deepEqual(results, ["pass", "pass"], JSON.stringify(checks)); // a short-lived certificate is new
       const film = write(`${program}.mp4`, randomBytes(3_000_000));
       const stored = await run(
         ["notarize", "--store", film, "--server", server, "--data", data, "--passphrase-file", "passphrase"],

@@ -5,6 +5,7 @@ import type {
   AdministrativeAction,
   AuditState,
   BackupState,
+  CheckItem,
   Checklist,
   PortalSession,
 } from "./api-types.ts";
@@ -35,6 +36,8 @@ export interface AccessClient {
   listSessions(): Promise<readonly PortalSession[]>;
   /** Signs somebody out. @throws NOT_FOUND */
   endSession(id: string): Promise<void>;
+  /** Lets the notary make all its checks now. */
+  checks(): Promise<{ readonly items: readonly CheckItem[] }>;
   /** What the office has set up, and what it still needs. */
   checklist(): Promise<Checklist>;
   /** Records where the checklist's trust file is published. @throws CONFLICT_EXISTS if that has changed meanwhile */
@@ -83,6 +86,7 @@ export function createAccessClient(options: HttpOptions): AccessClient {
     async endSession(id): Promise<void> {
       await send({ path: `/v1/sessions/${encodeURIComponent(id)}/end`, method: "POST" });
     },
+    checks: () => getJson(send, "/v1/checks", ["items"]),
     checklist: () => getJson(send, "/v1/checklist", ["items"]),
     markTrustPublished: (fingerprint, address) => postJson(send, "/v1/checklist/trust-file", { fingerprint, address }),
     audit: () => getJson(send, "/v1/audit", []),

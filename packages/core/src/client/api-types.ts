@@ -88,6 +88,10 @@ export interface AnchorTargetSummary {
   readonly finalTime?: string;
   /** What prevents new anchors */
   readonly problem?: string;
+  /** Present while entries have waited too long for an anchor */
+  readonly isOverdue?: boolean;
+  /** How long the account can pay for anchors, up to 365 */
+  readonly fundedDays?: number;
 }
 
 /** A document of an application, in the vault */
@@ -350,6 +354,28 @@ export interface Case {
   readonly notes?: Notes;
 }
 
+/** What one of the notary's checks has found */
+export interface CheckItem {
+  /** The check's name, as in `attestry doctor` and the metrics */
+  readonly check: string;
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "holidays-ending" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "ffmpeg-present" | "ffmpeg-missing" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
+  readonly result: "pass" | "warn" | "fail" | "unknown";
+  /** The name, address, register or witness that is meant */
+  readonly about?: string;
+  /** Offices, providers, channels or files */
+  readonly names?: readonly string[];
+  readonly count?: number;
+  readonly time?: string;
+  /** An error's own message */
+  readonly problem?: string;
+  /** When it expires, RFC 3339 */
+  readonly deadline?: string;
+  /** The finding in English */
+  readonly message: string;
+  /** What to do, in English */
+  readonly cure?: string;
+}
+
 /** What an office needs before it goes live */
 export interface Checklist {
   readonly items: readonly ChecklistItem[];
@@ -361,8 +387,8 @@ export interface Checklist {
 /** One thing that an office needs, and its state */
 export interface ChecklistItem {
   readonly check: "name" | "time-zone" | "https" | "staff" | "admins" | "officers" | "witnesses" | "notices" | "backup" | "trust-file" | "restore";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
-  readonly code: "not-checked" | "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "witness-cosigns" | "witness-waiting" | "witness-missing" | "witness-silent" | "witness-forked" | "notices-on" | "notices-missing" | "notices-stuck" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "trust-published" | "trust-unpublished" | "trust-outdated" | "restore-tried" | "restore-untried" | "restore-failed";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
   /** Offices, providers, channels or files */
@@ -1535,6 +1561,10 @@ export interface StatusAnswer {
   readonly guardAlarm?: boolean;
   /** Present while the notary's own backups fail */
   readonly backupAlarm?: boolean;
+  /** Present while one of the notary's checks fails */
+  readonly checkAlarm?: boolean;
+  /** Present while mail or notices cannot be sent; only for those who are signed in */
+  readonly noticeAlarm?: boolean;
   /** Present while stored data differs from the log, or the last audit has failed */
   readonly repairNeeded?: boolean;
   /** What needs repair; only for administrators and auditors */

@@ -62,6 +62,7 @@ export async function startDemoNotary({ folder, publicUrl, portal }: DemoNotaryO
       anchoring: [ledger],
       // Allows a restart on another port, although a new address ends pending applications.
       endPendingApplications: true,
+      acceptLockOut: true,
       signatureThreads: 0, // each thread would take 30 MB, and save only milliseconds
       stopTimeout: 1000,
     });

@@ -100,6 +100,7 @@ async function readHealth(connection: EvmConnection, account: EvmAccount): Promi
     block: newestBlock.block,
     time: newestBlock.time,
     problems,
+    ...(gasPrice > 0n && { fundedAnchors: Number(balance / (gasPrice * maxAnchorGas)) }),
   };
 }
 

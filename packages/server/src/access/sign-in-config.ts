@@ -26,6 +26,8 @@ export interface ProviderConfig {
   readonly clientId: string;
   /** File with the client's secret; relative to the data folder. Without it and `clientKeyFile`: a public client. */
   readonly clientSecretFile?: string;
+  /** The day on which the secret expires, such as 2028-03-31, or "never". */
+  readonly clientSecretExpires?: string;
   /** How the secret is sent. Default: `client_secret_post` if the provider lists it. */
   readonly clientSecretMethod?: "client_secret_basic" | "client_secret_post";
   /** PEM file of the key for `private_key_jwt` (RFC 7523), and its `kid` at the provider. */
@@ -59,6 +61,12 @@ const providerSchema = exactObject({
   label: textUpTo(60),
   issuer: textSchema,
   clientId: textSchema,
+  clientSecretExpires: v.exactOptional(
+    textMatching(
+      (text) => text === "never" || (/^\d{4}-\d\d-\d\d$/.test(text) && !Number.isNaN(Date.parse(text))),
+      'a day such as 2028-03-31, or "never"',
+    ),
+  ),
   clientSecretMethod: v.exactOptional(v.picklist(["client_secret_basic", "client_secret_post"])),
   ...v.entriesFromList(
     ["clientSecretFile", "clientKeyFile", "clientKeyId", "scope", "nameClaim"],

@@ -55,6 +55,8 @@ import type { Agency } from "./agency.ts";
 import type { Alarms } from "./alarms/alarms.ts";
 import type { Auditing } from "./audit/auditing.ts";
 import type { Backups } from "./backup/backups.ts";
+import { isDeliveryFailing } from "./checks/check-delivery.ts";
+import type { CheckWatch } from "./checks/watch-checks.ts";
 import type { Networks } from "./networks.ts";
 import { describeOffice, type OfficeInfo } from "./office.ts";
 import { auditRoutes } from "./routes/audit-routes.ts";
@@ -68,7 +70,7 @@ import { networkRoutes } from "./routes/network-routes.ts";
 import { registerOpenApi, withTag } from "./routes/openapi.ts";
 import { addPortal, hasPortal } from "./routes/portal-routes.ts";
 import { restoreRoutes } from "./routes/restore-routes.ts";
-import type { Installation, RouteContext } from "./routes/route-context.ts";
+import type { RouteContext } from "./routes/route-context.ts";
 import { routeLimits } from "./routes/route-limits.ts";
 import { trustRoutes } from "./routes/trust-routes.ts";
 
@@ -130,7 +132,7 @@ export interface AppOptions extends AppSettings {
   /** A token that allows everything; for an application without `access`. */
   readonly adminToken?: string;
   /** Without it the checklist's routes do not exist. */
-  readonly installation?: Installation;
+  readonly checks?: CheckWatch;
 }
 
 /** The groups of routes, under their headings in the OpenAPI document. */
@@ -176,6 +178,8 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
       ...options.alarms?.statusFor(principal),
       ...(options.guards?.hasPendingAlarm() && { guardAlarm: true }),
       ...(options.backups?.failureMessage() !== undefined && { backupAlarm: true }),
+      ...(options.checks?.hasFailure() && { checkAlarm: true }),
+      ...(principal && options.notices && isDeliveryFailing(options.notices) && { noticeAlarm: true }),
     }),
   };
   const { admit } = options;

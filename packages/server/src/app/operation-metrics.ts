@@ -1,15 +1,15 @@
 /** Metrics that warn of upcoming failures: disk space, certificates, witnesses, backups and the security log. */
 
-import { getFips, X509Certificate } from "node:crypto";
+import { getFips } from "node:crypto";
 import { readFile, statfs } from "node:fs/promises";
 import { join } from "node:path";
-import { parsePemCertificates } from "@attestry/core";
 import { Counter } from "prom-client";
 import { addGauge, addLabeledGauge } from "../notary/metrics/gauge.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { DataFolder } from "../platform/folder/data-folder.ts";
 import { readLastBackupTime } from "../platform/folder/last-backup.ts";
 import type { SecurityLog } from "../platform/http/security-log.ts";
+import { earliestExpiryOf } from "./checks/expiry.ts";
 
 export interface OperationMetricsDeps {
   readonly notary: Pick<Notary, "metrics" | "status" | "checkReady">;
@@ -57,10 +57,10 @@ export function addOperationMetrics({
     "When the first certificate of a file expires (Unix time).",
     "use",
     async () => ({
-      tls: earliestExpiryOf(getTlsCertificates()?.cert),
-      clients: earliestExpiryOf(getTlsCertificates()?.clientCa),
+      tls: tryReadExpiry(getTlsCertificates()?.cert),
+      clients: tryReadExpiry(getTlsCertificates()?.clientCa),
       "pdf-signatures": pdfCertificateExpiresAt,
-      "time-stamps": earliestExpiryOf(
+      "time-stamps": tryReadExpiry(
         await readFile(join(folder.keys, "tsa-certificates.pem"), "utf8").catch(() => undefined), // harmless: optional
       ),
     }),
@@ -99,10 +99,10 @@ export function addOperationMetrics({
   });
 }
 
-function earliestExpiryOf(pem: string | undefined): number | undefined {
+function tryReadExpiry(pem: string | undefined): number | undefined {
   if (pem === undefined) return undefined;
   try {
-    return Math.min(...parsePemCertificates(pem).map((der) => new X509Certificate(der).validToDate.getTime() / 1000));
+    return earliestExpiryOf(pem);
   } catch {
     return undefined; // harmless: optional; a damaged file must not hide the other metrics
   }

@@ -7,6 +7,8 @@ import type { NotaryAuthority } from "../platform/tsa/notary-authority.ts";
 export interface PdfSigning {
   /** @throws UNAVAILABLE_KEYS; the cause is logged, since it may name files and addresses */
   sign(pdf: Uint8Array): Promise<Uint8Array>;
+  /** Asks whether the certificate is valid now. @throws VERIFY_CERTIFICATE, UNAVAILABLE_SERVER */
+  check(): Promise<void>;
   /** When the certificate expires, in seconds of Unix time. */
   readonly expiresAt: number;
   /**
@@ -33,6 +35,7 @@ export async function createPdfSigning(
   return {
     expiresAt: signer.certificate.notAfter,
     warnings,
+    check: () => signer.check(),
     async sign(pdf) {
       try {
         return (await addToPdf(pdf, { signer })).pdf;

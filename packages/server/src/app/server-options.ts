@@ -8,6 +8,7 @@ import type { PdfCertificate } from "../pdf/pades/index.ts";
 import type { Tls } from "../platform/http/tls.ts";
 import type { AppSettings } from "./app.ts";
 import type { BackupPlan } from "./backup/backups.ts";
+import type { CheckTimes, CheckWatch } from "./checks/watch-checks.ts";
 
 export interface ServerOptions extends Omit<NotaryOptions, "agency" | "signPdf">, AppSettings {
   /** The address to listen on. Default 127.0.0.1. */
@@ -26,6 +27,12 @@ export interface ServerOptions extends Omit<NotaryOptions, "agency" | "signPdf">
   readonly backups?: BackupPlan | undefined;
   /** How long notices are bundled, and how soon they are sent again. */
   readonly noticeTimes?: OutboxDelays;
+  /** When the notary runs its checks. Default: a minute after the start, and then every five minutes. */
+  readonly checkTimes?: CheckTimes;
+  /** An address that is requested after each run of the checks, unless a failure cannot be told to anybody. */
+  readonly pingUrl?: string | undefined;
+  /** Allows a start with settings that end passkeys, or another way to sign in. */
+  readonly acceptLockOut?: boolean | undefined;
   /** Private networks that the registers may send alerts to, besides the internet: IP addresses or CIDR ranges. */
   readonly alertNetworks?: readonly string[];
   /** Limits on the data that strangers may store in the registers; default: docs/limits.md. */
@@ -54,6 +61,8 @@ export interface RunningServer {
   readonly notary: Notary;
   /** For reading and changing declared collections. */
   readonly access: Pick<AccessControl, "actions" | "people" | "sources">;
+  /** The list of checks. */
+  readonly checks: Pick<CheckWatch, "list" | "run">;
   /** Why the notary has no registers; undefined if it has them. */
   readonly noRegisters: string | undefined;
   /** Warnings for the operator about this start. */

@@ -14,6 +14,7 @@ import { replaceTls, type Tls } from "../platform/http/tls.ts";
 import { checkFipsProvider } from "../platform/keys/fips.ts";
 import { isLoopback } from "../platform/system/loopback.ts";
 import { type AppOptions, createApp } from "./app.ts";
+import { startChecks } from "./checks/start-checks.ts";
 import { createScheduledAudits } from "./create-audits.ts";
 import { parseRegisters } from "./office.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
@@ -36,7 +37,7 @@ export const defaultRateLimits: NonNullable<AppOptions["rateLimits"]> = {
  * Starts a notary. On a loopback address it enrolls the local user's key (DIR/keys/issuer.pem, created if missing), and
  * applies no rate limits, unless they are configured or `trustProxy` is set.
  * @throws as `createNotary`; USAGE_PASSPHRASE for unencrypted keys on an address that others can reach; USAGE when the
- *   address cannot be listened on; USAGE_PENDING when the settings would end pending applications
+ *   address cannot be listened on; USAGE_PENDING when the settings would end pending applications; USAGE_LOCK_OUT
  */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { host = "127.0.0.1", port = 8080, serveOnly, publicUrl, stopTimeout = 10_000 } = options;
@@ -54,7 +55,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const { securityLog: _log, backups: _plan, registers: _chosen, ...appSettings } = options; // the app takes them opened
   const commonOptions = { ...appSettings, notary, agency, logger, ...(rateLimits && { rateLimits }) };
   await using startupProgress = watchStartupProgress({ ...commonOptions, host, port });
-  const { upgrade, ...features } = await startFeatures(
+  const { upgrade, waysIn, ...features } = await startFeatures(
     { ...options, registers: chosenRegisters },
     baseServices,
     cleanup,
@@ -74,10 +75,19 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     getTlsCertificates: () => tls,
     pdfCertificateExpiresAt: pdfSigning?.expiresAt,
   });
+  const { strandedPasskeys } = waysIn;
+  const checks = startChecks(options, {
+    ...baseServices,
+    ...features,
+    securityLog,
+    strandedPasskeys,
+    getTls: () => tls,
+  });
+  cleanup.defer(checks.close);
   const app = await createApp({
     ...commonOptions,
     securityLog,
-    installation: { folder, agencyName: agency?.name, hasTls: tls !== undefined },
+    checks,
     authority,
     ...features,
     auditing,
@@ -87,6 +97,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   });
   await startupProgress[Symbol.asyncDispose]();
   const url = await listen(app, host, port);
+  await waysIn.save();
   const addressWarnings = options.serveOnly === true ? [] : ((await registers?.setListenUrl(url)) ?? []);
   const ledgerWarnings = options.serveOnly === true ? [] : findLedgerWarnings(registers, options.ledgerRegisters);
   const warnings = [...addressWarnings, ...ledgerWarnings, ...access.warnings, ...(await findWarnings(baseServices))];
@@ -118,6 +129,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     url,
     notary,
     access,
+    checks,
     noRegisters,
     warnings,
     makePortalLink: () => `${publicUrl ?? url}/auth/local?code=${access.signIn.createLocalCode().code}`,

@@ -11,7 +11,6 @@ import { checkRestoreFinished, readRetirementReason } from "../platform/folder/r
 import { createNotaryAuthority } from "../platform/tsa/notary-authority.ts";
 import { type Agency, readAgency } from "./agency.ts";
 import { loadAlarms } from "./alarms/alarms.ts";
-import { watchStalls } from "./alarms/stalls.ts";
 import { createBackups } from "./backup/backups.ts";
 import { parseTimeZone } from "./office.ts";
 import { createPdfSigning, type PdfSigning } from "./pdf-signing.ts";
@@ -85,7 +84,6 @@ export async function startBaseServices(
     logger,
   });
   cleanup.defer(backups.close);
-  cleanup.defer(watchStalls(notary, notices, logger, backups.failureMessage));
   const now = (): number => Math.floor((options.clock ?? Date.now)() / 1000);
   const { passphrase, publicUrl, pdfCertificate } = options;
   const { origin } = notary;

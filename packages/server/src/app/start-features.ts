@@ -18,6 +18,7 @@ import { readNotaryKeys } from "../platform/keys/own-keys.ts";
 import { isLoopback } from "../platform/system/loopback.ts";
 import type { AppOptions } from "./app.ts";
 import { auditedCollections } from "./audited-collections.ts";
+import { type CheckedWaysIn, checkWaysIn } from "./lock-out.ts";
 import type { ServerOptions } from "./server-options.ts";
 import type { BaseServices } from "./start-base-services.ts";
 import type { StartupProgress } from "./startup-progress.ts";
@@ -33,6 +34,7 @@ export interface Features extends Required<Pick<AppOptions, "guards" | "vault" |
   readonly disclosing: DisclosureService;
   readonly programs: ReturnType<typeof createPrograms>;
   readonly noRegisters: string | undefined;
+  readonly waysIn: CheckedWaysIn;
   /** Completes the upgrade of an earlier version's data; undefined if there is none. */
   readonly upgrade: (() => Promise<void>) | undefined;
 }
@@ -64,6 +66,8 @@ export async function startFeatures(
     logger,
   });
   cleanup.defer(access.close);
+  // Before the registers open, which write a new address into their rules.
+  const waysIn = await checkWaysIn(options, { folder, access, notes: notary.peers?.notes, logger });
   const upgradeAccess = await findAccessUpgrade({ access, notary, movedCredentials, now, logger });
   const guards = await loadGuards({
     summariesPath: folder.guardReports,
@@ -162,7 +166,18 @@ export async function startFeatures(
       issuerName: agency?.name ?? notary.origin,
       now,
     });
-  return { access, guards, programs, vault, disclosing, registers, noRegisters: registersProblem, wallets, upgrade };
+  return {
+    access,
+    guards,
+    programs,
+    vault,
+    disclosing,
+    registers,
+    noRegisters: registersProblem,
+    wallets,
+    waysIn,
+    upgrade,
+  };
 }
 
 async function enrollLocalUser(

@@ -24,6 +24,7 @@ test("the checklist says what is missing, as the doctor does, and follows what i
   await item("admins").getByText("There is only one administrator.").waitFor();
   await item("staff").getByText("1 person signs in with a passkey.").waitFor();
   await item("officers").getByText("Land register: nobody is appointed as registrar and second registrar.").waitFor();
+  await page.locator('[data-attention="keys"]').getByText("The keys have no passphrase.").waitFor();
   await look(page, "checklist");
 
   await item("restore").getByRole("button", { name: "Try a restore" }).click();

@@ -1,10 +1,8 @@
 /** The section with which Administration opens: what the office has set up, what it lacks, and how to get that. */
 import type { VNode } from "preact";
+import { AttentionList, useFacts } from "../../parts/attention-list.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { Icon } from "../../parts/icons.tsx";
-import { formatTime } from "../../parts/time.tsx";
-import { useShell } from "../../shell.ts";
-import { useRegisterTitles } from "../../use-profiles.ts";
 import { useReloadable } from "../../use-remote.ts";
 import type { AdminContext } from "./admin-context.ts";
 import { type ChecklistItemProps, Remedy } from "./checklist-remedies.tsx";
@@ -43,6 +41,7 @@ export function ChecklistSection({ context }: { readonly context: AdminContext }
           />
         ))}
       </ul>
+      {value && <AttentionList isBesideChecklist />}
     </>
   );
 }
@@ -52,17 +51,8 @@ const toneByResult = { pass: "good", warn: "warn", unknown: "warn", fail: "bad" 
 function ChecklistRow(props: ChecklistItemProps): VNode {
   const { context, item } = props;
   const words = context.words.checklist;
-  const { language } = useShell();
-  const { check, code, result, about = "", names = [], count = 0, time, problem } = item;
-  const translateName = (name: string): string =>
-    Object.entries(words.names).find(([key]) => key === name)?.[1] ?? name;
-  const titleOf = useRegisterTitles(check === "officers" ? [about] : []);
-  const facts = {
-    about: check === "officers" ? titleOf(about) : about,
-    names: new Intl.ListFormat(language).format(names.map(translateName)),
-    count,
-    time: time === undefined ? "" : formatTime(new Date(time), language),
-  };
+  const { check, code, result, problem } = item;
+  const facts = useFacts(item, words.names);
   return (
     <li class="listed__one checklist__one" data-check={check}>
       <div class="listed__words">

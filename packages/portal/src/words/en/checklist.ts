@@ -1,11 +1,12 @@
 /** English words of the checklist in the page `admin`. */
 import type { ChecklistItem } from "@attestry/core/client";
 
-interface Facts {
+export interface Facts {
   readonly about: string;
   readonly names: string;
   readonly count: number;
   readonly time: string;
+  readonly day: string;
 }
 
 const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> = {
@@ -29,10 +30,12 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "officers-missing": ({ about, names }) => `${about}: nobody is appointed as ${names}.`,
   "witness-cosigns": ({ about }) => `${about} cosigns the log.`,
   "witness-waiting": ({ about }) => `${about} has not cosigned anything yet.`,
+  "witness-idle": ({ about, time }) => `${about} has had nothing to cosign since ${time}.`,
   "witness-missing": () => "There is no witness.",
   "witness-silent": ({ about }) => `${about} does not cosign. Ask whoever runs it.`,
   "witness-forked": ({ about }) => `${about} has seen a different history of this log.`,
   "notices-on": ({ names }) => `The people on duty are told by ${names}.`,
+  "notices-untried": () => "No message was seen to go out lately. Send a test message.",
   "notices-missing": () => "No mail server is named.",
   "notices-stuck": () => "A notice could not be delivered.",
   "backup-recent": ({ time }) => `The last backup is from ${time}.`,
@@ -46,6 +49,7 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
     "The keys, the name, the witnesses or a ledger’s members have changed since it was published. Publish the new one.",
   "restore-tried": ({ time }) => `A backup was restored and audited on ${time}.`,
   "restore-untried": () => "No backup has been restored yet.",
+  "restore-old": ({ time }) => `The last trial of a restore is over a year old: ${time}.`,
   "restore-failed": ({ time }) => `The trial of ${time} failed.`,
 };
 

@@ -17,6 +17,7 @@ import type { DataFolder } from "../../platform/folder/data-folder.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { createJsonSaver } from "../../platform/system/saved-file.ts";
 import { type AuditReport, readAuditReport } from "../audit/audit-report.ts";
+import { isDeliveryFailing } from "../checks/check-delivery.ts";
 import { type IsRegisterVisible, redactMismatch, redactReport } from "./redact-items.ts";
 import {
   describeAlarm,
@@ -160,6 +161,6 @@ function addMetrics(registry: Registry, list: () => Alarm[], notices: Notices): 
   const help = "Whether stored data differs from the log, or an audit failed.";
   addGauge(registry, "attestry_repair_needed", help, () => list().length > 0);
   addGauge(registry, "attestry_notices_failing", "Whether a notice to the people on duty could not be delivered.", () =>
-    notices.listPending().some(({ problem, to }) => problem !== undefined && to === undefined),
+    isDeliveryFailing(notices),
   );
 }

@@ -29,6 +29,7 @@ const excludedPaths = new Set([
   "digests.cache",
   "search.cache",
   "outbox.json",
+  "told.json",
   "deliveries.json",
   "audit.failed",
   lastBackupFileName,

@@ -13,13 +13,14 @@ import { openRepository } from "./repository/repository.ts";
 import { listSnapshotNumbers } from "./repository/snapshot.ts";
 
 const noticeTimes = { gatherDelayMs: 1, minIntervalMs: 1, retryDelayMs: 1 };
+const checkTimes = { firstDelayMs: 0, intervalMs: 500 };
 
 test("a notary backs itself up when it is due, says when that fails, keeps the newest, and tries a restore", async (t) => {
   const [smtp, data, location] = [await startMailServer(t), temporaryFolder(t), join(temporaryFolder(t), "backup")];
   smtp.configure(data);
   writeFileSync(location, "a file is in the way");
   const backups = { location, intervalSeconds: 3600, firstDelaySeconds: 0, keep: 1 };
-  const { url, token, fetch } = await startTestServer(t, { data, backups, noticeTimes });
+  const { url, token, fetch } = await startTestServer(t, { data, backups, noticeTimes, checkTimes });
   const [access, notary] = [createAccessClient({ url, token }), createNotaryClient({ url })];
   const snapshots = async () => listSnapshotNumbers(await openRepository({ location }, "read"));
   const ended = async (started: Promise<unknown>) => {
@@ -28,7 +29,10 @@ test("a notary backs itself up when it is due, says when that fails, keeps the n
     return access.backups();
   };
 
-  assert.match((await smtp.mailTo("duty@example.gov", /cannot be used/)).headers.join(), /the backup failed/);
+  assert.match(
+    (await smtp.mailTo("duty@example.gov", /failed\..*cannot be used/s)).headers.join(),
+    /the backup failed/,
+  );
   assert.equal((await notary.status()).backupAlarm, true);
   assert.match(readBackupState(data).failure?.message ?? "", /backup cannot be used/);
   const failed = await ended(Promise.resolve());

@@ -27,6 +27,7 @@ import { openAccessStore } from "../upgrade/legacy-files.ts";
 const postgres = postgresForTests();
 const wanted = { skip: postgres.skip ?? false, timeout: 60_000 };
 const duty = "duty@example.gov";
+const checkTimes = { firstDelayMs: 0, intervalMs: 500 };
 
 async function setScene(t: TestContext) {
   const server = await postgres.server();
@@ -49,7 +50,11 @@ async function setScene(t: TestContext) {
 
 test("a missing anchor is reported, even if storing it seemed to succeed", wanted, async (t) => {
   const { options, stamping, smtp, sql, onWrite } = await setScene(t);
-  const server = await startTestServer(t, { ...options, anchoring: [{ ...stamping, overdueAfterMs: 1000 }] });
+  const server = await startTestServer(t, {
+    ...options,
+    checkTimes,
+    anchoring: [{ ...stamping, overdueAfterMs: 1000 }],
+  });
   const place = () => server.notary.status.anchoring.places[0];
   await onWrite("anchor", "RETURN NULL");
   await server.batch([await server.issuer.statement()]);
@@ -70,7 +75,7 @@ test("unfinished anchors still become final if their rows are deleted at once", 
 
 test("while the table of notaries refuses writes, this is reported and anchoring continues", wanted, async (t) => {
   const { options, stamping, smtp, onWrite } = await setScene(t);
-  const server = await startTestServer(t, { ...options, anchoring: [stamping] });
+  const server = await startTestServer(t, { ...options, checkTimes, anchoring: [stamping] });
   await onWrite("peer", "RAISE 'no'");
   await smtp.mailTo(duty, /cannot agree on a leader/);
   await server.batch([await server.issuer.statement()]);

@@ -31,7 +31,7 @@ import { prepareTables } from "../../platform/db/shared/shared-tables.ts";
 import { createStorage, type Storage } from "../../platform/db/storage.ts";
 import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { sharedSchemas } from "../all-schemas.ts";
-import { storageChecks } from "../doctor/folder-checks.ts";
+import { type StorageSubject, storageChecks } from "../checks/storage-checks.ts";
 import { openAccessStore } from "../upgrade/legacy-files.ts";
 
 const postgres = postgresForTests();
@@ -246,7 +246,7 @@ test("the doctor names the statements with which the owner adds missing indexes"
   const indexes = () => database.query("SELECT indexdef FROM pg_indexes WHERE tablename = 'vault_object' ORDER BY 1");
   const before = await indexes();
   await database.query("DROP INDEX vault_object_by_state, vault_object_by_record_class_state");
-  const said = JSON.stringify(await storageChecks["indexes"]?.(storageOn(database)));
+  const said = JSON.stringify(await storageChecks["indexes"]?.({ storage: storageOn(database) } as StorageSubject));
   for (const [statement] of said.matchAll(/CREATE INDEX CONCURRENTLY [^;]+/g)) await database.query(statement);
   assert.deepEqual(await indexes(), before);
 });

@@ -9,7 +9,7 @@ import { type TestContext, test } from "node:test";
 import { postJson, refusal, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { saveBackupTime } from "../../platform/folder/last-backup.ts";
 import { type DoctorOptions, diagnose } from "./doctor.ts";
-import { type RunningNotary, runningChecks } from "./running-checks.ts";
+import { type ProbeTarget, probes } from "./probes.ts";
 
 /** The checks that do not pass. Each warning and failure must come with a remedy. */
 async function problemsOf(options: DoctorOptions): Promise<string[]> {
@@ -32,18 +32,19 @@ test("the doctor reports each problem, and nothing else", async (t) => {
     using database = new DatabaseSync(join(data, "vault.db"), { timeout: 10_000 });
     database.exec("DROP INDEX vault_object_by_state");
   };
-  const blockSecurityLog = (): void => {
+  const blockSecurityLog = async (): Promise<void> => {
     fs.rmSync(join(data, "security.log"));
     fs.mkdirSync(join(data, "security.log"));
+    await server.fetch("/v1/tokens");
   };
   assert.deepEqual(await problemsOf({ data, url }), [
     "keys warn",
+    "anchors warn",
     "backup warn",
     "restore warn",
     "audit warn",
     "notices warn",
     "witnesses warn",
-    "anchors warn",
     ...["name", "time-zone", "https", "staff", "admins", "officers", "officers", "officers", "trust-file"].map(
       (check) => `${check} warn`,
     ),
@@ -73,7 +74,7 @@ test("the doctor reports each problem, and nothing else", async (t) => {
     ["settings fail", () => fs.writeFileSync(join(data, "portal.json"), "{")],
     ["indexes warn", dropIndex],
     ["rotation warn", () => fs.truncateSync(join(data, "security.log"), 300e6)],
-    ["metrics fail", blockSecurityLog],
+    ["security fail", blockSecurityLog],
     ["notary fail", () => server.close()],
     ["log fail", () => fs.writeFileSync(join(data, "log.db"), "no database")],
   ] as const) {
@@ -94,16 +95,15 @@ async function check(t: TestContext, name: string, answer: RequestListener, more
   t.after(() => server.close().closeAllConnections());
   await once(server, "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  return JSON.stringify(await runningChecks[name]?.({ url, timeoutMs: 60_000, ...more } as RunningNotary));
+  return JSON.stringify(await probes[name]?.({ url, timeoutMs: 60_000, ...more } as ProbeTarget));
 }
 
-test("the doctor reports a proxy that limits or buffers uploads, a wrong clock, an expired authority and a fork", async (t) => {
+test("the doctor reports a proxy that limits or buffers uploads, a wrong clock, and what the metrics say", async (t) => {
   assert.match(await check(t, "uploads", (_, response) => response.writeHead(413).end()), /fail.*limits the size/);
   assert.match(await check(t, "uploads", () => {}, { timeoutMs: 20 }), /warn.*buffer/);
   const date = new Date(Date.now() + 600_000).toUTCString();
   assert.match(await check(t, "clock", (_, response) => response.writeHead(200, { date }).end()), /warn.*differ/);
-  const metrics = 'attestry_security_log_failures_total 0\nattestry_certificate_expiry_seconds{use="clients"} 5\n';
-  assert.match(await check(t, "metrics", (_, response) => response.end(metrics)), /fail.*--client-ca expired/);
-  const status = { witnesses: [{ name: "w", healthy: false, code: "VERIFY_CONSISTENCY" }] };
-  assert.match(await check(t, "witnesses", () => {}, { status }), /fail.*a different history/);
+  const levels = ['"pdf"} 3', '"disk"} 2', '"keys"} 0'].map((level) => `attestry_check_level{check=${level}\n`);
+  const metrics: RequestListener = (_, response) => response.end(`attestry_ready 1\n${levels.join("")}`);
+  assert.match(await check(t, "metrics", metrics, { knownChecks: new Set(["disk"]) }), /^[^}]*fail[^}]*pdf[^}]*}]$/);
 });

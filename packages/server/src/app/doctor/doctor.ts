@@ -2,18 +2,20 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { createAccessClient, createNotaryClient } from "@attestry/core/client";
 import { openLogStore } from "../../log/store/open-log-store.ts";
 import { openStorage } from "../../platform/db/storage.ts";
 import { type DataFolder, dataFolder } from "../../platform/folder/data-folder.ts";
 import { isLoopback } from "../../platform/system/loopback.ts";
-import { officeChecks } from "./checklist.ts";
-import { describeFindings } from "./describe-findings.ts";
-import { type Diagnosis, failResult, passResult, runChecks } from "./diagnosis.ts";
-import { folderChecks, keyringChecks, storageChecks } from "./folder-checks.ts";
-import { objectChecks } from "./object-checks.ts";
-import { runningChecks } from "./running-checks.ts";
+import { describeAlarm, hintOfAlarm, readAlarms } from "../alarms/saved-alarms.ts";
+import { readAuditReport } from "../audit/audit-report.ts";
+import { runChecks, toCheckItem } from "../checks/finding.ts";
+import { folderChecks } from "../checks/folder-checks.ts";
+import { statusChecks } from "../checks/status-checks.ts";
+import { storageChecks } from "../checks/storage-checks.ts";
+import type { Diagnosis } from "./diagnosis.ts";
+import { runProbes } from "./probes.ts";
 
 export type { Diagnosis };
 
@@ -27,7 +29,11 @@ export interface DoctorOptions {
   readonly timeout?: number;
 }
 
-/** @throws USAGE_FILE when the folder is not a notary's */
+/**
+ * The doctor makes the checks of the list that it can make itself, so that it also helps when the notary is down. It
+ * asks the notary for the others.
+ * @throws USAGE_FILE when the folder is not a notary's
+ */
 export async function diagnose({
   data,
   database,
@@ -37,7 +43,7 @@ export async function diagnose({
   if (data === undefined) {
     const message =
       "Not checked: keys, disk, backup, audit, staff and the trust file. Name the data folder with --data.";
-    return [{ check: "folder", result: "unknown", message }, ...(await diagnoseRunningNotary(url, timeoutMs))];
+    return [{ check: "folder", result: "unknown", message }, ...(await diagnoseRunningNotary(url, timeoutMs, []))];
   }
   const folder = dataFolder(data);
   if (![folder.access, folder.adminToken, join(data, "log.db")].some(existsSync))
@@ -46,11 +52,8 @@ export async function diagnose({
       `${data} is not a notary's data folder, or this user cannot read it. Name it with --data.`,
     );
   const { origin, diagnoses } = await diagnoseStorage(folder, database);
-  return [
-    ...diagnoses,
-    ...(await runChecks({ ...folderChecks, ...objectChecks }, folder)),
-    ...(await diagnoseRunningNotary(url, timeoutMs, origin, folder)),
-  ];
+  diagnoses.push(...(await runChecks(folderChecks, { folder, now: Date.now() / 1000 })), ...listRepairs(folder));
+  return diagnoseRunningNotary(url, timeoutMs, diagnoses, origin === undefined ? undefined : { origin, folder });
 }
 
 async function diagnoseStorage(
@@ -61,51 +64,83 @@ async function diagnoseStorage(
     await using resources = new AsyncDisposableStack();
     const storage = resources.adopt(await openStorage(folder, database), (resource) => resource.close());
     const log = resources.adopt(await openLogStore(storage, { readOnly: true }), (resource) => resource.close());
-    const message = `The log ${log.origin} can be read; its size is ${(await log.readHead())?.size ?? 0}.`;
+    const count = (await log.readHead())?.size ?? 0;
     return {
       origin: log.origin,
       diagnoses: [
-        { check: "log", ...passResult(message) },
-        ...(await runChecks(storageChecks, storage)),
-        ...(await runChecks(keyringChecks, { folder, storage })),
+        toCheckItem("log", { code: "log-readable", about: log.origin, count }),
+        ...(await runChecks(storageChecks, { folder, storage, now: Date.now() / 1000 })),
       ],
     };
   } catch (error) {
-    const hint = "If the log is in a database, check --database. Otherwise see docs/restore.md.";
-    return { diagnoses: [{ check: "log", ...failResult((error as Error).message, hint) }] };
+    return { diagnoses: [toCheckItem("log", { code: "log-unreadable", problem: (error as Error).message })] };
   }
 }
 
-/** @param origin The origin of the data folder's log. */
+const maxListedRepairs = 10;
+
+/** These name records of closed registers, so only whoever can read the folder sees them. */
+function listRepairs(folder: DataFolder): Diagnosis[] {
+  const toDiagnosis = (message: string, cure: string): Diagnosis => ({
+    check: "repair",
+    result: "fail",
+    message,
+    cure,
+  });
+  try {
+    const lastAuditEnd = readAuditReport(folder.lastAudit)?.endedAt; // the check `audit` reports that audit
+    const alarms = readAlarms(folder).filter(({ part, time }) => part !== "audit" || time !== lastAuditEnd);
+    const listed = alarms
+      .slice(0, maxListedRepairs)
+      .map((alarm) => toDiagnosis(describeAlarm(alarm), hintOfAlarm(alarm)));
+    const moreCount = alarms.length - listed.length;
+    return moreCount > 0 ? [...listed, toDiagnosis(`And ${moreCount} more.`, "See attestry status.")] : listed;
+  } catch (error) {
+    return [toCheckItem("repair", { code: "not-checked", problem: (error as Error).message })];
+  }
+}
+
+/** The checks for which the notary knows more than its folder: schedules, reasons, and what it could not save. */
+const betterKnownChecks = new Set(["backup", "restore", "audit", "notices", "witnesses"]);
+
+/** Returns `local` with the results of the running notary. @param own the data folder, and the origin of its log */
 async function diagnoseRunningNotary(
   url: string,
   timeoutMs: number,
-  origin?: string,
-  folder?: DataFolder,
+  local: readonly Diagnosis[],
+  own?: { readonly origin: string; readonly folder: DataFolder },
 ): Promise<Diagnosis[]> {
   const client = createNotaryClient({ url, timeout: timeoutMs });
-  const notaryFailure = (message: string) => [
-    { check: "notary", ...failResult(message, "Start the notary, or name its address with --server.") },
+  const withFailure = (message: string, cure = "Start the notary, or name its address with --server."): Diagnosis[] => [
+    ...local,
+    { check: "notary", result: "fail", message, cure },
   ];
   const status = await client.status().catch((error: Error) => error);
-  if (status instanceof Error) return notaryFailure(status.message);
-  if (origin !== undefined && origin !== status.origin)
-    return notaryFailure(`${url} serves another log: ${status.origin}.`);
-  const diagnoses = await runChecks(runningChecks, { url, client, status, timeoutMs });
-  return origin === undefined || folder === undefined
-    ? diagnoses
-    : [...diagnoses, ...(await diagnoseOffice(url, timeoutMs, folder))];
+  if (isAttestryError(status) && status.data["certificate"] !== undefined)
+    return withFailure(status.message, "Renew or replace the TLS certificate at that address (docs/operate.md).");
+  if (status instanceof Error) return withFailure(status.message);
+  if (own !== undefined && own.origin !== status.origin)
+    return withFailure(`${url} serves another log: ${status.origin}.`);
+  const subject = { status, now: Date.now() / 1000, checkReady: () => client.checkReady() };
+  const made = [...local, ...(await runChecks(statusChecks, subject))];
+  const fetched = own === undefined ? [] : await fetchItems(url, timeoutMs, own.folder);
+  const madeChecks = new Set([folderChecks, storageChecks, statusChecks].flatMap((checks) => Object.keys(checks)));
+  const added = fetched.filter(({ check }) => !madeChecks.has(check) || betterKnownChecks.has(check));
+  const listed = [...made.filter(({ check }) => !added.some((item) => item.check === check)), ...added];
+  const knownChecks = new Set([...listed, ...fetched].map(({ check }) => check));
+  const probed = await runProbes({ url, version: status.version, timeoutMs, knownChecks });
+  const isRepeated = ({ check, message }: Diagnosis): boolean =>
+    listed.some((item) => item.check === check && item.message === message);
+  return [...listed, ...probed.filter((diagnosis) => !isRepeated(diagnosis))];
 }
 
-/** The checks that only the running notary can make. It answers them to its own folder's token. */
-async function diagnoseOffice(url: string, timeoutMs: number, { adminToken }: DataFolder): Promise<Diagnosis[]> {
+/** The notary answers its own folder's token. */
+async function fetchItems(url: string, timeoutMs: number, { adminToken }: DataFolder): Promise<readonly Diagnosis[]> {
   try {
     if (!url.startsWith("https:") && !isLoopback(new URL(url).hostname.replace(/[[\]]/g, "")))
       throw new Error("The administrator's token is not sent over plain HTTP. Name a local or an https address.");
     const token = readFileSync(adminToken, "utf8").trim();
-    const { items } = await createAccessClient({ url, token, timeout: timeoutMs }).checklist();
-    const officeItems = items.filter(({ check }) => Object.hasOwn(officeChecks, check));
-    return officeItems.flatMap((item) => describeFindings(item).map((result) => ({ check: item.check, ...result })));
+    return (await createAccessClient({ url, token, timeout: timeoutMs }).checks()).items;
   } catch (error) {
     return [{ check: "checklist", result: "unknown", message: `Not checked: ${(error as Error).message}` }];
   }

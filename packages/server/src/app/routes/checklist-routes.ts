@@ -1,45 +1,48 @@
-/** The checklist with which Administration opens, and the note that the trust file has been published. */
-import { AttestryError, isAttestryError } from "@attestry/core";
-import type { Checklist, ChecklistItem } from "@attestry/core/client";
+/** The list of checks, the part of it with which Administration opens, and the note that the trust file has been published. */
+import { AttestryError } from "@attestry/core";
+import type { Checklist } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
-import {
-  checkDraftIsWhole,
-  findLastPublication,
-  readTrustDraft,
-  recordPublication,
-  type TrustDraft,
-} from "../../access/published-trust.ts";
-import { describeStatus } from "../../notary/routes/status-routes.ts";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
+import { readTrustDraft, recordPublication } from "../../access/published-trust.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
-import {
-  type ChecklistFindings,
-  checkBackup,
-  checkNotices,
-  checkRestore,
-  checkWitnesses,
-  type OfficeState,
-  officeChecks,
-} from "../doctor/checklist.ts";
-import { type ChecklistCheck, checklistChecks, resultByCode } from "../doctor/checklist-codes.ts";
+import { type CheckItem, definitionByCode } from "../checks/finding.ts";
 import type { RouteContext } from "./route-context.ts";
 import { omissionSchema } from "./trust-routes.ts";
 
 const config = { permission: "access:manage" } as const;
 const oneOf = (names: readonly string[]): TSchema => Type.Union(names.map((name) => Type.Literal(name)));
 
-const itemSchema = defineResource("ChecklistItem", "One thing that an office needs, and its state", {
-  check: oneOf(checklistChecks),
+/** What an office needs before it goes live. The trust file names the witnesses, so it comes after them. */
+const checklistChecks = [
+  ...["name", "time-zone", "https", "staff", "admins", "officers"],
+  ...["witnesses", "notices", "backup", "trust-file", "restore"],
+];
+const codes = Object.keys(definitionByCode);
+const checklistCodePattern =
+  /^(not-checked|(name|zone|https|staff|admins|officers|witness|notices|backup|trust|restore)-)/;
+
+const findingProperties = {
   result: oneOf(["pass", "warn", "fail", "unknown"]),
-  code: oneOf(Object.keys(resultByCode)),
   about: Type.Optional(Type.String({ description: "The name, address, register or witness that is meant" })),
   names: Type.Optional(Type.Array(Type.String(), { description: "Offices, providers, channels or files" })),
   count: Type.Optional(Type.Integer()),
   time: Type.Optional(Type.String()),
   problem: Type.Optional(Type.String({ description: "An error's own message" })),
+};
+const itemSchema = defineResource("ChecklistItem", "One thing that an office needs, and its state", {
+  check: oneOf(checklistChecks),
+  code: oneOf(codes.filter((code) => checklistCodePattern.test(code))),
+  ...findingProperties,
+});
+const checkItemSchema = defineResource("CheckItem", "What one of the notary's checks has found", {
+  check: Type.String({ description: "The check's name, as in `attestry doctor` and the metrics" }),
+  code: oneOf(codes),
+  ...findingProperties,
+  deadline: Type.Optional(Type.String({ description: "When it expires, RFC 3339" })),
+  message: Type.String({ description: "The finding in English" }),
+  cure: Type.Optional(Type.String({ description: "What to do, in English" })),
 });
 const checklistSchema = defineResource("Checklist", "What an office needs before it goes live", {
   items: Type.Array(itemSchema),
@@ -55,27 +58,24 @@ const publicationSchema = Type.Object(
 );
 
 export async function checklistRoutes(app: FastifyInstance, context: RouteContext): Promise<void> {
-  const { notary, access, registers, publicUrl, installation } = context;
-  if (access === undefined || installation === undefined) return;
+  const { notary, access, checks } = context;
+  if (access === undefined || checks === undefined) return;
   forbidCaching(app);
-  const getOfficeState = (draft: TrustDraft): OfficeState => ({
-    ...installation,
-    status: describeStatus(notary),
-    publicUrl,
-    providerLabels: access.signIn.providers.map(({ label }) => label),
-    listPeople: () => access.people.list(),
-    listRules: () => registers?.allRules().values() ?? [],
-    async trustFingerprint() {
-      checkDraftIsWhole(draft);
-      return draft.fingerprint;
-    },
-    lastPublication: () => findLastPublication(access.actions),
-  });
-  const buildChecklist = async (): Promise<Checklist> => {
-    const draft = await readTrustDraft(notary, access.actions);
-    const items = await listItems(getOfficeState(draft), installation.folder);
+  const buildChecklist = async (): Promise<Omit<Checklist, "items"> & { items: CheckItem[] }> => {
+    const [draft, all] = await Promise.all([readTrustDraft(notary, access.actions), checks.list()]);
+    const items = checklistChecks.flatMap((name) => all.filter(({ check }) => check === name));
     return { items, trustFile: draft.text, trustOmissions: draft.sources.omissions };
   };
+
+  app.get("/v1/checks", {
+    config,
+    schema: {
+      summary: "Make all of the notary's checks",
+      description: "The notary also makes them by itself, and tells the people on duty.",
+      response: { 200: Type.Object({ items: Type.Array(checkItemSchema) }) },
+    },
+    handler: async () => ({ items: await checks.list() }),
+  });
 
   app.get("/v1/checklist", {
     config,
@@ -103,28 +103,4 @@ export async function checklistRoutes(app: FastifyInstance, context: RouteContex
       return buildChecklist();
     },
   });
-}
-
-/** A check that cannot be made is unknown, and does not stop the others. */
-async function listItems(office: OfficeState, folder: DataFolder): Promise<ChecklistItem[]> {
-  const runners: Readonly<
-    Record<ChecklistCheck, (office: OfficeState) => ChecklistFindings | Promise<ChecklistFindings>>
-  > = {
-    ...officeChecks,
-    witnesses: ({ status }) => checkWitnesses(status),
-    notices: () => checkNotices(folder),
-    backup: () => checkBackup(folder),
-    restore: () => checkRestore(folder),
-  };
-  const items: ChecklistItem[] = [];
-  for (const check of checklistChecks) {
-    try {
-      for (const finding of [await runners[check](office)].flat())
-        items.push({ check, result: resultByCode[finding.code], ...finding });
-    } catch (error) {
-      if (!isAttestryError(error)) throw error;
-      items.push({ check, result: "unknown", code: "not-checked", problem: error.message });
-    }
-  }
-  return items;
 }

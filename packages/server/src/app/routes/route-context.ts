@@ -8,20 +8,11 @@ import type { RegisterRouteContext } from "../../features/registers/routes/regis
 import type { WalletRouteContext } from "../../features/registers/wallets/wallet-routes.ts";
 import type { VaultRouteContext } from "../../features/vault/routes/vault-route-context.ts";
 import type { StatusRouteContext } from "../../notary/routes/status-routes.ts";
-import type { DataFolder } from "../../platform/folder/data-folder.ts";
 import type { NotaryAuthority } from "../../platform/tsa/notary-authority.ts";
 import type { Auditing } from "../audit/auditing.ts";
 import type { Backups } from "../backup/backups.ts";
+import type { CheckWatch } from "../checks/watch-checks.ts";
 import type { Networks } from "../networks.ts";
-
-/** How the notary was set up, as far as the checklist needs it. */
-export interface Installation {
-  readonly folder: DataFolder;
-  /** The agency's name. */
-  readonly agencyName: string | undefined;
-  /** Whether the notary itself speaks TLS. */
-  readonly hasTls: boolean;
-}
 
 export interface RouteContext
   extends VaultRouteContext,
@@ -37,7 +28,7 @@ export interface RouteContext
   /** Audits of the notary's own data. */
   readonly auditing?: Auditing | undefined;
   readonly backups?: Backups | undefined;
-  readonly installation?: Installation | undefined;
+  readonly checks?: CheckWatch | undefined;
   /** Plans ledger networks. */
   readonly networks?: Networks | undefined;
 }

@@ -4,6 +4,8 @@ import type { AnchorerStatus, Ledger } from "@attestry/ledger";
 
 export interface LedgerHealthWatch {
   readonly problem: AnchorerStatus["problem"];
+  /** As `LedgerHealth.fundedAnchors`. */
+  readonly fundedAnchors: number | undefined;
   /** Checks now, instead of at the next interval. */
   checkNow(): Promise<void>;
 }
@@ -14,10 +16,12 @@ const checkIntervalMs = 60_000;
 /** Checks the ledger at once and then each minute, until the signal aborts. */
 export function watchHealth({ health }: Ledger, signal: AbortSignal): LedgerHealthWatch {
   let problem: AnchorerStatus["problem"];
+  let fundedAnchors: number | undefined;
 
   async function checkNow(): Promise<void> {
     try {
-      const { problems } = await health();
+      const { problems, fundedAnchors: count } = await health();
+      fundedAnchors = count;
       const since = problem?.since ?? Date.now();
       problem = problems.length === 0 ? undefined : { code: "POLICY_LEDGER", message: problems.join(" "), since };
     } catch {
@@ -30,6 +34,9 @@ export function watchHealth({ health }: Ledger, signal: AbortSignal): LedgerHeal
   return {
     get problem(): AnchorerStatus["problem"] {
       return problem;
+    },
+    get fundedAnchors(): number | undefined {
+      return fundedAnchors;
     },
     checkNow: timer.run,
   };

@@ -54,6 +54,8 @@ export interface LedgerStatus extends AnchorerStatus {
   readonly about: LedgerDetails;
   /** Whether entries have waited too long for a final anchor. `problem` then says why, as far as that is known. */
   readonly isOverdue: boolean;
+  /** For how many days the account can pay an anchor at each interval; absent if anchors are free. */
+  readonly fundedDays?: number;
 }
 
 export interface LedgerWorker {
@@ -67,6 +69,8 @@ export interface LedgerWorker {
 }
 
 const maxRetryDelayMs = 60_000;
+/** Prices change, so a longer forecast would say nothing. */
+const maxFundedDays = 365;
 
 export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
   const { config, origin, signer, readHead, peers, signal, logger } = options;
@@ -179,6 +183,9 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
         ...status,
         problem: status.problem ?? peerProblem ?? health?.problem ?? getOverdueProblem?.(),
         isOverdue: getOverdueProblem?.() !== undefined,
+        ...(health?.fundedAnchors !== undefined && {
+          fundedDays: Math.min(Math.floor((health.fundedAnchors * config.everyMs) / 86_400_000), maxFundedDays),
+        }),
         kind: config.kind,
         about: openLedger?.about ?? {},
       };

@@ -21,7 +21,8 @@ export async function anchorRoutes(app: FastifyInstance, { notary }: NotaryRoute
   });
 }
 
-export function toLedgerJson({ ledger, kind, about, counts, newestFinal, problem }: LedgerStatus): AnchorTargetSummary {
+export function toLedgerJson(status: LedgerStatus): AnchorTargetSummary {
+  const { ledger, kind, about, counts, newestFinal, problem, isOverdue, fundedDays } = status;
   return {
     name: ledger,
     kind,
@@ -30,6 +31,8 @@ export function toLedgerJson({ ledger, kind, about, counts, newestFinal, problem
     finalSize: newestFinal?.size ?? 0,
     ...(newestFinal?.place === undefined ? {} : { finalTime: toIsoTime(newestFinal.place.time) }),
     ...(problem === undefined ? {} : { problem: problem.message }),
+    ...(isOverdue && { isOverdue }),
+    ...(fundedDays !== undefined && { fundedDays }),
   };
 }
 

@@ -13,8 +13,10 @@ import type { NotaryRouteContext } from "./notary-route-context.ts";
 import { statusSchema } from "./status-schemas.ts";
 
 export interface StatusRouteContext extends NotaryRouteContext {
-  /** The alarms about damaged data and about guards that the sender of this request may see. */
-  alarmsFor(request: FastifyRequest): Pick<NotaryStatus, "repairNeeded" | "alarms" | "guardAlarm" | "backupAlarm">;
+  /** The alarms that the sender of this request may see. */
+  alarmsFor(
+    request: FastifyRequest,
+  ): Pick<NotaryStatus, "repairNeeded" | "alarms" | `${"guard" | "backup" | "check" | "notice"}Alarm`>;
 }
 
 export async function statusRoutes(app: FastifyInstance, context: StatusRouteContext): Promise<void> {

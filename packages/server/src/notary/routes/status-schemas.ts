@@ -51,6 +51,8 @@ const anchorTargetSchema = defineResource(
     finalSize: Type.Integer({ minimum: 0, description: "Entries that a final anchor covers" }),
     finalTime: Type.Optional(timeSchema),
     problem: Type.Optional(Type.String({ description: "What prevents new anchors" })),
+    isOverdue: Type.Optional(Type.Boolean({ description: "Present while entries have waited too long for an anchor" })),
+    fundedDays: Type.Optional(Type.Integer({ description: "How long the account can pay for anchors, up to 365" })),
   },
 );
 
@@ -143,6 +145,10 @@ export const statusSchema: TSchema = defineResource("StatusAnswer", "The log's k
     Type.Boolean({ description: "Present while a guard has an alarm that nobody has acknowledged, or may have one" }),
   ),
   backupAlarm: Type.Optional(Type.Boolean({ description: "Present while the notary's own backups fail" })),
+  checkAlarm: Type.Optional(Type.Boolean({ description: "Present while one of the notary's checks fails" })),
+  noticeAlarm: Type.Optional(
+    Type.Boolean({ description: "Present while mail or notices cannot be sent; only for those who are signed in" }),
+  ),
   repairNeeded: Type.Optional(
     Type.Boolean({ description: "Present while stored data differs from the log, or the last audit has failed" }),
   ),

@@ -65,6 +65,10 @@ const relativePaths = {
   notices: "notices.json",
   /** Notices that are not delivered yet. */
   outbox: "outbox.json",
+  /** The warnings that the people on duty were told of. */
+  toldFindings: "told.json",
+  /** The address and the ways to sign in, as of the last start. */
+  waysIn: "ways-in.json",
   /** When mail and the webhook last worked, and how they fail. */
   deliveries: "deliveries.json",
   /** Retention periods, and where the vault's keys are; written by the operator. */

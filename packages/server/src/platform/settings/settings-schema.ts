@@ -214,6 +214,12 @@ const storageSettings: SettingGroup = {
       defaultValue: "24",
       format: wholeNumberFormat(1, 8760, "off"),
     },
+    pingUrl: {
+      flags: "--ping-url <url>",
+      description: "call this address every five minutes, so that a service there notices silence",
+      example: "https://monitor.example.gov/ping/notary",
+      format: httpUrlFormat,
+    },
   },
 };
 
@@ -228,6 +234,12 @@ const exceptionalStartSettings: SettingGroup = {
     clockIsRight: {
       flags: "--clock-is-right",
       description: "confirm this machine's clock, when the notary doubts it",
+      example: "true",
+      isForOneStart: true,
+    },
+    acceptLockOut: {
+      flags: "--accept-lock-out",
+      description: "start even though new settings end passkeys, or another way to sign in",
       example: "true",
       isForOneStart: true,
     },

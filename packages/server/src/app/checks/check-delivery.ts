@@ -1,0 +1,30 @@
+/** Whether the people on duty can be reached. Only what a receiver has lately accepted counts, not the settings. */
+import type { DeliveryRecord } from "../../access/notices/delivery-record.ts";
+import { channelsOf } from "../../access/notices/notice-channels.ts";
+import type { NoticeChannel, NoticeConfig } from "../../access/notices/notice-config.ts";
+import type { Notices } from "../../access/notices/notices.ts";
+import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { daySeconds } from "./expiry.ts";
+import type { Finding } from "./finding.ts";
+
+/** The notary tries its mail server every hour. A webhook cannot be tried without a message. */
+const maxSilenceSeconds: Readonly<Record<NoticeChannel, number>> = { mail: 2 * daySeconds, webhook: 90 * daySeconds };
+
+/** @param now seconds of Unix time */
+export function checkDelivery(config: NoticeConfig, record: DeliveryRecord, now: number): Finding {
+  const names = channelsOf(config);
+  if (names.length === 0) return { code: "notices-missing" };
+  const [failure] = names.flatMap((channel) => record[channel]?.failure ?? []);
+  if (failure !== undefined)
+    return { code: "notices-stuck", time: toIsoTime(Math.floor(failure.since / 1000)), problem: failure.problem };
+  const untried = names.filter((channel) => {
+    const { lastAcceptedAt, lastConnectedAt = 0 } = record[channel] ?? {};
+    if (lastAcceptedAt === undefined) return true;
+    return now - Math.max(lastAcceptedAt, lastConnectedAt) / 1000 > maxSilenceSeconds[channel];
+  });
+  return untried.length > 0 ? { code: "notices-untried", names: untried } : { code: "notices-on", names };
+}
+
+export function isDeliveryFailing(notices: Pick<Notices, "listChannels" | "getDeliveryRecord">): boolean {
+  return notices.listChannels().some((channel) => notices.getDeliveryRecord()[channel]?.failure !== undefined);
+}

@@ -1,0 +1,98 @@
+import assert from "node:assert/strict";
+import { KeyObject } from "node:crypto";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { createAccessClient, createNotaryClient, type NotaryStatus } from "@attestry/core/client";
+import { issue, pem } from "../../../../core/test-kit/certificates.ts";
+import { startMailServer } from "../../../test-kit/mail.ts";
+import { now, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { daySeconds } from "./expiry.ts";
+import { definitionByCode, runChecks } from "./finding.ts";
+import { statusChecks } from "./status-checks.ts";
+
+test("each warning and failure has advice", () => {
+  for (const [code, { result, describe }] of Object.entries(definitionByCode))
+    if (result === "warn" || result === "fail") assert.ok(describe({ names: ["a"] })[1], code);
+});
+
+test("the certificates that are served and the client secrets are on the list, with their ends", async (t) => {
+  const [data, start] = [temporaryFolder(t), now()];
+  const certify = (fromDay: number, toDay: number) =>
+    issue({ subject: "CN=localhost", notBefore: start + fromDay * daySeconds, notAfter: start + toDay * daySeconds });
+  const toTls = ({ der, keys }: Awaited<ReturnType<typeof issue>>) => ({
+    cert: pem(der),
+    key: String(KeyObject.from(keys.privateKey).export({ type: "pkcs8", format: "pem" })),
+  });
+  writeFileSync(join(data, "secret"), "s", { mode: 0o600 });
+  const providers = [{ clientSecretExpires: "2020-01-01" }, { clientSecretExpires: "never" }, {}].map((end, index) => ({
+    ...{ id: `p${index}`, label: "County", issuer: "http://127.0.0.1:1", clientId: "c", clientSecretFile: "secret" },
+    ...{ roleClaim: "groups", roles: { it: ["reader"] }, ...end },
+  }));
+  writeFileSync(join(data, "portal.json"), JSON.stringify({ providers }));
+  const tls = { ...toTls(await certify(-80, 10)), clientCa: pem((await certify(-80, -1)).der) };
+  const server = await startTestServer(t, { data, tls, registers: [] });
+  const codesOf = async (...names: string[]) =>
+    (await server.checks.list()).filter(({ check }) => names.includes(check)).map(({ code }) => code);
+  const expected = ["secret-expired", "secret-undated", "tls-expiring", "client-ca-expired"];
+  assert.deepEqual(await codesOf("secrets", "tls", "client-ca"), expected);
+  server.replaceTls(toTls(await certify(-60, 29)));
+  assert.deepEqual(await codesOf("tls"), ["tls-valid"], "certbot renews it about now");
+});
+
+test("mail is green only once it was accepted, and only staff are told that it fails", async (t) => {
+  const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
+  smtp.configure(data);
+  const { url, token, fetch } = await startTestServer(t, { data, registers: [] });
+  const access = createAccessClient({ url, token });
+  async function read(): Promise<unknown[]> {
+    const { code } = (await access.checks()).items.find(({ check }) => check === "notices") ?? {};
+    const [own, anybodys] = [
+      await createNotaryClient({ url, token }).status(),
+      await createNotaryClient({ url }).status(),
+    ];
+    return [code, own.noticeAlarm, anybodys.noticeAlarm, anybodys.checkAlarm];
+  }
+  assert.deepEqual(await read(), ["notices-untried", undefined, undefined, undefined]);
+  smtp.isDown = true;
+  await access.sendTestNotice();
+  assert.deepEqual(await read(), ["notices-stuck", true, undefined, true]);
+  smtp.isDown = false;
+  await access.sendTestNotice();
+  assert.deepEqual(await read(), ["notices-on", undefined, undefined, undefined]);
+  assert.equal((await fetch("/v1/checks")).status, 401);
+});
+
+test("witnesses and ledgers are green only if they were seen to work", async () => {
+  const witness = { name: "w", url: "u", healthy: true, lastSize: 5, lastTime: "2030-01-10T00:00:00Z" };
+  const ledger = { name: "l", kind: "ledger", finalSize: 5 };
+  const status = {
+    witnesses: [
+      witness,
+      { ...witness, lastTime: "2030-01-01T00:00:00Z" },
+      { ...witness, healthy: false },
+      { ...witness, healthy: false, code: "VERIFY_CONSISTENCY" },
+    ],
+    anchoring: {
+      places: [
+        { fundedDays: 14 },
+        { fundedDays: 13 },
+        { finalSize: 0 },
+        { problem: "p" },
+        { problem: "p", isOverdue: true },
+      ].map((change) => ({ ...ledger, ...change })),
+    },
+  } as unknown as NotaryStatus;
+  const items = await runChecks(statusChecks, {
+    status,
+    now: Date.UTC(2030, 0, 11) / 1000,
+    checkReady: async () => {},
+  });
+  assert.deepEqual(
+    items.map(({ code }) => code),
+    [
+      ...["notary-ready", "witness-cosigns", "witness-idle", "witness-silent", "witness-forked"],
+      ...["anchors-final", "funds-low", "anchors-waiting", "anchors-failing", "anchors-overdue"],
+    ],
+  );
+});

@@ -1,0 +1,79 @@
+/** The codes of certificates, secrets and tokens, which expire. */
+import { type CodeDefinition, defineExpiry, type Facts, pass, toDo, warn } from "./code-definition.ts";
+
+export type ExpiringThing = "tls" | "client-ca" | "stamps" | "stamp-root" | "pdf" | "secret";
+
+export type ExpiryCode =
+  | `${ExpiringThing}-${"valid" | "expiring" | "expired"}`
+  | `${"token" | "issuer"}-${"expiring" | "lapsed"}`
+  | `${"tokens" | "issuers"}-valid`
+  | "secret-undated";
+
+const dayOf = ({ deadline }: Facts): string | undefined => deadline?.slice(0, 10);
+const tokenAdvice =
+  "If it is still needed, add a new one (attestry token add) and give it to its program. Then revoke the old one.";
+const issuerAdvice =
+  "If it is still needed, enroll its successor: attestry issuer add. What it has signed stays valid.";
+
+export const expiryCodes: Readonly<Record<ExpiryCode, CodeDefinition>> = {
+  ...defineExpiry(
+    "tls",
+    "the TLS certificate",
+    () => "The TLS certificate",
+    "Renew it. The notary notices the new file by itself, and its log says if it cannot use it. A proxy may need a reload.",
+  ),
+  ...defineExpiry(
+    "client-ca",
+    "a certificate in clientCa",
+    () => "A CA certificate in --client-ca",
+    "Add its successor to that file, which the notary then reads again. Remove the old one when no client needs it.",
+  ),
+  ...defineExpiry(
+    "stamps",
+    "the time stamps' certificate",
+    () => "The time stamp authority's certificate",
+    "Run attestry key replace time-stamp, and publish the new root (docs/keys.md).",
+  ),
+  ...defineExpiry(
+    "stamp-root",
+    "a time stamp authority's root",
+    ({ about }) => `The newest root certificate of ${about}`,
+    "Get its new root from the authority. Add it to the file in the setting tsa, keep the old one there, and restart the notary.",
+  ),
+  ...defineExpiry(
+    "pdf",
+    "the certificate for signing PDFs",
+    () => "The certificate in --pdf-certificate",
+    "Get a new one from its issuer, and restart the notary. No extract is issued without a valid one.",
+  ),
+  ...defineExpiry(
+    "secret",
+    "a client secret",
+    ({ about }) => `The client secret for ${about}`,
+    "Make a new one at the provider, put it into its file and its last day into the settings, and restart the notary. Only then delete the old one.",
+  ),
+  "secret-undated": toDo(({ about, names = [] }) => [
+    `Nobody will be warned before the client secret for ${about} expires.`,
+    `Write its last day as ${names.join()} into the settings, and restart the notary.`,
+  ]),
+  "tokens-valid": pass(() => "No token expires within two weeks."),
+  "token-expiring": warn("a token expires soon", (facts) => [
+    `The token "${facts.about}" expires on ${dayOf(facts)}.`,
+    tokenAdvice,
+  ]),
+  "token-lapsed": warn(
+    "a token has expired",
+    (facts) => [`The token "${facts.about}" expired on ${dayOf(facts)}.`, tokenAdvice],
+    { endsSilently: true },
+  ),
+  "issuers-valid": pass(() => "No enrolled root certificate expires within a month."),
+  "issuer-expiring": warn("an enrolled root certificate expires soon", (facts) => [
+    `The root certificate ${facts.about} expires on ${dayOf(facts)}.`,
+    issuerAdvice,
+  ]),
+  "issuer-lapsed": warn(
+    "an enrolled root certificate has expired",
+    (facts) => [`The root certificate ${facts.about} expired on ${dayOf(facts)}.`, issuerAdvice],
+    { endsSilently: true },
+  ),
+};

@@ -1,0 +1,82 @@
+/** The codes of the checks of the office: its name and address, its people, and its trust file. */
+import { type CodeDefinition, pass, toDo, unknown, warn } from "./code-definition.ts";
+
+const administratorAdvice =
+  "Invite two, so that one can let the other back in: /admin/people, or attestry staff invite.";
+const publishAdvice = "Download it at /admin, or run attestry trust new. Publish it, and mark that at /admin.";
+
+export type OfficeCode =
+  | `name-${"set" | "missing"}`
+  | `zone-${"set" | "missing"}`
+  | `https-${"on" | "missing" | "unnamed" | "off"}`
+  | `staff-${"present" | "by-provider" | "missing"}`
+  | `admins-${"several" | "by-provider" | "one" | "missing"}`
+  | `officers-${"appointed" | "missing"}`
+  | `deputies-${"appointed" | "waiting" | "missing"}`
+  | "holidays-ending"
+  | `trust-${"published" | "unpublished" | "outdated"}`;
+
+export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
+  "name-set": pass(({ about }) => `Pages and papers name ${about}.`),
+  "name-missing": toDo(() => [
+    "Pages, papers and verdicts do not name the agency.",
+    "Set name under agency in settings.yaml, and restart the notary.",
+  ]),
+  "zone-set": pass(({ about }) => `Pages and papers use the time zone ${about}.`),
+  "zone-missing": toDo(() => [
+    "Papers are dated in UTC, which may be another day than the office's.",
+    "Set timeZone in settings.yaml, and restart the notary.",
+  ]),
+  "https-on": pass(({ about }) => `The public address is ${about}.`),
+  "https-missing": toDo(() => [
+    "The notary has no public address with HTTPS, so passkeys work on its own machine alone.",
+    "Set publicUrl in settings.yaml, with a certificate or a proxy (docs/deploy.md).",
+  ]),
+  "https-unnamed": toDo(() => [
+    "The notary speaks HTTPS, but does not know its public address, which passkeys need.",
+    "Set publicUrl in settings.yaml, and restart the notary.",
+  ]),
+  "https-off": toDo(({ about }) => [
+    `The public address ${about} has no HTTPS.`,
+    "Give publicUrl an https address, with a certificate or a proxy (docs/deploy.md).",
+  ]),
+  "staff-present": pass(({ count }) => `Members of staff with a passkey: ${count}.`),
+  "staff-by-provider": pass(({ names = [] }) => `Staff sign in with ${names.join(" or ")}.`),
+  "staff-missing": toDo(() => [
+    "No member of staff can sign in.",
+    "Invite them at /admin/people, or with attestry staff invite.",
+  ]),
+  "admins-several": pass(({ count }) => `Administrators with a passkey: ${count}.`),
+  "admins-by-provider": unknown(({ names = [] }) => [
+    `Make sure that ${names.join(" or ")} gives two people the role administrator.`,
+  ]),
+  "admins-one": warn("there is only one administrator", () => [
+    "There is only one administrator.",
+    administratorAdvice,
+  ]),
+  "admins-missing": toDo(() => ["No administrator has a passkey.", administratorAdvice]),
+  "officers-appointed": pass(({ about }) => `The register "${about}" has its officers.`),
+  "officers-missing": toDo(({ about, names = [] }) => [
+    `The register "${about}" lacks somebody as ${names.join(", ")}.`,
+    "Appoint them at /admin/people. One person fills one office.",
+  ]),
+  "deputies-appointed": pass(({ about }) => `The register "${about}" can do without any one of its officers.`),
+  "deputies-waiting": unknown(({ about }) => [`The register "${about}" needs its officers first.`]),
+  "deputies-missing": warn("an office has only one holder", ({ about, names = [] }) => [
+    `The register "${about}" has only one holder as ${names.join(", and as ")}.`,
+    "Appoint another at /admin/people. On a ledger, an office whose only key is lost can never be filled again (docs/staff.md).",
+  ]),
+  "holidays-ending": warn("a register's holidays run out", ({ about, deadline }) => [
+    `The last holiday in the rules of "${about}" is ${deadline?.slice(0, 10)}. Later ones count as working days.`,
+    "Add the coming holidays to the register's rules.",
+  ]),
+  "trust-published": pass(({ about }) => `The trust file was published at ${about}.`),
+  "trust-unpublished": toDo(() => [
+    "No trust file is known to be published, so verifiers have only the notary's word for its keys.",
+    publishAdvice,
+  ]),
+  "trust-outdated": warn("the published trust file is out of date", ({ about }) => [
+    `The keys, the name, the witnesses or a ledger's members have changed since the trust file was published at ${about}.`,
+    publishAdvice,
+  ]),
+};

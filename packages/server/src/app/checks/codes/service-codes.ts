@@ -1,0 +1,124 @@
+/** The codes of the checks of the running notary, and of the services that it depends on. */
+import { confirmClockHint } from "../../../log/unconfirmed-time.ts";
+import { afterHalfAnHour, type CodeDefinition, fail, pass, toDo, unknown, warn } from "./code-definition.ts";
+
+export type ServiceCode =
+  | "not-checked"
+  | `notary-${"ready" | "unready" | "closed"}`
+  | "repair-needed"
+  | "guard-alarm"
+  | "date-unconfirmed"
+  | "pdf-unusable"
+  | `security-log-${"whole" | "lost"}`
+  | `witness-${"cosigns" | "waiting" | "idle" | "missing" | "silent" | "forked"}`
+  | `leader-${"present" | "missing"}`
+  | `anchors-${"final" | "waiting" | "missing" | "failing" | "overdue"}`
+  | "funds-low"
+  | `notices-${"on" | "untried" | "missing" | "stuck"}`
+  | `ping-${"answered" | "failed"}`;
+
+export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
+  "not-checked": {
+    ...unknown(({ problem }) => [`Not checked: ${problem}`]),
+    subject: "something cannot be checked",
+    ...afterHalfAnHour,
+  },
+  "notary-ready": pass(() => "The notary accepts registrations."),
+  "notary-unready": fail("nothing is registered", ({ problem }) => [
+    `Nothing is registered: ${problem}`,
+    'See "When something is wrong" in docs/operate.md.',
+  ]),
+  "notary-closed": warn("the notary is closed", ({ problem = "" }) => [problem, "See docs/restore.md."]),
+  "repair-needed": fail(
+    "stored data needs repair",
+    () => [
+      "The notary says that its stored data needs repair.",
+      "attestry status lists it. Keep a copy of the data as evidence, stop the notary, and run attestry repair (docs/repair.md).",
+    ],
+    { hasOwnNotice: true },
+  ),
+  "guard-alarm": fail(
+    "a guard's alarm is open",
+    () => ["A guard has an alarm that nobody has acknowledged.", "An officer looks into it at /guards."],
+    { hasOwnNotice: true },
+  ),
+  "date-unconfirmed": warn("nothing confirms the date", ({ count }) => [
+    `Nothing confirms that ${count} day${count === 1 ? " has" : "s have"} passed, so that time ends no application and no retention.`,
+    confirmClockHint,
+  ]),
+  "pdf-unusable": fail("PDFs cannot be signed", ({ problem }) => [
+    `No extract is issued while PDFs cannot be signed. ${problem}`,
+    "Check that the notary can reach the certificate's issuer, and that the certificate is not revoked.",
+  ]),
+  "security-log-whole": pass(() => "The security log has lost no lines since the start."),
+  "security-log-lost": fail("the security log has lost lines", ({ count }) => [
+    `Lines missing from the security log: ${count}.`,
+    "Check its disk and owner. Save the lines from the notary's standard error, then restart it.",
+  ]),
+  "witness-cosigns": pass(({ about, count }) => `${about} has cosigned the log at size ${count}.`),
+  "witness-waiting": unknown(({ about }) => [`${about} has not cosigned anything yet.`]),
+  "witness-idle": unknown(({ about, time }) => [`${about} has had nothing to cosign since ${time}.`]),
+  "witness-missing": toDo(() => [
+    "No witness would notice an old copy or a fork of the log.",
+    "Add one: attestry witness add URL (docs/witness.md).",
+  ]),
+  "witness-silent": warn(
+    "a witness does not cosign",
+    ({ about, names = [], problem }) => [
+      `${about} does not cosign (${problem}).`,
+      `Ask the operator of ${names.join()}.`,
+    ],
+    afterHalfAnHour,
+  ),
+  "witness-forked": fail("a witness has seen another history", ({ about }) => [
+    `${about} has seen a different history of this log.`,
+    "Do not remove the witness. See docs/lost-entries.md.",
+  ]),
+  "leader-present": pass(({ count, names = [] }) => `Notaries running on this database: ${count}. ${names[0]} leads.`),
+  "leader-missing": fail("no notary leads", () => [
+    "The notaries cannot agree on a leader. Each does the periodic work itself, as far as the database lets it.",
+    "Check that the database runs, and that nobody locks or edits its table peer. The notaries' logs say what fails.",
+  ]),
+  "anchors-final": pass(({ about, count }) => `${about} covers the log up to size ${count}.`),
+  "anchors-waiting": unknown(({ about }) => [`${about} has no final anchor yet.`]),
+  "anchors-missing": toDo(() => [
+    "No independent ledger or authority confirms the log's age.",
+    "Add --ledger or --tsa (docs/ledgers.md).",
+  ]),
+  "anchors-failing": warn(
+    "a ledger or time stamp authority fails",
+    ({ about, problem }) => [`${about}: ${problem}`, "See attestry anchors, and docs/ledgers.md."],
+    afterHalfAnHour,
+  ),
+  "anchors-overdue": warn("an anchor is overdue", ({ about, problem }) => [
+    `${about}: ${problem}`,
+    "Run attestry status. If the ledger or authority works, find out who locks or edits the stored anchors.",
+  ]),
+  "funds-low": warn(
+    "a ledger's account runs low",
+    ({ about, count }) => [
+      `${about}: at today's price, the account's funds may last only ${count} more days.`,
+      "Send funds to the account that attestry status --json names for this ledger.",
+    ],
+    afterHalfAnHour,
+  ),
+  "notices-on": pass(({ names = [] }) => `The people on duty are told by ${names.join(" and ")}.`),
+  "notices-untried": unknown(({ names = [] }) => [
+    `No notice was seen to go out by ${names.join(" or ")} lately.`,
+    "Run attestry notices test.",
+  ]),
+  "notices-missing": toDo(() => [
+    "Nobody is told when stored data is tampered with, or a backup fails.",
+    "Name a mail server under notices in settings.yaml (docs/notices.md).",
+  ]),
+  "notices-stuck": fail("notices cannot be delivered", ({ problem }) => [
+    `Notices cannot be delivered. ${problem}`,
+    "Mend that, and run attestry notices test. The waiting notices are then sent.",
+  ]),
+  "ping-answered": pass(({ about }) => `${about} would notice if the notary fell silent.`),
+  "ping-failed": warn(
+    "the ping fails",
+    ({ about, problem }) => [`The ping to ${about} failed: ${problem}`, "Check pingUrl in settings.yaml."],
+    afterHalfAnHour,
+  ),
+};

@@ -1,0 +1,166 @@
+/** The codes of the checks of what is stored: keys, settings, disks, backups and audits. */
+import { registersKeyMissingMessage, vaultKeyMissingMessage } from "../../../features/vault/keyring-status.ts";
+import { type CodeDefinition, type Facts, fail, pass, toDo, warn } from "./code-definition.ts";
+
+export type StorageCode =
+  | `permissions-${"private" | "open" | "foreign"}`
+  | `keys-${"encrypted" | "exposed" | "of-user" | "replaced"}`
+  | "folder-retired"
+  | `settings-${"valid" | "invalid" | "seal"}`
+  | `disk-${"free" | "low" | "full" | "shared" | "held"}`
+  | "rotation-due"
+  | `backup-${"recent" | "missing" | "old" | "behind" | "failed"}`
+  | `restore-${"tried" | "untried" | "old" | "failed"}`
+  | `audit-${"passed" | "missing" | "old" | "failed" | "stopped"}`
+  | `objects-${"listed" | "unavailable"}`
+  | `log-${"readable" | "unreadable"}`
+  | `indexes-${"present" | "missing"}`
+  | `ffmpeg-${"present" | "missing"}`
+  | "vault-key-missing"
+  | `registers-key-${"present" | "unfinished" | "missing"}`;
+
+const describeSpace = ({ about, count = 0 }: Facts): string => `${about} has ${(count / 1000).toFixed(1)} GB free.`;
+const spaceAdvice =
+  "Enlarge the disk. Delete only what docs/operate.md lists, and never a backup's files by hand. Nothing can be stored on a full disk.";
+const backupsAdvice =
+  "Set backupTo in settings.yaml, leave backupEvery on, and restart: the notary then backs itself up (docs/restore.md).";
+const trialAdvice =
+  'Choose "Try a restore" at /admin, or run attestry restore --trial. The running notary is left alone.';
+const auditAdvice = "Start one at /admin/audit, and check --audit-every.";
+const keyAdvice =
+  "Copy it from a backup, or from another notary of this database. Keep the present file until an audit has passed.";
+/** Two hours, in which the next scheduled backup or audit mends it. */
+const afterNextJob = { runsBeforeNotice: 25 };
+
+export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
+  "permissions-private": pass(() => "Only the notary's user can read the keys."),
+  "permissions-open": fail("others can read a secret", ({ about, names = [] }) => [
+    `Others can read or change ${about}.`,
+    `Restrict it: ${names.join()}`,
+  ]),
+  "permissions-foreign": fail("a file belongs to another user", ({ about, count }) => [
+    `${about} belongs to another user.`,
+    `Give it to the owner of the folder keys: chown ${count} FILE.`,
+  ]),
+  "keys-encrypted": pass(() => "The keys are encrypted, and their passphrase is elsewhere."),
+  "keys-exposed": toDo(({ names = [] }) => [
+    `A copy of the folder exposes these secrets: ${names.join(", ")}.`,
+    "Set a passphrase, and keep it elsewhere: attestry key replace passphrase.",
+  ]),
+  "keys-of-user": toDo(({ names = [] }) => [
+    `A copy of the folder exposes these secrets: ${names.join(", ")}.`,
+    "That is a user's key, which the notary does not need. Move it to that user's folder.",
+  ]),
+  "keys-replaced": warn("a replaced key is still there", ({ about }) => [
+    `${about} is a replaced key.`,
+    "Delete it only once the ledgers have the new one (docs/keys.md).",
+  ]),
+  "folder-retired": fail("a retired notary is running", ({ problem }) => [
+    `${problem} It registers nothing.`,
+    "Use the folder in which the log continues (docs/restore.md).",
+  ]),
+  "settings-valid": pass(() => "The configuration files are valid."),
+  "settings-invalid": fail("the settings have a mistake", ({ problem = "" }) => [
+    problem,
+    "Fix this before you restart: the next start may fail.",
+  ]),
+  "settings-seal": toDo(({ problem = "", names = [] }) => [problem, names.join()]),
+  "disk-free": pass(describeSpace),
+  "disk-low": warn("a disk is nearly full", (facts) => [describeSpace(facts), spaceAdvice]),
+  "disk-full": fail("a disk is full", (facts) => [describeSpace(facts), spaceAdvice]),
+  "disk-shared": toDo(({ about }) => [
+    `The folder is on a network share (${about}).`,
+    "Stop the notary, and move it to a local disk (docs/move.md).",
+  ]),
+  "disk-held": warn("a program holds a database open", ({ about }) => [
+    `${about}-wal is larger than 200 MB.`,
+    `Stop the program that holds a transaction open on ${about}. Never delete that file.`,
+  ]),
+  "rotation-due": warn("the security log is large", ({ about }) => [
+    `${about} is larger than 200 MB.`,
+    "Rotate it (docs/security-log.md).",
+  ]),
+  "backup-recent": pass(({ time }) => `The last backup is from ${time}.`),
+  "backup-missing": warn(
+    "there is no backup",
+    () => ["No backup of this folder is known.", backupsAdvice],
+    afterNextJob,
+  ),
+  "backup-old": warn("the last backup is old", ({ time }) => [`The last backup is from ${time}.`, backupsAdvice], {
+    runsBeforeNotice: 7,
+  }),
+  "backup-behind": warn(
+    "new keys are not backed up",
+    ({ names = [], time }) => [
+      `The last backup is from ${time}. Newer: ${names.join(", ")}.`,
+      'Choose "Back up now" at /admin, or run attestry backup.',
+    ],
+    afterNextJob,
+  ),
+  "backup-failed": fail("the backup failed", ({ problem, time }) => [
+    `The backup of ${time} failed. ${problem}`,
+    'Mend that. The notary tries again every ten minutes; to try now, choose "Back up now" at /admin (docs/restore.md).',
+  ]),
+  "restore-tried": pass(({ time }) => `A backup was restored and audited on trial at ${time}.`),
+  "restore-untried": toDo(() => ["No backup has been restored on trial.", trialAdvice]),
+  "restore-old": warn("a trial of a restore is due", ({ time }) => [
+    `The last trial of a restore is over a year old: ${time}.`,
+    trialAdvice,
+  ]),
+  "restore-failed": fail("the trial of a restore failed", ({ problem, time }) => [
+    `The trial of a restore at ${time} failed. ${problem}`,
+    `Mend that, and make a new backup. ${trialAdvice}`,
+  ]),
+  "audit-passed": pass(({ time }) => `The last audit ended at ${time} without findings.`),
+  "audit-missing": warn(
+    "no audit has run",
+    () => ["The notary has not audited itself yet.", auditAdvice],
+    afterNextJob,
+  ),
+  "audit-old": warn(
+    "the last audit is old",
+    ({ time }) => [`The last audit ended at ${time} without findings.`, auditAdvice],
+    afterNextJob,
+  ),
+  "audit-failed": fail(
+    "an audit failed",
+    ({ count }) => [`Inconsistencies in the last audit: ${count}.`, "Run attestry audit: it lists them."],
+    { hasOwnNotice: true },
+  ),
+  "audit-stopped": fail(
+    "an audit failed",
+    ({ problem }) => [`The last audit did not finish: ${problem}`, "Run attestry audit."],
+    { hasOwnNotice: true },
+  ),
+  "objects-listed": pass(
+    ({ about, count }) => `The records' bucket ${about} can be listed, and has ${count ? "" : "no "}Object Lock.`,
+  ),
+  "objects-unavailable": fail("stored records cannot be reached", ({ problem = "" }) => [
+    problem,
+    "No record can be stored until this is fixed (docs/storage.md, docs/s3.md).",
+  ]),
+  "log-readable": pass(({ about, count }) => `The log ${about} can be read; its size is ${count}.`),
+  "log-unreadable": fail("the log cannot be read", ({ problem = "" }) => [
+    problem,
+    "If the log is in a database, check --database. Otherwise see docs/restore.md.",
+  ]),
+  "indexes-present": pass(() => "The vault's catalogue has its indexes."),
+  "indexes-missing": toDo(({ names = [], problem: statements }) => [
+    `The vault's listings are slow without these indexes: ${names.join(", ")}.`,
+    statements === undefined
+      ? "Restart the notary: it adds them."
+      : `As the database's owner, run each statement by itself: ${statements}`,
+  ]),
+  "ffmpeg-present": pass(() => "ffmpeg is there to redact."),
+  "ffmpeg-missing": toDo(() => [
+    "The vault has recordings, and none can be redacted without the program ffmpeg.",
+    "Install it: apt-get install ffmpeg. Build a container's image without FFMPEG=no (docs/redact.md).",
+  ]),
+  "vault-key-missing": fail("a key is missing", () => [vaultKeyMissingMessage, keyAdvice]),
+  "registers-key-present": pass(() => "The keyring has the key that encrypts names in the registers."),
+  "registers-key-unfinished": warn("a key's replacement was not finished", () => [
+    "The replacement of the registers' key was not finished.",
+    "Run attestry key replace registers.",
+  ]),
+  "registers-key-missing": fail("a key is missing", () => [registersKeyMissingMessage, keyAdvice]),
+};

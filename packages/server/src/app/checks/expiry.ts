@@ -1,0 +1,48 @@
+/** Findings on what expires. All times are seconds of Unix time. */
+import { X509Certificate } from "node:crypto";
+import { parsePemCertificates } from "@attestry/core";
+import { toIsoTime } from "../../platform/system/iso-time.ts";
+import type { ExpiringThing } from "./codes/expiry-codes.ts";
+import type { Finding } from "./finding.ts";
+
+export const daySeconds = 86_400;
+
+/** A month leaves time to buy a certificate, or to ask another department for a secret. */
+export const warningSeconds: number = 30 * daySeconds;
+
+export function checkExpiry(
+  thing: ExpiringThing,
+  expiresAt: number,
+  now: number,
+  leadSeconds: number = warningSeconds,
+): Finding {
+  const deadline = toIsoTime(expiresAt);
+  if (expiresAt <= now) return { code: `${thing}-expired`, deadline };
+  return { code: expiresAt - now < leadSeconds ? `${thing}-expiring` : `${thing}-valid`, deadline };
+}
+
+/** Programs renew a certificate when a third of its life is left, so an earlier warning would be a false one. */
+export function checkTlsExpiry(certificate: X509Certificate, now: number): Finding {
+  const expiresAt = certificate.validToDate.getTime() / 1000;
+  const lifeSeconds = expiresAt - certificate.validFromDate.getTime() / 1000;
+  return checkExpiry("tls", expiresAt, now, Math.min(warningSeconds, lifeSeconds / 5));
+}
+
+export const expiryOf = (der: Uint8Array): number => new X509Certificate(der).validToDate.getTime() / 1000;
+
+/** @throws MALFORMED_CERTIFICATE */
+export const earliestExpiryOf = (pem: string): number => Math.min(...parsePemCertificates(pem).map(expiryOf));
+
+/**
+ * For what may be left to expire on purpose: it never fails, and leaves the list a week after its end.
+ * @param leadSeconds how long before its end it is listed
+ */
+export function checkLapse(
+  thing: "token" | "issuer",
+  { about, expiresAt }: { readonly about: string; readonly expiresAt: number },
+  now: number,
+  leadSeconds: number,
+): Finding[] {
+  if (expiresAt - now >= leadSeconds || now - expiresAt > 7 * daySeconds) return [];
+  return [{ code: expiresAt > now ? `${thing}-expiring` : `${thing}-lapsed`, about, deadline: toIsoTime(expiresAt) }];
+}

@@ -1,0 +1,58 @@
+/** What a check finds, and how a group of checks is run. */
+import { withTimeout } from "../../platform/system/with-timeout.ts";
+import type { CheckResult, CodeDefinition, Facts } from "./codes/code-definition.ts";
+import { type ExpiryCode, expiryCodes } from "./codes/expiry-codes.ts";
+import { type OfficeCode, officeCodes } from "./codes/office-codes.ts";
+import { type ServiceCode, serviceCodes } from "./codes/service-codes.ts";
+import { type StorageCode, storageCodes } from "./codes/storage-codes.ts";
+
+export type FindingCode = ExpiryCode | OfficeCode | ServiceCode | StorageCode;
+
+export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
+  ...officeCodes,
+  ...serviceCodes,
+  ...storageCodes,
+  ...expiryCodes,
+};
+
+export interface Finding extends Facts {
+  readonly code: FindingCode;
+}
+
+/** A finding with its check, and in English. */
+export interface CheckItem extends Finding {
+  /** The check's stable name, for scripts. */
+  readonly check: string;
+  readonly result: CheckResult;
+  readonly message: string;
+  /** The remedy. */
+  readonly cure?: string;
+}
+
+/** An empty list means that there is nothing to check. */
+export type Findings = Finding | readonly Finding[];
+
+/** Checks by their names. */
+export type Checks<Subject> = Readonly<Record<string, (subject: Subject) => Findings | Promise<Findings>>>;
+
+export function toCheckItem(check: string, finding: Finding): CheckItem {
+  const { result, describe } = definitionByCode[finding.code];
+  const [message, cure] = describe(finding);
+  return { check, result, message, ...(cure !== undefined && { cure }), ...finding };
+}
+
+/** Longer than any request that a check makes. */
+const checkTimeoutMs = 60_000;
+
+/** Runs the checks in order. One that throws or hangs is `not-checked`, and does not stop the others. */
+export async function runChecks<Subject>(checks: Checks<Subject>, subject: Subject): Promise<CheckItem[]> {
+  const items: CheckItem[] = [];
+  const noAnswer = (): Finding => ({ code: "not-checked", problem: "There was no answer within a minute." });
+  for (const [check, run] of Object.entries(checks)) {
+    const findings = await withTimeout(checkTimeoutMs, (async () => run(subject))(), noAnswer).catch(
+      ({ message }: Error): Finding => ({ code: "not-checked", problem: message }),
+    );
+    items.push(...[findings].flat().map((finding) => toCheckItem(check, finding)));
+  }
+  return items;
+}

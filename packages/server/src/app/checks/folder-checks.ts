@@ -1,0 +1,176 @@
+/** The checks of a data folder. They need no passphrase, change no data, and work whether or not the notary runs. */
+
+import fs from "node:fs";
+import { basename, join } from "node:path";
+import { exposureOf } from "@attestry/files";
+import { type DeliveryRecord, readDeliveryRecord } from "../../access/notices/delivery-record.ts";
+import { readNoticeConfig } from "../../access/notices/notice-config.ts";
+import { readSignInConfig } from "../../access/sign-in-config.ts";
+import { readVaultConfig } from "../../features/vault/vault-config.ts";
+import { listWriteAheadFiles } from "../../platform/db/sqlite/wal-files.ts";
+import { type BackupState, readBackupState } from "../../platform/folder/backup-state.ts";
+import type { DataFolder } from "../../platform/folder/data-folder.ts";
+import { readLastBackupTime } from "../../platform/folder/last-backup.ts";
+import { networkShareOf } from "../../platform/folder/network-share.ts";
+import { readRetirementReason } from "../../platform/folder/restore-markers.ts";
+import { listKeyFiles } from "../../platform/keys/file-signer.ts";
+import { loadSettings } from "../../platform/settings/settings-file.ts";
+import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { findSealProblem, readAgency } from "../agency.ts";
+import { readAuditReport } from "../audit/audit-report.ts";
+import { checkDelivery } from "./check-delivery.ts";
+import { checkExpiry, daySeconds, earliestExpiryOf } from "./expiry.ts";
+import type { Checks, Finding } from "./finding.ts";
+
+export interface FolderSubject {
+  readonly folder: DataFolder;
+  /** Seconds of Unix time. */
+  readonly now: number;
+  /** What a running notary knows better than its folder: a full disk saves no failure. */
+  readonly running?: {
+    readonly backupState: BackupState;
+    readonly deliveryRecord: DeliveryRecord;
+    readonly backupIntervalSeconds: number | undefined;
+    readonly auditIntervalSeconds: number | undefined;
+  };
+}
+
+const secondsOf = (time: string): number => Date.parse(time) / 1000;
+
+export const folderChecks: Checks<FolderSubject> = {
+  permissions({ folder: { folder, keys, adminToken } }) {
+    const listPaths = (path: string): string[] => fs.readdirSync(path).map((name) => join(path, name));
+    const statOf = (path: string) => fs.statSync(path, { throwIfNoEntry: false });
+    // On Windows the databases have the folder's access list.
+    const secretPaths = [...(process.platform === "win32" ? [folder] : []), adminToken, ...listPaths(keys)];
+    const exposures = secretPaths.filter(fs.existsSync).map((path) => ({ path, ...exposureOf(path) }));
+    const owner = fs.statSync(keys).uid;
+    const dataFiles = listPaths(folder).filter((path) => /\.(db(-wal|-shm)?|mark|log|time)$/.test(path));
+    const foreignFiles = [...dataFiles, ...listPaths(keys)].filter((path) => (statOf(path)?.uid ?? owner) !== owner);
+    const findings = [
+      ...exposures.flatMap((exposure): Finding[] =>
+        exposure.state === "open" ? [{ code: "permissions-open", about: exposure.path, names: [exposure.cure] }] : [],
+      ),
+      ...foreignFiles.map((about): Finding => ({ code: "permissions-foreign", about, count: owner })),
+    ];
+    if (findings.length > 0) return findings;
+    const unknownExposure = exposures.find(({ state }) => state === "unknown");
+    if (unknownExposure !== undefined)
+      throw new Error(`The access list of ${unknownExposure.path} cannot be read. Review it yourself.`);
+    return { code: "permissions-private" };
+  },
+
+  async keys({ folder: { keys, vaultPassphrase, registersPassphrase } }) {
+    const unencryptedKeys = (await listKeyFiles(keys)).filter(
+      ({ path, encrypted }) => !encrypted && fs.readFileSync(path).includes("PRIVATE KEY"),
+    );
+    const names = [
+      ...unencryptedKeys.map(({ path }) => path),
+      ...[vaultPassphrase, registersPassphrase].filter(fs.existsSync),
+    ].map((path) => basename(path));
+    if (names.length === 0) return { code: "keys-encrypted" };
+    return { code: names.every((name) => name === "issuer.pem") ? "keys-of-user" : "keys-exposed", names };
+  },
+
+  leftovers({ folder: { folder, keys } }) {
+    const findings: Finding[] = [];
+    const problem = readRetirementReason(folder);
+    if (problem !== undefined) findings.push({ code: "folder-retired", problem });
+    const previousKeyPath = join(keys, "previous-log-es256.pem");
+    if (fs.existsSync(previousKeyPath)) findings.push({ code: "keys-replaced", about: previousKeyPath });
+    return findings;
+  },
+
+  async settings({ folder: { folder, vaultConfig, portal, agency, notices } }) {
+    try {
+      loadSettings(folder)?.readAllValues();
+      readVaultConfig(vaultConfig);
+      const sealProblem = await findSealProblem(readAgency(agency));
+      await readSignInConfig(portal);
+      await readNoticeConfig(notices);
+      if (sealProblem === undefined) return { code: "settings-valid" };
+      return { code: "settings-seal", problem: sealProblem[0], names: [sealProblem[1]] };
+    } catch (error) {
+      return { code: "settings-invalid", problem: (error as Error).message };
+    }
+  },
+
+  disk({ folder: { folder, objects } }) {
+    const hasOwnVolume = fs.existsSync(objects) && fs.statSync(objects).dev !== fs.statSync(folder).dev;
+    const findings = (hasOwnVolume ? [folder, objects] : [folder]).map((path) => checkSpace(path, fs.statfsSync(path)));
+    const share = networkShareOf(folder);
+    if (share !== undefined) findings.push({ code: "disk-shared", about: share });
+    for (const { database, bytes } of listWriteAheadFiles(folder))
+      if (bytes > 200e6) findings.push({ code: "disk-held", about: database });
+    return findings;
+  },
+
+  backup({ folder: { folder }, now, running }) {
+    const lastBackupTime = readLastBackupTime(folder);
+    const { failure } = running?.backupState ?? readBackupState(folder);
+    if (failure !== undefined && secondsOf(failure.time) >= (lastBackupTime ?? 0))
+      return { code: "backup-failed", time: failure.time, problem: failure.message };
+    if (lastBackupTime === undefined) return { code: "backup-missing" };
+    const time = toIsoTime(lastBackupTime);
+    // These files cannot be recreated, so any change to them calls for a new backup.
+    const changedFiles = fs
+      .globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder })
+      .filter((path) => Math.floor(fs.statSync(join(folder, path)).mtimeMs / 1000) > lastBackupTime);
+    if (changedFiles.length > 0) return { code: "backup-behind", time, names: changedFiles };
+    const maxAgeSeconds = Math.max(daySeconds, running?.backupIntervalSeconds ?? 0) + 7200;
+    return { code: now - lastBackupTime > maxAgeSeconds ? "backup-old" : "backup-recent", time };
+  },
+
+  restore({ folder: { folder }, now }) {
+    const { trial } = readBackupState(folder);
+    if (trial === undefined) return { code: "restore-untried" };
+    const { time, problem } = trial;
+    if (problem !== undefined) return { code: "restore-failed", time, problem };
+    return { code: now - secondsOf(time) > 366 * daySeconds ? "restore-old" : "restore-tried", time };
+  },
+
+  audit({ folder: { lastAudit }, now, running }) {
+    const report = readAuditReport(lastAudit);
+    if (report === undefined) return { code: "audit-missing" };
+    const { findings: count, problem, endedAt: time } = report;
+    if (count > 0) return { code: "audit-failed", count, time };
+    if (problem !== undefined) return { code: "audit-stopped", problem: problem.message, time };
+    const maxAgeSeconds = Math.max(daySeconds, running?.auditIntervalSeconds ?? 0) + daySeconds;
+    return { code: now - secondsOf(time) > maxAgeSeconds ? "audit-old" : "audit-passed", time };
+  },
+
+  notices: async ({ folder, now, running }) =>
+    checkDelivery(await readNoticeConfig(folder.notices), running?.deliveryRecord ?? readDeliveryRecord(folder), now),
+
+  async secrets({ folder: { notices, portal }, now }) {
+    const checkSecret = (about: string, setting: string, expiresAt: number | undefined): Finding =>
+      expiresAt === undefined
+        ? { code: "secret-undated", about, names: [setting] }
+        : { ...checkExpiry("secret", expiresAt, now), about };
+    const findings = (await readSignInConfig(portal)).providers
+      .filter(({ clientSecretFile, clientSecretExpires }) => clientSecretFile && clientSecretExpires !== "never")
+      .map(({ label, clientSecretExpires: day }) =>
+        checkSecret(label, "clientSecretExpires", day === undefined ? undefined : secondsOf(day)),
+      );
+    const login = (await readNoticeConfig(notices)).mail?.login;
+    if (login?.kind === "oauth") findings.push(checkSecret("mail", "secretExpires", login.secretExpiresAt));
+    return findings;
+  },
+
+  stamps({ folder: { keys }, now }) {
+    const path = join(keys, "tsa-certificates.pem");
+    return fs.existsSync(path) ? checkExpiry("stamps", earliestExpiryOf(fs.readFileSync(path, "utf8")), now) : [];
+  },
+
+  rotation({ folder: { securityLog } }) {
+    const size = fs.statSync(securityLog, { throwIfNoEntry: false })?.size ?? 0;
+    return size > 200e6 ? { code: "rotation-due", about: securityLog } : [];
+  },
+};
+
+/** The finding's `count` is the free space in megabytes. */
+export function checkSpace(about: string, { bavail, blocks, bsize }: fs.StatsFs): Finding {
+  const count = Math.floor((bavail * bsize) / 1e6);
+  if (count < 100) return { code: "disk-full", about, count };
+  return { code: bavail < blocks / 10 ? "disk-low" : "disk-free", about, count };
+}

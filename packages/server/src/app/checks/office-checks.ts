@@ -1,0 +1,103 @@
+/** The checks of the office: its name and address, its people, and its trust file. They need the running notary. */
+import { findVacancies, type RegisterParty, type Rules } from "@attestry/core/register";
+import type { RecordedAction } from "../../access/action-event.ts";
+import { isAdministrator, type Person } from "../../access/people/person.ts";
+import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { warningSeconds } from "./expiry.ts";
+import type { Checks, Finding } from "./finding.ts";
+
+export interface OfficeSubject {
+  /** Seconds of Unix time. */
+  readonly now: number;
+  readonly agencyName: string | undefined;
+  readonly timeZone: string | undefined;
+  readonly publicUrl: string | undefined;
+  /** Whether the notary itself speaks TLS. */
+  readonly hasTls: boolean;
+  /** The labels of its OpenID providers. */
+  readonly providerLabels: readonly string[];
+  /** The staff's passkeys that were made for another host name. */
+  readonly strandedPasskeys: ReadonlySet<RegisterParty>;
+  listPeople(): Promise<readonly Person[]>;
+  listRules(): readonly Rules[];
+  /** SHA-256 of the trust file as it would be made now, in hexadecimal. */
+  readTrustFingerprint(): Promise<string>;
+  findLastPublication(): Promise<RecordedAction | undefined>;
+}
+
+export const officeChecks: Checks<OfficeSubject> = {
+  name: ({ agencyName: about }) => (about === undefined ? { code: "name-missing" } : { code: "name-set", about }),
+
+  "time-zone": ({ timeZone: about }) => (about === undefined ? { code: "zone-missing" } : { code: "zone-set", about }),
+
+  https({ publicUrl, hasTls }) {
+    if (publicUrl === undefined) return { code: hasTls ? "https-unnamed" : "https-missing" };
+    return { code: publicUrl.startsWith("https:") ? "https-on" : "https-off", about: publicUrl };
+  },
+
+  async staff(office) {
+    const { providerLabels: names } = office;
+    const count = (await listPeopleWithPasskeys(office)).length;
+    if (count > 0) return { code: "staff-present", count };
+    return names.length > 0 ? { code: "staff-by-provider", names } : { code: "staff-missing" };
+  },
+
+  async admins(office) {
+    const { providerLabels: names } = office;
+    const count = (await listPeopleWithPasskeys(office)).filter(isAdministrator).length;
+    if (count > 1) return { code: "admins-several", count };
+    if (names.length > 0) return { code: "admins-by-provider", names };
+    return { code: count === 1 ? "admins-one" : "admins-missing" };
+  },
+
+  officers: async (office) =>
+    (await listRulesWithWorkingKeys(office)).map((rules): Finding => {
+      const [about, names] = [rules.register, listVacantOffices(rules)];
+      return names.length > 0 ? { code: "officers-missing", about, names } : { code: "officers-appointed", about };
+    }),
+
+  deputies: async (office) =>
+    (await listRulesWithWorkingKeys(office)).map((rules): Finding => {
+      if (listVacantOffices(rules).length > 0) return { code: "deputies-waiting", about: rules.register };
+      const holders = Object.values(rules.officials).flat();
+      const vacancies = holders.flatMap((party) => listVacantOffices(withoutKeys(rules, new Set([party]))));
+      const [about, names] = [rules.register, [...new Set(vacancies)]];
+      return names.length > 0 ? { code: "deputies-missing", about, names } : { code: "deputies-appointed", about };
+    }),
+
+  holidays: ({ listRules, now }) =>
+    listRules().flatMap(({ register: about, holidays }): Finding[] => {
+      const lastHoliday = holidays.toSorted().at(-1);
+      if (lastHoliday === undefined) return [];
+      const time = Date.parse(lastHoliday) / 1000;
+      return time - now < warningSeconds ? [{ code: "holidays-ending", about, deadline: toIsoTime(time) }] : [];
+    }),
+
+  async "trust-file"({ readTrustFingerprint, findLastPublication }) {
+    const publication = await findLastPublication();
+    if (publication === undefined) return { code: "trust-unpublished" };
+    const isCurrent = publication.facts["fingerprint"] === (await readTrustFingerprint());
+    const about = String(publication.facts["address"]);
+    return { code: isCurrent ? "trust-published" : "trust-outdated", about, time: toIsoTime(publication.time) };
+  },
+};
+
+async function listPeopleWithPasskeys({ listPeople, strandedPasskeys }: OfficeSubject): Promise<Person[]> {
+  return (await listPeople()).filter(({ party }) => party !== undefined && !strandedPasskeys.has(party));
+}
+
+/** The rules still name an officer whose passkey has ended, until the others approve a successor. */
+async function listRulesWithWorkingKeys({ listPeople, listRules, strandedPasskeys }: OfficeSubject): Promise<Rules[]> {
+  const formerParties = (await listPeople()).flatMap((person) => person.formerParties);
+  return listRules().map((rules) => withoutKeys(rules, new Set([...formerParties, ...strandedPasskeys])));
+}
+
+function withoutKeys(rules: Rules, parties: ReadonlySet<RegisterParty>): Rules {
+  const officials = Object.entries(rules.officials).map(
+    ([office, holders]) => [office, holders.filter((party) => !parties.has(party))] as const,
+  );
+  return { ...rules, officials: Object.fromEntries(officials) };
+}
+
+/** The offices that amend a register's rules are also those that decide its everyday steps. */
+const listVacantOffices = (rules: Rules): string[] => [...new Set(findVacancies(rules, rules.amend).flat())];

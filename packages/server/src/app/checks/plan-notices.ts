@@ -1,0 +1,132 @@
+/**
+ * Decides what the people on duty are told: each new warning, again before its deadline or while it lasts, and when it
+ * is over. It does no I/O.
+ */
+import { type Schema, v } from "@attestry/core/internal/schema";
+import type { Notice } from "../../access/notices/notices.ts";
+import { daySeconds } from "./expiry.ts";
+import { type CheckItem, definitionByCode } from "./finding.ts";
+
+/** An item, and the machine that it concerns if that is one of several. */
+export interface PlacedItem extends CheckItem {
+  readonly host?: string;
+}
+
+/** A finding that was told. */
+export interface ToldFinding {
+  readonly check: string;
+  readonly about?: string | undefined;
+  readonly host?: string | undefined;
+  readonly code: string;
+  readonly message: string;
+  /** When it was last told, in seconds of Unix time. */
+  readonly toldAt: number;
+}
+
+export const toldFindingSchema: Schema<ToldFinding> = v.object({
+  check: v.string(),
+  about: v.optional(v.string()),
+  host: v.optional(v.string()),
+  code: v.string(),
+  message: v.string(),
+  toldAt: v.number(),
+});
+
+/** How many runs in a row have found each thing the same. Without a code, it was not found. */
+export type Streaks = ReadonlyMap<string, { readonly code: string | undefined; readonly runs: number }>;
+
+export interface NoticePlanInput {
+  readonly items: readonly PlacedItem[];
+  /** The machines whose items these are. */
+  readonly hosts: readonly string[];
+  readonly told: readonly ToldFinding[];
+  readonly streaks: Streaks;
+  /** Seconds of Unix time. */
+  readonly now: number;
+}
+
+export interface NoticePlan extends Pick<NoticePlanInput, "told" | "streaks"> {
+  readonly notices: readonly Notice[];
+}
+
+/** What comes and goes within one interval is no news. */
+const defaultRuns = 2;
+const reminderDaysBeforeDeadline = [14, 7, 3, 1];
+/** A notary that stays away for this long was removed. */
+const forgetHostSeconds = 30 * daySeconds;
+
+const keyOf = ({ check, about, host }: PlacedItem | ToldFinding): string => JSON.stringify([check, about, host]);
+const lineOf = ({ host, message }: PlacedItem | ToldFinding): string => (host ? `On ${host}: ${message}` : message);
+const needsNotice = ({ result, code }: CheckItem): boolean =>
+  result === "warn" || result === "fail" || code === "not-checked";
+
+export function planNotices({ items, hosts, told, streaks, now }: NoticePlanInput): NoticePlan {
+  const notices: Notice[] = [];
+  const nextTold = new Map(told.map((finding) => [keyOf(finding), finding]));
+  const nextStreaks = new Map<string, { code: string | undefined; runs: number }>();
+  function countRun(key: string, code: string | undefined): number {
+    const streak = streaks.get(key);
+    const runs = streak !== undefined && streak.code === code ? streak.runs + 1 : 1;
+    nextStreaks.set(key, { code, runs });
+    return runs;
+  }
+
+  const problems = new Map(items.filter(needsNotice).map((item) => [keyOf(item), item]));
+  for (const [key, item] of problems) {
+    const { check, about, host, code, message } = item;
+    const { runsBeforeNotice = defaultRuns, hasOwnNotice } = definitionByCode[code];
+    const earlier = nextTold.get(key);
+    const isNew = earlier?.code !== code;
+    if (countRun(key, code) < (isNew ? runsBeforeNotice : 1)) continue;
+    if (!isNew && !isReminderDue(item, earlier.toldAt, now)) continue;
+    if (!isNew || !hasOwnNotice) notices.push(createNotice(item));
+    nextTold.set(key, { check, about, host, code, message, toldAt: now });
+  }
+
+  for (const [key, finding] of nextTold) {
+    if (problems.has(key)) continue;
+    if (finding.host !== undefined && !hosts.includes(finding.host)) {
+      if (now - finding.toldAt > forgetHostSeconds) nextTold.delete(key);
+      continue;
+    }
+    const siblings = items.filter(({ check, host }) => check === finding.check && host === finding.host);
+    if (isUndecided(finding, siblings) || countRun(key, undefined) < defaultRuns) continue;
+    nextTold.delete(key);
+    notices.push(...createEndNotice(finding, siblings));
+  }
+  return { notices, told: [...nextTold.values()], streaks: nextStreaks };
+}
+
+/** What was not seen to work is not over. */
+function isUndecided({ about, code }: ToldFinding, siblings: readonly CheckItem[]): boolean {
+  if (code === "not-checked") return false;
+  return siblings.some((item) => item.code === "not-checked" || (item.result === "unknown" && item.about === about));
+}
+
+function isReminderDue({ result, code, deadline }: CheckItem, toldAt: number, now: number): boolean {
+  if (result === "fail") return now - toldAt >= daySeconds;
+  if (result !== "warn" || definitionByCode[code].subject === undefined) return false;
+  const reminderTimes = reminderDaysBeforeDeadline.map((days) => Date.parse(deadline ?? "") / 1000 - days * daySeconds);
+  return now - toldAt >= 30 * daySeconds || reminderTimes.some((time) => toldAt < time && time <= now);
+}
+
+function createNotice(item: PlacedItem): Notice {
+  const { subject } = definitionByCode[item.code];
+  if (subject !== undefined)
+    return { subject: `Attestry: ${subject}`, line: lineOf(item), advice: item.cure ?? "Run attestry doctor." };
+  return {
+    subject: "Attestry: something is not set up",
+    line: `${lineOf(item)} ${item.cure}`,
+    advice: "Administration, at /admin, and attestry doctor list what is left. These are not told again.",
+  };
+}
+
+function createEndNotice(finding: ToldFinding, siblings: readonly CheckItem[]): Notice[] {
+  const definition = Object.entries(definitionByCode).find(([code]) => code === finding.code)?.[1];
+  // Another warning may have taken its place, as when an address is set, but without HTTPS.
+  const isReplaced = siblings.some((item) => needsNotice(item) && (item.about === undefined || !finding.about));
+  if (definition === undefined || definition.endsSilently || isReplaced) return [];
+  const passed = siblings.find(({ result, about }) => result === "pass" && (about === finding.about || !finding.about));
+  const line = `No longer so: ${lineOf(finding)}${passed === undefined ? "" : ` Now: ${passed.message}`}`;
+  return [{ subject: "Attestry: a warning is over", line, advice: "Nothing more needs to be done about this." }];
+}

@@ -1,0 +1,90 @@
+/** The checks of what only the notary's own process knows: the certificates that it uses, its clock, its backups' disk. */
+import { X509Certificate } from "node:crypto";
+import type { StatsFs } from "node:fs";
+import { statfs } from "node:fs/promises";
+import { isAttestryError } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
+import type { LedgerConfig } from "../../notary/anchoring/ledger-config.ts";
+import type { Notary } from "../../notary/notary.ts";
+import type { Tls } from "../../platform/http/tls.ts";
+import { isRemoteLocation } from "../backup/repository/open-backup-store.ts";
+import type { PdfSigning } from "../pdf-signing.ts";
+import { checkExpiry, checkTlsExpiry, daySeconds, earliestExpiryOf, expiryOf } from "./expiry.ts";
+import type { Checks } from "./finding.ts";
+import { checkSpace } from "./folder-checks.ts";
+import { probe } from "./probe.ts";
+
+export interface ProcessSubject {
+  /** Seconds of Unix time. */
+  readonly now: number;
+  readonly notary: Pick<Notary, "closure" | "unconfirmedSeconds">;
+  /** What it serves now. */
+  readonly tls: Pick<Tls, "cert" | "clientCa"> | undefined;
+  /** Its public address, if a proxy answers there. */
+  readonly proxyUrl: string | undefined;
+  readonly pdfSigning: Pick<PdfSigning, "expiresAt" | "check"> | undefined;
+  readonly ledgers: readonly Pick<LedgerConfig, "name" | "roots">[];
+  readonly backupLocations: readonly string[];
+  readonly lostSecurityLines: number;
+}
+
+const probeTimeoutMs = 10_000;
+/** A share that does not answer keeps one of Node's few threads waiting, so it is not asked again meanwhile. */
+const pendingStats = new Map<string, Promise<StatsFs>>();
+
+export const processChecks: Checks<ProcessSubject> = {
+  async tls({ tls, proxyUrl, now }) {
+    if (proxyUrl?.startsWith("https:")) {
+      // Only the certificate's dates are read, and they matter most when it is refused.
+      const { certificate } = await probe(`${proxyUrl}/healthz`, probeTimeoutMs, { rejectUnauthorized: false });
+      if (certificate !== undefined) return checkTlsExpiry(certificate, now);
+    }
+    return tls === undefined ? [] : checkTlsExpiry(new X509Certificate(tls.cert), now);
+  },
+
+  "client-ca": ({ tls, now }) =>
+    tls?.clientCa === undefined ? [] : checkExpiry("client-ca", earliestExpiryOf(tls.clientCa), now),
+
+  async pdf({ pdfSigning, now }) {
+    if (pdfSigning === undefined) return [];
+    try {
+      if (pdfSigning.expiresAt > now) await pdfSigning.check();
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      return { code: "pdf-unusable", problem: error.message };
+    }
+    return checkExpiry("pdf", pdfSigning.expiresAt, now);
+  },
+
+  authorities: ({ ledgers, now }) =>
+    ledgers.flatMap(({ name, roots = [] }) =>
+      roots.length === 0
+        ? []
+        : { ...checkExpiry("stamp-root", Math.max(...roots.map(expiryOf)), now), about: name.replace(/^tsa /, "") },
+    ),
+
+  async "backup-disk"({ backupLocations }) {
+    const findings = [];
+    for (const path of backupLocations.filter((location) => !isRemoteLocation(location))) {
+      const reading = pendingStats.get(path) ?? statfs(path).finally(() => pendingStats.delete(path));
+      pendingStats.set(path, reading);
+      // The first backup creates the folder, or says why it cannot.
+      const stats = await reading.catch(fallbackIf(isMissing, undefined));
+      if (stats !== undefined) findings.push(checkSpace(path, stats));
+    }
+    return findings;
+  },
+
+  date({ notary }) {
+    const count = Math.round(notary.unconfirmedSeconds() / daySeconds);
+    return count > 0 ? { code: "date-unconfirmed", count } : [];
+  },
+
+  closure({ notary }) {
+    const closure = notary.closure.current();
+    return closure === undefined ? [] : { code: "notary-closed", problem: closure.error.message };
+  },
+
+  security: ({ lostSecurityLines: count }) =>
+    count === 0 ? { code: "security-log-whole" } : { code: "security-log-lost", count },
+};

@@ -1,0 +1,109 @@
+/** The one list of checks, over the parts of a running notary. */
+import type { RegisterParty } from "@attestry/core/register";
+import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "../../access/published-trust.ts";
+import { describeStatus } from "../../notary/routes/status-routes.ts";
+import type { SecurityLog } from "../../platform/http/security-log.ts";
+import type { Tls } from "../../platform/http/tls.ts";
+import type { ServerOptions } from "../server-options.ts";
+import type { BaseServices } from "../start-base-services.ts";
+import type { Features } from "../start-features.ts";
+import { type CheckItem, runChecks } from "./finding.ts";
+import { folderChecks } from "./folder-checks.ts";
+import { type OfficeSubject, officeChecks } from "./office-checks.ts";
+import { type ProcessSubject, processChecks } from "./process-checks.ts";
+import { statusChecks } from "./status-checks.ts";
+import { storageChecks } from "./storage-checks.ts";
+import { type CheckWatch, watchChecks } from "./watch-checks.ts";
+
+export interface CheckedParts extends BaseServices, Pick<Features, "access" | "guards" | "registers"> {
+  readonly securityLog: SecurityLog;
+  readonly strandedPasskeys: ReadonlySet<RegisterParty>;
+  getTls(): Tls | undefined;
+}
+
+/** How often the databases are searched and the mail server is tried. With two runs, that tells within an hour. */
+const costlyIntervalSeconds = 2400;
+
+export function startChecks(options: ServerOptions, parts: CheckedParts): CheckWatch {
+  const { folder, notary, notices, alarms, backups, guards, logger } = parts;
+  let costly: { readonly time: number; readonly items: readonly CheckItem[] } | undefined;
+  let mailTriedAt = 0;
+
+  const findWitnessProblem = (url: string): string | undefined =>
+    notary.status.witnesses.find((witness) => witness.url === url)?.problem;
+
+  async function runList(isScheduled: boolean): Promise<CheckItem[]> {
+    const now = parts.now();
+    const isDue = (time: number): boolean => Math.abs(now - time) >= costlyIntervalSeconds;
+    if (isScheduled && isDue(mailTriedAt)) {
+      mailTriedAt = now;
+      await notices.probeMail();
+    }
+    // A problem is looked at in each run, so that its end is seen soon.
+    const hasProblem = costly?.items.some(({ result }) => result !== "pass");
+    if (costly === undefined || !isScheduled || isDue(costly.time) || hasProblem)
+      costly = { time: now, items: await runChecks(storageChecks, { folder, storage: notary.storage, now }) };
+    const running = {
+      backupState: backups.state(),
+      deliveryRecord: notices.getDeliveryRecord(),
+      backupIntervalSeconds: options.backups?.intervalSeconds,
+      auditIntervalSeconds: options.auditEvery,
+    };
+    const status = { ...describeStatus(notary), ...alarms.statusFor(undefined), guardAlarm: guards.hasPendingAlarm() };
+    return [
+      ...costly.items,
+      ...(await runChecks(folderChecks, { folder, now, running })),
+      ...(await runChecks(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
+      ...(await runChecks(processChecks, describeProcess(options, parts, now))),
+      ...(await runChecks(officeChecks, describeOffice(options, parts, now))),
+    ];
+  }
+
+  return watchChecks({
+    runList,
+    notices,
+    path: folder.toldFindings,
+    peers: notary.peers,
+    // A copy that only serves must not hide the silence of the notary that it was copied from.
+    pingUrl: options.serveOnly ? undefined : options.pingUrl,
+    times: options.checkTimes,
+    registry: notary.metrics.registry,
+    now: parts.now,
+    logger,
+  });
+}
+
+function describeProcess(options: ServerOptions, parts: CheckedParts, now: number): ProcessSubject {
+  const { backups, trustProxy, publicUrl, anchoring = [] } = options;
+  return {
+    now,
+    notary: parts.notary,
+    tls: parts.getTls(),
+    proxyUrl: trustProxy ? publicUrl : undefined,
+    pdfSigning: parts.pdfSigning,
+    ledgers: anchoring,
+    backupLocations: [backups?.location, backups?.keysLocation].filter((location) => location !== undefined),
+    lostSecurityLines: parts.securityLog.failedLineCount,
+  };
+}
+
+function describeOffice({ publicUrl }: ServerOptions, parts: CheckedParts, now: number): OfficeSubject {
+  const { notary, access, registers } = parts;
+  return {
+    now,
+    agencyName: parts.agency?.name,
+    timeZone: notary.timeZone,
+    publicUrl,
+    hasTls: parts.getTls() !== undefined,
+    providerLabels: access.signIn.providers.map(({ label }) => label),
+    strandedPasskeys: parts.strandedPasskeys,
+    listPeople: () => access.people.list(),
+    listRules: () => [...(registers?.allRules().values() ?? [])],
+    async readTrustFingerprint() {
+      const draft = await readTrustDraft(notary, access.actions);
+      checkDraftIsWhole(draft);
+      return draft.fingerprint;
+    },
+    findLastPublication: () => findLastPublication(access.actions),
+  };
+}

@@ -1,0 +1,104 @@
+/** The checks of the databases and the stored records. They change nothing, and work whether or not the notary runs. */
+
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { openRegisterStore } from "../../features/registers/store/register-store.ts";
+import { readWrappedKey } from "../../features/registers/store/tables/secret-queries.ts";
+import { buildIndexStatements } from "../../features/vault/catalogue/listing-indexes.ts";
+import { openCatalogue } from "../../features/vault/catalogue/sql-catalogue.ts";
+import { type ObjectsConfig, openConfiguredBucket } from "../../features/vault/configured-store.ts";
+import { findVolumeProblem } from "../../features/vault/confirm-store.ts";
+import { createMissingKeyCheck, readKeyringStatus } from "../../features/vault/keyring-status.ts";
+import { readVaultConfig } from "../../features/vault/vault-config.ts";
+import { openIssuerStore } from "../../log/issuers/sql-issuer-store.ts";
+import { getPassthroughArgs } from "../../media/ffmpeg.ts";
+import type { Storage } from "../../platform/db/storage.ts";
+import type { DataFolder } from "../../platform/folder/data-folder.ts";
+import { openAccessStore } from "../upgrade/legacy-files.ts";
+import { checkLapse, daySeconds, expiryOf, warningSeconds } from "./expiry.ts";
+import type { Checks } from "./finding.ts";
+
+export interface StorageSubject {
+  readonly folder: DataFolder;
+  readonly storage: Storage;
+  /** Seconds of Unix time. */
+  readonly now: number;
+}
+
+export const storageChecks: Checks<StorageSubject> = {
+  async indexes({ storage }) {
+    const catalogue = await openCatalogue(storage, { readOnly: true });
+    const names = await catalogue.listMissingIndexes().finally(catalogue.close);
+    if (names.length === 0) return { code: "indexes-present" };
+    const statements = storage.database && buildIndexStatements(storage.database, names).join(" ");
+    return { code: "indexes-missing", names, ...(statements && { problem: statements }) };
+  },
+
+  async ffmpeg({ storage }) {
+    const catalogue = await openCatalogue(storage, { readOnly: true });
+    const newestObjects = await catalogue.findObjects({ limit: 1000 }).finally(catalogue.close);
+    if (!newestObjects.some(({ contentType = "" }) => /^(video|audio)\//.test(contentType))) return [];
+    const isInstalled = await getPassthroughArgs().catch(fallbackIf(hasCode("USAGE"), undefined));
+    return { code: isInstalled ? "ffmpeg-present" : "ffmpeg-missing" };
+  },
+
+  async tokens({ storage, now }) {
+    const store = await openAccessStore(storage, { readOnly: true });
+    const credentials = await store.listCredentials().finally(store.close);
+    const findings = credentials.flatMap(({ name: about, revokedAt, expiresAt }) =>
+      revokedAt === undefined && expiresAt !== undefined
+        ? checkLapse("token", { about, expiresAt }, now, 14 * daySeconds)
+        : [],
+    );
+    return findings.length > 0 ? findings : { code: "tokens-valid" };
+  },
+
+  async issuers({ storage, now }) {
+    const store = await openIssuerStore(storage, { readOnly: true });
+    const roots = (await store.list().finally(store.close)).filter(({ kind, revoked }) => kind === "root" && !revoked);
+    const findings = roots.flatMap(({ id: about, material }) =>
+      checkLapse("issuer", { about, expiresAt: expiryOf(material) }, now, warningSeconds),
+    );
+    return findings.length > 0 ? findings : { code: "issuers-valid" };
+  },
+
+  async vault({ folder, storage }) {
+    const catalogue = await openCatalogue(storage, { readOnly: true });
+    const wrapperIds = await catalogue.listWrapperIds().finally(catalogue.close);
+    return wrapperIds.some(createMissingKeyCheck(folder)) ? { code: "vault-key-missing" } : [];
+  },
+
+  async registers({ folder, storage }) {
+    const store = await openRegisterStore(storage, { readOnly: true }).catch(
+      fallbackIf(hasCode("NOT_FOUND"), undefined),
+    );
+    const wrappedKey = store && (await readWrappedKey(store).finally(store.close));
+    if (wrappedKey === undefined) return [];
+    const status = readKeyringStatus(folder, wrappedKey);
+    if (status === "fits") return { code: "registers-key-present" };
+    return { code: status === "unfinished" ? "registers-key-unfinished" : "registers-key-missing" };
+  },
+
+  // It writes nothing: under Object Lock a trial file could not be removed.
+  async objects({ folder }) {
+    const problem = findVolumeProblem(folder);
+    if (problem !== undefined) return { code: "objects-unavailable", problem };
+    const config = readObjectsConfig(folder.vaultConfig);
+    if (config?.kind !== "s3") return [];
+    try {
+      const bucket = await openConfiguredBucket(config, folder.folder);
+      await bucket.versions("", { pageSize: 1 }).next();
+      return { code: "objects-listed", about: config.url, count: Number(await bucket.hasObjectLock()) };
+    } catch (error) {
+      return { code: "objects-unavailable", problem: (error as Error).message };
+    }
+  },
+};
+
+/** Undefined if `vault.json` is invalid, which the check `settings` reports. */
+function readObjectsConfig(path: string): ObjectsConfig | undefined {
+  try {
+    return readVaultConfig(path).objects;
+  } catch {
+    return undefined; // harmless: reported
+  }
+}

@@ -1,0 +1,140 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { Registry } from "prom-client";
+import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { checkExpiry, daySeconds } from "./expiry.ts";
+import { type Finding, toCheckItem } from "./finding.ts";
+import { type CheckWatchDeps, watchChecks } from "./watch-checks.ts";
+
+/** Notaries with one clock and one mailbox, whose checks find what the test says. */
+function createOffice(t: TestContext) {
+  const lines: string[] = [];
+  const clock = { now: 2_000_000_000 };
+  function start(findings: Record<string, Finding>, deps: Partial<CheckWatchDeps> = {}) {
+    const watch = watchChecks({
+      runList: async () => Object.entries(findings).map(([check, finding]) => toCheckItem(check, finding)),
+      notices: {
+        listChannels: () => ["mail"],
+        formatTime: () => "",
+        send: async ({ line }) => void lines.push(line.trim()),
+      },
+      path: join(temporaryFolder(t), "told.json"),
+      registry: new Registry(),
+      now: () => clock.now,
+      logger: { warn() {}, error() {} },
+      ...deps,
+    });
+    t.after(watch.close);
+    return watch;
+  }
+  /** What is told in that many runs of each watch. */
+  async function told(runs: number, ...watches: ReturnType<typeof start>[]): Promise<string[]> {
+    for (let run = 0; run < runs; run++) for (const watch of watches) await watch.run();
+    return lines.splice(0);
+  }
+  return { clock, start, told };
+}
+
+const low: Finding = { code: "disk-low", about: "/data", count: 900 };
+const free: Finding = { code: "disk-free", about: "/data", count: 90_000 };
+
+test("a warning is told once, also across a restart, and so is its end; one that passes at once is not", async (t) => {
+  const { start, told } = createOffice(t);
+  const [findings, path] = [{ disk: low }, join(temporaryFolder(t), "told.json")];
+  const first = start(findings, { path });
+  assert.deepEqual(await told(1, first), []);
+  findings.disk = free;
+  assert.deepEqual(await told(3, first), []);
+  findings.disk = low;
+  assert.deepEqual(await told(5, first), ["/data has 0.9 GB free."]);
+  const second = start(findings, { path });
+  assert.deepEqual(await told(3, second), []);
+  findings.disk = { code: "not-checked", problem: "no answer" };
+  assert.deepEqual(await told(3, second), [], "what is not known is not over");
+  findings.disk = free;
+  assert.deepEqual(await told(5, second), ["No longer so: /data has 0.9 GB free. Now: /data has 90.0 GB free."]);
+});
+
+test("a deadline is told again as it nears, and a failure daily; what is not set up only once", async (t) => {
+  const { clock, start, told } = createOffice(t);
+  const expiresAt = clock.now + 40 * daySeconds;
+  const findings: Record<string, Finding> = { witnesses: { code: "witness-missing" } };
+  const watch = start(findings);
+  assert.equal((await told(2, watch)).length, 1);
+  const daysLeft = [];
+  for (let left = 40; left >= -2; left--, clock.now += daySeconds) {
+    findings["pdf"] = checkExpiry("pdf", expiresAt, clock.now);
+    for (const line of await told(2, watch))
+      if (line.includes(toIsoTime(expiresAt).slice(0, 10))) daysLeft.push(left);
+      else assert.fail(line);
+  }
+  assert.deepEqual(daysLeft, [29, 14, 7, 3, 1, 0, -1, -2]);
+});
+
+test("a warning is kept until there is somebody to tell, and the metrics have it meanwhile", async (t) => {
+  const { start } = createOffice(t);
+  const [channels, sent, registry] = [[] as "mail"[], [] as unknown[], new Registry()];
+  const notices = { listChannels: () => channels, formatTime: String, send: async (it: unknown) => void sent.push(it) };
+  const watch = start({ disk: { ...low, code: "disk-full" } }, { notices, registry });
+  await watch.run().then(watch.run);
+  assert.match(await registry.metrics(), /^attestry_check_level\{check="disk"\} 3$/m);
+  assert.deepEqual([watch.hasFailure(), sent.length], [true, 0]);
+  channels.push("mail");
+  await watch.run().then(watch.run);
+  assert.equal(sent.length, 1);
+});
+
+test("the notaries of a database tell each thing once, whoever leads", async (t) => {
+  const { start, told } = createOffice(t);
+  const [stored, published] = [new Map<string, unknown>(), new Map<string, () => unknown>()];
+  let leader = "a";
+  const depsOf = (host: string) =>
+    ({
+      host,
+      peers: {
+        notes: {
+          read: async (name: string) => stored.get(name),
+          write: async (name: string, value: unknown) => void stored.set(name, value),
+        },
+        publish: (_topic: string, read: () => unknown) => published.set(host, read),
+        readPublished: () => [...published].filter(([name]) => name !== host).map(([, read]) => read()),
+        hasDuty: () => leader === host,
+        status: () => ({ leader: { name: leader } }),
+      },
+    }) as unknown as Partial<CheckWatchDeps>;
+  const admins: Finding = { code: "admins-one" };
+  const a = start({ admins, disk: free, backup: { code: "backup-recent" } }, depsOf("a"));
+  const ofB: Record<string, Finding> = { admins, disk: low, backup: { code: "backup-failed" } };
+  const b = start(ofB, depsOf("b"));
+  assert.deepEqual(await told(4, b, a), ["There is only one administrator.", "On b: /data has 0.9 GB free."]);
+  assert.equal(b.hasFailure(), false, "only the leader makes backups");
+  published.delete("b");
+  assert.deepEqual(await told(4, a), [], "a notary that has stopped has mended nothing");
+  leader = "b";
+  ofB["backup"] = { code: "backup-recent" };
+  assert.deepEqual(await told(4, b), []);
+});
+
+test("the outside service is pinged, unless a failure cannot be told; its secret is never shown", async (t) => {
+  const { start } = createOffice(t);
+  let [pings, status] = [0, 200];
+  const service = createServer((_request, response) => response.writeHead(status).end(String(++pings)));
+  await once(service.listen(0, "127.0.0.1"), "listening");
+  t.after(() => service.close().closeAllConnections());
+  const findings: Record<string, Finding> = { disk: { ...low, code: "disk-full" } };
+  const watch = start(findings, { pingUrl: `http://127.0.0.1:${(service.address() as AddressInfo).port}/s3cret` });
+  await watch.run();
+  assert.deepEqual([pings, (await watch.list()).at(-1)?.code], [1, "ping-answered"]);
+  status = 404;
+  await watch.run();
+  assert.equal((await watch.list()).at(-1)?.code, "ping-failed");
+  assert.doesNotMatch(JSON.stringify(await watch.list()), /s3cret/);
+  findings["notices"] = { code: "notices-stuck" };
+  await watch.run();
+  assert.equal(pings, 2);
+});
