@@ -14,6 +14,7 @@ import { checkKubernetes, kubernetesStory } from "./kubernetes.ts";
 import { besuStory, fabricStory, gethStory } from "./ledger-stories.ts";
 import { sqlServerStory } from "./sql-server-story.ts";
 import { runStory, type StoryFunction } from "./story.ts";
+import { checkSystemd, createSystemdStory } from "./systemd.ts";
 import { windowsStory } from "./windows.ts";
 import { prepareWine } from "./wine.ts";
 
@@ -22,7 +23,7 @@ const [name = "", ...files] = process.argv.slice(2);
 
 interface StoryEntry {
   readonly run: StoryFunction;
-  /** Whether test files may follow its name. */
+  /** Whether files or cases may follow its name. */
   readonly takesFiles?: true;
   /** Returns facts for the report. @throws an error that says what to do, if the story cannot begin */
   prepare(): Promise<string[]>;
@@ -51,6 +52,7 @@ const stories: Readonly<Record<string, StoryEntry>> = {
   firewall: { run: firewallStory, prepare: checkNftables },
   azure: { run: azureStory, prepare: checkBicep },
   clock: { run: createClockStory(files), prepare: checkFaketime, takesFiles: true },
+  systemd: { run: createSystemdStory(files), prepare: () => checkSystemd(files), takesFiles: true },
   geth: {
     run: gethStory,
     async prepare() {
@@ -68,7 +70,9 @@ function exitWith(message: string): never {
 
 const storyEntry = Object.hasOwn(stories, name) ? stories[name] : undefined;
 if (storyEntry === undefined || (files.length > 0 && !storyEntry.takesFiles))
-  exitWith(`Usage: npm run test:real -- ${Object.keys(stories).join("|")}\n       npm run test:real -- clock FILE…`);
+  exitWith(
+    `Usage: npm run test:real -- ${Object.keys(stories).join("|")}\n       npm run test:real -- clock FILE…\n       npm run test:real -- systemd [CASE…] [OLD.tgz]`,
+  );
 const reportLines = await storyEntry.prepare().catch((error: Error) => exitWith(error.message));
 
 process.env["ATTESTRY_TEST_OWN_PROCESS"] = "1"; // each command is the real binary
