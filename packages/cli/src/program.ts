@@ -135,6 +135,10 @@ async function run(args: readonly string[]): Promise<number> {
       const warning = useProxyFromEnvironment(args);
       if (warning !== undefined) process.stderr.write(`attestry: ${warning}\n`);
     }
+    if (process.getuid?.() === 0 || process.env["ATTESTRY_SERVICE"] === "systemd")
+      program.hook("preAction", async (_, actionCommand) =>
+        (await import("./settings/folder-account.ts")).switchToFolderOwner(actionCommand, args),
+      );
     await program.parseAsync(normalizedArgs, { from: "user" });
     return Number(process.exitCode ?? 0);
   } catch (thrown) {

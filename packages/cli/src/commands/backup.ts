@@ -1,4 +1,6 @@
 /** `attestry backup`: adds a snapshot of everything that a notary stores to a folder, to S3 or to Blob Storage. */
+
+import { describeRootOwned } from "@attestry/files/internal/owner";
 import type { Command } from "commander";
 import { describeSnapshot, loadBackupPlan, parseBackupLocation, toSnapshotJson } from "../backup/backup-options.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -63,6 +65,11 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     scratch: options.scratch ?? plan?.scratch,
     onRecord: () => progress.addFiles(1),
   };
+  const rootOwned = describeRootOwned(
+    data,
+    [plan?.location, plan?.keysLocation, plan?.scratch].flatMap((path) => path ?? []),
+  );
+  if (rootOwned !== undefined) output.note(sanitize(rootOwned)); // root's backup succeeds, while the notary's own fail
   const { backUp } = await import("@attestry/server/backup");
   const { snapshot, bytesWritten, repaired, isProtected, keptByStorage } = await withPassphrase(
     settings,

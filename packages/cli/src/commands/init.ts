@@ -20,6 +20,7 @@ import {
 import { type CliValues, completeAnswers, deriveSettings, memberOptions, parseAnswer } from "../init/init-questions.ts";
 import { printRecoverySheet } from "../init/recovery-sheet.ts";
 import { privateUmask } from "../serve/serving-options.ts";
+import { checkDedicatedDataFolder } from "../service/service-folders.ts";
 import { dataFolder, toBrowserUrl } from "../settings/cli-settings.ts";
 import { addSettings, loadFolderSettings, localAddressOf } from "../settings/folder-settings.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
@@ -137,6 +138,7 @@ function checkCanPrompt(skipPrompts: boolean): void {
 
 async function promptAndWrite(data: string, cliValues: CliValues, skipPrompts: boolean): Promise<void> {
   checkCanPrompt(skipPrompts);
+  checkDedicatedDataFolder(data);
   for (const [name, memberPath] of Object.entries(memberOptions)) {
     const path = join(data, `${memberPath.split(".")[0]}.json`);
     if (cliValues[name] !== undefined && existsSync(path))

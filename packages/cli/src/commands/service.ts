@@ -1,11 +1,12 @@
 /** `attestry service`: runs a notary or a witness under systemd or as a Windows service (docs/deploy.md). */
 import { AttestryError } from "@attestry/core";
+import { hasNoticeChannel } from "@attestry/server/internal/notice-copy";
 import type { Command } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { type InstallOptions, planService, serviceName } from "../service/plan-service.ts";
-import type { ServiceManager, ServiceStep } from "../service/service-manager.ts";
+import type { Service, ServiceManager, ServiceStep } from "../service/service-manager.ts";
 import { createSystemdManager } from "../service/systemd-manager.ts";
 import { createWindowsManager } from "../service/windows-service-manager.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
@@ -19,8 +20,8 @@ const dryRunOption = ["--dry-run", "print what would be done, and change nothing
 const installNotes: readonly string[] = [
   "Under systemd, the service sees no home folders, and can write only to the folders that the settings name. To " +
     'allow another path, add ReadWritePaths= or BindReadOnlyPaths= with "systemctl edit attestry".',
-  'It never overwrites a unit that you copied by hand from deploy/systemd. That folder is in the package: "npm root ' +
-    '--global" shows where.',
+  "Under systemd it keeps the installed service's options, unless you give others after --. To drop them all, " +
+    "uninstall it first. It takes over a unit that you copied from deploy/systemd, with its backup timer.",
   "On Windows it needs npm's registry, the first time and after each upgrade.",
 ];
 
@@ -127,7 +128,7 @@ async function runSteps(
 async function install({ output }: CommandContext, options: Options, extraArgs: readonly string[]): Promise<ExitCode> {
   const manager = createPlatformManager();
   if (!options.dryRun) manager.checkPrivileges();
-  const { service, publicUrl, ...tlsPlan } = await planService(options, extraArgs, {
+  const { service, publicUrl, keptArgs, ...tlsPlan } = await planService(options, extraArgs, manager, {
     up: () => import("./up.ts"),
     witness: () => import("./witness.ts"),
   });
@@ -139,6 +140,7 @@ async function install({ output }: CommandContext, options: Options, extraArgs: 
     throw new AttestryError("USAGE", message);
   }
   const { account, steps, ...installPlan } = manager.planInstall(service);
+  if (keptArgs.length > 0) output.note(sanitize(`It keeps the installed service's options: ${keptArgs.join(" ")}`));
   if (!options.dryRun) output.note(`Installing the service ${name}, and waiting until it listens …`);
   const warnings = await runSteps([...tlsPlan.tlsSteps, ...steps, manager.planStart(name)], manager, options, output);
   if (options.dryRun) return 0;
@@ -147,7 +149,7 @@ async function install({ output }: CommandContext, options: Options, extraArgs: 
     role === "witness"
       ? `Accept a notary: attestry witness accept NOTARY_ADDRESS --data ${quotePath(dataDir)}. The log has your fingerprint.`
       : `Open the link that attestry init printed. For another: attestry staff invite NAME --role administrator --data ${quotePath(dataDir)}`;
-  const nextSteps = [...tlsPlan.manualSteps, ...installPlan.manualSteps, lastStep];
+  const nextSteps = [...tlsPlan.manualSteps, ...installPlan.manualSteps, ...listMissingSetup(service), lastStep];
   output.printJson({
     name,
     state: "running",
@@ -170,6 +172,17 @@ ${nextSteps.map((text, index) => `  ${index + 1}. ${sanitize(text)}`).join("\n")
 
 To look after it: attestry service status${nameOption}`);
   return 0;
+}
+
+function listMissingSetup({ role, dataDir }: Service): string[] {
+  return [
+    ...(role === "notary" && !hasNoticeChannel(dataDir)
+      ? ['Fill in "notices" in the settings, and restart. Until then, nobody is told of a failure (docs/notices.md).']
+      : []),
+    ...(process.env["NODE_EXTRA_CA_CERTS"]
+      ? ["The service does not see $NODE_EXTRA_CA_CERTS. Add those authorities to the system's, and restart."]
+      : []),
+  ];
 }
 
 async function showStatus({ output }: CommandContext, options: Options): Promise<ExitCode> {

@@ -7,7 +7,7 @@ import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { addOptions, type OptionsOf } from "../option-table.ts";
-import { announceListening } from "../serve/announce-listening.ts";
+import { announceListening, formatStopHint } from "../serve/announce-listening.ts";
 import { reloadTlsOnChange } from "../serve/reload-tls.ts";
 import {
   addServingOptions,
@@ -111,7 +111,7 @@ Tell a notary's operator the address and the fingerprint. Then, in either order:
   you:   attestry witness accept NOTARY_ADDRESS --data ${quotePath(data)}
   they:  attestry witness add ${url} --fingerprint ${fingerprint}
 
-Ctrl-C stops it; starting it again continues.`);
+${formatStopHint()}`);
 }
 
 function isLocal(host: string): boolean {

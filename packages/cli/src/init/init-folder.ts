@@ -86,6 +86,7 @@ export async function writeFolder(
   const backupFolders = [textOf("backupTo"), textOf("backupKeys")].flatMap((location) =>
     location && isAbsolute(location) ? location : [],
   );
+  await setUp.checkSharesMounted(data, backupFolders);
   // The folders above stay open, so that a service's account can pass through them.
   for (const path of [data, passphraseFile ?? data, ...backupFolders]) createFolder(dirname(path), 0o755);
   process.umask(privateUmask);

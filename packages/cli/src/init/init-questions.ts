@@ -1,6 +1,6 @@
 /** The questions of `attestry init`, and the settings that follow from the answers. Nothing is written here. */
 import { accessSync, constants, existsSync } from "node:fs";
-import { dirname, join, resolve, sep } from "node:path";
+import { dirname, isAbsolute, join, resolve, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { passkeyAddress } from "@attestry/server";
 import * as setUp from "@attestry/server/internal/set-up";
@@ -8,6 +8,8 @@ import { settingsByName } from "@attestry/server/internal/settings";
 import type { SettingValue } from "@attestry/server/internal/settings-file";
 import { withFileErrors } from "../file-errors.ts";
 import { isPfx } from "../serve/read-tls.ts";
+import { isInside } from "../service/is-inside.ts";
+import { checkUnitPath, outputPathSettings, resolveDedicatedFolder } from "../service/service-folders.ts";
 import { readBytes, serverUrl } from "../settings/cli-settings.ts";
 import type { Prompt } from "../terminal/prompts.ts";
 
@@ -63,6 +65,13 @@ export function parseAnswer(name: string, value: SettingValue, data: string): Se
   return setUp.parseOption(name, text);
 }
 
+/** What `attestry service install` would refuse must not get onto the recovery sheet. */
+function checkServiceMayUse(name: string, answer: string, data: string): void {
+  if (settingsByName.get(name)?.path !== "whole" || !isAbsolute(answer) || isInside(data, answer)) return;
+  if (outputPathSettings.includes(name)) resolveDedicatedFolder(name, answer);
+  else checkUnitPath(answer);
+}
+
 /** Checks a folder, or the one in which it would be created. */
 function checkWritable(folder: string): void {
   let path = folder;
@@ -90,8 +99,12 @@ export async function completeAnswers(
   prompt?: Prompt,
 ): Promise<Record<string, SettingValue>> {
   const answers: Record<string, SettingValue> = {};
-  const parse = (name: string, value: SettingValue): SettingValue | undefined =>
-    value === "none" && name !== "registers" ? undefined : parseAnswer(name, value, data);
+  const parse = (name: string, value: SettingValue): SettingValue | undefined => {
+    if (value === "none" && name !== "registers") return undefined;
+    const answer = parseAnswer(name, value, data);
+    checkServiceMayUse(name, String(answer), data);
+    return answer;
+  };
   const setAnswer = (name: string, value: SettingValue | undefined): void => {
     if (value !== undefined) answers[name] = value;
   };

@@ -10,3 +10,10 @@ export function announceListening(): void {
   const { status, error, stderr } = spawnSync("systemd-notify", ["--ready"], { encoding: "utf8" });
   if (status !== 0) throw new Error(`systemd-notify failed: ${error?.message ?? stderr}`);
 }
+
+export const isService = (): boolean => Boolean(process.env["ATTESTRY_SERVICE"]);
+
+/** The last line of a server's welcome. */
+export function formatStopHint(): string {
+  return `${isService() ? "attestry service stop" : "Ctrl-C"} stops it; starting it again continues.`;
+}

@@ -1,20 +1,24 @@
 /** Works out a service from its data folder and the options of `attestry service install`. It changes nothing. */
 import { existsSync, readdirSync } from "node:fs";
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { basename, isAbsolute, join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { isWitnessFolder, dataFolder as pathsOf } from "@attestry/server/folder";
+import { describeMissingShare, listSectionFiles } from "@attestry/server/internal/set-up";
 import { settingsByName } from "@attestry/server/internal/settings";
 import { Command } from "commander";
 import type { CommandModule } from "../command.ts";
 import { readFolderPassphrase } from "../serve/serving-options.ts";
 import { dataFolder } from "../settings/cli-settings.ts";
 import { applySettings, loadFolderSettings } from "../settings/folder-settings.ts";
-import { homeFolder } from "../settings/home-folder.ts";
 import { importKeysModule } from "../settings/import-keys-module.ts";
 import { quotePath } from "../terminal/output.ts";
 import { acceptedLogsPath } from "../witness/peer-lists.ts";
 import { chooseTls, type SettingValues, type TlsChoice } from "./choose-tls.ts";
-import type { Service, ServiceStep } from "./service-manager.ts";
+import { removeOptions } from "./installed-unit.ts";
+import { isInside } from "./is-inside.ts";
+import { checkDedicatedDataFolder, outputPathSettings, resolveDedicatedFolder } from "./service-folders.ts";
+import type { Service, ServiceManager, ServiceStep } from "./service-manager.ts";
+import { tlsSettings } from "./tls-copies.ts";
 
 export interface InstallOptions extends TlsChoice {
   readonly data?: string;
@@ -31,10 +35,9 @@ export interface ServicePlan {
   /** The steps that record the choice of TLS. */
   readonly tlsSteps: readonly ServiceStep[];
   readonly manualSteps: readonly string[];
+  /** The options that it keeps from the installed service. */
+  readonly keptArgs: readonly string[];
 }
-
-/** The settings that name what the service writes to. It reads every other path. */
-const outputPathSettings = ["backupTo", "backupKeys", "backupScratch", "securityLog", "network"];
 
 /** @throws USAGE */
 export function serviceName({ name, witness: isWitness }: Pick<InstallOptions, "name" | "witness">): string {
@@ -45,13 +48,14 @@ export function serviceName({ name, witness: isWitness }: Pick<InstallOptions, "
 
 /**
  * Throws if the service would fail to start, as far as that can be detected beforehand.
- * @param extraArgs options for `up` or `isWitness`
+ * @param givenArgs options for `up` or `witness`; without any, those of the installed service stay
  * @param commandLoaders those two commands
  * @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE
  */
 export async function planService(
   options: InstallOptions,
-  extraArgs: readonly string[],
+  givenArgs: readonly string[],
+  manager: Pick<ServiceManager, "readInstalled">,
   commandLoaders: Readonly<Record<"up" | "witness", () => Promise<CommandModule>>>,
 ): Promise<ServicePlan> {
   const dataDir = dataFolder(options.data);
@@ -59,11 +63,14 @@ export async function planService(
   const settingsFile = isWitness ? undefined : await loadFolderSettings(dataDir);
   if (!isWitness && settingsFile === undefined && !existsSync(join(dataDir, "keys")))
     refuse(`${dataDir} has no notary. Set one up first: attestry init --data ${quotePath(dataDir)}`);
-  if (dataDir === homeFolder() || dataDir === dirname(dataDir) || (isWitness && hasUnrelatedFiles(dataDir)))
-    refuse(`The service would get all of ${dataDir}, which has other files. Name a folder of its own: --data DIR`);
+  checkDedicatedDataFolder(dataDir, isWitness && hasUnrelatedFiles(dataDir));
   if (options.user !== undefined && !/^\w[\w.-]*$/.test(options.user))
     refuse(`"${options.user}" is not a user's name.`);
   const name = serviceName({ ...options, witness: isWitness });
+  const installed = [manager.readInstalled?.(name)].find((service) => service?.dataDir === dataDir);
+  const keptArgs =
+    givenArgs.length === 0 || installed?.isCopied ? dropReplacedTls(installed?.extraArgs ?? [], options) : [];
+  const extraArgs = [...keptArgs, ...givenArgs];
   const serverCommand = await parseExtraArgs(
     isWitness,
     extraArgs,
@@ -74,10 +81,15 @@ export async function planService(
   const values: SettingValues = { ...serverCommand.opts(), ...tls.changedSettings };
   const passphraseFile =
     options.passphraseFile === undefined
-      ? (values["passphraseFile"] as string | undefined)
+      ? ((values["passphraseFile"] as string | undefined) ?? installed?.passphraseFile)
       : resolve(options.passphraseFile);
   await checkSecrets(dataDir, passphraseFile, values);
-  const externalPaths = listPaths(values).filter(([key, path]) => key !== "passphraseFile" && !isInside(dataDir, path));
+  const externalPaths = [...listPaths(values), ...listSectionFiles(dataDir)].filter(
+    ([key, path]) => key !== "passphraseFile" && !isInside(dataDir, path),
+  );
+  const writableFolders = externalPaths
+    .filter(([key]) => outputPathSettings.includes(key))
+    .map(([key, path]) => resolveDedicatedFolder(key, path));
   const { host, port, publicUrl } = values;
   const isPublic = !/^(localhost|::1|127\.[\d.]+)$/.test(String(host));
   if (isPublic && passphraseFile === undefined && values["passphrase"] !== false)
@@ -89,15 +101,29 @@ export async function planService(
     args: [isWitness ? "witness" : "up", "--data", dataDir, ...extraArgs, ...tls.args],
     passphraseFile,
     readPaths: externalPaths.filter(([key]) => !outputPathSettings.includes(key)).map(([, path]) => path),
-    writableFolders: externalPaths
-      .filter(([key]) => outputPathSettings.includes(key))
-      .map(([key, path]) => resolveDedicatedFolder(key, path)),
+    writableFolders,
+    missingShares: await findMissingShares(dataDir, writableFolders),
+    tlsFiles: Object.fromEntries(tlsSettings.flatMap((key) => (values[key] === undefined ? [] : [[key, values[key]]]))),
     publicPort: isPublic ? String(port) : undefined,
     user: options.user,
   };
   const scheme = (values["tlsCert"] ?? values["tlsPfx"]) === undefined ? "http" : "https";
   const address = String(tls.publicUrl ?? publicUrl ?? `${scheme}://localhost:${port}`);
-  return { service, publicUrl: address, tlsSteps: tls.steps, manualSteps: tls.manualSteps };
+  return { service, publicUrl: address, tlsSteps: tls.steps, manualSteps: tls.manualSteps, keptArgs };
+}
+
+/** A new choice of TLS replaces the earlier one. */
+function dropReplacedTls(args: readonly string[], { caddy, tlsCert, tlsPfx }: TlsChoice): readonly string[] {
+  return (caddy ?? tlsCert ?? tlsPfx) === undefined ? args : removeOptions(args, (flag) => flag.startsWith("--tls-"));
+}
+
+async function findMissingShares(dataDir: string, folders: readonly string[]): Promise<Map<string, string>> {
+  const problems = new Map<string, string>();
+  for (const folder of folders) {
+    const problem = await describeMissingShare(dataDir, folder);
+    if (problem !== undefined) problems.set(folder, problem);
+  }
+  return problems;
 }
 
 /** Whether a new witness's folder has anything but the logs that it has accepted. */
@@ -160,27 +186,4 @@ function listPaths(values: SettingValues): [setting: string, path: string][] {
     const texts = items.map(String).map((text) => (kind === "whole" ? text : text.slice(text.lastIndexOf("=") + 1)));
     return texts.filter((text) => !/^(-$|[a-z][a-z\d]+:)/.test(text)).map((path): [string, string] => [key, path]);
   });
-}
-
-function isInside(folder: string, path: string): boolean {
-  const relativePath = relative(folder, path);
-  return !isAbsolute(relativePath) && relativePath.split(sep)[0] !== "..";
-}
-
-/** Files that identify a folder as the service's own, by the setting that names the folder. */
-const markerFiles: Readonly<Record<string, readonly string[]>> = {
-  backupTo: ["backup.id"],
-  backupKeys: ["backup.id"],
-  network: ["network.yaml"],
-};
-
-/** The folder that a setting makes writable. The service gets all of it, so a shared one like /var/log is refused. */
-function resolveDedicatedFolder(setting: string, path: string): string {
-  const [folder, prefix] = setting === "securityLog" ? [dirname(path), basename(path)] : [path, "attestry"];
-  const names = existsSync(folder) ? readdirSync(folder) : [];
-  const belongsToService = (name: string): boolean => name.includes(prefix) || name === "lost+found";
-  if (names.every(belongsToService) || markerFiles[setting]?.some((marker) => names.includes(marker))) return folder;
-  return refuse(
-    `The service would get all of ${folder}, which has other files. Give "${setting}" a folder of its own.`,
-  );
 }

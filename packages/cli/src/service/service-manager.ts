@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { AttestryError } from "@attestry/core";
 import { quoteCommandLine } from "@attestry/files/internal/quote";
+import type { TlsFiles } from "../serve/read-tls.ts";
 
 /** A notary or witness as a service. All paths are absolute. */
 export interface Service {
@@ -15,10 +16,22 @@ export interface Service {
   readonly readPaths: readonly string[];
   /** Folders outside the data folder that it writes to. */
   readonly writableFolders: readonly string[];
+  /** Why some of those folders cannot be used now, by the folder. */
+  readonly missingShares: ReadonlyMap<string, string>;
+  readonly tlsFiles: TlsFiles;
   /** The port at which other machines reach it directly, if they do. */
   readonly publicPort: string | undefined;
   /** The account that was asked for. */
   readonly user: string | undefined;
+}
+
+/** What an installed service was told, and the next installation keeps. */
+export interface InstalledService {
+  readonly dataDir: string;
+  readonly extraArgs: readonly string[];
+  readonly passphraseFile: string | undefined;
+  /** Whether its unit is a copy from deploy/systemd. */
+  readonly isCopied: boolean;
 }
 
 export interface ServiceStep {
@@ -50,6 +63,8 @@ export interface Installation {
 export interface ServiceManager {
   /** @throws USAGE unless this process may change services */
   checkPrivileges(): void;
+  /** Undefined if there is no such service. @throws USAGE for one that cannot be taken over */
+  readInstalled?(name: string): InstalledService | undefined;
   /** Changes nothing. @throws USAGE */
   planInstall(service: Service): Installation;
   /** The steps that remove a stopped service. Its data stays. */
@@ -93,16 +108,19 @@ export function createStep(description: string, action: () => unknown, fileConte
   return { description, ...(fileContent !== undefined && { fileContent }), run: async () => void (await action()) };
 }
 
+/** Why a service failed, from the last lines of its log: in our words, or else in systemd's. */
+export function findFailureReason(lastLines: string): string {
+  const lastMatchOf = (pattern: RegExp): string | undefined => lastLines.match(pattern)?.at(-1);
+  const reason =
+    lastMatchOf(/(?<=^attestry: ).*|Failed (to set up|at step) .*/gm) ?? lastMatchOf(/Main process exited.*/g);
+  return (reason ?? lastLines.trim().split("\n").at(-1) ?? "").trim();
+}
+
 /** The error of a start that failed. */
 export function startFailedError(name: string, lastLines: string, logLocation: string): AttestryError {
-  const reason =
-    lastLines
-      .match(/^attestry: .*/gm)
-      ?.at(-1)
-      ?.slice("attestry: ".length) ?? lastLines.trim().split("\n").at(-1);
   return new AttestryError(
     "USAGE",
-    `The service ${name} did not start. ${reason?.trim()} Correct that, and try again. ` +
+    `The service ${name} did not start. ${findFailureReason(lastLines)} Correct that, and try again. ` +
       `If the settings name new files, attestry service install lets it use them. Its log: ${logLocation}`,
   );
 }

@@ -1,14 +1,14 @@
 /** `attestry service` without a service manager: what it would do, and its steps against stand-ins. */
 import assert from "node:assert/strict";
-import { chownSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { pretendWindows, user } from "../../../files/test-kit/windows.ts";
 import { makeCertificate } from "../../test-kit/certificate.ts";
 import { type Json, run, runJson, temporaryHome } from "../../test-kit/program.ts";
 import { appendToLog } from "./service-log.ts";
-import type { ProgramResult, Service, ServiceStep } from "./service-manager.ts";
-import { createSystemdManager } from "./systemd-manager.ts";
+import type { Service, ServiceStep } from "./service-manager.ts";
+import { canCopyNode } from "./systemd-layout.ts";
 import { planAccessSteps, serviceSid } from "./windows-access.ts";
 import { createWindowsManager } from "./windows-service-manager.ts";
 
@@ -28,6 +28,8 @@ const serviceIn = (dataDir: string): Service => ({
   passphraseFile: undefined,
   readPaths: [],
   writableFolders: [],
+  missingShares: new Map(),
+  tlsFiles: {},
   publicPort: undefined,
   user: undefined,
 });
@@ -56,10 +58,14 @@ test("a dry run shows the unit and the choice of TLS, and changes nothing", asyn
     "port: 443",
     "trustProxy: (removed)",
     `LoadCredential=passphrase:${home}/pass`,
-    'ReadWritePaths="/mnt/b 100%%"',
+    'ReadWritePaths="-/mnt/b 100%%"',
     "AmbientCapabilities=CAP_NET_BIND_SERVICE",
+    "OnFailure=attestry.watch.service",
+    `PathChanged=${home}/key.pem`,
   ])
     assert.ok(direct.includes(line), line);
+  const copies = /^ExecStart=\/opt\/attestry\/attestry\/bin\/node .* --tls-key \/var\/lib\/attestry\.services\//m;
+  if (canCopyNode) assert.match(direct.join("\n"), copies);
   assert.match(
     await shown("--caddy"),
     /notary\.example\.gov \{.*reverse_proxy 127\.0\.0\.1:8080.*^CapabilityBoundingSet=$/ms,
@@ -98,37 +104,19 @@ test("what could not start is refused beforehand, with its cure", async (t) => {
   assert.deepEqual([missing.code, missing.values[0].state], [1, "missing"]);
 });
 
-test("under systemd: installed, a failed start explained, removed; a unit written by hand stays", async (t) => {
-  const { home, data } = office(t, "");
-  const calls: string[] = [];
-  const answers: Record<string, ProgramResult> = {
-    "id -u": { status: 1, output: "no such user" },
-    "id -nu": { status: 1, output: "no such user" },
-    "systemctl start": { status: 1, output: "Job failed" },
-    "journalctl -u": { status: 0, output: "attestry: Port 443 is in use.\nMain process exited\n" },
-    "systemctl show": {
-      status: 0,
-      output: `WorkingDirectory=${data}\nActiveState=activating\nSubState=auto-restart\n`,
-    },
-  };
-  const manager = createSystemdManager((words) => {
-    calls.push(words.slice(0, 2).join(" "));
-    return answers[calls.at(-1) ?? ""] ?? { status: 0, output: "" };
-  }, home);
-  const { steps } = manager.planInstall(serviceIn(data));
-  calls.length = 0;
-  await takeAll(steps);
-  assert.deepEqual(calls, ["useradd --system", "chown -RH", "systemctl daemon-reload", "systemctl enable"]);
-  await assert.rejects(
-    manager.planStart("attestry").run(),
-    /did not start\. Port 443 is in use\..*journalctl -u attestry/,
-  );
-  assert.deepEqual(manager.status("attestry"), { state: "failed", data, log: "journalctl -u attestry.service" });
-  await takeAll(manager.planRemoval("attestry"));
-  assert.deepEqual([manager.status("attestry").state, existsSync(data)], ["missing", true]);
-  writeFileSync(join(home, "attestry.service"), "[Service]\n");
-  assert.throws(() => manager.planInstall(serviceIn(data)), /written by hand/);
-  assert.throws(() => manager.planRemoval("attestry"), /written by hand/);
+test("init refuses what service install would, before it writes anything", async (t) => {
+  const { home } = office(t, "");
+  for (const [args, refusal] of [
+    [["--data", "new", "--backup-to", "data"], /Give "backupTo" a folder of its own/],
+    [["--data", "new", "--security-log", "data/security.log"], /Give "securityLog" a folder of its own/],
+    [["--data", "new", "--passphrase-file", "a:b"], /systemd cannot be given/],
+    [["--data", "a:b"], /systemd cannot be given/],
+    [["--data", "."], /Name a folder of its own/],
+  ] as const) {
+    const full = args.map((arg) => (arg.startsWith("--") ? arg : join(home, arg)));
+    const { code, stderr } = await run(["init", "--yes", ...full], { home });
+    assert.deepEqual([code, refusal.test(stderr), existsSync(join(home, "new"))], [2, true, false], stderr);
+  }
 });
 
 test("on Windows the state is read in any language, and a start waits for it", async () => {
@@ -164,14 +152,4 @@ test("the log of a Windows service is rotated, and never stops it", (t) => {
   for (const line of ["one\n", "two\n", "three\n"]) appendToLog(log, line, 6);
   assert.deepEqual([readFileSync(`${log}.1`, "utf8"), readFileSync(log, "utf8")], ["one\ntwo\n", "three\n"]);
   appendToLog(join(log, "below a file"), "lost");
-});
-
-test("what root's commands write into a service's folder belongs to the service", async (t) => {
-  if (process.getuid?.() !== 0) return t.skip("only root can give files away");
-  const { home, data } = office(t, "");
-  chownSync(data, 4711, 4711);
-  for (const out of [[], ["--out", "mine.pem"]])
-    assert.equal((await run(["key", "new", "--no-passphrase", "--data", data, ...out], { home })).code, 0);
-  const owners = ["data/keys", "data/keys/issuer.pem", "mine.pem"].map((path) => statSync(join(home, path)).uid);
-  assert.deepEqual(owners, [4711, 4711, 0]);
 });

@@ -1,8 +1,8 @@
 /** Services under systemd. */
-import { existsSync, readFileSync, rmSync, statSync } from "node:fs";
+import { copyFileSync, existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { writeAtomically } from "@attestry/files";
+import { readInstalledUnit } from "./installed-unit.ts";
 import {
   createCommandStep,
   createStep,
@@ -14,7 +14,10 @@ import {
   type ServiceStep,
   startFailedError,
 } from "./service-manager.ts";
-import { formatUnit, unitMarker } from "./systemd-unit.ts";
+import { planPathSteps } from "./systemd-access.ts";
+import { listHelperUnits, planCopySteps, planDelete, planWriteUnit, readCopyVersion } from "./systemd-files.ts";
+import { layoutOf } from "./systemd-layout.ts";
+import { formatHelperUnits, formatUnit } from "./systemd-unit.ts";
 
 const stateByActiveState: Readonly<Record<string, ServiceStatus["state"]>> = {
   active: "running",
@@ -24,19 +27,16 @@ const stateByActiveState: Readonly<Record<string, ServiceStatus["state"]>> = {
   inactive: "stopped",
 };
 
-/** @param unitsDir the folder of the administrator's units */
-export function createSystemdManager(
-  run: ProgramRunner = runProgram,
-  unitsDir = "/etc/systemd/system",
-): ServiceManager {
-  const unitPathOf = (name: string): string => join(unitsDir, `${name}.service`);
+/** @param root "/", except in tests */
+export function createSystemdManager(run: ProgramRunner = runProgram, root = "/"): ServiceManager {
   const logCommandOf = (name: string): string => `journalctl -u ${name}.service`;
   const runStep = (...argv: string[]): ServiceStep => createCommandStep(run, argv);
 
-  function checkUnitIsGenerated(name: string): void {
-    if (!existsSync(unitPathOf(name)) || readFileSync(unitPathOf(name), "utf8").startsWith(unitMarker)) return;
-    const message = `${unitPathOf(name)} was written by hand. Move its options into settings.yaml, and remove it; or choose another --name.`;
-    throw new AttestryError("USAGE", message);
+  function planHelperRemoval(name: string): ServiceStep[] {
+    const layout = layoutOf(name, root);
+    const units = listHelperUnits(name, layout);
+    if (units.length === 0) return [];
+    return [runStep("systemctl", "stop", ...units), ...units.map((unit) => planDelete(join(layout.unitsFolder, unit)))];
   }
 
   /** The folder's owner, unless that is root: then an account for this service alone. */
@@ -55,48 +55,41 @@ export function createSystemdManager(
         throw new AttestryError("USAGE", "Only root can change services. Run this with sudo.");
     },
 
-    planInstall(service) {
-      const { name, dataDir, readPaths, writableFolders, publicPort } = service;
-      checkUnitIsGenerated(name);
+    readInstalled: (name) => readInstalledUnit(layoutOf(name, root)),
+
+    planInstall(plannedService) {
+      const { name, dataDir, publicPort, tlsFiles } = plannedService;
+      // The helper copies these, so the account needs no access to them.
+      const readPaths = plannedService.readPaths.filter((path) => !Object.values(tlsFiles).includes(path));
+      const service = { ...plannedService, readPaths };
+      const layout = layoutOf(name, root);
+      const { unitPath, unitsFolder } = layout;
+      const installed = readInstalledUnit(layout);
+      if (installed?.isCopied && installed.dataDir !== dataDir)
+        throw new AttestryError(
+          "USAGE",
+          `${unitPath} runs ${installed.dataDir}. Name that with --data, or choose another --name.`,
+        );
+      const { environmentFile, replacedTimer } = installed?.dataDir === dataDir ? installed : {};
       const account = accountOf(service);
       const idResult = run(["id", "-u", account]);
       if (idResult.output.trim() === "0")
         throw new AttestryError("USAGE", "The service must not run as root. Leave out --user.");
-      const unit = formatUnit(service, account);
-      const statOf = (path: string) => statSync(path, { throwIfNoEntry: false });
-      // Root keeps its access when these change owner. Paths that belong to other users are left alone.
-      const rootOwnedPaths = [
-        ...readPaths.filter((path) => statOf(path)?.uid === 0 && ((statOf(path)?.mode ?? 0) & 0o004) === 0),
-        ...writableFolders.filter((path) => (statOf(path)?.uid ?? 0) === 0),
-      ];
-      const useraddOptions = [
-        "--system",
-        "--user-group",
-        "--home-dir",
-        dataDir,
-        "--no-create-home",
-        "--shell",
-        "/usr/sbin/nologin",
-      ];
+      const useraddOptions = ["--system", "--user-group", "--no-create-home", "--shell", "/usr/sbin/nologin"];
+      const [prepareSteps, replaceSteps] = planCopySteps(run, service, layout, account);
       const steps = [
-        ...(idResult.status === 0 ? [] : [runStep("useradd", ...useraddOptions, account)]),
-        ...[dataDir, ...writableFolders]
-          .filter((path) => !existsSync(path))
-          .map((path) => runStep("install", "-d", "-m", "700", path)),
-        ...(existsSync(unitPathOf(name)) ? [this.planStop(name)] : []),
-        runStep("chown", "-RH", `${account}:`, dataDir),
-        ...rootOwnedPaths.map((path) =>
-          createCommandStep(
-            run,
-            ["chown", "-RH", account, path],
-            `${path} could not be given to ${account}. Let that user use it.`,
-          ),
-        ),
-        createStep(
-          `Write ${unitPathOf(name)}`,
-          () => writeAtomically(unitPathOf(name), unit, { mode: 0o644, sync: "content-and-name" }),
-          unit,
-        ),
+        ...(idResult.status === 0 ? [] : [runStep("useradd", ...useraddOptions, "--home-dir", dataDir, account)]),
+        ...planPathSteps(run, service, account),
+        ...prepareSteps,
+        ...(installed === undefined ? [] : [this.planStop(name)]),
+        ...planHelperRemoval(name),
+        ...replaceSteps,
+        ...(installed?.isCopied
+          ? [createStep(`Keep the old unit as ${unitPath}.old`, () => copyFileSync(unitPath, `${unitPath}.old`))]
+          : []),
+        planWriteUnit(unitPath, formatUnit(service, { account, layout, environmentFile })),
+        ...[...formatHelperUnits(service, layout)].map(([unit, text]) => planWriteUnit(join(unitsFolder, unit), text)),
+        ...(replacedTimer === undefined ? [] : [runStep("systemctl", "disable", "--now", replacedTimer)]),
         runStep("systemctl", "daemon-reload"),
         runStep("systemctl", "enable", `${name}.service`),
       ];
@@ -110,10 +103,13 @@ export function createSystemdManager(
     },
 
     planRemoval(name) {
-      checkUnitIsGenerated(name);
+      const layout = layoutOf(name, root);
+      if (readInstalledUnit(layout)?.isCopied)
+        throw new AttestryError("USAGE", `${layout.unitPath} was copied by hand. Disable and remove it yourself.`);
       return [
         runStep("systemctl", "disable", `${name}.service`),
-        createStep(`Delete ${unitPathOf(name)}`, () => rmSync(unitPathOf(name))),
+        ...planHelperRemoval(name),
+        ...[layout.unitPath, layout.programFolder, layout.stateFolder].map(planDelete),
         runStep("systemctl", "daemon-reload"),
       ];
     },
@@ -130,7 +126,8 @@ export function createSystemdManager(
     planStop: (name) => runStep("systemctl", "stop", `${name}.service`),
 
     status(name) {
-      if (!existsSync(unitPathOf(name))) return { state: "missing" };
+      const layout = layoutOf(name, root);
+      if (!existsSync(layout.unitPath)) return { state: "missing" };
       const { status, output } = run([
         "systemctl",
         "show",
@@ -144,7 +141,13 @@ export function createSystemdManager(
         readProperty("SubState") === "auto-restart"
           ? "failed"
           : (stateByActiveState[readProperty("ActiveState")] ?? "failed");
-      return { state, data: readProperty("WorkingDirectory") || undefined, log: logCommandOf(name) };
+      const version = readCopyVersion(layout);
+      return {
+        state,
+        data: readProperty("WorkingDirectory") || undefined,
+        log: logCommandOf(name),
+        ...(version !== undefined && { version }),
+      };
     },
   };
 }

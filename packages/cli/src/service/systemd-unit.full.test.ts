@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { test } from "node:test";
 import { environment, firstLine, type Json, run, temporaryHome } from "../../test-kit/program.ts";
 
@@ -28,12 +28,18 @@ for (const role of ["notary", "witness"])
     const options = role === "witness" ? ["--witness", "--passphrase-file", "secret"] : [];
     const further = ["--json", "--", "--port", "0"];
     const { stdout } = await run(["service", "install", "--dry-run", "--data", data, ...options, ...further], { home });
-    const unit: string =
-      JSON.parse(stdout).steps?.find(({ text }: Json) => /^Write .*\.service$/.test(text))?.content ??
-      assert.fail(stdout);
-    const file = join(home, "attestry.service");
-    writeFileSync(file, unit, { mode: 0o644 });
-    const verified = spawnSync("systemd-analyze", ["verify", file], { encoding: "utf8" });
+    // Nothing is installed here, so the original Node stands in for the service's copy.
+    const units = new Map<string, string>(
+      (JSON.parse(stdout).steps ?? assert.fail(stdout))
+        .filter(({ text }: Json) => text.startsWith("Write /etc/systemd/"))
+        .map(({ text, content }: Json) => [
+          join(home, basename(text)),
+          content.replace(/^ExecStart=\S+/m, `ExecStart=${process.execPath}`),
+        ]),
+    );
+    for (const [path, content] of units) writeFileSync(path, content, { mode: 0o644 });
+    const [file, unit] = [...units][0] ?? assert.fail(stdout);
+    const verified = spawnSync("systemd-analyze", ["verify", ...units.keys()], { encoding: "utf8" });
     assert.deepEqual(
       [verified.status, verified.stderr.split("\n").filter((line) => line.includes("attestry"))],
       [0, []],

@@ -3,13 +3,14 @@
  * service cannot read, which that user could change under it, and which a running service would lock against upgrades.
  */
 import { cpSync, existsSync, rmSync, writeFileSync } from "node:fs";
-import { basename, join, relative } from "node:path";
+import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
 import { renameFile } from "@attestry/files";
 import { findAddOn } from "@attestry/server/add-ons";
 import manifest from "../../package.json" with { type: "json" };
 import { installLibraries } from "../settings/install-libraries.ts";
+import { copyProgram, pathInCopy } from "./copy-program.ts";
 import { isPacked, mainFile, nodeOptions, programRoot } from "./program-paths.ts";
 import { createStep, type Service, type ServiceStep } from "./service-manager.ts";
 import { type HostSettings, readHostSettingsFile } from "./windows-host-settings.ts";
@@ -19,9 +20,6 @@ const hostScript = fileURLToPath(new URL("./windows-host.ts", import.meta.url));
 export function installFolderOf(name: string): string {
   return join(process.env["ProgramFiles"] ?? "C:\\Program Files", "Attestry", name);
 }
-
-const pathInCopy = (installFolder: string, file: string): string =>
-  join(installFolder, "node_modules/attestry", relative(programRoot, file));
 
 /** The service's command line, the same in every version. Without the quotes, Windows would also try C:\Program.exe. */
 export function hostCommandLine(name: string): string {
@@ -57,10 +55,7 @@ export function planCopySteps(service: Service): [prepare: ServiceStep[], replac
   const remove = (path: string): void => rmSync(path, { recursive: true, force: true, maxRetries: 10 });
   function stageCopy(): void {
     remove(stagingFolder);
-    cpSync(programRoot, pathInCopy(stagingFolder, programRoot), { recursive: true, dereference: true });
-    const ledgerPackages = join(programRoot, "../@foundry-rs");
-    if (existsSync(ledgerPackages))
-      cpSync(ledgerPackages, join(stagingFolder, "node_modules/@foundry-rs"), { recursive: true, dereference: true });
+    copyProgram(stagingFolder);
     cpSync(process.execPath, join(stagingFolder, "node.exe"));
     writeFileSync(
       join(stagingFolder, "service.mjs"),

@@ -23,7 +23,7 @@ import { homeFolder } from "./home-folder.ts";
 export function dataFolder(option: string | undefined): string {
   const folder = option ? resolve(option) : defaultDataFolder();
   if (folder !== undefined) {
-    preserveFolderOwner(folder); // sudo must not leave files that the service cannot read
+    preserveFolderOwner(folder);
     return folder;
   }
   const message = "There is no home folder for the data ($HOME). Name a folder: --data DIR, or $ATTESTRY_DATA.";

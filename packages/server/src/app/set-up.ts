@@ -1,4 +1,4 @@
-/** `@attestry/server/internal/set-up`: what `attestry init` needs to check its answers and to make a data folder. */
+/** `@attestry/server/internal/set-up`: what `attestry init` and `attestry service` need to check and set up a folder. */
 import { AttestryError } from "@attestry/core";
 import { checkJson, type Schema } from "@attestry/core/internal/schema";
 import { noticeFileSchema } from "../access/notices/notice-config.ts";
@@ -7,10 +7,12 @@ import { agencyFileSchema } from "./agency.ts";
 export { loadTemplates } from "../features/registers/store/state/templates.ts";
 export { checkNoDemo, checkNoWitness, createDataFolder, dataFolder } from "../platform/folder/data-folder.ts";
 export { toTlsOptions } from "../platform/http/tls.ts";
-export { parseOption } from "../platform/settings/settings-file.ts";
+export { listSectionFiles, parseOption } from "../platform/settings/settings-file.ts";
 export { formatSettings, type NewSettings } from "../platform/settings/settings-template.ts";
+export { findMountPoint, type MountTable, readMountTable } from "../platform/system/mounts.ts";
 export { writePrivateFile } from "../platform/system/private-file.ts";
 export { checkOutsideDataFolder } from "./backup/check-location.ts";
+export { checkSharesMounted, describeMissingShare } from "./backup/missing-share.ts";
 export { parseRegisters, parseTimeZone } from "./office.ts";
 
 const sampleMail = { server: "smtp://example.gov", from: "a@example.gov", to: "a@example.gov" };

@@ -9,6 +9,7 @@ import { readUpTo } from "../../features/vault/objects/fs-file.ts";
 import { backupFailureFileName, restoreTrialFileName } from "../../platform/folder/backup-state.ts";
 import { lastBackupFileName } from "../../platform/folder/last-backup.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
+import { backupSharesFileName } from "./missing-share.ts";
 import { type BackupWriter, chunkName } from "./repository/backup-writer.ts";
 import type { BackupRepository } from "./repository/repository.ts";
 import type { Snapshot } from "./repository/snapshot.ts";
@@ -35,6 +36,7 @@ const excludedPaths = new Set([
   lastBackupFileName,
   backupFailureFileName,
   restoreTrialFileName,
+  backupSharesFileName,
 ]);
 const temporaryPattern = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 

@@ -34,6 +34,7 @@ import { listErasures } from "./erasures.ts";
 import { acquireFolderLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { findLostFiles } from "./lost-files.ts";
+import { checkSharesMounted, rememberShares } from "./missing-share.ts";
 import { readRows } from "./read-rows.ts";
 import { type BackupWriter, createBackupWriter } from "./repository/backup-writer.ts";
 import { type BackupLocation, openRepository } from "./repository/repository.ts";
@@ -99,6 +100,8 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   cleanup.defer(() => rmSync(copyPath, { recursive: true, force: true }));
 
   const repository = await openRepository(options, "write");
+  // harmless: optional; the backup of a full or read-only disk is complete without this note
+  await rememberShares(data, [options.location, options.keysLocation ?? options.location]).catch(() => {});
   const snapshotNumbers = await listSnapshotNumbers(repository);
   const previous = await readNewestSnapshot(repository, snapshotNumbers);
   if (previous !== undefined) await checkLogExtendsBackup(liveLog, previous, options);
@@ -151,11 +154,13 @@ async function checkOptions({
   data,
   location,
   keysLocation = location,
+  scratch = data,
   passphrase,
   env,
 }: BackupOptions): Promise<void> {
   checkRestoreFinished(data);
   for (const target of [location, keysLocation]) checkOutsideDataFolder(target, data);
+  await checkSharesMounted(data, [location, keysLocation, scratch]);
   const { objects } = readVaultConfig(dataFolder(data).vaultConfig);
   for (const target of [location, keysLocation]) checkOutsideObjectStore(target, objects, env ?? process.env);
   // Tests the passphrase on a log key, since a backup encrypted with a mistyped passphrase could never be read.

@@ -2,8 +2,7 @@
  * Refuses a backup location inside the vault's object store. The audit would report each file of the backup as
  * tampering, and under Object Lock they could not be removed again.
  */
-import { existsSync, realpathSync } from "node:fs";
-import { basename, dirname, join, resolve, sep } from "node:path";
+import { resolve, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { ObjectsConfig } from "../../features/vault/configured-store.ts";
 import {
@@ -14,14 +13,11 @@ import {
   parseEndpoint,
   parseS3Address,
 } from "../../platform/s3/s3-address.ts";
+import { realPathOf } from "../../platform/system/mounts.ts";
 import { isRemoteLocation } from "./repository/open-backup-store.ts";
 
 /** Refuses a place in the data folder. @throws USAGE */
 export function checkOutsideDataFolder(location: string, dataPath: string): void {
-  const realPathOf = (path: string): string => {
-    if (existsSync(path)) return realpathSync.native(path);
-    return path === dirname(path) ? path : join(realPathOf(dirname(path)), basename(path));
-  };
   if (
     isRemoteLocation(location) ||
     !(realPathOf(resolve(location)) + sep).startsWith(realPathOf(resolve(dataPath)) + sep)

@@ -2,6 +2,8 @@
  * The process that makes one of the notary's own backups, or one trial of a restore. It cannot be a thread: closing a
  * database's file would release the notary's locks on it.
  */
+
+import { describeRootOwned } from "@attestry/files/internal/owner";
 import { type BackupOptions, backUp } from "./backup.ts";
 import { tryRestore } from "./trial-restore.ts";
 
@@ -21,9 +23,15 @@ async function runTask({ job, options }: BackupTask): Promise<BackupTaskResult> 
   return { problem: problem && `The snapshot was written, but the notary's data is damaged. ${problem}` };
 }
 
+function describeFailure({ message }: Error, { data, location, keysLocation, scratch }: BackupOptions): string {
+  const folders = [data, location, keysLocation, scratch].flatMap((folder) => folder ?? []);
+  const isDenied = /permission|EACCES|unable to open|cannot be opened|read-?only/i.test(message);
+  return [message, isDenied && describeRootOwned(data, folders)].filter(Boolean).join(" ");
+}
+
 process.once("disconnect", () => process.exit(1)); // the notary has ended
 process.once("message", (task: BackupTask) => {
   void runTask(task)
-    .catch((error: Error): BackupTaskResult => ({ problem: error.message }))
+    .catch((error: Error): BackupTaskResult => ({ problem: describeFailure(error, task.options) }))
     .then((result) => process.send?.(result, () => process.exit(0)));
 });

@@ -8,6 +8,7 @@ import { auditData } from "../audit/audit-data.ts";
 import type { BackupOptions } from "./backup.ts";
 import { chunkBytes } from "./backup-files.ts";
 import { acquireFolderLock } from "./folder-lock.ts";
+import { checkSharesMounted } from "./missing-share.ts";
 import { noBackupError, openRepository } from "./repository/repository.ts";
 import { listSnapshotNumbers, readNewestSnapshot } from "./repository/snapshot.ts";
 import { type RestoreOptions, restore } from "./restore.ts";
@@ -24,6 +25,7 @@ const reserveBytes = 200e6;
  * @throws CONFLICT_LOCKED while another trial runs; as `saveRestoreTrialResult`
  */
 export async function tryRestore(options: TrialOptions): Promise<TrialResult> {
+  await checkSharesMounted(options.data, [options.scratch ?? options.data]);
   const scratch = join(options.scratch ?? options.data, "trial.tmp");
   const copyPath = join(scratch, "copy");
   makeFolder(scratch, 0o700);
@@ -48,6 +50,7 @@ async function restoreAndAudit(
 ): Promise<Omit<TrialResult, "time">> {
   const { location, keysLocation, connectionString, env, passphrase } = options;
   const backupLocation = { location, keysLocation, connectionString, passphrase, ...(env && { env }) };
+  await checkSharesMounted(options.data, [location, keysLocation ?? location]);
   const repository = await openRepository(backupLocation, "read");
   const newest = await readNewestSnapshot(repository, await listSnapshotNumbers(repository));
   if (newest === undefined) throw noBackupError(location);

@@ -73,4 +73,7 @@ test("the file can be rotated; a line that cannot be written goes to the ordinar
   assert.equal(log.failedLineCount, 1);
   assert.match(others.join(), /"signed-out","who":"ana"/);
   assert.throws(() => openSecurityLog(path, logger), refusal("USAGE_FILE"));
+  process.env["ATTESTRY_SERVICE"] = "systemd";
+  t.after(() => delete process.env["ATTESTRY_SERVICE"]);
+  assert.equal(openSecurityLog(path, logger).failedLineCount, 1, "a service starts all the same");
 });

@@ -41,10 +41,11 @@ const maxLinesPerMinute = { perClient: 60, total: 300 };
 
 /**
  * @param path The file, or "-" for standard error.
- * @throws USAGE_FILE when the file cannot be opened, unless the disk is full
+ * @throws USAGE_FILE when the file cannot be opened, unless the disk is full or this is an installed service
  */
 export function openSecurityLog(path: string, logger: Logger): SecurityLog {
-  checkWritable(path);
+  // Its installation has tried the path. A share that is down now must not keep it from starting.
+  if (!process.env["ATTESTRY_SERVICE"]) checkWritable(path);
   let failedLineCount = 0;
   let linesThisMinute = 0;
   /** This minute's refusals by client. The key `undefined` counts the clients that came after the overall limit. */

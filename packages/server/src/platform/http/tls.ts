@@ -41,13 +41,18 @@ export function toTlsOptions(tls: Tls): TlsOptions {
 export function replaceTls(app: FastifyInstance, tls: Tls): void {
   if (!(app.server instanceof Server)) throw new AttestryError("USAGE", "The server was started without TLS.");
   const options = toTlsOptions(tls);
+  checkTlsDates(tls);
+  for (const server of [app.server, ...findAdditionalServers(app)]) server.setSecureContext(options);
+}
+
+/** @throws USAGE when the certificate is not valid now */
+export function checkTlsDates(tls: Tls): void {
   const { validFromDate: from, validToDate: to } = new X509Certificate(tls.cert);
   if (Date.now() < from.getTime() || Date.now() > to.getTime())
     throw new AttestryError(
       "USAGE",
       `The TLS certificate is valid only from ${from.toISOString()} to ${to.toISOString()}.`,
     );
-  for (const server of [app.server, ...findAdditionalServers(app)]) server.setSecureContext(options);
 }
 
 /** For "localhost" Fastify runs a server on each address, and has no public API for reaching the additional ones. */

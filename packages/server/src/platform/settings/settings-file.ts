@@ -125,6 +125,18 @@ export function readSettingsSection<T>(path: string, schema: Schema<T>, advice?:
   );
 }
 
+/** The files that the sections name, such as a mail server's password, each with its member. @throws USAGE, USAGE_FILE */
+export function listSectionFiles(dataDir: string): [member: string, path: string][] {
+  const listFiles = (section: object, prefix: string): [string, string][] =>
+    Object.entries(section).flatMap(([key, value]): [string, string][] => {
+      if (typeof value === "object" && value !== null) return listFiles(value, `${prefix}.${key}`);
+      return typeof value === "string" && key.endsWith("File") ? [[`${prefix}.${key}`, resolve(dataDir, value)]] : [];
+    });
+  return sectionNames.flatMap((name) =>
+    listFiles(readSettingsSection(join(dataDir, `${name}.json`), anyObject) ?? {}, name),
+  );
+}
+
 /** Where a member of a JSON file of settings is written: in `settings.yaml`, with its line, or in that file. */
 export function locateSetting(path: string, member: string): string {
   const name = basename(path, ".json");
