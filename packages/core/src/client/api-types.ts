@@ -732,6 +732,11 @@ export interface FoundRecord {
   readonly parcels: readonly RegisterParcel[];
   /** Its names, place and date, as far as the caller may see them */
   readonly about?: readonly string[];
+  /** An instrument's lines of the index, as far as the caller may see them */
+  readonly lines?: readonly {
+    readonly role: string;
+    readonly name: string;
+  }[];
   /** The names and values that match, the closest first */
   readonly matches?: readonly {
     readonly name: string;

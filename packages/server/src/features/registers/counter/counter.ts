@@ -32,6 +32,7 @@ import { createRedrawnScans } from "./redrawn-scans.ts";
 import { type PaperKind, type PaperNotary, renderPaper } from "./render-paper.ts";
 import { createScanStore } from "./scan-store.ts";
 import { releaseImage, shieldNames } from "./shield-instrument.ts";
+import { createStoredScans, type StoredScans } from "./stored-scans.ts";
 
 /** Who makes a request, and at which register's counter. */
 export interface CounterRequest {
@@ -63,6 +64,8 @@ export interface Counter {
     kind: PaperKind,
     language: CertificateLanguage,
   ): Promise<Uint8Array>;
+  /** These are for the vault's readers, whatever their rights at a counter. */
+  readonly storedScans: StoredScans;
   close(): Promise<void>;
 }
 
@@ -165,6 +168,7 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
         ? buildPaper(await loadCounterContext(request))
         : asStaff(request, buildPaper);
     },
+    storedScans: createStoredScans(context, vault, staffWorker),
     close: async () => void (await Promise.all([staffWorker.close(), publicWorker.close()])),
   };
 }

@@ -35,6 +35,15 @@ test("hiding at the counter", async (t) => {
 
   const mortgage = await record("MC DONALD, RONA A", { hidden: [area] });
 
+  await t.test("a search result gives each name its role, and leaves out a protected one", async () => {
+    const number = await record("", {
+      lines: [{ role: "grantor", name: "YEW, IVO" }, line("QUILL, UNA", true)],
+      hidden: [area],
+    });
+    const { records } = await registers.search(register, "yew", anonymousViewer);
+    assert.deepEqual(records.find((found) => found.number === number)?.lines, [{ role: "grantor", name: "YEW, IVO" }]);
+  });
+
   await t.test("a newly protected name withholds the image, whatever is blacked out", async () => {
     for (const _ of [1, 2])
       await counter.shieldNames(clerk, mortgage, { version: 1, names: ["MC DONALD, RONA A"], hidden: [area] });

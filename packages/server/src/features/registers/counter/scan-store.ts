@@ -19,7 +19,7 @@ export interface ScanStore {
   load(register: string, id: Hash, actorName: string, pdfWorker: PdfWorker): Promise<Scan>;
 }
 
-const contentType = "application/vnd.attestry.register-scan";
+const contentType: string = "application/vnd.attestry.register-scan";
 /** Scans that stay in memory, since a clerk looks at one page after another. */
 const maxCachedScans = 3;
 
@@ -28,6 +28,10 @@ const messageHeadOf = (id: Hash): Uint8Array =>
   encodeUtf8(
     `Message-ID: <${id}@attestry.invalid>\r\nMIME-Version: 1.0\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: binary\r\n\r\n`,
   );
+
+export { contentType as scanMessageType, subjectOf as scanSubjectOf };
+/** Every id has 64 digits. */
+export const scanHeadBytes: number = messageHeadOf("0".repeat(64)).length;
 
 export function createScanStore(context: ReadContext, vault: DocumentVault, staffWorker: PdfWorker): ScanStore {
   const cache = new Map<Hash, Scan>();

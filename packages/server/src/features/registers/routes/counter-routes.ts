@@ -20,6 +20,7 @@ import {
   shieldingSchema,
 } from "./counter-schemas.ts";
 import { accountViewerOf } from "./request-viewer.ts";
+import { addStoredScanRoutes } from "./stored-scan-routes.ts";
 import {
   hashSchema,
   nameSchema,
@@ -170,6 +171,7 @@ export async function addCounterRoutes(
     },
   });
 
+  addStoredScanRoutes(app, counter.storedScans);
   await app.register(async (scope) => addScanUploadRoute(scope, counter));
 }
 

@@ -51,6 +51,11 @@ export const searchResponse: TSchema = Type.Object({
       about: Type.Optional(
         Type.Array(Type.String(), { description: "Its names, place and date, as far as the caller may see them" }),
       ),
+      lines: Type.Optional(
+        Type.Array(Type.Object({ role: Type.String(), name: Type.String() }), {
+          description: "An instrument's lines of the index, as far as the caller may see them",
+        }),
+      ),
       matches: Type.Optional(
         Type.Array(
           Type.Object({

@@ -60,6 +60,7 @@ import {
   readVisibleNames,
   withKnownNames,
 } from "./approver-view.ts";
+import { readIndexLines } from "./index-lines.ts";
 import { toVisibleNews } from "./news-view.ts";
 import { addSummaryTexts } from "./summary-texts.ts";
 
@@ -270,7 +271,8 @@ export function createRegisterView(context: ReadContext, register: string, viewe
         const { kind, day } = matchReason ?? {};
         return markAsShown({ ...summary, ...(kind && { kind }), ...(day && { day }), isRestricted: true });
       }
-      return markAsShown({ ...summary, ...(about.length > 0 && { about }), ...matchReason });
+      const lines = matchReason && hasCounterSteps(rules) && (await readIndexLines(context, record, recordGrants));
+      return markAsShown({ ...summary, ...(about.length > 0 && { about }), ...(lines && { lines }), ...matchReason });
     },
     async describeRecords(records, describe) {
       const description = await describe(

@@ -21,10 +21,10 @@ export const strict = { additionalProperties: false } as const;
 export interface RefParams {
   readonly ref: string;
 }
-export const refParams: TSchema = Type.Object(
-  { ref: Type.Union([idSchema, hashSchema], { description: "An object's id, or the SHA-256 of its content" }) },
-  strict,
-);
+export const refSchema: TSchema = Type.Union([idSchema, hashSchema], {
+  description: "An object's id, or the SHA-256 of its content",
+});
+export const refParams: TSchema = Type.Object({ ref: refSchema }, strict);
 
 export interface UploadParams {
   readonly id: string;
