@@ -39,6 +39,27 @@ test("texts for citizens avoid the terms 'entry', 'thumbprint' and a bare 'finge
   );
 });
 
+/** Files for those who run the system. Every other file, also a new one, is read by citizens, clerks or custodians. */
+const expertFiles = /^(admin|checklist|guards|restore|status|certificate)/;
+/** What a lay page shows only under Details, or under More. */
+const expertKeys = [
+  /verdicts\.checks\.(names|pass|trust|onLedger)/,
+  /verdicts\.facts\.(quotes|sources|entry|notary|unconfirmedNotary|fileHash|signedHash)\b/,
+  /entry(\.ts\.words)?\.(chain|statement|issuer|receipt|witnesses|anchors|later)\./,
+  /verify(\.ts\.words)?\.trust\./,
+  /^(search|vault)\.ts\.words\.((find|facts)\.)?hash$/,
+];
+const isLay = ([key]: [string, string]): boolean =>
+  !expertFiles.test(key) && !expertKeys.some((pattern) => pattern.test(key));
+
+test("lay people read of the agency, never of the machinery", () => {
+  const machinery =
+    /\b(notar(y|ies|iz\w+)|log(s|ged)?|issuers?|hash(es)?|SHA-256|checkpoints?|rules engine|sidecars?|(un)?tick(ed)?|mend)\b/i;
+  assert.deepEqual(matching(english, machinery).filter(isLay), []);
+  const maquinaria = /\b(servicio|bitácora|emisor|hash(es)?|SHA-256|punto de control|motor de reglas|grabadora?)\b/i;
+  assert.deepEqual(matching(spanish, maquinaria).filter(isLay), []);
+});
+
 test("the Spanish texts avoid 'notario', which means a lawyer, and never call the log 'registro'", () => {
   assert.deepEqual(matching(spanish, /\bnotar[ií]/i), []);
   const isOfRegisters = (key: string): boolean => /regist(er|ration)s?\b/i.test(`${key} ${english.get(key)}`);
