@@ -256,7 +256,7 @@ async function recordings({ clerk, home, url }: Office): Promise<void> {
   assert.equal(stored.code, 0, stored.stderr);
 
   await clerk.goto(`${url}/vault?subject=case+26-47`);
-  const row = (name: string) => clerk.locator(".found__one", { hasText: name });
+  const row = (name: string) => clerk.locator("tbody tr", { hasText: name });
   await row("Front door.webm").getByText("Length 0:03").waitFor();
   await row("Front door.webm")
     .locator("img")

@@ -1,4 +1,5 @@
 /** The context of all components: the language, the shared texts, and navigation. */
+import { formatNumber } from "@attestry/core/internal/format";
 import { type Context, createContext } from "preact";
 import { useContext } from "preact/hooks";
 import type { Language } from "./language.ts";
@@ -27,5 +28,5 @@ export function useShell(): Shell {
 /** Writes numbers as the page's language does. */
 export function useNumberFormat(): (value: number) => string {
   const { language } = useShell();
-  return (value) => value.toLocaleString(language);
+  return (value) => formatNumber(value, language);
 }

@@ -10,7 +10,7 @@ export function useTabTitle(main: RefObject<HTMLElement | null>, fallback: strin
     if (page === null) return;
     const update = (): void => {
       // The link above a register's page tells the work queue of births from that of land.
-      const texts = ["h1", ".registers__up"].map((selector) => page.querySelector(selector)?.textContent);
+      const texts = ["h1", ".usa-breadcrumb a"].map((selector) => page.querySelector(selector)?.textContent);
       const title = [texts[0] || fallback, texts[1], siteName].filter(Boolean).join(" | ");
       if (document.title !== title) document.title = title;
     };

@@ -22,7 +22,7 @@ export async function selectAll(page: Page): Promise<void> {
 /** Opens the case's page, with its exhibits listed. */
 export async function openCase(page: Page, number: string): Promise<void> {
   await page.goto(at(page, `/vault/cases?${new URLSearchParams({ number })}`));
-  await page.locator(".found__one").first().waitFor();
+  await page.locator("tbody tr").first().waitFor();
 }
 
 /** Files everything that a search finds in a case, and opens the case's page. @param search such as `device=unit-12` */
@@ -53,7 +53,7 @@ export async function approveDue(page: Page, purpose: string): Promise<void> {
 /** The text of each row in the list of what was destroyed, once it says by whose decision. */
 export async function listDestroyed(page: Page): Promise<string[]> {
   await page.goto(at(page, "/vault/disposal?list=erased"));
-  const rows = page.locator(".found__one");
+  const rows = page.locator("tbody tr");
   await rows.first().waitFor();
   for (const row of await rows.all()) await row.getByText("by decision of").waitFor();
   return rows.allInnerTexts();

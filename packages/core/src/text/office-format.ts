@@ -46,6 +46,17 @@ export function formatExactArea(squareMeters: number, language: string): string 
   return `${formatArea(squareMeters, language)} (${formatNumber(squareMeters, language)} m²)`;
 }
 
+/** Whole square meters of "1.23 acres" or "7,100 sq ft". Undefined for any other text. */
+export function parseArea(text: string): number | undefined {
+  const [, digits, unit = ""] =
+    /^(\d{1,9}(?:\.\d+)?|\d{1,3}(?:,\d{3}){1,3}(?:\.\d+)?|\.\d+) ?(ac|acres?|sq\.? ?ft\.?|sf|pies[²2])$/i.exec(
+      text.trim(),
+    ) ?? [];
+  if (digits === undefined) return undefined;
+  const factor = /^a/i.test(unit) ? squareMetersPerAcre : squareMetersPerSquareFoot;
+  return Math.round(Number(digits.replaceAll(",", "")) * factor);
+}
+
 /** "December 30, 2026" @param seconds of Unix time */
 export function formatDay(seconds: number, style: TimeStyle): string {
   return formatDateParts(seconds, style, { dateStyle: "long" });

@@ -42,9 +42,9 @@ export async function importCounty({ desk, people, registrar, anybody }: Day): P
     .locator("input[type=file]")
     .nth(1)
     .setInputFiles(join(import.meta.dirname, "../../../intake/samples/shapefile.zip"));
-  await sees(page, "4711, 4,994 m²");
+  await sees(page, "4711, 1.23 acres (4,994 m²)");
   await page.getByLabel(importing.parts.parcel, { exact: true }).selectOption("APN");
-  await sees(page, "02-022-001, 4,994 m²");
+  await sees(page, "02-022-001, 1.23 acres (4,994 m²)");
   await page.getByLabel(importing.parts.address, { exact: true }).selectOption("ADDRESS");
   await page
     .locator("dt", { hasText: /^Address$/ })
@@ -157,7 +157,7 @@ export async function sell(day: Day): Promise<void> {
     amount: "€250.000",
   };
   for (const [id, value] of Object.entries(typed)) await fill(page, id, value);
-  await sees(page, "That is €250,000.00.");
+  await sees(page, "That is EUR 250,000.00.");
   await page.getByRole("group", { name: "What ends" }).getByRole("checkbox").check();
   await sees(page, "The supporting document is missing.");
   await attach(page, deed);

@@ -73,7 +73,7 @@ async function actions(server: TestServer, count: number): Promise<string[]> {
 test("an administrator enrolls a clerk's key and revokes it; each action links to its entry", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t, { at: "/issuers" });
-  await page.getByRole("link", { name: "Issuers" }).and(page.locator("[aria-current=page]")).waitFor();
+  await page.getByRole("link", { name: "Signers" }).and(page.locator("[aria-current=page]")).waitFor();
   await page.getByText("Enroll an issuer").click();
   await page.getByLabel("Key or certificate").fill("no key at all");
   await page.getByRole("button", { name: "Enroll", exact: true }).click();
@@ -533,8 +533,8 @@ test("without a sign-in or the role the page says so and shows nothing else", as
   await page.goto(`${server.url}/admin/tokens`);
   await page.getByText("Your role does not permit this").waitFor();
   const shown = await page.locator(".admin__nav a").allTextContents();
-  assert.deepEqual(shown, ["Issuers", "Witnesses and ledgers", "Retention and keys", "Audit", "Record of actions"]);
-  for (const name of ["Issuers", "Retention and keys"]) {
+  assert.deepEqual(shown, ["Signers", "Witnesses and ledgers", "Retention and keys", "Audit", "Record of actions"]);
+  for (const name of ["Signers", "Retention and keys"]) {
     await page.getByRole("link", { name }).click();
     await page.locator("#room", { hasText: name }).waitFor();
     await page.locator(".listed__one, tbody tr").first().waitFor();

@@ -70,7 +70,7 @@ function DeviceTable({ words, devices }: { readonly words: Words; readonly devic
   return (
     <>
       <p>{words.summary(formatNumber(devices.length), formatNumber(troubled.length))}</p>
-      <Table class="fleet" columns={[words.name, words.lastSeen, words.backlog, words.problem]}>
+      <Table class="fleet" isStacked columns={[words.name, words.lastSeen, words.backlog, words.problem]}>
         {[...troubled, ...healthy].map(({ device, state, problems }) => (
           <tr key={device.name}>
             <th scope="row">

@@ -1,6 +1,8 @@
 /** Shows a step's changes line by line, including everything that is signed. */
+
 import type { StepChange } from "@attestry/core/client";
-import { type Change, formatMoney, isNameField, type RecordState } from "@attestry/core/register";
+import { formatAmount } from "@attestry/core/internal/amount";
+import { type Change, isNameField, type RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { DisplayContext } from "./display-context.ts";
@@ -55,7 +57,7 @@ function ChangeLine({ terms, people, recordBefore, replacesKey, change, historyC
       <span>
         <strong>{formatTerm(terms.entries, role)}</strong>
         {from !== undefined && ` ${terms.people.for} ${from}`}
-        {amount !== undefined && currency !== undefined && `, ${formatMoney({ amount, currency }, language)}`}
+        {amount !== undefined && currency !== undefined && `, ${formatAmount({ amount, currency }, language)}`}
       </span>
     );
   };

@@ -115,7 +115,7 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
       assert.equal((await approve(await applicationOf(bank), officer)).state, "registered");
 
       const ana = await openOwnPhone(t, title, owner);
-      await ana.getByText("There are none.").first().waitFor();
+      await ana.getByText("No mortgage, restriction or notice is on this record.").waitFor();
       await choose(ana, en, "KT2", "Correction");
       await ana.locator("summary", { hasText: "Particulars change too" }).click();
       await ana.locator("#set-place").fill("Mill Lane 3");
@@ -145,7 +145,7 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
       await look(court, "unfreeze-phone");
       await send(court, en);
       await court.getByRole("link", { name: "Record KT2" }).click();
-      await court.getByText("Mill Lane 3", { exact: true }).waitFor();
+      await court.getByRole("heading", { name: "Mill Lane 3", exact: true }).waitFor();
       assert.deepEqual((await anybody.record("land", "KT2")).entries, []);
     },
   );

@@ -1,7 +1,9 @@
 /** A record at one moment: its holders, charges and other entries. */
+
+import { formatAmount } from "@attestry/core/internal/amount";
+import { formatExactArea } from "@attestry/core/internal/format";
 import {
   charges,
-  formatMoney,
   type Holder,
   isByName,
   type Parcel,
@@ -38,7 +40,7 @@ export function HolderList({ terms, people, state, comparedWith, badge }: Holder
           comparedWith !== undefined && !comparedWith.holders.some((otherHolder) => isSameHolder(otherHolder, holder));
         return (
           <li key={`${party}-${holder.joint}`} class={isMarked ? "holders__one holders__one--marked" : "holders__one"}>
-            {(terms.profile?.shares !== false || share[1] > 1) && <span class="holders__share">{share.join("/")}</span>}
+            {share[1] > 1 && <span class="holders__share">{share.join("/")}</span>}
             <span class="holders__who">
               <PartyName terms={terms} people={people} party={party} />
               {holder.joint !== undefined && <span class="holders__note">{joint}</span>}
@@ -86,18 +88,18 @@ export function EntryList({
   );
 }
 
-/** "02-022-003 (1,847 m²)" */
+/** "02-022-003, 0.46 acres (1,847 m²)" */
 export function formatParcels(parcels: readonly Parcel[], language: string): string {
   const formatParcel = ({ number, area }: Parcel): string =>
-    area === undefined ? number : `${number} (${area.toLocaleString(language)} m²)`;
-  return parcels.map(formatParcel).join(", ");
+    area === undefined ? number : `${number}, ${formatExactArea(area, language)}`;
+  return parcels.map(formatParcel).join("; ");
 }
 
 export interface EntryLineProps extends DisplayContext {
   readonly entry: Pick<RecordEntry, "kind" | "party" | "amount" | "currency" | "until" | "rank" | "digest">;
 }
 
-/** "Mortgage for Kent Bank, €250,000.00, rank 1" */
+/** "Mortgage for Kent Bank, $250,000.00, rank 1" */
 export function EntryLine({ terms, people, entry }: EntryLineProps): VNode {
   const { language } = useShell();
   const { kind, party, amount, currency, until, rank, digest } = entry;
@@ -117,7 +119,7 @@ export function EntryLine({ terms, people, entry }: EntryLineProps): VNode {
           ,{" "}
           {currency === undefined
             ? terms.amount(amount.toLocaleString(language))
-            : formatMoney({ amount, currency }, language)}
+            : formatAmount({ amount, currency }, language)}
         </>
       )}
       {rank !== undefined && <>, {terms.rank(rank)}</>}

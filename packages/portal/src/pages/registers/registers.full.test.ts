@@ -69,7 +69,7 @@ test("anybody finds a title by its number or parcel, and sees its current state;
   await page.getByRole("link", { name: "KT4711" }).click();
   await page.getByLabel("Map of parcel 02-022-003").waitFor();
   await page.getByText(/Proof of registration \d+/).waitFor();
-  await page.getByText("Mill Lane 3").waitFor();
+  await page.getByRole("heading", { level: 1, name: "Mill Lane 3" }).waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /Moreau/);
   assert.deepEqual(await page.locator(".holders__share").allInnerTexts(), ["1/2", "1/2"]);
   await page.getByRole("heading", { name: "Follow this record" }).waitFor();

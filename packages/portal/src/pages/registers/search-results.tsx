@@ -14,6 +14,7 @@ import { registers } from "./register-client.ts";
 import { recordHref, searchHref } from "./register-hrefs.ts";
 import type { SearchFilter } from "./search-filters.tsx";
 import { formatFieldValue, formatTerm, hasNextSteps, withRegisterTerms } from "./terms.ts";
+import "../../style/rows.scss";
 
 /** How many records a search lists at first. */
 const initialLimit = 50;
@@ -83,11 +84,12 @@ interface SearchResultItemProps {
 }
 
 export function SearchResultItem({ words, register, record }: SearchResultItemProps): VNode {
-  const { number, state, parcels, about, matches = [], kind, day } = record;
+  const { number, state, parcels, about, lines, matches = [], kind, day } = record;
   const {
     terms,
     history: { filter },
   } = withRegisterTerms(words, register);
+  const shownNames = lines?.map(({ name }) => name) ?? about;
   const formatRole = (role: string): string =>
     role === "holder"
       ? filter.holder
@@ -103,9 +105,24 @@ export function SearchResultItem({ words, register, record }: SearchResultItemPr
         </p>
       )}
       {record.isRestricted && <p>{filter.restricted}</p>}
-      <SummaryLine texts={about} />
+      {lines === undefined ? (
+        <SummaryLine texts={about} />
+      ) : (
+        <dl class="index-lines">
+          {[...Map.groupBy(lines, ({ role }) => role)].map(([role, roleLines]) => (
+            <div key={role}>
+              <dt>{formatRole(role)}</dt>
+              {roleLines.map(({ name }) => (
+                <dd key={name}>
+                  <bdi>{name}</bdi>
+                </dd>
+              ))}
+            </div>
+          ))}
+        </dl>
+      )}
       {matches
-        .filter(({ name, isFormer }) => isFormer || !about?.includes(name))
+        .filter(({ name, isFormer }) => isFormer || !shownNames?.includes(name))
         .map(({ name, role, isFormer }) => (
           <p key={`${role} ${name}`}>
             {formatRole(role)}

@@ -77,7 +77,7 @@ test("an owner splits a title and merges it with another, and each record links 
   };
 
   await phone.goto(`${site}/registers/land/records/KT1`);
-  await phone.getByText("€250,000.00").first().waitFor();
+  await phone.getByText("EUR 250,000.00").first().waitFor();
   await phone.getByRole("link", { name: "Apply for a change" }).click();
   await phone.getByRole("link", { name: "Division of the land" }).click();
   await phone.getByText("Leave it empty, and the office assigns one.").first().waitFor();

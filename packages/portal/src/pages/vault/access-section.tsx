@@ -1,4 +1,5 @@
 /** Viewing and exporting a vault object. The user states a purpose, and the access is recorded first. */
+
 import { checkCustodyText } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
@@ -6,6 +7,7 @@ import { useState } from "preact/hooks";
 import { Button, SubmitButton } from "../../parts/button.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { useRemote } from "../../use-remote.ts";
+import { isScan } from "./describe-object.ts";
 import { ExportCopy } from "./export-copy.tsx";
 import { DisclosureList } from "./hand-over/disclosure-list.tsx";
 import { ExportButtons } from "./hand-over/export-buttons.tsx";
@@ -42,7 +44,8 @@ export function AccessSection({ context, object, onAccessed }: AccessSectionProp
     async () => kind === "file" && context.hasPermission("object:read") && (await isTelemetry(context, object)),
     object.id,
   ).value;
-  const isViewable = kind !== "file" || isRecording === true;
+  const hasPages = isScan(object) && context.hasGlobalPermission("object:read");
+  const isViewable = kind !== "file" || isRecording === true || hasPages;
   if (!context.hasPermission("object:read", "object:export")) return null;
   const requestAccess = (mode: AccessRequest["mode"]): void => {
     const text = purpose.trim();
@@ -72,7 +75,9 @@ export function AccessSection({ context, object, onAccessed }: AccessSectionProp
         />
         <div class="use__buttons">
           <SubmitButton label={isViewable ? viewLabel : words.download} />
-          {isRecording === true && <Button label={words.download} onClick={() => requestAccess("download")} />}
+          {(isRecording === true || hasPages) && (
+            <Button label={words.download} onClick={() => requestAccess("download")} />
+          )}
           {context.hasPermission("object:export") && (
             <Button label={words.export} onClick={() => requestAccess("export")} />
           )}

@@ -15,10 +15,10 @@ import { type Shell, ShellContext } from "../../shell.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { createZip, type ZipFile } from "../../zip.ts";
 import { CheckedTimeline } from "./custody-timeline.tsx";
+import { recordName } from "./describe-object.ts";
 import { fileNameOf } from "./download-content.ts";
 import type { ExportedClip } from "./export-clip.ts";
 import { VerdictWarning, verifyObject } from "./registration-warning.tsx";
-import { recordName } from "./retention-state.tsx";
 import { loadCustodyContext } from "./use-custody-checks.ts";
 import type { VaultContext } from "./vault-context.ts";
 

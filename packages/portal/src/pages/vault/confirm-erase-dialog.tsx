@@ -6,7 +6,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
 import { Checkbox } from "../../parts/checkbox.tsx";
 import { LabeledRows } from "../../parts/labeled-rows.tsx";
-import { recordName } from "./retention-state.tsx";
+import { recordName } from "./describe-object.ts";
 import type { VaultWords } from "./vault-context.ts";
 
 export interface ConfirmEraseDialogProps {

@@ -49,7 +49,7 @@ test("a case from filing to disposal", async (t) => {
   await carryOut(page, "notes", { Title: "State v. <b>Roe</b>" });
   await selectAll(page);
   await carryOut(page, "officer", { Officer: "Ofc. Muñoz" });
-  await page.locator(".found__one", { hasText: "Ofc. Muñoz" }).nth(1).waitFor();
+  await page.locator("tbody tr", { hasText: "Ofc. Muñoz" }).nth(1).waitFor();
   await page.getByRole("checkbox", { name: "Select unit-1/B.MP4" }).uncheck();
   await carryOut(page, "hold", { Order: "suit 7", Purpose: "discovery" });
   await page.locator(".state-tag--held").waitFor();

@@ -1,4 +1,5 @@
 /** One record: its state, its facts, viewing and export, its custody, and the actions on it. */
+
 import { decodeHex, encodeHex, readCustody } from "@attestry/core";
 import type { Custody, Notes, ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
@@ -7,16 +8,19 @@ import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { formatBytes } from "../../parts/format-bytes.ts";
 import { HashText } from "../../parts/hash-text.tsx";
 import { KeyText, LabeledRows } from "../../parts/labeled-rows.tsx";
+import { RecordHeading } from "../../parts/record-layout.tsx";
 import { Time } from "../../parts/time.tsx";
 import { type Remote, useRemote } from "../../use-remote.ts";
 import { AccessSection } from "./access-section.tsx";
 import { CustodyTimeline } from "./custody-timeline.tsx";
+import { describeKind, isScan, recordName } from "./describe-object.ts";
 import { mediaTypeOf } from "./download-content.ts";
 import { NotesSection } from "./notes.tsx";
 import { ObjectCases } from "./object-cases.tsx";
 import { RegistrationWarning } from "./registration-warning.tsx";
 import { RelatedObjects } from "./related-objects.tsx";
-import { RetentionBanner, recordName } from "./retention-state.tsx";
+import { RetentionBanner } from "./retention-state.tsx";
+import { type Instrument, useInstrument } from "./use-instrument.ts";
 import { formatMediaDuration, useLabel } from "./use-label.ts";
 import { VaultActions } from "./vault-actions.tsx";
 import type { VaultContext } from "./vault-context.ts";
@@ -46,6 +50,8 @@ export function ObjectPage({ context, reference }: ObjectPageProps): VNode {
     ),
   );
   const identity = object ?? (objectRef && custody.value ? identityFromCustody(objectRef, custody.value) : undefined);
+  const name = identity === undefined ? words.title : recordName(identity, words);
+  const instrument = useInstrument(context, object);
   const onCustodyEvent = (): void => setCustodyVersion((count) => count + 1);
   const reload = async (): Promise<void> => {
     setReloadedObject(await vault.object(objectRef ?? reference));
@@ -56,15 +62,21 @@ export function ObjectPage({ context, reference }: ObjectPageProps): VNode {
   const erasure = custody.value?.events.findLast(({ action }) => action === "erased");
   return (
     <div class="vault">
-      <h1>{identity === undefined ? words.title : recordName(identity, words)}</h1>
+      <RecordHeading parents={[{ href: "/vault", label: words.title }]} title={instrument?.title ?? name}>
+        {object && (
+          <>
+            {describeKind(object, words)} · {words.facts.stored} <Time at={object.storedAt} isDateOnly />
+          </>
+        )}
+      </RecordHeading>
       {problem && <FailureAlert words={words} error={problem} />}
       {!value && !problem && <p role="status">{words.loading}</p>}
       {object !== undefined && (
         <>
           <RegistrationWarning words={words} object={object} />
-          <RetentionBanner words={words.state} object={object} erasure={erasure} />
           {object.state === "whole" && <AccessSection context={context} object={object} onAccessed={onCustodyEvent} />}
-          <ObjectFacts context={context} object={object} label={label} />
+          <RetentionBanner words={words.state} object={object} erasure={erasure} />
+          <ObjectFacts context={context} object={object} label={label} instrument={instrument} />
           {label && (
             <NotesSection
               context={context}
@@ -115,19 +127,20 @@ interface ObjectFactsProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
   readonly label: ObjectLabel | undefined;
+  readonly instrument: Instrument | undefined;
 }
 
-function ObjectFacts({ context, object, label }: ObjectFactsProps): VNode {
+function ObjectFacts({ context, object, label, instrument }: ObjectFactsProps): VNode {
   const { file, preview } = label ?? {};
-  const words = context.words.facts;
+  const { facts: words, storedFile } = context.words;
   const { hash, size, recordClass, storedAt, entryIndex, id } = object;
   return (
     <section aria-labelledby="facts">
       <h2 id="facts">{words.heading}</h2>
       <LabeledRows
         rows={[
-          file && { label: words.name, value: file.name },
-          { label: words.kind, value: mediaTypeOf(object) ?? context.words.unknownKind },
+          instrument && { label: storedFile.instrument, value: <a href={instrument.href}>{instrument.title}</a> },
+          file === undefined || isScan(object) ? undefined : { label: words.name, value: file.name },
           preview?.seconds === undefined
             ? undefined
             : { label: words.length, value: formatMediaDuration(preview.seconds) },
@@ -135,13 +148,21 @@ function ObjectFacts({ context, object, label }: ObjectFactsProps): VNode {
             ? undefined
             : { label: words.modified, value: <Time at={file.modifiedAt} />, note: words.modifiedNote },
           { label: words.size, value: formatBytes(size) },
-          { label: words.hash, value: <HashText hex={hash} /> },
           { label: words.recordClass, value: recordClass },
           { label: words.stored, value: <Time at={storedAt} /> },
-          { label: words.statement, value: <a href={`/entry/${entryIndex}`}>{words.entry(entryIndex)}</a> },
-          { label: words.id, value: <KeyText text={id} /> },
         ]}
       />
+      <details>
+        <summary>{context.words.verdicts.summary.details}</summary>
+        <LabeledRows
+          rows={[
+            { label: words.kind, value: mediaTypeOf(object) ?? context.words.unknownKind },
+            { label: words.hash, value: <HashText hex={hash} /> },
+            { label: words.statement, value: <a href={`/entry/${entryIndex}`}>{words.entry(entryIndex)}</a> },
+            { label: words.id, value: <KeyText text={id} /> },
+          ]}
+        />
+      </details>
       <DuplicateObjects context={context} object={object} />
       <RelatedObjects context={context} object={object} />
     </section>

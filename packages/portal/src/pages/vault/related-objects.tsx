@@ -2,7 +2,7 @@
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRemote } from "../../use-remote.ts";
-import { recordName } from "./retention-state.tsx";
+import { recordName } from "./describe-object.ts";
 import type { VaultContext } from "./vault-context.ts";
 
 interface RelatedObjectsProps {

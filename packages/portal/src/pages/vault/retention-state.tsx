@@ -31,11 +31,6 @@ export function isForever(time: string | undefined): boolean {
   return time !== undefined && Date.parse(time) >= Date.UTC(9999, 11, 31);
 }
 
-/** The object's displayed name: its subject, or the start of its hash if the subject is only a hash URI (RFC 6920). */
-export function recordName({ subject, hash }: Pick<VaultObject, "subject" | "hash">, words: VaultWords): string {
-  return subject.startsWith("ni:///") ? `${words.noSubject} (${hash.slice(0, 8)}…)` : subject;
-}
-
 export function StateTag({ words, object }: { readonly words: Words; readonly object: VaultObject }): VNode {
   const retention = retentionStateOf(object);
   return (

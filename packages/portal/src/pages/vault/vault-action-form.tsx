@@ -12,7 +12,7 @@ import { Icon } from "../../parts/icons.tsx";
 import { useAction } from "../../use-action.ts";
 import { isCustodyText } from "./access-section.tsx";
 import { ConfirmEraseDialog } from "./confirm-erase-dialog.tsx";
-import { recordName } from "./retention-state.tsx";
+import { recordName } from "./describe-object.ts";
 import type { VaultContext, VaultWords } from "./vault-context.ts";
 
 export type VaultActionName = keyof VaultWords["actions"]["done"];

@@ -5,15 +5,16 @@ import { useState } from "preact/hooks";
 import { EmptyState } from "../../parts/empty-state.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { formatBytes } from "../../parts/format-bytes.ts";
-import { Icon } from "../../parts/icons.tsx";
+import { Table } from "../../parts/table.tsx";
 import { Time } from "../../parts/time.tsx";
 import { useRemote } from "../../use-remote.ts";
 import { AddPreview } from "./add-preview.tsx";
-import { mediaTypeOf } from "./download-content.ts";
+import { describeKind, isScan, recordName } from "./describe-object.ts";
 import { findObjects } from "./find-objects.ts";
 import { DisclosureList } from "./hand-over/disclosure-list.tsx";
-import { recordName, StateTag } from "./retention-state.tsx";
+import { StateTag } from "./retention-state.tsx";
 import { type ObjectSelection, SelectAll, SelectionActions, useSelection } from "./selection.tsx";
+import { useInstrument } from "./use-instrument.ts";
 import { formatMediaDuration, useLabel } from "./use-label.ts";
 import type { VaultContext } from "./vault-context.ts";
 
@@ -31,6 +32,7 @@ export interface VaultResultsProps {
 
 export function VaultResults({ context, heading, noResultsText, query, hrefOf, reloadKey }: VaultResultsProps): VNode {
   const words = context.words.results;
+  const { columns } = context.words.storedFile;
   const { cursor } = query;
   const [reloadCount, setReloadCount] = useState(0);
   const { value, problem } = useRemote(
@@ -55,16 +57,18 @@ export function VaultResults({ context, heading, noResultsText, query, hrefOf, r
           <>
             <p role="status">{isEmpty ? emptyText : words.found(value.objects.length)}</p>
             {maySelect && !isEmpty && <SelectAll context={context} selection={selection} query={query} />}
-            <ul class="found">
-              {value.objects.map((object) => (
-                <VaultResultItem
-                  key={object.id}
-                  context={context}
-                  object={object}
-                  selection={maySelect ? selection : undefined}
-                />
-              ))}
-            </ul>
+            {!isEmpty && (
+              <Table isStacked columns={[columns.name, columns.kind, columns.dates, columns.state]}>
+                {value.objects.map((object) => (
+                  <VaultResultItem
+                    key={object.id}
+                    context={context}
+                    object={object}
+                    selection={maySelect ? selection : undefined}
+                  />
+                ))}
+              </Table>
+            )}
             <nav class="found__pages" aria-label={words.pages}>
               {cursor !== undefined && (
                 <a class="usa-button usa-button--outline" href={hrefOf()}>
@@ -119,57 +123,61 @@ function VaultResultItem({ context, object, selection }: VaultResultItemProps): 
   const [updatedLabel, setUpdatedLabel] = useState<ObjectLabel>();
   const { file, preview, notes } = updatedLabel ?? label ?? {};
   const { id, size, recordClass, storedAt, cases, disposalAt } = object;
+  const name = useInstrument(context, object)?.title ?? recordName(object, words);
+  const fileName = isScan(object) || name.endsWith(file?.name ?? "") ? undefined : file?.name;
   return (
-    <li class="found__one">
-      {selection && (
-        <input
-          type="checkbox"
-          class="found__tick"
-          aria-label={words.selection.selectOne(recordName(object, words))}
-          disabled={object.state === "erased"}
-          checked={selection.has(id)}
-          onChange={({ currentTarget }) => (currentTarget.checked ? selection.add([object]) : selection.remove(id))}
-        />
-      )}
-      <span class="found__thumbnail">
-        {preview?.thumbnail ? (
-          <img src={`data:image/jpeg;base64,${preview.thumbnail}`} alt="" />
-        ) : (
-          <Icon name="file" size={32} />
-        )}
-      </span>
-      <div>
-        <h3>
-          <a href={`/vault/${id}`}>
-            {recordName(object, words)}
-            {file && (
-              <>
-                {" "}
-                · <bdi>{file.name}</bdi>
-              </>
-            )}
-          </a>
-        </h3>
-        {(notes?.title ?? notes?.officer) && (
-          <p>
-            <bdi>{[notes?.title, notes?.officer].filter(Boolean).join(" · ")}</bdi>
-          </p>
-        )}
-        <p>
-          {preview?.seconds !== undefined && `${words.facts.length} ${formatMediaDuration(preview.seconds)} · `}
-          {mediaTypeOf(object) ?? words.unknownKind} · {formatBytes(size)} · {recordClass}
-        </p>
-        <p class="found__when">
-          {file?.modifiedAt && (
-            <>
-              {words.facts.modified} <Time at={file.modifiedAt} /> ·{" "}
-            </>
+    <tr>
+      <th scope="row">
+        <div class="found__name">
+          {selection && (
+            <input
+              type="checkbox"
+              class="found__tick"
+              aria-label={words.selection.selectOne(name)}
+              disabled={object.state === "erased"}
+              checked={selection.has(id)}
+              onChange={({ currentTarget }) => (currentTarget.checked ? selection.add([object]) : selection.remove(id))}
+            />
           )}
-          {words.results.stored} <Time at={storedAt} />
+          {preview?.thumbnail && (
+            <img class="found__thumbnail" src={`data:image/jpeg;base64,${preview.thumbnail}`} alt="" />
+          )}
+          <div>
+            <a href={`/vault/${id}`}>
+              {name}
+              {fileName && (
+                <>
+                  {" "}
+                  · <bdi>{fileName}</bdi>
+                </>
+              )}
+            </a>
+            {(notes?.title ?? notes?.officer) && (
+              <p>
+                <bdi>{[notes?.title, notes?.officer].filter(Boolean).join(" · ")}</bdi>
+              </p>
+            )}
+            {cases && (
+              <p class="found__when">
+                {words.cases.heading}: <bdi>{cases.map(({ number }) => number).join(", ")}</bdi>
+              </p>
+            )}
+          </div>
+        </div>
+      </th>
+      <td>
+        {describeKind(object, words)}
+        <p class="found__when">
+          {preview?.seconds !== undefined && `${words.facts.length} ${formatMediaDuration(preview.seconds)} · `}
+          {formatBytes(size)} · {recordClass}
         </p>
-        {cases && (
+        {label && !preview && <AddPreview context={context} object={object} onAdded={setUpdatedLabel} />}
+      </td>
+      <td>
+        {words.results.stored} <Time at={storedAt} isDateOnly />
+        {file?.modifiedAt && (
           <p class="found__when">
-            {words.cases.heading}: <bdi>{cases.map(({ number }) => number).join(", ")}</bdi>
+            {words.facts.modified} <Time at={file.modifiedAt} />
           </p>
         )}
         {disposalAt && (
@@ -178,9 +186,10 @@ function VaultResultItem({ context, object, selection }: VaultResultItemProps): 
           </p>
         )}
         {object.state === "erased" && <ErasureLine context={context} object={object} />}
-        {label && !preview && <AddPreview context={context} object={object} onAdded={setUpdatedLabel} />}
-      </div>
-      <StateTag words={words.state} object={object} />
-    </li>
+      </td>
+      <td>
+        <StateTag words={words.state} object={object} />
+      </td>
+    </tr>
   );
 }

@@ -63,7 +63,7 @@ test("a recording is found by record number, by the file itself, by state, and b
   await screenshot(page, "vault-list-desktop");
   await page.getByRole("link", { name: "Stored earlier" }).click();
   await page.getByText("2 on this page").waitFor();
-  await page.locator(".found__one", { hasText: "Case 26-1147" }).locator(".state-tag--held").waitFor();
+  await page.locator("tbody tr", { hasText: "Case 26-1147" }).locator(".state-tag--held").waitFor();
   await page.getByRole("link", { name: "Newest", exact: true }).click();
   await page.getByText("20 on this page").waitFor();
   await page.getByLabel("Record number").fill("Unit 3");
@@ -220,7 +220,7 @@ test("videos and pictures are displayed; types that may contain scripts are only
 
   await page.goto(`${server.url}/vault/${vector.id}`);
   await page.getByRole("button", { name: "Download to view" }).waitFor();
-  assert.match(await page.title(), /^Evidence/);
+  assert.match(await page.title(), /\| Evidence \|/);
 });
 
 test("an export is verified before it is saved, and recorded; a damaged one is not saved", async (t) => {
@@ -357,7 +357,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   await tombstone.getByRole("link", { name: /^Its erasure/ }).click();
   await page.waitForURL(/\/entry\/\d+$/);
   await page.goto(`${server.url}/vault?state=erased`);
-  await page.locator(".found__one .state-tag--erased").waitFor();
+  await page.locator("tbody tr .state-tag--erased").waitFor();
   await page.goto(`${server.url}/vault/${hash}`);
   await tombstone.waitFor();
 
@@ -430,7 +430,7 @@ test("each role sees its own actions; without a role nothing is requested from t
 
   const auditor = await enter(t, server, ["auditor"]);
   await auditor.getByText("Your account may see who did what").waitFor();
-  assert.equal(await auditor.locator(".found").count(), 0);
+  assert.equal(await auditor.locator("table").count(), 0);
   await auditor.setInputFiles("input[type=file]", testFile("sealed.ogg", content));
   await auditor.waitForFunction((text) => document.querySelector<HTMLInputElement>("#hash")?.value === text, hash);
   await checkAccessibility(auditor);
@@ -460,7 +460,7 @@ test("in Spanish, on a phone, by keyboard alone: found, played, held, released, 
   await page.keyboard.press("Enter");
   await page.waitForURL("**subject=Causa+17**");
   await page.getByText("1 en esta página").waitFor();
-  await tabTo(page, ".found a");
+  await tabTo(page, "tbody a");
   await page.keyboard.press("Enter");
   await page.locator("h1", { hasText: "Causa 17" }).waitFor();
   await tabTo(page, "#purpose");

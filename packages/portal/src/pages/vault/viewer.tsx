@@ -3,17 +3,20 @@
  * cookie and the purpose in the address; the notary decrypts only those ranges. Content that could contain scripts is
  * never displayed, only saved.
  */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Alert } from "../../parts/alert.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
+import { ScanViewer } from "../../parts/scan-viewer.tsx";
+import { isScan, recordName } from "./describe-object.ts";
 import { baseMediaTypeOf, contentUrlOf } from "./download-content.ts";
 import { RecordingPlayer } from "./player/recording-player.tsx";
 import { Redactable } from "./player/redactable.tsx";
 import { TelemetryView } from "./player/telemetry.tsx";
-import { recordName } from "./retention-state.tsx";
+import { useInstrument } from "./use-instrument.ts";
 import type { VaultContext } from "./vault-context.ts";
 
 export type MediaKind = "video" | "audio" | "image" | "file";
@@ -59,7 +62,7 @@ export function Viewer({ context, object, purpose, onAccessed }: ViewerProps): V
           <RecordingPlayer {...viewerProps} kind={kind} isUnplayable={isUnplayable} onError={fail} />
         </Redactable>
       )}
-      {kind === "file" && <TelemetryView {...viewerProps} />}
+      {kind === "file" && (isScan(object) ? <StoredScan {...viewerProps} /> : <TelemetryView {...viewerProps} />)}
       {kind === "image" && !isUnplayable && (
         <Redactable {...viewerProps} kind={kind}>
           <img
@@ -71,6 +74,16 @@ export function Viewer({ context, object, purpose, onAccessed }: ViewerProps): V
         </Redactable>
       )}
     </div>
+  );
+}
+
+function StoredScan({ context, object, purpose, onAccessed }: ViewerProps): VNode {
+  return (
+    <ScanViewer
+      urlOf={(page) => `/v1/objects/${object.id}/pages/${page}?${new URLSearchParams({ purpose })}`}
+      pageCount={useInstrument(context, object)?.pageCount}
+      onShown={onAccessed}
+    />
   );
 }
 

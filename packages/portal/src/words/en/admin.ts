@@ -21,7 +21,7 @@ export const words = {
   sections: {
     checklist: "Checklist",
     restore: "After a restore",
-    issuers: "Issuers",
+    issuers: "Signers",
     people: "People",
     tokens: "Roles and tokens",
     sessions: "Who is signed in",

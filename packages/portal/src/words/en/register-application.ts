@@ -267,7 +267,7 @@ export const words = {
       another: "Another new record",
       parcel: "Parcel",
       parcelHint: "As the survey numbers it",
-      area: "Area in m²",
+      area: "Area in m², or add “acres” or “sq ft”",
       areaInvalid: "Write whole square meters.",
       anotherParcel: "Another parcel",
       areas: (given: string, total: string): string => `${given} of ${total} m² are in the new records`,

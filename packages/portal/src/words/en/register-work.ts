@@ -26,8 +26,9 @@ export const words = {
     heading: "Not listed yet",
     text: "No officer or holder has signed these. Each is deleted after a day unless one does.",
   },
+  columns: { application: "Application", record: "Record", received: "Received", next: "What it waits for" },
   record: (number: string): string => `Record ${number}`,
-  application: (number: number): string => `application ${number}`,
+  application: (number: number): string => `Application ${number}`,
   stillToApprove: "Still to approve",
   proposalTexts: {
     heading: "Changes to rules or office holders",

@@ -1,9 +1,11 @@
 /** English words of the page `vault`. */
 import { recording } from "./recording.ts";
+import { storedFile } from "./stored-file.ts";
 import { verdicts } from "./verdicts.ts";
 
 export const words = {
   recording: recording as typeof recording,
+  storedFile: storedFile as typeof storedFile,
   verdicts: verdicts as typeof verdicts,
   title: "Evidence",
   intro: "The agency’s recordings and records, encrypted, with every use of them in the audit trail.",

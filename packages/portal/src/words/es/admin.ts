@@ -22,7 +22,7 @@ export const words: typeof en = {
   sections: {
     checklist: "Lista de tareas",
     restore: "Tras una restauración",
-    issuers: "Emisores",
+    issuers: "Firmantes",
     people: "Personas",
     tokens: "Funciones y claves de acceso",
     sessions: "Sesiones abiertas",

@@ -62,7 +62,7 @@ export const words: typeof en = {
     text: "Sus sesiones, funciones, claves de firma y invitaciones sin usar terminan de inmediato, y se propone su cese en cada cargo.",
     keys: "Se retiran estas claves; lo que firmaron antes sigue siendo válido:",
     issuers:
-      "Una clave que no lleva su nombre ni se pidió desde su página «Sellar un archivo» sigue vigente. Si tiene alguna, retírela en Emisores.",
+      "Una clave que no lleva su nombre ni se pidió desde su página «Sellar un archivo» sigue vigente. Si tiene alguna, retírela en Firmantes.",
   },
   givenOut: {
     choose: "Esta persona entregó lo siguiente. Marque lo que debe terminar:",

@@ -272,7 +272,7 @@ export const words: typeof en = {
       another: "Otra nueva inscripción",
       parcel: "Parcela",
       parcelHint: "Con el número del catastro",
-      area: "Superficie en m²",
+      area: "Superficie en m², o añada «acres» o «pies²»",
       areaInvalid: "Escriba metros cuadrados enteros.",
       anotherParcel: "Otra parcela",
       areas: (given, total) => `${given} de ${total} m² están en las nuevas inscripciones`,

@@ -29,8 +29,9 @@ export const words: typeof en = {
     heading: "Aún sin publicar",
     text: "Ningún funcionario ni titular las ha firmado. Cada una se elimina al cabo de un día si ninguno lo hace.",
   },
+  columns: { application: "Solicitud", record: "Inscripción", received: "Recibida", next: "Qué falta" },
   record: (number) => `Inscripción ${number}`,
-  application: (number) => `solicitud ${number}`,
+  application: (number) => `Solicitud ${number}`,
   stillToApprove: "Falta que apruebe",
   proposalTexts: {
     heading: "Otras reglas u otras personas en los cargos",

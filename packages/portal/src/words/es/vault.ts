@@ -1,10 +1,12 @@
 /** Spanish words of the page `vault`. */
 import type { words as en } from "../en/vault.ts";
 import { recording } from "./recording.ts";
+import { storedFile } from "./stored-file.ts";
 import { verdicts } from "./verdicts.ts";
 
 export const words: typeof en = {
   recording,
+  storedFile,
   verdicts,
   title: "Evidencia",
   intro:

@@ -10,8 +10,10 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
+import { RecordHeading } from "../../../parts/record-layout.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { fetchSession, hasPermissionIn } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { ApplicationWarnings } from "../application-warnings.tsx";
 import { Approvals } from "../approvals.tsx";
@@ -25,8 +27,8 @@ import { shortCode } from "../party-name.tsx";
 import { readCurrentPass } from "../pass.ts";
 import { PassPrompt } from "../pass-prompt.tsx";
 import { RecordComparison, resultingRecordsOf } from "../record-comparison.tsx";
-import { RecordSummary } from "../record-summary.tsx";
-import { readLinkValues, readRoute, recordHref } from "../register-hrefs.ts";
+import { recordTitleOf } from "../record-title.ts";
+import { readLinkValues, readRoute, recordHref, searchHref } from "../register-hrefs.ts";
 import { SharePanel } from "../share-panel.tsx";
 import { formatTerm, localizeText, nextStepOf, registerTitleOf } from "../terms.ts";
 import { ApplicationDocuments } from "./application-documents.tsx";
@@ -82,20 +84,34 @@ function ApplicationPage({ words, route }: PageProps<ApplicationWords>): VNode {
       )}
       {applicationData && (
         <>
-          <h1>{formatTerm(words.terms.steps, applicationData.step.name)}</h1>
-          <p class="registers__about">
-            <a href={recordHref(register, applicationData.step.record)}>{words.record(applicationData.step.record)}</a>,{" "}
-            {registerTitleOf({ name: register, title: applicationData.rules.title })}
-            <br />
-            {words.application(applicationData.application.application)}, {words.lodged}{" "}
-            <Time at={applicationData.application.lodgedAt} />
-          </p>
-          <RecordSummary record={applicationData.record} />
+          <ApplicationHeading words={words} applicationData={applicationData} />
           <Body words={words} applicationData={applicationData} headingRef={heading} onChanged={reload} />
         </>
       )}
       {problem && !applicationData && <PassPrompt terms={words.terms} register={register} showsIfPublic />}
     </div>
+  );
+}
+
+/** "Transfer: 303 River Street" */
+function ApplicationHeading({
+  words,
+  applicationData,
+}: Pick<ApplicationViewProps, "words" | "applicationData">): VNode {
+  const { application, step, rules, record } = applicationData;
+  const { register } = step;
+  const recordName = words.record(step.record);
+  const recordTitle = recordTitleOf(words.terms.profile, record, useShell().language) ?? recordName;
+  return (
+    <RecordHeading
+      parents={[
+        { href: searchHref(register), label: registerTitleOf({ name: register, title: rules.title }) },
+        { href: recordHref(register, step.record), label: recordName },
+      ]}
+      title={`${formatTerm(words.terms.steps, step.name)}: ${recordTitle}`}
+    >
+      {words.application(application.application)}, {words.lodged} <Time at={application.lodgedAt} />
+    </RecordHeading>
   );
 }
 

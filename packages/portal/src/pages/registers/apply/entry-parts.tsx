@@ -1,7 +1,8 @@
 /** Form parts for a record's entries: a new mortgage, restriction or notice, and those that end. */
 
 import { recordStateOf } from "@attestry/core/client";
-import { currencies, formatMoney, mayNameTaker, parseMoney } from "@attestry/core/register";
+import { formatAmount } from "@attestry/core/internal/amount";
+import { currencies, mayNameTaker, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Checkbox, toggleItem } from "../../../parts/checkbox.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
@@ -92,7 +93,7 @@ function AmountFields({
       <TextField
         id="amount"
         label={apply.amount}
-        hint={typeof money === "object" ? apply.parsedAmount(formatMoney(money, language)) : apply.amountHint}
+        hint={typeof money === "object" ? apply.parsedAmount(formatAmount(money, language)) : apply.amountHint}
         error={typeof money === "string" && errors.has("amount") ? apply.amountErrors[money] : undefined}
         value={amount}
         onInput={onAmountInput}

@@ -5,6 +5,7 @@ import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
+import { Breadcrumb } from "../../../parts/breadcrumb.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { useRemote } from "../../../use-remote.ts";
 import type { ApplicationWords } from "../display-context.ts";
@@ -41,15 +42,15 @@ export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
   const selectedForm = forms?.find(({ name }) => name === route.query.get("step"));
   return (
     <div class="registers">
-      <p class="registers__up">
-        {number === undefined ? (
-          <a href={searchHref(register)}>
-            {registerTitleOf({ name: register, title: pageData?.rules.title ?? register })}
-          </a>
-        ) : (
-          <a href={recordHref(register, number)}>{words.record(number)}</a>
-        )}
-      </p>
+      <Breadcrumb
+        parents={[
+          {
+            href: searchHref(register),
+            label: registerTitleOf({ name: register, title: pageData?.rules.title ?? register }),
+          },
+          ...(number === undefined ? [] : [{ href: recordHref(register, number), label: words.record(number) }]),
+        ]}
+      />
       <h1>{selectedForm === undefined ? apply.title : formatTerm(terms.steps, selectedForm.name)}</h1>
       <RecordSummary record={pageData?.record} />
       {problem && <FailureAlert words={{ errors: apply.missing }} error={problem} />}

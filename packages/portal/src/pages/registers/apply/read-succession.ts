@@ -1,6 +1,8 @@
 /** Converts the form of a split or merge into the change that creates the successor records. */
+
 import { tidyText } from "@attestry/core";
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
+import { parseArea } from "@attestry/core/internal/format";
 import {
   buildSuccession,
   type Field,
@@ -36,11 +38,13 @@ export function toParcelInputs({ parcels }: RegisterRecord): ParcelInput[] {
   return parcels.map(({ number, area }) => ({ number, area: area === undefined ? "" : String(area) }));
 }
 
-/** Whole square meters, with or without thousands separators; "" for none. Undefined if invalid. */
+/** Whole square meters, which is the unit of a bare number; "" for none. Undefined if invalid. */
 export function readArea(text: string): number | "" | undefined {
   const trimmed = text.replace(/\s*(m²|m2)\s*$/i, "").trim();
   if (trimmed === "") return "";
-  return /^(\d{1,12}|\d{1,3}([.,'’\s]\d{3}){1,3})$/.test(trimmed) ? Number(trimmed.replaceAll(/\D/g, "")) : undefined;
+  return /^(\d{1,12}|\d{1,3}([.,'’\s]\d{3}){1,3})$/.test(trimmed)
+    ? Number(trimmed.replaceAll(/\D/g, ""))
+    : parseArea(text);
 }
 
 export function readParcels(inputs: readonly ParcelInput[]): Parcel[] {

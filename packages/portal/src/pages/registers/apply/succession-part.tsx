@@ -1,6 +1,8 @@
 /** The form part for a split or merge: the records to merge, and their successors. */
+
 import { decodeSavedText, isAttestryError } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
+import { formatNumber } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
@@ -141,8 +143,8 @@ function AreaAllocation({ words, record, draft }: PartWithPeopleProps): VNode | 
   return (
     <p role="status" class={allocatedArea === total(currentParcels) ? "mark mark--good" : "mark"}>
       {words.apply.succession.areas(
-        allocatedArea.toLocaleString(language),
-        total(currentParcels).toLocaleString(language),
+        formatNumber(allocatedArea, language),
+        formatNumber(total(currentParcels), language),
       )}
     </p>
   );

@@ -1,5 +1,7 @@
 /** A record of a register that has a counter: its lines of the index, also the wrong ones, and its copies. */
+
 import type { RegisterRecord } from "@attestry/core/client";
+import { formatAmount } from "@attestry/core/internal/amount";
 import {
   accessOf,
   choiceLabel,
@@ -10,9 +12,12 @@ import {
   profileLabelOf,
   voidLinkKind,
 } from "@attestry/core/internal/register";
+import { parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { LabeledRows } from "../../../parts/labeled-rows.tsx";
+import { RecordBody } from "../../../parts/record-layout.tsx";
+import { ScanViewer } from "../../../parts/scan-viewer.tsx";
 import { formatIsoDate, Time } from "../../../parts/time.tsx";
 import { hasPermission, type Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
@@ -54,6 +59,8 @@ export function Instrument({ words, record: initialRecord, session }: Instrument
     receipt: isClerk && fieldValues["counter-bill"],
     notice: isClerk && !isRecorded,
   };
+  const scanId = isClerk ? fieldValues["counter-scan"] : undefined;
+  const registerUrl = `/v1/registers/${encodeURIComponent(register)}`;
   const amendProps = {
     words,
     context,
@@ -66,20 +73,35 @@ export function Instrument({ words, record: initialRecord, session }: Instrument
       {!isRecorded && <p class="stopped">{words.wasRejected}</p>}
       {voidedBy !== undefined && <VoidNotice words={words} register={register} order={voidedBy} />}
       {access !== "public" && <p>{words.access.notices[access]}</p>}
-      <Particulars
-        context={context}
-        fieldValues={access === "public" ? fieldValues : { ...fieldValues, copy: "withheld" }}
-      />
-      {isRecorded && <IndexLines words={words} context={context} record={record} />}
-      <RelatedInstruments key={record.version} words={words} context={context} record={record} />
-      {isRecorded && access === "public" && !availablePapers["certified-copy"] && <p>{words.noCopy}</p>}
-      {isClerk && access === "public" && fieldValues["copy"] === "withheld" && <p>{words.awaitsRelease}</p>}
-      <PaperButtons
-        words={words}
-        context={context}
-        number={number}
-        kinds={(Object.keys(availablePapers) as Paper[]).filter((kind) => availablePapers[kind])}
-      />
+      <RecordBody
+        picture={
+          scanId !== undefined && (
+            <ScanViewer
+              urlOf={(page) => `${registerUrl}/scans/${scanId}/pages/${page}`}
+              pageCount={Number(fieldValues["pages"]) || undefined}
+            />
+          )
+        }
+        actions={
+          <>
+            {isRecorded && access === "public" && !availablePapers["certified-copy"] && <p>{words.noCopy}</p>}
+            {isClerk && access === "public" && fieldValues["copy"] === "withheld" && <p>{words.awaitsRelease}</p>}
+            <PaperButtons
+              words={words}
+              context={context}
+              number={number}
+              kinds={(Object.keys(availablePapers) as Paper[]).filter((kind) => availablePapers[kind])}
+            />
+          </>
+        }
+      >
+        <Particulars
+          context={context}
+          fieldValues={access === "public" ? fieldValues : { ...fieldValues, copy: "withheld" }}
+        />
+        {isRecorded && <IndexLines words={words} context={context} record={record} />}
+        <RelatedInstruments key={record.version} words={words} context={context} record={record} />
+      </RecordBody>
       {isClerk && isRecorded && <CorrectionForm {...amendProps} />}
       {isClerk && <ShieldForm {...amendProps} />}
       {isClerk && isRecorded && voidedBy === undefined && <VoidForm {...amendProps} />}
@@ -99,8 +121,11 @@ function Particulars({
   const rows = listProfileFields(rules, profile).flatMap((field) => {
     const value = fieldValues[field];
     if (value === undefined || counterDataFields.includes(field)) return [];
+    const fee = field === "fee" ? parseMoney(value, undefined) : undefined;
     const displayValue =
-      (value.length >= 10 && formatIsoDate(value, language)) || choiceLabel(profile, field, value, language);
+      (typeof fee === "object" && formatAmount(fee, language)) ||
+      (value.length >= 10 && formatIsoDate(value, language)) ||
+      choiceLabel(profile, field, value, language);
     return { label: profileLabelOf(profile, "fields", field, language), value: displayValue };
   });
   return <LabeledRows rows={rows} />;

@@ -9,6 +9,7 @@ import { parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
+import { Breadcrumb } from "../../../parts/breadcrumb.tsx";
 import { Button, SubmitButton } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
@@ -50,9 +51,9 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
   const activeQuery = { from: dayBook?.from ?? from ?? "", to: dayBook?.to ?? to ?? "", per };
   return (
     <div class="registers">
-      <p class="registers__up">
-        <a href={searchHref(register)}>{registerTitleOf({ name: register, title: register })}</a>
-      </p>
+      <Breadcrumb
+        parents={[{ href: searchHref(register), label: registerTitleOf({ name: register, title: register }) }]}
+      />
       <h1>{labels.title}</h1>
       {dayBook && <p class="intro">{labels.intro(dayBook.timeZone)}</p>}
       <DayRangeForm key={JSON.stringify(activeQuery)} words={words} register={register} initialValues={activeQuery} />

@@ -1,9 +1,11 @@
 /** An administrator starts a register from a template, or changes the words of one that the office keeps. */
+
 import { AttestryError } from "@attestry/core";
 import { parseProfile } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page-props.ts";
+import { Breadcrumb } from "../../../parts/breadcrumb.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { StaffOnly } from "../../../parts/staff-only.tsx";
 import { useRemote } from "../../../use-remote.ts";
@@ -23,9 +25,13 @@ export function Page({ words, route }: PageProps<DesignWords>): VNode {
     <StaffOnly words={words} permissions={["register:appoint"]} className="registers">
       {(session) => (
         <div class="registers">
-          <p class="registers__up">
-            {name === null ? <a href="/admin">{words.backToAdmin}</a> : <a href="/admin/registers">{words.title}</a>}
-          </p>
+          <Breadcrumb
+            parents={[
+              name === null
+                ? { href: "/admin", label: words.backToAdmin }
+                : { href: "/admin/registers", label: words.title },
+            ]}
+          />
           {name === null ? (
             <TemplateChooser words={words} />
           ) : (

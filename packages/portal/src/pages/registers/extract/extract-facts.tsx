@@ -1,5 +1,8 @@
 /** The facts in an extract's QR code, for comparison with the paper. */
-import { formatMoney, type PaperFacts, type PaperRow, type PaperSection } from "@attestry/core/register";
+
+import { formatAmount } from "@attestry/core/internal/amount";
+import { formatExactArea } from "@attestry/core/internal/format";
+import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
@@ -12,10 +15,10 @@ export function ExtractFacts({ words, facts }: { readonly words: Words; readonly
   const { language } = useShell();
   const { terms, facts: labels } = words;
   const { holders, entries, parcels, fields } = facts;
-  const formatAmount = (amount: number, currency: string | undefined): string =>
+  const describeAmount = (amount: number, currency: string | undefined): string =>
     currency === undefined
       ? terms.amount(amount.toLocaleString(language))
-      : formatMoney({ amount, currency }, language);
+      : formatAmount({ amount, currency }, language);
   const isShortened = [holders, entries, parcels, fields].some(({ rows }) =>
     rows.flat().some((text) => text.endsWith("…")),
   );
@@ -53,14 +56,14 @@ export function ExtractFacts({ words, facts }: { readonly words: Words; readonly
         formatRow={([kind = "", name = "", amount, currency]) => [
           formatTerm(terms.entries, kind),
           name,
-          amount ? formatAmount(Number(amount), currency) : "",
+          amount ? describeAmount(Number(amount), currency) : "",
         ]}
       />
       <FactsSection
         words={labels}
         heading={labels.parcels}
         section={parcels}
-        formatRow={([number = "", area]) => [number, area ? `${Number(area).toLocaleString(language)} m²` : ""]}
+        formatRow={([number = "", area]) => [number, area ? formatExactArea(Number(area), language) : ""]}
       />
       {isTitle && particulars}
       {isShortened && <p>{labels.shortened}</p>}

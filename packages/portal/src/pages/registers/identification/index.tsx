@@ -6,6 +6,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hashFile } from "../../../hash/hash-file.ts";
 import type { PageProps } from "../../../page-props.ts";
+import { Breadcrumb } from "../../../parts/breadcrumb.tsx";
 import { Checkbox, toggleItem } from "../../../parts/checkbox.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { TextField } from "../../../parts/field.tsx";
@@ -83,9 +84,7 @@ function PartySearch(props: PartySearchProps): VNode {
   };
   return (
     <div class="registers">
-      <p class="registers__up">
-        <a href={workHref(register)}>{words.workList}</a>
-      </p>
+      <Breadcrumb parents={[{ href: workHref(register), label: words.workList }]} />
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
       <form class="begin" onSubmit={search}>

@@ -1,7 +1,8 @@
 /** What an import would do, or did: rejected rows, warnings, and some of its records. */
 
+import { formatAmount } from "@attestry/core/internal/amount";
+import { formatExactArea } from "@attestry/core/internal/format";
 import { parseGeometry } from "@attestry/core/internal/outline";
-import { formatMoney } from "@attestry/core/register";
 import type { GatheredRecord } from "@attestry/intake";
 import type { VNode } from "preact";
 import { Button } from "../../../parts/button.tsx";
@@ -101,13 +102,13 @@ export function SampleRecords({ words, records, register }: SampleRecordsProps):
                   })),
                   ...parcels.map(({ number: parcel, area }) => ({
                     label: parts.parcel,
-                    value: area === undefined ? parcel : `${parcel}, ${area.toLocaleString(language)} m²`,
+                    value: area === undefined ? parcel : `${parcel}, ${formatExactArea(area, language)}`,
                   })),
                   ...entries.map(({ kind, name, key, amount, currency, until, text }) => ({
                     label: formatTerm(terms.entries, kind),
                     value: [
                       name ?? key,
-                      amount !== undefined && formatMoney({ amount, currency }, language),
+                      amount !== undefined && formatAmount({ amount, currency }, language),
                       until,
                       text,
                     ]

@@ -25,7 +25,7 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   const answer = (question: string, name: string): Promise<void> =>
     page.getByRole("group", { name: question }).getByRole("button", { name, exact: true }).click();
   await answer(words.questionTexts.unit("AREA"), words.areaUnits["sq ft"]);
-  await page.getByText("1-1, 93 m²").waitFor();
+  await page.getByText("1-1, 1,000 sq ft (93 m²)").waitFor();
 
   const couples = "Book entry,OWNER,Clerk\n1,MILLER JOHN A & MARY B,Jo\n2,ASH AL ET UX,Jo";
   await table.setInputFiles(testFile("couples.csv", new TextEncoder().encode(couples)));
@@ -71,7 +71,7 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await page.keyboard.press("Tab");
   await heading(words.record("DEAL-2"));
   await page.getByText("Bo Elm (deceased), 3/4").waitFor();
-  await page.getByText("Kent Bank, £80,000").waitFor();
+  await page.getByText("Kent Bank, GBP 80,000").waitFor();
   assert.doesNotMatch((await page.locator("option").allTextContents()).join(), /[[{]/, "no choice is shown as JSON");
   await look(page, "register-import-mapping");
 
@@ -98,7 +98,7 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await page.getByText('the file of parcels has no APN "02-022-009"').waitFor();
   await page.getByText("its outline overlaps that of 4713").waitFor();
   await page.getByLabel(words.parts.parcel, { exact: true }).selectOption("APN");
-  await page.getByText("02-022-001, 4,994 m²").waitFor();
+  await page.getByText("02-022-001, 1.23 acres (4,994 m²)").waitFor();
   await page.getByLabel(words.parts.address, { exact: true }).selectOption("ADDRESS");
   await page.locator("dt", { hasText: /^Address$/ }).first().waitFor(); // biome-ignore format: one line
   await look(page, "register-import");
@@ -146,7 +146,7 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await neighbour.waitFor();
   await look(stranger, "index-map");
   await neighbour.click();
-  await stranger.getByRole("heading", { name: "Record 4712" }).waitFor();
+  await stranger.getByText("Record 4712 · Version 1").waitFor();
 
   const auditor = await openPage(t, `${server.url}/registers/land/import`, await sessionOf(server, "Al", "auditor"));
   await auditor?.getByRole("heading", { name: words.forbidden.heading }).waitFor();

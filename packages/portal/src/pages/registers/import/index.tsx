@@ -4,6 +4,7 @@ import { applyAnswer, isReason } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
+import { Breadcrumb } from "../../../parts/breadcrumb.tsx";
 import { Button } from "../../../parts/button.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { ProblemAlert } from "../../../parts/problem-alert.tsx";
@@ -63,9 +64,9 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
   const progressLabel = sendProgress === undefined ? words.reading : sendingLabel;
   return (
     <div class="registers">
-      <p class="registers__up">
-        <a href={searchHref(register)}>{registerTitleOf({ name: register, title: register })}</a>
-      </p>
+      <Breadcrumb
+        parents={[{ href: searchHref(register), label: registerTitleOf({ name: register, title: register }) }]}
+      />
       <h1>{words.title}</h1>
       <p>
         {words.intro} <a href="/manual/register-tables">{words.manual}</a>

@@ -1,6 +1,8 @@
 /** What a step changed, in words: from whom, to whom and how much. */
+
 import type { StepChange } from "@attestry/core/client";
-import { formatMoney } from "@attestry/core/register";
+import { formatAmount } from "@attestry/core/internal/amount";
+import { hasCounter } from "@attestry/core/internal/register";
 import type { RegisterWords } from "../display-context.ts";
 import { formatFieldValue, formatTerm } from "../terms.ts";
 
@@ -10,6 +12,11 @@ export function describeChange({ terms, history }: RegisterWords, change: StepCh
   const labels = history.change;
   if (verb === "set") return `${formatTerm(terms.fields, role)}: ${formatFieldValue(terms, text)}`;
   if (verb === "rekey") return labels.rekey(to ?? from);
+  // A line of a counter's index is nothing but a role and a name.
+  if (terms.profile !== undefined && hasCounter(terms.profile) && (from ?? to) !== undefined) {
+    const line = `${formatTerm(terms.entries, role)}: ${from ?? to}`;
+    return verb === "end" ? `${line} (${labels.ended})` : line;
+  }
   const holderName = from ?? to;
   const names =
     verb === "move" || share !== undefined
@@ -18,7 +25,7 @@ export function describeChange({ terms, history }: RegisterWords, change: StepCh
   const enteredText = share === undefined ? "" : labels.entered;
   const partiesText = names.filter(Boolean).join(" ") || (verb === "move" ? labels.moved : enteredText);
   if (share !== undefined) return `${labels.share(share)} ${partiesText}`.trim();
-  const amountText = amount !== undefined && (currency ? formatMoney({ amount, currency }, language) : terms.amount(amount.toLocaleString(language))); // biome-ignore format: one line
+  const amountText = amount !== undefined && (currency ? formatAmount({ amount, currency }, language) : terms.amount(amount.toLocaleString(language))); // biome-ignore format: one line
   const summary = [`${formatTerm(terms.entries, role)} ${partiesText}`.trim(), amountText, text]
     .filter(Boolean)
     .join(", ");

@@ -26,11 +26,14 @@ export function FollowRecord({ words, register, number }: FollowRecordProps): VN
     <section aria-labelledby="follow">
       <h2 id="follow">{follow.heading}</h2>
       <MailAlerts words={terms.mail} register={register} record={number} />
-      <p>{follow.text}</p>
-      <p class="hand-over__link">
-        <a href={href}>{href}</a>
-      </p>
-      <ShareButtons words={terms.handOver} copyLabel={terms.handOver.copy} text={href} />
+      <details>
+        <summary>{follow.feed}</summary>
+        <p>{follow.text}</p>
+        <p class="hand-over__link">
+          <a href={href}>{href}</a>
+        </p>
+        <ShareButtons words={terms.handOver} copyLabel={terms.handOver.copy} text={href} />
+      </details>
     </section>
   );
 }

@@ -1,15 +1,17 @@
 /** The page of one record: its current state, pending applications, and history. */
 
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
+import { formatExactArea } from "@attestry/core/internal/format";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page-props.ts";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { LabeledRows } from "../../../parts/labeled-rows.tsx";
+import { RecordBody, RecordHeading } from "../../../parts/record-layout.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { readOwnPasskeys } from "../../../passkeys.ts";
-import { fetchSession, hasPermission } from "../../../session.ts";
+import { fetchSession, hasPermission, type Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { CertificateButtons } from "../certificate-buttons.tsx";
@@ -19,6 +21,7 @@ import type { RegisterWords } from "../display-context.ts";
 import { FrozenRecords } from "../frozen-records.tsx";
 import { PassPrompt } from "../pass-prompt.tsx";
 import { createPeople } from "../people.ts";
+import { recordTitleOf } from "../record-title.ts";
 import { fetchRules, registers } from "../register-client.ts";
 import { applyHref, readRoute, searchHref } from "../register-hrefs.ts";
 import { formatFieldValue, formatTerm, registerTitleOf, withRegisterTerms } from "../terms.ts";
@@ -43,12 +46,17 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
   const { value: session } = useRemote(fetchSession, "session");
   const isStaff = session !== undefined && hasPermission(session, "register:read");
   const hasCounter = useHasCounter(register);
+  const title = recordTitleOf(words.terms.profile, record, useShell().language);
   return (
     <div class="registers">
-      <p class="registers__up">
-        <a href={searchHref(register)}>{registerTitleOf({ name: register, title: rules?.title ?? register })}</a>
-      </p>
-      <h1>{words.record.title(number)}</h1>
+      <RecordHeading
+        parents={[
+          { href: searchHref(register), label: registerTitleOf({ name: register, title: rules?.title ?? register }) },
+        ]}
+        title={title ?? words.record.title(number)}
+      >
+        {record && hasCounter === false && <RecordAbout words={words} record={record} hasTitle={title !== undefined} />}
+      </RecordHeading>
       {problem && (
         <>
           <FailureAlert words={words} error={problem} />
@@ -60,10 +68,7 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
       {!record && !problem && <p role="status">{words.loading}</p>}
       {record && hasCounter && <CounterPart register={register} record={record} />}
       {record && hasCounter === false && (
-        <RecordDetails words={words} record={record} rules={rules} isStaff={isStaff} />
-      )}
-      {record && session && isStaff && hasCounter === false && (
-        <IssueExtract words={words} record={record} session={session} />
+        <RecordDetails words={words} record={record} rules={rules} staffSession={isStaff ? session : undefined} />
       )}
       {(problem || record) && !isStaff && hasCounter === false && (
         <PassPrompt
@@ -77,15 +82,41 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
   );
 }
 
+interface RecordAboutProps {
+  readonly words: RegisterWords;
+  readonly record: RegisterRecord;
+  /** Whether the heading lacks the number. */
+  readonly hasTitle: boolean;
+}
+
+/** "In force · Record 1089 · Version 5, since December 30, 2026" */
+function RecordAbout({ words, record, hasTitle }: RecordAboutProps): VNode {
+  const lastStep = record.steps.at(-1);
+  return (
+    <>
+      <span class="usa-tag">{formatTerm(words.terms.states, record.state)}</span>{" "}
+      {hasTitle && `${words.record.title(record.number)} · `}
+      {words.record.version(record.version)}
+      {lastStep && (
+        <>
+          , {words.record.since} <Time at={lastStep.registeredAt} isDateOnly />
+        </>
+      )}
+    </>
+  );
+}
+
 interface RecordDetailsProps {
   readonly words: RegisterWords;
   readonly record: RegisterRecord;
   /** Undefined until the register's rules are loaded. */
   readonly rules: Rules | undefined;
-  readonly isStaff: boolean;
+  /** Undefined unless the reader is on the staff. */
+  readonly staffSession: Session | undefined;
 }
 
-function RecordDetails({ words, record, rules, isStaff }: RecordDetailsProps): VNode {
+function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProps): VNode {
+  const isStaff = staffSession !== undefined;
   const { terms } = words;
   const state = recordStateOf(record);
   const people = createPeople({ record, ownParties: readOwnPasskeys().map(({ party }) => party) });
@@ -105,14 +136,6 @@ function RecordDetails({ words, record, rules, isStaff }: RecordDetailsProps): V
   const lastStep = steps.at(-1);
   return (
     <>
-      <p class="state-tag">
-        <span class="usa-tag">{formatTerm(terms.states, record.state)}</span> {words.record.version(record.version)}
-        {lastStep && (
-          <>
-            , {words.record.since} <Time at={lastStep.registeredAt} isDateOnly />
-          </>
-        )}
-      </p>
       {rules && !seesEverything && <p>{words.record.partial}</p>}
       {record.ledger && !["in force", "absent"].includes(record.ledger.state) && (
         <div class="stopped" role="alert">
@@ -130,34 +153,36 @@ function RecordDetails({ words, record, rules, isStaff }: RecordDetailsProps): V
       {relatedNumbers.length > 0 && (
         <RecordLinks label={`${terms.change.linked}:`} register={register} numbers={relatedNumbers} />
       )}
-      <div class="record">
-        <div>
-          {(seesEverything || record.holders.length + record.entries.length > 0) && (
-            <RecordRights
-              words={words}
-              terms={terms}
-              people={people}
-              record={record}
-              rules={rules}
-              state={state}
-              isStaff={isStaff}
-            />
-          )}
-          <CertificateButtons terms={terms} record={record} />
-          {acceptsSteps && (
-            <p class="record__apply">
-              <a class="usa-button" href={applyHref(register, number)}>
-                {words.record.apply}
-              </a>
-            </p>
-          )}
-        </div>
-        <div class="record__land">
-          {outline !== undefined && <IndexMap words={terms.map} record={record} />}
-          <Particulars words={words} record={record} />
-        </div>
-      </div>
-      {(seesEverything || record.applications.length > 0) && (
+      <RecordBody
+        picture={outline !== undefined && <IndexMap words={terms.map} record={record} />}
+        actions={
+          <>
+            <CertificateButtons terms={terms} record={record} />
+            {acceptsSteps && (
+              <p class="buttons">
+                <a class="usa-button" href={applyHref(register, number)}>
+                  {words.record.apply}
+                </a>
+              </p>
+            )}
+            {staffSession && <IssueExtract words={words} record={record} session={staffSession} />}
+          </>
+        }
+      >
+        <Particulars words={words} record={record} />
+        {(seesEverything || record.holders.length + record.entries.length > 0) && (
+          <RecordRights
+            words={words}
+            terms={terms}
+            people={people}
+            record={record}
+            rules={rules}
+            state={state}
+            isStaff={isStaff}
+          />
+        )}
+      </RecordBody>
+      {record.applications.length > 0 && (
         <RecordApplications words={words} record={record} people={people} rules={rules} />
       )}
       <LinkedFrom words={words} record={record} />
@@ -211,7 +236,7 @@ function Particulars({
         ...parcels.map(({ number, area }) => ({
           label: labels.parcel,
           value: number,
-          note: area === undefined ? undefined : labels.area(area.toLocaleString(language)),
+          note: area === undefined ? undefined : formatExactArea(area, language),
         })),
         ...listedFields.map(({ name, value }) => ({
           label: formatTerm(terms.fields, name),

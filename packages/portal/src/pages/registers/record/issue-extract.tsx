@@ -1,4 +1,4 @@
-/** Issues a certified extract, and offers its two files for download. */
+/** Issues a certified extract, and offers it for download. The proof file is optional. */
 import type { RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -31,11 +31,8 @@ export function IssueExtract({ words, record: { register, number }, session }: I
   const { extract } = words;
   const name = `${register}-${number}`.replaceAll(/[^\p{L}\p{N}.-]+/gu, "-");
   return (
-    <section aria-labelledby="extract">
-      <h2 id="extract">{extract.heading}</h2>
-      <p>{extract.text}</p>
+    <>
       {error && <FailureAlert words={words} error={error} />}
-      <p role="status">{busy ? extract.busy : issuedUrls && extract.done}</p>
       <div class="buttons">
         {issuedUrls === undefined ? (
           <Button label={extract.issue} disabled={busy} onClick={issue} />
@@ -44,12 +41,13 @@ export function IssueExtract({ words, record: { register, number }, session }: I
             <a class="usa-button" href={issuedUrls.pdf} download={`${name}.pdf`}>
               {extract.pdf}
             </a>
-            <a class="usa-button" href={issuedUrls.proof} download={`${name}.pdf.proof`}>
+            <a class="usa-button usa-button--outline" href={issuedUrls.proof} download={`${name}.pdf.proof`}>
               {extract.proof}
             </a>
           </>
         )}
       </div>
-    </section>
+      <p role="status">{busy ? extract.busy : issuedUrls && extract.done}</p>
+    </>
   );
 }

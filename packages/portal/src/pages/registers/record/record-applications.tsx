@@ -22,7 +22,6 @@ export function RecordApplications({ words, record, people, rules }: RecordAppli
   return (
     <section aria-labelledby="pending">
       <h2 id="pending">{labels.pending}</h2>
-      {applications.length === 0 && <p>{labels.noPending}</p>}
       <ul class="found">
         {applications.map(({ application, name, reason, lodgedAt, missing = [] }) => (
           <li key={application} class="found__one">

@@ -30,8 +30,8 @@ export function RecordRights({ words, terms, people, record, rules, state, isSta
   const heading = isLand ? ownersHeading : labels.holders;
   const hasCharges = Object.values(rules?.entries ?? {}).some(({ ranked }) => ranked);
   return (
-    <section aria-labelledby="holds">
-      <h2 id="holds">{hasHolders ? heading : labels.entries}</h2>
+    <section>
+      {hasHolders && <h2>{heading}</h2>}
       {holders.length > 1 && <SharesBar state={state} />}
       {hasHolders && <HolderList terms={terms} people={people} state={state} />}
       {unidentifiedParties.map(({ party, name }) => (
@@ -50,14 +50,15 @@ export function RecordRights({ words, terms, people, record, rules, state, isSta
           <a href={identificationHref(register, name)}>{labels.identifyOnce(name)}</a>
         </p>
       ))}
-      {hasHolders && <h2>{hasCharges ? labels.charges : labels.entries}</h2>}
+      {state.entries.length > 0 && <h2>{hasCharges ? labels.charges : labels.entries}</h2>}
       <EntryList
         terms={terms}
         people={people}
         state={state}
         texts={new Map(record.entries.map(({ id, text }) => [id, text]))}
       />
-      {state.entries.length === 0 && <p>{labels.none}</p>}
+      {/* That a title is clear is what a buyer came to learn. */}
+      {hasCharges && state.entries.length === 0 && <p>{labels.noCharges}</p>}
     </section>
   );
 }

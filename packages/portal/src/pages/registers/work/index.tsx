@@ -1,12 +1,15 @@
 /** A registrar's work list: pending applications, their warnings, and links to them. */
+
 import type { ApplicationSummary } from "@attestry/core/client";
 import { identifyingStep, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
+import { Breadcrumb } from "../../../parts/breadcrumb.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { ProblemAlert } from "../../../parts/problem-alert.tsx";
 import { StaffOnly } from "../../../parts/staff-only.tsx";
+import { Table } from "../../../parts/table.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { readOwnPasskeys } from "../../../passkeys.ts";
 import { useShell } from "../../../shell.ts";
@@ -66,9 +69,9 @@ function WorkList({ words: baseWords, route }: PageProps<Words>): VNode {
   const listHref = workHref(register);
   return (
     <div class="registers">
-      <p class="registers__up">
-        <a href={searchHref(register)}>{registerTitleOf({ name: register, title: register })}</a>
-      </p>
+      <Breadcrumb
+        parents={[{ href: searchHref(register), label: registerTitleOf({ name: register, title: register }) }]}
+      />
       <h1>{words.title}</h1>
       {ownPasskey !== undefined && (
         <nav class="choice" aria-label={words.show}>
@@ -119,13 +122,17 @@ function WorkList({ words: baseWords, route }: PageProps<Words>): VNode {
 function ApplicationList({
   applications,
   ...props
-}: Omit<ApplicationItemProps, "application"> & { applications: readonly ApplicationSummary[] | undefined }): VNode {
+}: Omit<ApplicationItemProps, "application"> & {
+  applications: readonly ApplicationSummary[] | undefined;
+}): VNode | null {
+  if (!applications?.length) return null;
+  const { columns } = props.words;
   return (
-    <ul class="found">
-      {applications?.map((application) => (
+    <Table isStacked columns={[columns.application, columns.record, columns.received, columns.next]}>
+      {applications.map((application) => (
         <ApplicationItem key={application.application} {...props} application={application} />
       ))}
-    </ul>
+    </Table>
   );
 }
 
@@ -159,18 +166,23 @@ function ApplicationItem({ words, register, rules, application }: ApplicationIte
   const { terms } = words;
   const { application: number, name, record, about, lodgedAt, until, warnings = [] } = application;
   return (
-    <li class="found__one">
-      <h3>
+    <tr>
+      <th scope="row">
         <a href={applicationHref(register, number)}>{formatTerm(terms.steps, name)}</a>
-      </h3>
-      <SummaryLine texts={about} />
-      <p>
-        <a href={recordHref(register, record)}>{words.record(record)}</a>, {words.application(number)},{" "}
+        <p class="registers__small">{words.application(number)}</p>
+      </th>
+      <td>
+        <SummaryLine texts={about} />
+        <a href={recordHref(register, record)}>{words.record(record)}</a>
+      </td>
+      <td data-label={words.columns.received}>
         <Time at={lodgedAt} isDateOnly />
-      </p>
-      <NextAction terms={terms} application={application} rules={rules} />
-      <ApplicationWarnings terms={terms} register={register} warnings={warnings} deadline={until} />
-    </li>
+      </td>
+      <td>
+        <NextAction terms={terms} application={application} rules={rules} />
+        <ApplicationWarnings terms={terms} register={register} warnings={warnings} deadline={until} />
+      </td>
+    </tr>
   );
 }
 

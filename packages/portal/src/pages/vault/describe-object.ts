@@ -1,0 +1,34 @@
+/** What a stored file is, in words: the notary's own names for the files that it stores mean nothing to a custodian. */
+import type { VaultObject } from "@attestry/core/client";
+import { baseMediaTypeOf } from "./download-content.ts";
+import type { VaultWords } from "./vault-context.ts";
+
+/** Whether it is a document that the counter has taken in. */
+export function isScan({ subject }: Pick<VaultObject, "subject">): boolean {
+  return /^scan [0-9a-f]{64}$/.test(subject);
+}
+
+/** The object's displayed name: its subject, unless that is only a hash. */
+export function recordName({ subject, hash }: Pick<VaultObject, "subject" | "hash">, words: VaultWords): string {
+  const { storedFile } = words;
+  if (isScan({ subject })) return storedFile.scan;
+  if (/^document [0-9a-f]{32}$/.test(subject)) return storedFile.applicationDocument;
+  const guard = /^guard:([^/]+)\/[0-9a-f]+$/.exec(subject)?.[1];
+  if (guard !== undefined) return storedFile.databaseScan(guard);
+  return subject.startsWith("ni:///") ? `${words.noSubject} (${hash.slice(0, 8)}…)` : subject; // RFC 6920
+}
+
+const kindsByMediaType = [
+  [/^video\//, "video"],
+  [/^audio\//, "audio"],
+  [/^image\//, "image"],
+  [/^application\/pdf$/, "pdf"],
+  [/^application\/(gpx\+xml|geo\+json)$/, "route"],
+  [/^text\//, "text"],
+] as const;
+
+export function describeKind(object: VaultObject, { storedFile: { kinds } }: VaultWords): string {
+  if (isScan(object)) return kinds.scan;
+  const mediaType = baseMediaTypeOf(object);
+  return kinds[kindsByMediaType.find(([pattern]) => pattern.test(mediaType))?.[1] ?? "other"];
+}

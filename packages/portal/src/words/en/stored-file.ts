@@ -1,0 +1,18 @@
+/** English words for what a stored file is. */
+export const storedFile = {
+  scan: "Scanned document",
+  instrument: "Recorded as",
+  applicationDocument: "Document of an application",
+  databaseScan: (guard: string): string => `Scan of the database “${guard}”`,
+  kinds: {
+    video: "Video",
+    audio: "Sound recording",
+    image: "Picture",
+    pdf: "PDF document",
+    text: "Text",
+    route: "Route",
+    scan: "Scan",
+    other: "File",
+  },
+  columns: { name: "Record", kind: "Kind", dates: "Dates", state: "State" },
+};

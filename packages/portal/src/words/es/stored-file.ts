@@ -1,0 +1,20 @@
+/** Spanish words for what a stored file is. */
+import type { storedFile as en } from "../en/stored-file.ts";
+
+export const storedFile: typeof en = {
+  scan: "Documento escaneado",
+  instrument: "Inscrito como",
+  applicationDocument: "Documento de una solicitud",
+  databaseScan: (guard) => `Revisión de la base de datos «${guard}»`,
+  kinds: {
+    video: "Video",
+    audio: "Grabación de sonido",
+    image: "Imagen",
+    pdf: "Documento PDF",
+    text: "Texto",
+    route: "Ruta",
+    scan: "Escaneo",
+    other: "Archivo",
+  },
+  columns: { name: "Documento", kind: "Tipo", dates: "Fechas", state: "Estado" },
+};
