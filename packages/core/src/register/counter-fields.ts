@@ -53,7 +53,7 @@ export function describeVoid(order: string, language: string): string {
     : `VOID by the court order recorded as ${order}`;
 }
 
-interface PresentedInstrument extends Partial<Pick<FeeQuery, "day" | "price" | "exemptions">> {
+interface PresentedInstrument extends Pick<FeeQuery, "day" | "price" | "exemptions"> {
   readonly pages: number;
   readonly lines: readonly { readonly role: string }[];
   readonly fieldValues: Readonly<Record<string, string>>;
@@ -66,7 +66,6 @@ interface PresentedInstrument extends Partial<Pick<FeeQuery, "day" | "price" | "
  */
 export function billFor(profile: Profile, { pages, lines, fieldValues, ...basis }: PresentedInstrument): Bill {
   return calculateFees(profile.fees as FeeSchedule, {
-    day: "",
     ...basis,
     serviceName: "record",
     pageCount: pages,

@@ -9,8 +9,8 @@ import {
   localize,
   type Profile,
   profileLabelOf,
-  type TermGroup,
-} from "@attestry/core/internal/register";
+  type TermGroup, findVoidingOrder } from "@attestry/core/internal/register";
+import { voidNoticesOf } from "./void-notice.ts";
 import { isByName, type Money } from "@attestry/core/register";
 import { buildExtractLink, geometryOf, sortPrintedFields } from "./extract-code.ts";
 import { type ExtractMessages, extractMessages } from "./extract-messages.ts";
@@ -60,6 +60,8 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
     formatDate: (iso) => formatDay(toSeconds(iso), options),
     money: (sum) => formatAmount(sum, language),
   };
+  const wrongValue = record.fields.find(({ name }) => name === "counter-wrong")?.value;
+  const voidedBy = findVoidingOrder(record.links ?? [], wrongValue);
   const link = buildExtractLink(base, record, language);
   return createPaper({
     agency,
@@ -67,7 +69,7 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
     timeZone,
     title: localize(profile.extract, language) ?? messages.title(localize(profile.title, language) ?? options.title),
     subtitle: `${messages.subtitle(record.number)} · ${messages.version(record.version)}`,
-    notices: buildNotices(options, text),
+    notices: [...voidNoticesOf(voidedBy, language), ...buildNotices(options, text)],
     sections: [
       ...recordSections(options, text),
       ...pendingSections(options, text),

@@ -54,11 +54,25 @@ async function renderPage(document: PDFiumDocument, index: number, dpi: number):
   return { width, height, columns, rows, grey };
 }
 
-/** One page as a PNG (PNG §5, §11.2). Undefined if there is no such page. @throws MALFORMED_REQUEST */
-export function renderPagePng(pdf: Uint8Array, page: number): Promise<Uint8Array | undefined> {
+function turnClockwise({ width, height, columns, rows, grey }: RenderedPage): RenderedPage {
+  const turned = new Uint8Array(grey.length);
+  for (let row = 0; row < rows; row++)
+    for (let column = 0; column < columns; column++)
+      turned[column * rows + rows - 1 - row] = grey[row * columns + column] as number;
+  return { width: height, height: width, columns: rows, rows: columns, grey: turned };
+}
+
+/**
+ * One page as a PNG (PNG §5, §11.2). Undefined if there is no such page.
+ * @param turns quarter turns, clockwise
+ * @throws MALFORMED_REQUEST
+ */
+export function renderPagePng(pdf: Uint8Array, page: number, turns = 0): Promise<Uint8Array | undefined> {
   return withDocument(pdf, async (document) => {
     if (page > document.getPageCount()) return undefined;
-    const { columns, rows, grey } = await renderPage(document, page - 1, 120);
+    let rendered = await renderPage(document, page - 1, 120);
+    for (let turn = 0; turn < turns; turn++) rendered = turnClockwise(rendered);
+    const { columns, rows, grey } = rendered;
     const lines = new Uint8Array((columns + 1) * rows);
     for (let row = 0; row < rows; row++)
       lines.set(grey.subarray(row * columns, (row + 1) * columns), row * (columns + 1) + 1);

@@ -41,7 +41,7 @@ export interface Charge {
 /** What was typed for another kind of document does not count. */
 export function chargeOf(
   profile: Profile,
-  instrument: Parameters<typeof billFor>[1] & { day: string },
+  instrument: Parameters<typeof billFor>[1],
   input: ChargeInput,
 ): Charge {
   const fees = profile.fees as FeeSchedule;

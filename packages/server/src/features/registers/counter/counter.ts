@@ -12,7 +12,7 @@ import type {
   ScanAnswer,
   Shielding,
 } from "@attestry/core/client";
-import { hasCounter } from "@attestry/core/internal/register";
+import { findVoidingOrder, hasCounter } from "@attestry/core/internal/register";
 import { createKeyedLock } from "@attestry/core/lock";
 import { type Hash, isGranted, type RecordState } from "@attestry/core/register";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
@@ -51,8 +51,8 @@ export interface CounterRequest {
 export interface Counter {
   /** @throws MALFORMED_REQUEST */
   uploadScan(request: CounterRequest, file: Uint8Array): Promise<ScanAnswer>;
-  /** A page of a scan, as a PNG. */
-  renderPage(request: CounterRequest, scan: Hash, page: number): Promise<Uint8Array>;
+  /** A page of a scan, as a PNG. @param turns quarter turns, clockwise */
+  renderPage(request: CounterRequest, scan: Hash, page: number, turns?: number): Promise<Uint8Array>;
   recordInstrument(request: CounterRequest, instrument: NewInstrument): Promise<CounterAnswer>;
   reject(request: CounterRequest, rejection: NewRejection): Promise<CounterAnswer>;
   correctIndex(request: CounterRequest, number: string, correction: IndexCorrection): Promise<void>;
@@ -121,9 +121,10 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
         const number = await findReservedNumber(context, register, saltedHash);
         return { scan: id, pages, ...(number !== undefined && { number }) };
       }),
-    renderPage: (request, scan, page) =>
+    renderPage: (request, scan, page, turns) =>
       asStaff(request, async ({ register, clerk }) => {
-        const png = await staffWorker.run("picture", (await scans.load(register, scan, clerk, staffWorker)).pdf, page);
+        const { pdf } = await scans.load(register, scan, clerk, staffWorker);
+        const png = await staffWorker.run("picture", pdf, page, turns);
         if (png === undefined) throw new AttestryError("NOT_FOUND", `The scan has no page ${page}.`);
         return png;
       }),
@@ -151,7 +152,8 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
           throw recordNotFoundError(register, number);
         const fieldValues = await readPaperValues(context, view, storedRecord);
         const pdfWorker = viewer.roles.length > 0 ? staffWorker : publicWorker;
-        const record = { rules: view.rules, number, version: storedRecord.version, fieldValues };
+        const voidedBy = findVoidingOrder(storedRecord.links, fieldValues["counter-wrong"]);
+        const record = { rules: view.rules, number, version: storedRecord.version, fieldValues, voidedBy };
         const paper = await renderPaper(
           { ...counter, ...record, notary, scans, redrawnScans, pdfWorker, language, baseUrl, officer },
           kind,

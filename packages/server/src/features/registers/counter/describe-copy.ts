@@ -3,6 +3,7 @@ import { formatDay } from "@attestry/core/internal/format";
 import { isGranted } from "@attestry/core/register";
 import type { Paper } from "../../../pdf/paper.ts";
 import { certificationOf } from "../../../pdf/profile-certification.ts";
+import { voidNoticesOf } from "../../../pdf/void-notice.ts";
 import { fieldRows, type PaperInput, portalLinkOf, timeStyleOf } from "./paper-input.ts";
 
 const copyMessages = {
@@ -49,7 +50,10 @@ export function describeCopy(
       agency: notary.agency,
       title: messages.title,
       subtitle: messages.instrument(number),
-      notices: isRedacted ? [{ tone: "warn", ...messages.redacted }] : [],
+      notices: [
+        ...voidNoticesOf(input.voidedBy, language),
+        ...(isRedacted ? [{ tone: "warn", ...messages.redacted } as const] : []),
+      ],
       lead: { headline: [], facts: [...facts, [messages.pages, String(pages)]], notes: [] },
       ...certificationOf("copy", { profile, agency: notary.agency, language, number }),
       officer,

@@ -1,7 +1,7 @@
 /** The receipt for an instrument's fees, or the notice that a paper was rejected. */
 import { AttestryError } from "@attestry/core";
 import { formatAmount } from "@attestry/core/internal/amount";
-import { type Bill, localize } from "@attestry/core/internal/register";
+import { type Bill, describeBill, localize } from "@attestry/core/internal/register";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import type { Paper } from "../../../pdf/paper.ts";
 import { paperMessages } from "../../../pdf/paper-messages.ts";
@@ -55,14 +55,7 @@ export function describeReceipt(input: PaperInput): Paper {
   };
 }
 
-function feeRows({ lines, total, currency }: Bill, language: CertificateLanguage): LabeledRow[] {
-  const format = (amount: number): string => formatAmount({ amount, currency }, language);
-  return [
-    ...lines.map(({ label, count, amount }) => ({
-      label: localize(label, language),
-      value: format(amount),
-      ...(count > 1 && { note: `${count} × ${format(amount / count)}` }),
-    })),
-    { label: receiptMessages[language].total, value: format(total) },
-  ];
+function feeRows(bill: Bill, language: CertificateLanguage): LabeledRow[] {
+  const total = formatAmount({ amount: bill.total, currency: bill.currency }, language);
+  return [...describeBill(bill, language), { label: receiptMessages[language].total, value: total }];
 }

@@ -1,13 +1,11 @@
 /** What the counter's papers are made from, and the facts that they share. */
 import { formatTime } from "@attestry/core/internal/format";
-import { type Bill, choiceLabel, type Profile, profileLabelOf } from "@attestry/core/internal/register";
-import { type Schema, v } from "@attestry/core/internal/schema";
+import { type Bill, choiceLabel, type Profile, parseBill, profileLabelOf } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { Notary } from "../../../notary/notary.ts";
 import type { CertificateLanguage, TimeStyle } from "../../../pdf/localization.ts";
 import type { PaperOfficer } from "../../../pdf/paper-certification.ts";
 import type { LabeledRow } from "../../../pdf/paper-sections.ts";
-import { parseStoredJson } from "../../../platform/system/stored-json.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 
 export interface PaperInput {
@@ -17,6 +15,8 @@ export interface PaperInput {
   readonly notary: Pick<Notary, "agency" | "origin">;
   readonly number: string;
   readonly fieldValues: Readonly<Record<string, string | undefined>>;
+  /** The number of the order by which a court has struck the instrument. */
+  readonly voidedBy?: string | undefined;
   readonly language: CertificateLanguage;
   /** The notary's public address. Without one that it can vouch for, the paper has no QR code. */
   readonly baseUrl: string | undefined;
@@ -24,23 +24,9 @@ export interface PaperInput {
   readonly officer: PaperOfficer | undefined;
 }
 
-const textSchema = v.string();
-const numberSchema = v.number();
-const billSchema: Schema<Bill> = v.object({
-  currency: textSchema,
-  lines: v.array(
-    v.object({
-      label: v.object({ en: textSchema, es: v.optional(textSchema) }),
-      count: numberSchema,
-      amount: numberSchema,
-    }),
-  ),
-  total: numberSchema,
-});
-
 export function billOf({ fieldValues }: PaperInput): Bill | undefined {
   const billJson = fieldValues["counter-bill"];
-  return billJson === undefined ? undefined : parseStoredJson(billJson, billSchema, "The stored bill");
+  return billJson === undefined ? undefined : parseBill(billJson);
 }
 
 export function timeStyleOf({ language, context }: PaperInput): TimeStyle {

@@ -3,11 +3,13 @@
 import { AttestryError, sealPdf, sha256 } from "@attestry/core";
 import type { HiddenArea } from "@attestry/core/client";
 import { copySubjects } from "@attestry/core/internal/proofs";
-import { billFor } from "@attestry/core/internal/register";
+import { billFor, describeVoid } from "@attestry/core/internal/register";
 import { v } from "@attestry/core/internal/schema";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { logSubjectOf } from "@attestry/core/register";
 import type { Notary } from "../../../notary/notary.ts";
 import { createScanError } from "../../../pdf/scan/scan-error.ts";
+import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
 import { parseStoredJson } from "../../../platform/system/stored-json.ts";
 import { findCopySources, withUpgradeNotice } from "./copy-sources.ts";
 import { toLocalTimeText } from "./counter-steps.ts";
@@ -44,15 +46,18 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
     throw new AttestryError("NOT_FOUND", `The index has no image of ${number}. Ask the office for a copy.`);
   const hiddenAreas = kind === "certified" ? hiddenAreasOf(request) : [];
   const isRedacted = hiddenAreas.length > 0;
-  const scan = await request.scans.load(register, scanId, request.clerk, pdfWorker);
+  const receivedScan = await request.scans.load(register, scanId, request.clerk, pdfWorker);
+  const scan = await arrangeAsRecorded(request, scanId, receivedScan);
+  const marks = request.voidedBy === undefined ? [] : [describeVoid(request.voidedBy, request.language)];
   const copy = kind === "certified" ? describeCopy(request, { version, pages: scan.pages, isRedacted }) : undefined;
   const certificate = copy && { ...copy, cover: await pdfWorker.run("paper", copy.cover) };
-  const stamp = (pdf: Uint8Array) => pdfWorker.run("stamp", pdf, describeStamp(request, scan.pages), certificate);
+  const endorsement = describeStamp(request, scan.pages, marks);
+  const stamp = (pdf: Uint8Array) => pdfWorker.run("stamp", pdf, endorsement, certificate);
   const stampedPdf =
     (isRedacted ? undefined : await stamp(scan.pdf)) ??
     (await stamp(await request.redrawnScans.redraw(`${register} ${number} ${scanId}`, scan, hiddenAreas, pdfWorker)));
   if (stampedPdf === undefined) throw createScanError("damaged");
-  const sources = findCopySources(scan.pdf, notary.origin);
+  const sources = findCopySources(receivedScan.pdf, notary.origin);
   const signedPdf = await notary.signPdf(await withUpgradeNotice(stampedPdf, sources));
   const also = copySubjects(sha256(signedPdf), sources);
   const claims = { contentType: "application/pdf", subject: logSubjectOf(rules, number), also };
@@ -65,8 +70,9 @@ export async function renderSpecimen(
   fields: Record<string, string>,
 ): Promise<Uint8Array> {
   const { profile, pdfWorker, context, language } = specimenInput;
+  const day = formatLocalDay(context.now(), context.timeZone ?? "UTC");
   const bill = JSON.stringify({
-    ...billFor(profile, { pages: 3, lines: [], fieldValues: fields }),
+    ...billFor(profile, { day, price: 10_000_000, pages: 3, lines: [], fieldValues: fields }),
     ...stampFormatMark,
   });
   const recorded = toLocalTimeText(context.now(), context.timeZone);
@@ -89,4 +95,22 @@ function hiddenAreasOf({ number, fieldValues }: PaperRequest): HiddenArea[] {
   if (copy === "redacted" && hiddenJson !== undefined)
     return parseStoredJson(hiddenJson, hiddenAreasSchema, `The redaction of ${number}`);
   throw new AttestryError("POLICY_FORBIDDEN", `The image of ${number} is not public. Ask the office for a copy.`);
+}
+
+const keptPagesSchema = v.array(v.object({ page: numberSchema, turns: numberSchema }));
+
+/** The pages that the clerk has kept, turned as they were recorded. The vault has the scan as it arrived. */
+async function arrangeAsRecorded(request: PaperRequest, scanId: string, scan: ParsedScan): Promise<ParsedScan> {
+  const { register, number, fieldValues, pdfWorker, redrawnScans } = request;
+  const pagesJson = fieldValues["counter-pages"];
+  if (pagesJson === undefined) {
+    if (Object.hasOwn(fieldValues, "counter-pages"))
+      throw new AttestryError("POLICY_ERASED", `Which pages of the scan belong to ${number} was erased.`);
+    return scan;
+  }
+  const keptPages = parseStoredJson(pagesJson, keptPagesSchema, `The pages of ${number}`);
+  const pdf = await pdfWorker.run("arrangePages", scan, keptPages);
+  if (pdf !== undefined) return { pdf, pages: keptPages.length, hasSeparatePages: scan.hasSeparatePages };
+  const redrawnPdf = await redrawnScans.redraw(`${register} ${scanId}`, scan, [], pdfWorker);
+  return arrangeAsRecorded(request, scanId, { pdf: redrawnPdf, pages: scan.pages, hasSeparatePages: true });
 }

@@ -4,6 +4,7 @@ import { serveTasks } from "@attestry/files/internal/serve";
 import { type CopyCertificate, certifyCopy } from "../../../pdf/pades/certified-copy.ts";
 import { type Endorsement, stampEndorsement } from "../../../pdf/pades/endorsement.ts";
 import { createPaper } from "../../../pdf/paper.ts";
+import { arrangePages } from "../../../pdf/scan/arrange-pages.ts";
 import { countPages, redrawPage, renderPagePng } from "../../../pdf/scan/render-pages.ts";
 import { replacePages } from "../../../pdf/scan/replace-pages.ts";
 import { createScanError } from "../../../pdf/scan/scan-error.ts";
@@ -13,6 +14,7 @@ export interface PdfJobs {
   /** The scan as a PDF. */
   read(file: Uint8Array): Promise<ParsedScan>;
   picture: typeof renderPagePng;
+  arrangePages: typeof arrangePages;
   redrawPage: typeof redrawPage;
   replacePages: typeof replacePages;
   /** Undefined for a file that can be shown but not added to, such as a signed one. It must be redrawn first. */
@@ -27,6 +29,7 @@ const jobs: PdfJobs = {
     return { pdf: file, pages: await countPages(file), hasSeparatePages: false };
   },
   picture: renderPagePng,
+  arrangePages,
   redrawPage,
   replacePages,
   stamp(pdf, endorsement, certificate) {

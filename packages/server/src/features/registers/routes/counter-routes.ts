@@ -18,6 +18,7 @@ import {
   newRejectionSchema,
   scanResponse,
   shieldingSchema,
+  turnsSchema,
 } from "./counter-schemas.ts";
 import { accountViewerOf } from "./request-viewer.ts";
 import { addStoredScanRoutes } from "./stored-scan-routes.ts";
@@ -158,15 +159,18 @@ export async function addCounterRoutes(
       },
     );
 
-  app.get<{ Params: RegisterParams & { scan: string; page: number } }>(`${registerPath}/scans/:scan/pages/:page`, {
+  type PageRoute = { Params: RegisterParams & { scan: string; page: number }; Querystring: { turns?: number } };
+  app.get<PageRoute>(`${registerPath}/scans/:scan/pages/:page`, {
     config,
     schema: {
       summary: "A picture of a scan's page",
       produces: ["image/png"],
       params: Type.Object({ register: nameSchema, scan: hashSchema, page: positiveIntSchema }, strict),
+      querystring: Type.Object({ turns: Type.Optional(turnsSchema) }, strict),
     },
     async handler(request, reply) {
-      const png = await counter.renderPage(toCounterRequest(request), request.params.scan, request.params.page);
+      const { scan, page } = request.params;
+      const png = await counter.renderPage(toCounterRequest(request), scan, page, request.query.turns);
       return reply.type("image/png").send(Buffer.from(png));
     },
   });
