@@ -150,7 +150,7 @@ test("changes at the counter", async (t) => {
   await t.test("shielding erases each of its names in every version, also from lines that have ended", async () => {
     const number = await addInstrument();
     const wrong = (await recordOf(number)).entries.slice(1).map(({ id }) => id);
-    await correct(number, 1, { ended: wrong, lines: [grantee("ZORNE, AL"), { role: "grantor", name: "ZORNE, AL" }] });
+    await correct(number, 1, { ended: wrong, lines: [grantee("ZORNE, AL"), { role: "grantor", name: "ZORNE, AL" }], publicNames: ["ZORNE, AL"] });
     assert.match(await publicText(number), /ZORN, AL/);
     await shield(number, { version: 2, names: ["ZORN, AL", "ZORNE, AL"] });
     assert.doesNotMatch(await publicText(number), /ZORN/);
