@@ -18,8 +18,10 @@ export function useViewer(): Remote<Viewer | undefined> {
   return useRemote(async () => {
     if (isMirror) return undefined;
     const session = await fetchSession();
-    const readable = officeRegisters.filter((register) => hasPermissionIn(session, register, "register:read"));
-    const counters = readable.length === 0 ? [] : await (await import("./profiles.ts")).listCounters(readable);
+    const ownRegisters = officeRegisters.filter((register) =>
+      hasPermissionIn(session, register, "register:read", "register:configure"),
+    );
+    const counters = ownRegisters.length === 0 ? [] : await (await import("./profiles.ts")).listCounters(ownRegisters);
     return { session, registers: { ...publicRegisters, counters } };
   }, "viewer");
 }

@@ -86,7 +86,10 @@ function recordOf(link: EntryLink | undefined): number | Uint8Array | undefined 
 
 function recordNameOf({ statement, issuedBy }: Report): string | undefined {
   if (statement === undefined || statement.subject === defaultSubject(statement.digest)) return undefined;
-  return issuedBy?.instrument ?? statement.subject;
+  // Only the notary's own entries are a register's: anybody can write such a subject.
+  const [, register, number] =
+    (issuedBy?.role === "notary" && /^register:([^/]+)\/(.+)$/s.exec(statement.subject)) || [];
+  return issuedBy?.instrument ?? (register ? `${number} (${register})` : statement.subject);
 }
 
 function warningOf(notice: Told): readonly VerifyWarning[] {

@@ -18,6 +18,8 @@ export interface BusyCounty {
   readonly instrument: string;
   /** The entry of the sealed document "Permit 4711". */
   readonly permitIndex: number;
+  /** The entries of the first steps of a title and of the instrument. */
+  readonly registerIndexes: readonly number[];
   /** Opens a page as somebody with these roles; with none, as the public. It closes when `owner` ends. */
   open(path: string, roles: readonly Role[], width?: OpenOptions["width"], owner?: TestContext): Promise<Page>;
 }
@@ -38,6 +40,7 @@ export async function startBusyCounty(t: TestContext): Promise<BusyCounty> {
   await county.admin.extract("land", "1");
   const counter = officeAt(server.url, await startInstruments(server));
   const { number } = await counter.record(await paper("Mortgage"), "mortgage", "ABBOTT, ADA", "LARKSPUR SAVINGS");
+  const records = [await county.admin.record("land", "1"), await counter.staff.record("instruments", number)];
   const permit = await register(server, { claims: { subject: "Permit 4711" } });
   const vault = createVaultClient({ url: server.url, token: server.token });
   const { id } = await server.store(randomBytes(20), { subject: "Interview 26-47", type: "text/plain" });
@@ -47,6 +50,7 @@ export async function startBusyCounty(t: TestContext): Promise<BusyCounty> {
     server,
     instrument: number,
     permitIndex: permit.index,
+    registerIndexes: records.flatMap(({ steps }) => steps[0]?.entryIndex ?? []),
     async open(path, roles, width = "desktop", owner = t) {
       const session = roles.length > 0 ? await sessionOf(server, "Dana Ruiz", ...roles) : {};
       return (await openPage(owner, server.url + path, { ...session, width })) ?? assert.fail("no browser");

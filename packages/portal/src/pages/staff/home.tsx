@@ -1,6 +1,7 @@
 /** A member of staff's home. Each of their roles adds its main action, its queues and its totals of today. */
 import type { VNode } from "preact";
 import { hasNoRole, listMenuItems, listQueueRegisters, listStaffPages, type MenuRegisters } from "../../menu.ts";
+import { AttentionList } from "../../parts/attention-list.tsx";
 import { SearchBox } from "../../parts/search-box.tsx";
 import { hasPermission, hasPermissionIn, type Session } from "../../session.ts";
 import { useShell } from "../../shell.ts";
@@ -8,7 +9,6 @@ import { useRegisterTitles } from "../../use-profiles.ts";
 import type { words as en } from "../../words/en/staff.ts";
 import { CounterPart } from "../registers/counter/counter-part.tsx";
 import { dayBookHref, workHref } from "../registers/register-hrefs.ts";
-import { AttentionList } from "./attention.tsx";
 import { HeldOffices } from "./held-offices.tsx";
 import {
   tallyDueFiles,
@@ -78,6 +78,9 @@ export function Home({ words, session, registers }: HomeProps): VNode {
   const shownHrefs = [...listMenuItems(session, registers), ...actions, ...queues].map(({ href }) => href);
   const otherLinks: Link[] = [
     ...listStaffPages(session, registers).map(({ name, href }) => ({ href, text: commonWords.pages[name] })),
+    ...registers.counters
+      .filter((register) => hasPermissionIn(session, register, "register:configure"))
+      .map((register) => ({ href: `/registers/${register}/fees`, text: words.fees(titleOf(register)) })),
     ...when(may("action:read"), { href: "/admin/actions", text: words.actions }),
     ...when(may("guard:read"), { href: "/guards", text: commonWords.pages.guards }),
     { href: "/notarize", text: commonWords.pages.notarize }, // it takes an enrolled key, and no role

@@ -7,6 +7,7 @@ import { useViewer } from "../../use-viewer.ts";
 import type { words as en } from "../../words/en/staff.ts";
 import { Home } from "./home.tsx";
 import "../../style/registers.scss";
+import "../../style/marks.scss";
 import "../../style/home.scss";
 
 export function Page({ words }: PageProps<typeof en>): VNode {

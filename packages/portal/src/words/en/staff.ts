@@ -15,6 +15,7 @@ export const words = {
   people: "Manage people and roles",
   audit: "Run an audit",
   actions: "What administrators did",
+  fees: (register: string): string => `${register}: fees and withholding`,
   queues: "Waiting for you",
   queue: "Queue",
   waiting: "Items",

@@ -15,6 +15,7 @@ export const words: typeof en = {
   people: "Administrar personas y funciones",
   audit: "Hacer una auditoría",
   actions: "Lo que hicieron los administradores",
+  fees: (register) => `${register}: tasas y reserva`,
   queues: "Le espera",
   queue: "Lista",
   waiting: "Cantidad",

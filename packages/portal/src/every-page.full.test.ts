@@ -1,0 +1,136 @@
+/**
+ * Walks every page with every role, by following links. The public walks on a desk and on a phone; each role of the
+ * staff takes one of the two, and axe looks once at each kind of address, and at each page of a role's menu.
+ * ATTESTRY_TEST_ALL_PAGES=1 looks at everything with every role in both sizes; ATTESTRY_TEST_SEED picks another sample.
+ */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Page } from "playwright-core";
+import type { Role } from "../../server/src/access/roles.ts";
+import { checkAccessibility, checkNoSideways, openBrowser, screenshot } from "../test-kit/browser.ts";
+import { startBusyCounty } from "../test-kit/walk/busy-county.ts";
+import { type Stop, walkPages } from "../test-kit/walk/walk-pages.ts";
+import { pages } from "./page-routes.ts";
+
+const isWhole = Boolean(process.env["ATTESTRY_TEST_ALL_PAGES"]);
+const seed = Number(process.env["ATTESTRY_TEST_SEED"] ?? 0);
+const sizes = ["desktop", "phone"] as const;
+const staffRoles: readonly Role[] = ["registrar", "custodian", "auditor", "administrator"];
+
+/** What lay people must not meet outside Details. */
+const machinery: Readonly<Record<string, RegExp>> = {
+  JSON: /[{[]\s*"\w+"\s*:|\[\[/,
+  "a hash or key": /\b[0-9a-f]{16,}\b|[\w-]{43}/,
+  "an internal prefix": /\b(register|urn|ni|did):\S|\bvnd\.|\b(application|message)\/\w/,
+  "a word of the machine": /\b(notary|logs?|issuers?|checkpoints?|SHA-256|hash(es)?|sidecars?|rules engine)\b/i,
+  "a missing value": /\b(undefined|NaN)\b|\[object /,
+};
+
+/** The pages for operators and experts, which the public can open too. */
+const expertPath = /^\/(manual|status)\b/;
+
+function findMachinery({ text }: Stop): string[] {
+  return Object.entries(machinery).flatMap(([name, pattern]) =>
+    text.split("\n").flatMap((line) => (pattern.test(line) ? `shows ${name}: ${line}` : [])),
+  );
+}
+
+/** A tab repeats its page's one heading, and two paths share a tab only if they show the same. */
+function findNamesakes(stop: Stop, earlierStops: readonly Stop[]): string[] {
+  // `/registers/land` is short for `/registers?in=land`.
+  const pathOf = ({ pathname }: URL): string => pathname.replace(/^\/registers\/land$/, "/registers");
+  const others = earlierStops.filter(
+    ({ url, mainText }) => pathOf(url) !== pathOf(stop.url) && mainText !== stop.mainText,
+  );
+  const sameTab = others.find(({ tab }) => tab === stop.tab);
+  return [
+    ...(sameTab ? [`has the tab of ${sameTab.shape}: ${stop.tab}`] : []),
+    ...(stop.headings.length === 1 ? [] : [`has ${stop.headings.length} headings`]),
+    ...(stop.tab.startsWith(stop.headings[0] ?? "") ? [] : [`has a tab unlike its heading: ${stop.tab}`]),
+  ];
+}
+
+/** The message of a check that fails, so that one walk reports every fault. */
+async function failureOf(check: (page: Page) => Promise<void>, page: Page): Promise<string[]> {
+  try {
+    await check(page);
+    return [];
+  } catch (error) {
+    if (!(error instanceof assert.AssertionError)) throw error;
+    return [Array.isArray(error.actual) ? error.actual.join("; ") : error.message];
+  }
+}
+
+test("every page, with every role", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const county = await startBusyCounty(t);
+  /** Addresses that come by mail, on paper or in a QR code, or by typing into a search box. */
+  const unlinkedPaths = [
+    "/search?q=abbott",
+    "/search?q=Mill+Lane&in=",
+    "/search?subject=Permit+4711",
+    `/registers/instruments/records/${county.instrument}`,
+    `/registers/instruments/copies/${county.instrument}?version=1`,
+    "/registers/land/extracts/1?version=1",
+    ...county.registerIndexes.map((index) => `/entry/${index}`),
+    "/registers/land",
+    "/registers/alerts",
+    "/registers/card",
+    "/registers/invitation",
+    "/receive",
+    "/staff/approvals",
+    "/staff/invitation",
+  ];
+  const walks = [
+    ...sizes.map((size) => ({ roles: [], size })),
+    ...staffRoles.flatMap((role, index) =>
+      sizes
+        .filter((_, sizeIndex) => isWhole || (index + seed) % 2 === sizeIndex)
+        .map((size) => ({ roles: [role], size })),
+    ),
+  ];
+  const reachedRoutes = new Set<Stop["route"]>();
+  const examinedShapes = new Set<string>();
+
+  for (const [walkIndex, { roles, size }] of walks.entries()) {
+    const [role = "public"] = roles;
+    await t.test(`${role}, ${size}`, async (subtest) => {
+      const page = await county.open("/", roles, size, subtest);
+      const stops: Stop[] = [];
+      const faults: string[] = [];
+      const starts = role === "public" ? ["/", ...unlinkedPaths] : ["/staff", ...unlinkedPaths.slice(0, 4)];
+      for await (const stop of walkPages(page, starts)) {
+        // Of the public's pages, each size gets every second one.
+        const isTurn = role !== "public" || (stops.length + walkIndex + seed) % 2 === 0 || walkIndex > 0;
+        const isExamined = isWhole || (isTurn && !examinedShapes.has(stop.shape)) || stop.shape === "/staff";
+        const isRefused = /has no access|Sign in first/.test(stop.mainText);
+        const found = [
+          ...findNamesakes(stop, stops),
+          ...(role === "public" && !expertPath.test(stop.url.pathname) ? findMachinery(stop) : []),
+          ...(stop.isInMenu && isRefused ? ["is in the menu, and refuses"] : []),
+          ...(await failureOf(checkNoSideways, page)),
+          ...(isExamined ? await failureOf(checkAccessibility, page) : []),
+        ];
+        if (isExamined) await screenshot(page, `walk-${role}-${size}${stop.shape.replaceAll(/\W+/g, "-")}`);
+        if (isExamined && !isRefused) examinedShapes.add(stop.shape);
+        if (!isRefused) reachedRoutes.add(stop.route);
+        faults.push(...found.map((fault) => `${stop.shape} ${fault}`));
+        stops.push(stop);
+      }
+      subtest.diagnostic(`${stops.length} pages`);
+      assert.deepEqual(faults, []);
+      assert.ok(
+        stops.some((stop) => findMachinery(stop).length > 0),
+        "the pages for experts show what the others must not",
+      );
+    });
+  }
+
+  await t.test("no page was left out", () => {
+    assert.deepEqual(
+      pages.filter((route) => !reachedRoutes.has(route)).map(({ path }) => path.source),
+      [],
+      "Link to a new page, or add its address to `unlinkedPaths`.",
+    );
+  });
+});

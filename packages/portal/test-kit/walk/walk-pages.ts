@@ -1,0 +1,95 @@
+/** Follows every link of the portal, as one person would, and stops once at each kind of address. */
+import type { Page } from "playwright-core";
+import { findPage, type PageEntry } from "../../src/page-routes.ts";
+
+export interface Stop {
+  readonly url: URL;
+  /** The address without its numbers and values. Addresses of the same shape show the same layout. */
+  readonly shape: string;
+  readonly route: PageEntry;
+  readonly headings: readonly string[];
+  readonly tab: string;
+  /** What is in view in the page's main part, so without the contents of closed Details. */
+  readonly mainText: string;
+  /** The same, with header and footer. */
+  readonly text: string;
+  /** Whether the menu leads here. */
+  readonly isInMenu: boolean;
+}
+
+function shapeOf({ pathname, searchParams }: URL): string {
+  const path = pathname.replace(/^\/manual\/.+/, "/manual/*").replaceAll(/\/[^/]*(\d|[a-z]{26})[^/]*/g, "/*");
+  return searchParams.size === 0 ? path : `${path}?${[...searchParams.keys()].sort().join("&")}`;
+}
+
+/** @param starts the paths to begin at; each is visited, whatever its shape */
+export async function* walkPages(page: Page, starts: readonly string[]): AsyncGenerator<Stop> {
+  const settle = watchRequests(page);
+  const { origin } = new URL(page.url());
+  const urls = starts.map((path) => new URL(path, origin));
+  const shapes = new Set(urls.map(shapeOf));
+  // The loop also reaches what is added meanwhile.
+  for (const url of urls) {
+    const route = findPage(url)?.page;
+    if (route === undefined) throw new Error(`No page has the address ${url}.`);
+    await page.evaluate(openInPlace, url.href);
+    await settle();
+    const { links, menu, ...view } = await page.evaluate(readPage);
+    for (const link of links.map((href) => new URL(href))) {
+      if (link.origin !== origin || findPage(link) === undefined || shapes.has(shapeOf(link))) continue;
+      shapes.add(shapeOf(link));
+      urls.push(link);
+    }
+    yield { url, shape: shapeOf(url), route, ...view, isInMenu: menu.includes(url.href) };
+  }
+}
+
+/** Runs in the page. Navigates as a link does, which costs far less than loading the document. */
+async function openInPlace(href: string): Promise<void> {
+  const main = document.querySelector("main");
+  main?.blur();
+  const shown = new Promise((resolve) => main?.addEventListener("focus", resolve, { once: true }));
+  history.pushState(null, "", href);
+  dispatchEvent(new PopStateEvent("popstate"));
+  await shown;
+}
+
+/** Runs in the page. */
+function readPage() {
+  const hrefsOf = (selector: string): string[] =>
+    [...document.querySelectorAll<HTMLAnchorElement>(selector)].map(({ href }) => href);
+  return {
+    headings: [...document.querySelectorAll("h1")].map(({ innerText }) => innerText),
+    tab: document.title,
+    mainText: document.querySelector("main")?.innerText ?? "",
+    text: document.body.innerText,
+    links: hrefsOf("a[href]:not([download])"),
+    menu: hrefsOf(".site-header__nav a"),
+  };
+}
+
+/** Returns a function that waits until the page has nothing left to load, and no effect that asks for more. */
+function watchRequests(page: Page): () => Promise<void> {
+  const pending = new Set<Promise<unknown>>();
+  page.on("request", (request) => pending.add(request.response()));
+  return async () => {
+    do {
+      const awaited = [...pending];
+      await Promise.allSettled(awaited);
+      for (const response of awaited) pending.delete(response);
+      await page.waitForFunction(isAtRest);
+      await page.evaluate(passFrames);
+    } while (pending.size > 0);
+  };
+}
+
+/** Runs in the page. Every text that asks to wait ends with an ellipsis. */
+function isAtRest(): boolean {
+  const statuses = [...document.querySelectorAll("main [role=status]")];
+  return document.querySelector(".progress") === null && !statuses.some((status) => status.textContent.endsWith("…"));
+}
+
+/** Runs in the page. An effect runs a frame after its component has rendered. */
+async function passFrames(): Promise<void> {
+  for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
+}
