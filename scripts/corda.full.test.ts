@@ -90,7 +90,7 @@ test("members join, leave, renew and replace a node while a notary anchors", {
   assert.deepEqual(await prove(), ["county-1", "court-1"]);
   const pdf = await (await fetch(`${notary.url}/v1/entries/0/certificate.pdf`)).bytes();
   const texts = [
-    await attestry("verify deed-0.txt --offline --trust trust.json"),
+    await attestry("verify deed-0.txt --offline --trust trust.json --verbose"),
     await attestry(`anchors --server ${notary.url}`),
     execFileSync("pdftotext", ["-", "-"], { input: pdf, encoding: "utf8" }),
   ];

@@ -28,7 +28,7 @@ import { createFailFastFetch } from "../verify/fail-fast-fetch.ts";
 import { exitCodeByVerdict, type FileReport, type VerifyContext } from "../verify/judge-exhibit.ts";
 import { createManifestTracker } from "../verify/manifest-tracker.ts";
 import { createMissingFileTracker } from "../verify/missing-files.ts";
-import { formatDetailLines, formatDifferenceLines, formatHashLines, formatVerdictLine } from "../verify/report-text.ts";
+import { type DetailLevel, formatDetailLines, formatDifferenceLines, formatVerdictLine } from "../verify/report-text.ts";
 import { saveRevision } from "../verify/save-revision.ts";
 import { readStandardInput } from "../verify/standard-input.ts";
 import { createVerifySummary } from "../verify/verify-summary.ts";
@@ -50,6 +50,7 @@ const flags = {
   "--key <file>": "for a paper of a closed record: ask as the party or official with this private key",
   "--token-file <file>": "for a paper of a closed record: ask with this registrar's or auditor's token",
   "--data <dir>": "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--verbose": "for a verified file, also print its hash, its entry and the checks that passed",
   "--json": "print one JSON object per file, each on its own line",
 };
 
@@ -116,7 +117,8 @@ async function verifyPaths({ output }: CommandContext, options: Options, paths: 
   const cache = isOneFile(paths) ? undefined : createVerifyCache();
   if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, { ...verifyContext, cache }, output);
   const input = { ...(await readStandardInput()), path: undefined, nonce: options.nonce, audience: options.audience };
-  return printReport(standardInput, await verifyHashedFile(input, locateProof(undefined), verifyContext), output, true);
+  const report = await verifyHashedFile(input, locateProof(undefined), verifyContext);
+  return printReport(standardInput, report, output, options.verbose ? "all" : "brief");
 }
 
 /** @throws USAGE when one proof is named for several files */
@@ -188,13 +190,17 @@ async function createVerifyContext(
 
 async function verifyFiles(
   paths: readonly string[],
-  { proof, exclude, revision: revisionPath, original: originalPath, manifest, nonce, audience }: Options,
+  { proof, exclude, revision: revisionPath, original: originalPath, manifest, nonce, audience, verbose }: Options,
   locateProof: (file: FoundFile) => ProofLocation | undefined,
   verifyContext: VerifyContext,
   output: Output,
 ): Promise<ExitCode> {
   await reportUnmatchedExcludes(paths, exclude, output);
   const isDetailed = isOneFile(paths);
+  const levelOf = (isOnlyFile: boolean): DetailLevel => {
+    if (verbose) return "all";
+    return isOnlyFile ? "brief" : "hash";
+  };
   const progress = createProgress("Verifying", !output.json);
   const summary = createVerifySummary(verifyContext.trust !== undefined);
   const skippedPaths: string[] = [];
@@ -238,7 +244,7 @@ async function verifyFiles(
       else if (!manifests.defer(path, report)) {
         for (const { path: name, ...itemReport } of listPrintedReports(path, report)) {
           if (name !== path || report.contents === undefined) manifests.addDocument(name, name !== path);
-          summary.add(printReport(name, itemReport, output, isDetailed && name === path), itemReport);
+          summary.add(printReport(name, itemReport, output, levelOf(isDetailed && name === path)), itemReport);
         }
         for (const line of report.container ? describeContainer(report.container) : []) output.line(sanitize(line));
         if (basename(path) === manifestName) output.note("To compare the files with this manifest, name its folder.");
@@ -254,10 +260,10 @@ async function verifyFiles(
     }
   }
   progress.finish();
-  for (const { file, report } of inventory.listMissing()) summary.add(printReport(file, report, output, false));
+  for (const { file, report } of inventory.listMissing()) summary.add(printReport(file, report, output, levelOf(false)));
   for (const [path, report] of await manifests.finish())
     if (isAttestryError(report)) fail(path, report);
-    else summary.add(printReport(path, report, output, false), report);
+    else summary.add(printReport(path, report, output, levelOf(false)), report);
   for (const file of recordingChains.findAfterGaps())
     output.note(`The recording that the device made before ${sanitize(file)} is not among these files.`);
   if (summary.fileCount() === 0) throw nothingToVerifyError(skippedPaths[0]);
@@ -304,13 +310,12 @@ async function verifyGroup(
   return results;
 }
 
-function printReport(file: string, report: FileReport, output: Output, isDetailed: boolean): ExitCode {
+function printReport(file: string, report: FileReport, output: Output, level: DetailLevel): ExitCode {
   const attachmentLines = describeAttachments(report);
-  const details = isDetailed ? formatDetailLines(report, output) : formatHashLines(report);
   output.line(
     [
       formatVerdictLine(file, report, output),
-      ...details,
+      ...formatDetailLines(report, output, level),
       ...formatDifferenceLines(report),
       ...attachmentLines.map((line) => `  ${sanitize(line)}`),
     ].join("\n"),

@@ -70,7 +70,7 @@ test("with the notary gone, verify, proof refresh and monitor get full answers f
     ["verified", asOf, undefined, "revoked", asOf],
   );
   copyFileSync(join(home, "a"), join(home, "alone"));
-  const { stdout } = await run(["verify", "alone", "--server", url], { home });
+  const { stdout } = await run(["verify", "alone", "--server", url, "--verbose"], { home });
   assert.match(stdout, /verified, current as of .*The mirror is \d+ \w+ old.*proof from +the mirror at.*anchors/s);
   assert.match(stdout, /did not sign the search that found this entry/);
   writeFileSync(join(home, "unknown"), "never registered");

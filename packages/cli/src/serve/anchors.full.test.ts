@@ -61,7 +61,7 @@ describe("anchors on the command line", () => {
     const stranger = await startAnvil({ moreArguments: ["--chain-id", "5"] });
     t.after(() => stranger.close());
     const both = await run(
-      ["verify", "a.txt", ...at, "--data", notary.data, "--ledger", stranger.url, "--ledger", about.url],
+      ["verify", "a.txt", ...at, "--data", notary.data, "--ledger", stranger.url, "--ledger", about.url, "--verbose"],
       { home },
     );
     assert.match(both.stdout, /✓ anchors /, "each anchor's own node is found");

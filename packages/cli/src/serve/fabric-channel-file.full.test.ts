@@ -41,7 +41,7 @@ test("a notary anchors on a Fabric channel, and a court sees offline which organ
   const logs = [{ origin: notary.origin, verifierKeys: notary.verifierKeys, receiptKeys: [receiptKey] }];
   writeFileSync(join(home, "trust.json"), JSON.stringify({ logs, ledgers: [ledger] }));
   assert.equal(await notary.stop(), 0);
-  const shown = await run(["verify", "deed.pdf", "--offline", "--trust", "trust.json"], { home });
+  const shown = await run(["verify", "deed.pdf", "--offline", "--trust", "trust.json", "--verbose"], { home });
   assert.equal(shown.code, 0, shown.stdout);
   assert.match(shown.stdout, /Anchored on channel records, chaincode attestry-anchors, block \d+ of /);
   const [judged] = (await runJson(["verify", "deed.pdf", "--offline", "--trust", "trust.json"], { home })).values;

@@ -145,7 +145,9 @@ test("a record is proven offline, and each changed byte is refused for the right
 }, async (t) => {
   const { home, proof, blockTime } = await dossier(t);
   const court = ["--offline", "--trust", "trust.json"];
-  const shown = await run(["verify", "deed.pdf", ...court], { home });
+  const brief = await run(["verify", "deed.pdf", ...court], { home });
+  assert.match(brief.stdout, /^✓ deed\.pdf: verified.*\n {2}signed by .*\n {2}existed by .*\n {2}\? later .*\n$/);
+  const shown = await run(["verify", "deed.pdf", ...court, "--verbose"], { home });
   assert.equal(shown.code, 0, shown.stdout);
   assert.match(shown.stdout, /✓ anchors {5}Anchored on chain 31337, contract 0x[0-9a-f]{40}, block \d+ of /);
   assert.match(shown.stdout, /✓ time_stamps Time stamp of .* by CN=Time P-256,O=Example,C=US\./);

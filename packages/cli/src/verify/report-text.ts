@@ -66,15 +66,31 @@ export function formatVerdictLine(file: string, report: FileReport, output: Outp
   return `${output.style([colour, "bold"], `${symbol} ${sanitize(file)}: ${verdictLabelOf(report)}`)}${asOf}. ${sanitize(report.summary)}${basis}`;
 }
 
-/** The lines of the detailed report: the entry's details, and every check with what it relies on. */
-export function formatDetailLines(report: FileReport, output: Output): string[] {
+/** `hash` is for one of many files. `brief` is `all` for a file that is not verified, whose reader looks for the cause. */
+export type DetailLevel = "hash" | "brief" | "all";
+
+/** The rows that say who signed what, and when. The last asks the reader to act. */
+const briefRowNames = ["signed by", "record", "existed by", "original from", "camera's own", "anchor from"];
+
+/** The lines below the verdict: the entry's details, and checks with what each relies on. */
+export function formatDetailLines(report: FileReport, output: Output, level: DetailLevel): string[] {
+  if (level === "hash") return formatHashLines(report);
+  if (level === "brief" && report.verdict === "verified") {
+    const briefRows = detailRowsOf(report).filter(([name]) => briefRowNames.includes(name));
+    const openChecks = report.checks.filter(({ status }) => status !== "pass");
+    return [...briefRows.map(formatDetailRow), ...formatCheckLines(openChecks, output)];
+  }
   const commonLines = [
     ...formatHashLines(report),
     formatDetailRow(["checked at", formatUtcTime(Math.floor(Date.now() / 1000))]),
   ];
   if (report.checks.length <= 1) return commonLines;
   const rows = [...detailRowsOf(report).map(formatDetailRow), ...commonLines];
-  const checks = report.checks.map(({ name, status, detail, trust }) => {
+  return [...rows, "", ...formatCheckLines(report.checks, output)];
+}
+
+function formatCheckLines(checks: FileReport["checks"], output: Output): string[] {
+  return checks.map(({ name, status, detail, trust }) => {
     const symbol = {
       pass: output.style("green", "✓"),
       fail: output.style("red", "✗"),
@@ -82,11 +98,10 @@ export function formatDetailLines(report: FileReport, output: Output): string[] 
     }[status];
     return `  ${symbol} ${name.padEnd(11)} ${sanitize(detail)} ${output.style("dim", `[${sanitize(trust)}]`)}`;
   });
-  return [...rows, "", ...checks];
 }
 
 /** Shows the file's hash, because the file's name does not identify the content that the verdict is about. */
-export function formatHashLines({ hash }: FileReport): string[] {
+function formatHashLines({ hash }: FileReport): string[] {
   return hash === undefined ? [] : [formatDetailRow(["SHA-256", encodeHex(hash)])];
 }
 

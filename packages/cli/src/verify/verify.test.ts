@@ -493,7 +493,10 @@ describe("verify", { concurrency: 2 }, () => {
     const ofSecond = await runJson(["inspect", second], { home });
     assert.deepEqual(ofSecond.values[0].statement.signedAfter, signedAfter);
 
-    const words = await run(["verify", file, "--offline"], { home });
+    const brief = await run(["verify", file, "--offline"], { home });
+    assert.match(brief.stdout, /^ {2}\? \w+ /m, "a check that is open stays visible");
+    assert.doesNotMatch(brief.stdout, /^ {2}(✓|SHA-256)/m);
+    const words = await run(["verify", file, "--offline", "--verbose"], { home });
     assert.match(words.stdout, /^ {2}existed by {4}\d{4}-.* UTC, by /m);
     const because = `because it quotes tree size ${signedAfter.treeSize} of the log ${notary.origin}`;
     assert.match(words.stdout, new RegExp(`^ {2}signed after {2}\\d{4}-.* UTC, ${because}`, "m"));
