@@ -27,6 +27,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Bench>>> = {
   package: async () => (await import("./package.ts")).benchPackage,
   registers: async () => (await import("./registers.ts")).benchRegisters,
   "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
+  counter: async () => (await import("./counter.ts")).benchCounter,
   busy: async () => (await import("./busy.ts")).benchBusy,
   county: async () => (await import("./county.ts")).benchCounty,
   "register-search": async () => (await import("./register-search.ts")).benchRegisterSearch,

@@ -1,7 +1,7 @@
 /** The mails to a recipient. They name no exhibit and no case, since mail passes through others' hands. */
 
+import { formatTime } from "@attestry/core/internal/format";
 import type { PublicMailMessage } from "../../../access/notices/notice-channels.ts";
-import { formatLongTime } from "../../../pdf/localization.ts";
 import type { Disclosure } from "./disclosure-collections.ts";
 import { type DisclosureDeps, deriveDisclosureSecret } from "./disclosure-deps.ts";
 
@@ -15,7 +15,7 @@ export function buildLinkMail(deps: DisclosureDeps, disclosure: Disclosure, to: 
   const { recipient, expires_at } = disclosure;
   const language = disclosure.language === "es" ? "es" : "en";
   const link = disclosureLinkOf(deps, disclosure);
-  const expiry = formatLongTime(expires_at, { language, timeZone: notary.timeZone });
+  const expiry = formatTime(expires_at, { language, timeZone: notary.timeZone });
   if (language === "es") {
     const instructions = `Al abrir el enlace se le enviará un código a esta dirección. El enlace vence el ${expiry}.`;
     return {

@@ -27,15 +27,22 @@ body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font: 11pt/1.5 syst
 table { width: 100%; margin: .5rem 0 1rem; border-collapse: collapse; break-inside: avoid }
 th, td { padding: .15rem .5rem .15rem 0; border-top: 1px solid #ccc; text-align: left; vertical-align: top }
 th { width: 11rem; font-weight: 600 }
+header { margin-bottom: 1.5rem; border-bottom: 3px double; color: #162e51; text-align: center }
+header p { margin: 0; font-size: 14pt }
+h1 { margin: 0 0 .5rem }
 li { margin-bottom: .5rem }
 .warning { color: #b50909; font-weight: bold }`;
 
-export function renderPage(language: string, title: string, body: Html): string {
+export function renderPage(
+  { language, agency }: { readonly language: string; readonly agency: string },
+  title: string,
+  body: Html,
+): string {
   const policy = "default-src 'none'; style-src 'unsafe-inline'";
   return html`<!doctype html>
 <html lang="${language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="${policy}"><title>${title}</title><style>${{ markup: style }}</style></head>
-<body><main><h1>${title}</h1>
+<body><main><header><p><bdi>${agency}</bdi></p><h1>${title}</h1></header>
 ${body}
 </main></body></html>
 `.markup;

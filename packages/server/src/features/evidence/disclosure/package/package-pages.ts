@@ -1,8 +1,8 @@
 /** The index of exhibits, and each exhibit's custody report. */
 import { encodeHex, sha256 } from "@attestry/core";
+import { formatTime } from "@attestry/core/internal/format";
 import { vaultActionOf } from "@attestry/core/internal/orders";
 import { type ExhibitFile, packageFileNames } from "@attestry/core/internal/package";
-import { formatLongTime } from "../../../../pdf/localization.ts";
 import type { CustodyRecord } from "../../../vault/custody-record.ts";
 import { type Html, html, renderLabelTable, renderPage } from "./html.ts";
 import type { InspectedExhibit, InspectedFile, PackageRequest } from "./inspect-exhibits.ts";
@@ -52,10 +52,7 @@ export function renderFileDetails(
     [messages.redactedFrom, file.redactedFrom],
     [messages.redactedBy, file.redactedBy],
     [messages.signer, file.signer],
-    [
-      messages.registered,
-      `${formatLongTime(file.registeredAt, description)} (${messages.entry(file.object.entryIndex)})`,
-    ],
+    [messages.registered, `${formatTime(file.registeredAt, description)} (${messages.entry(file.object.entryIndex)})`],
     [
       messages.warning,
       file.standing !== "in_force" && html`<span class="warning">${messages.statusWarnings[file.standing]}</span>`,
@@ -68,7 +65,7 @@ function renderPackageDetails(description: PackageDescription): Html {
   return renderLabelTable(
     [messages.agency, description.agency],
     [messages.package, description.id],
-    [messages.made, formatLongTime(description.madeAt, description)],
+    [messages.made, formatTime(description.madeAt, description)],
     [messages.by, description.by],
     [messages.purpose, description.purpose],
     [messages.log, description.origin],
@@ -88,7 +85,7 @@ ${officer !== undefined && renderLabelTable([messages.officer, officer])}${files
 <h2>${messages.trust.heading}</h2>${messages.trust.paragraphs.map((text) => html`<p>${text}</p>`)}
 ${renderLabelTable([messages.trust.hash, html`<code>${description.trustHash}</code>`])}
 <p><code>attestry verify . --manifest --offline --trust ${messages.trust.ownFile}</code></p>`;
-  return renderPage(description.language, messages.index, body);
+  return renderPage(description, messages.index, body);
 }
 
 export function renderCustodyReport(
@@ -98,7 +95,7 @@ export function renderCustodyReport(
   const messages = packageMessages[description.language];
   const renderEvent = ({ event, entryIndex }: CustodyRecord): Html =>
     html`<li data-action="${event.action}"><strong>${messages.actions[vaultActionOf(event) ?? event.action]}</strong>${renderLabelTable(
-      [messages.when, `${formatLongTime(event.time, description)} (${messages.entry(entryIndex)})`],
+      [messages.when, `${formatTime(event.time, description)} (${messages.entry(entryIndex)})`],
       [messages.by, event.who],
       [messages.purpose, event.purpose],
       [messages.recipient, "recipient" in event && event.recipient],
@@ -107,7 +104,7 @@ export function renderCustodyReport(
     )}`;
   const renderWithheld = ({ event, bytes, entryIndex }: CustodyRecord): Html =>
     html`<li data-action="withheld"><strong>${messages.withheld}</strong>${renderLabelTable(
-      [messages.when, `${formatLongTime(event.time, description)} (${messages.entry(entryIndex)})`],
+      [messages.when, `${formatTime(event.time, description)} (${messages.entry(entryIndex)})`],
       ["SHA-256", html`<code>${encodeHex(sha256(bytes))}</code>`],
     )}`;
   const hasWithheld = files.some(({ custody }) => custody.some(({ isWithheld }) => isWithheld));
@@ -117,5 +114,5 @@ export function renderCustodyReport(
   );
   const body = html`<p>${messages.exhibit(Number(number))}: <bdi>${title}</bdi></p>
 ${renderPackageDetails(description)}${sections}<p>${messages.custodyNote}</p>${hasWithheld && html`<p>${messages.withheldNote}</p>`}`;
-  return renderPage(description.language, messages.custody, body);
+  return renderPage(description, messages.custody, body);
 }
