@@ -28,7 +28,7 @@ export const words = {
     voids: "Makes void",
     title: "Mark as void by a court’s order",
     order: "Number of the recorded order",
-    orderHint: "To undo this, mark the order as a wrong reference under “Correct the index”.",
+    orderHint: "To undo this, mark the order as a wrong reference in a correction.",
     needsOrder: "Record the court’s order first, and enter its number here.",
     note: (order: string): string => `Struck by the court’s order ${order}`,
     submit: "Mark as void",

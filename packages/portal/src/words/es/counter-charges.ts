@@ -30,7 +30,7 @@ export const words: typeof en = {
     voids: "Anula",
     title: "Marcar como nulo por orden judicial",
     order: "Número de la orden inscrita",
-    orderHint: "Para deshacerlo, marque la orden como referencia errónea en «Corregir el índice».",
+    orderHint: "Para deshacerlo, marque la orden como referencia errónea en una corrección.",
     needsOrder: "Inscriba primero la orden judicial, y escriba aquí su número.",
     note: (order) => `Anulado por la orden judicial ${order}`,
     submit: "Marcar como nulo",

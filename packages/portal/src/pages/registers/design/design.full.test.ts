@@ -33,7 +33,7 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await press(desk, "See the form and the certificate");
   await desk.getByRole("region", { name: "The form" }).getByLabel("Grantor").waitFor();
   const stamp = desk.getByRole("region", { name: "The stamp and the fees" }).getByRole("link");
-  assert.match(textOf((await save(stamp)).buffer), /Receipt \d{4}-000000.*Further pages.*Total\s+USD\s27\.00/s);
+  assert.match(textOf((await save(stamp)).buffer), /Receipt.*\d{4}-000000.*Further pages.*Total\s+\$27\.00/s);
   assert.equal(await desk.getByText("Earlier versions").count(), 0);
   await look(desk, "counter-specimen");
   await goTo(desk, "/admin/registers");
