@@ -12,7 +12,8 @@ export const isEmptyPlaceholder = (text: string): boolean =>
 /** Whether the cell says "no", as in a column that says whether there is a lender. */
 export const isNegativeAnswer = (text: string): boolean => /^(no?|nein|non|false|f|0|nil|keine?r?)$/i.test(text);
 
-const formulaErrorPattern = /^#(REF!|VALUE!|NAME\?|DIV\/0!|NUM!|NULL!|BEZUG!|WERT!|#+)$/;
+export const isFormulaError = (text: string): boolean =>
+  /^#(REF!|VALUE!|NAME\?|DIV\/0!|NUM!|NULL!|BEZUG!|WERT!|#+)$/.test(text);
 
 /**
  * Reads a placeholder as an empty cell, so that nobody called "NULL" becomes an owner, a lender or a parent. The
@@ -25,7 +26,7 @@ export function ignorePlaceholders(createTextReader: ReaderFactory): ReaderFacto
       (read: CellReader): CellReader =>
       (cells) => {
         const value = read(cells);
-        if (formulaErrorPattern.test(value)) throw new UnreadableRowError(["sheet-error", value]);
+        if (isFormulaError(value)) throw new UnreadableRowError(["sheet-error", value]);
         return value.split(" ").every(isEmptyPlaceholder) ? "" : value;
       };
     if (!Array.isArray(source) || source.length < 2) return wrapReader(createTextReader(source, toPatch));

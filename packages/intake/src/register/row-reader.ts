@@ -6,6 +6,7 @@ import { parseMoney } from "@attestry/core/register";
 import type { Row } from "../table/csv.ts";
 import { createExtraCellsCheck, type Table } from "../table/read-table.ts";
 import type { Reason } from "../words/reason.ts";
+import { stripControlCharacters } from "./control-characters.ts";
 import { createDittoCheck } from "./ditto.ts";
 import { createEndedCheck } from "./ended-rows.ts";
 import { createFieldsReader } from "./field-columns.ts";
@@ -159,12 +160,6 @@ function createStateReader(createPlainReader: ReaderFactory, { state, inForce }:
     if (inForce.some((stateText) => stateText.toLowerCase() === read(cells).toLowerCase())) return "";
     throw new UnreadableRowError(["not-in-force", read(cells), inForce.join(", ")]);
   };
-}
-
-/** Removes control characters and terminal color codes. Tabs and line feeds stay, for addresses. */
-function stripControlCharacters(text: string): string {
-  if (!/[\u0000-\u001f\u007f]/.test(text)) return text;
-  return text.replace(/\u001b\[[\d;]*m|[\u0000-\u0008\u000b-\u001f\u007f]/g, "");
 }
 
 function createEntryReader(

@@ -176,6 +176,8 @@ export const words = {
       number: "Column of the number (without one, the ID)",
       book: "Column of the book or reel",
       page: "Column of the page",
+      bookYear: "Column of the book’s year",
+      district: "Column of the book’s borough or district",
       role: "Column of the role",
       name: "Column of the name",
       parcel: "Column of the parcel, or its first part",
@@ -183,6 +185,21 @@ export const words = {
       lot: "Column of its third part",
       toNumber: "Column of the earlier document’s number",
       toId: "Column of the earlier document’s ID",
+    },
+    sheetOf: (table: string): string => `Sheet with the table: ${table}`,
+    encoding: {
+      question: (line: string): string =>
+        `Does this line read correctly? “${line}” If not, save the table as “CSV UTF-8”.`,
+      confirm: "Yes, it reads correctly",
+    },
+    numbers: {
+      question: (table: string, column: string): string =>
+        `${table}: has a spreadsheet changed the numbers in “${column}”?`,
+      answers: { restore: "Yes: restore them", keep: "No: they are written so" },
+    },
+    books: {
+      searching: (count: number): string => `Looking for cited pages in the index: ${count}`,
+      retry: "Try again",
     },
     questions: "What do these mean?",
     kindOf: (code: string): string => `The kind “${code}”`,
@@ -201,9 +218,14 @@ export const words = {
     why: {
       no_id: "It has no ID, and is left out.",
       twice: "Another row has the same ID or number. Both are left out.",
-      date: "Its day cannot be read, so it is left out.",
       no_document: "No document has this ID.",
-      no_name: "It has no name or number, so its document is left out.",
+      date: "Its day cannot be read, so it is left out. Write it like 01/31/2016, with the whole year.",
+      damaged:
+        "A spreadsheet has lost a value or its last digits, so its document is left out. Export the table again, with the column as text.",
+      no_name: "It has no name or number. Its document is imported without it.",
+      unknown_book:
+        "No document here or in the index has this book and page. Its own is imported without this reference.",
+      several_targets: "Several documents have this book and page. Its own is imported without this reference.",
       no_party: "It has no party. It is imported, but no name finds it.",
       no_target: "It names no earlier document. Its own is imported without this reference.",
       width: "Its cells do not fit the columns, so its document is left out.",

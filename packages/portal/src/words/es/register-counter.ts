@@ -173,6 +173,8 @@ export const words: typeof en = {
       number: "Columna del número (si falta, el identificador)",
       book: "Columna del libro o rollo",
       page: "Columna de la página",
+      bookYear: "Columna del año del libro",
+      district: "Columna del distrito del libro",
       role: "Columna del papel",
       name: "Columna del nombre",
       parcel: "Columna de la parcela, o de su primera parte",
@@ -180,6 +182,20 @@ export const words: typeof en = {
       lot: "Columna de su tercera parte",
       toNumber: "Columna del número del documento anterior",
       toId: "Columna del identificador del documento anterior",
+    },
+    sheetOf: (table: string): string => `Hoja con la tabla: ${table}`,
+    encoding: {
+      question: (line: string): string => `¿Se lee bien esta línea? «${line}» Si no, guarde la tabla como «CSV UTF-8».`,
+      confirm: "Sí, se lee bien",
+    },
+    numbers: {
+      question: (table: string, column: string): string =>
+        `${table}: ¿una hoja de cálculo cambió los números de «${column}»?`,
+      answers: { restore: "Sí: restaurarlos", keep: "No: se escriben así" },
+    },
+    books: {
+      searching: (count: number): string => `Buscando en el índice las páginas citadas: ${count}`,
+      retry: "Reintentar",
     },
     questions: "¿Qué significan?",
     kindOf: (code: string): string => `El tipo «${code}»`,
@@ -198,9 +214,14 @@ export const words: typeof en = {
     why: {
       no_id: "No tiene identificador y se omite.",
       twice: "Otra fila tiene el mismo identificador o número. Se omiten ambas.",
-      date: "Su fecha no se puede leer, así que se omite.",
       no_document: "Ningún documento tiene este identificador.",
-      no_name: "No tiene nombre ni número, así que se omite su documento.",
+      date: "Su fecha no se puede leer, así que se omite. Escríbala como 01/31/2016, con el año completo.",
+      damaged:
+        "Una hoja de cálculo perdió un valor o sus últimas cifras, así que se omite su documento. Exporte la tabla de nuevo, con la columna como texto.",
+      no_name: "No tiene nombre ni número. Su documento se importa sin ella.",
+      unknown_book:
+        "Ningún documento, aquí o en el índice, tiene este libro y página. El suyo se importa sin esta referencia.",
+      several_targets: "Varios documentos tienen este libro y página. El suyo se importa sin esta referencia.",
       no_party: "No tiene partes. Se importa, pero ningún nombre lo encuentra.",
       no_target: "No cita ningún documento anterior. El suyo se importa sin esta referencia.",
       width: "Sus celdas no encajan en las columnas, así que se omite su documento.",

@@ -185,7 +185,7 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await drop(
       "master.csv",
       Buffer.from(
-        "DOCUMENT ID,CRFN,DOC. TYPE,RECORDED / FILED\nA,1998000017,MTGE,05/26/1998\nB,1999000003,SAT,01/02/1999",
+        "DOCUMENT ID,CRFN,DOC. TYPE,RECORDED / FILED,REEL NBR,REEL PAGE\nA,1998000017,MTGE,05/26/1998,44,9\nB,1999000003,SAT,01/02/1999,0,0",
       ),
     );
     await shows(clerk, words.oldIndex.rows(2));
@@ -200,6 +200,15 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
       await press(clerk, words.oldIndex.submit).then(() =>
         shows(clerk, words.oldIndex.done(imported, 2 - imported, 0)),
       );
+
+    // A later year, as a spreadsheet saved it, which cites a page of the first import.
+    const later = "Documents of 2001\n\nDOCUMENT ID;CRFN;DOC. TYPE;RECORDED / FILED\nD;2.001000005E+09;SAT;01/22/2001";
+    await drop("master.csv", Buffer.from(later));
+    await drop("parties.csv", Buffer.from("DOCUMENT ID,PARTY TYPE,NAME\nD,1,PEÑA BANK\nD,1,", "latin1"), 1);
+    await press(clerk, words.oldIndex.encoding.confirm);
+    await drop("references.csv", Buffer.from("DOCUMENT ID,REFERENCE BY REEL NBR,REFERENCE BY REEL PAGE\nD,044,9"), 3);
+    await clerk.getByLabel(words.oldIndex.numbers.question("Documents", "CRFN")).selectOption("restore");
+    await clerk.getByText(/^2001000005 .*PEÑA BANK.*1998000017$/).waitFor();
     await look(clerk, "counter-old-index");
   });
 

@@ -1,40 +1,34 @@
 /** Imports an office's old index from its tables of documents, parties, parcels and references. */
 
-import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ImportAnswer, OldRecord } from "@attestry/core/client";
 import { choiceLabel, profileLabelOf } from "@attestry/core/internal/register";
 import {
-  formatReason,
   type IndexAnswers,
-  type IndexProblem,
   type IndexTables,
   indexColumns,
-  isReason,
   joinIndex,
   listIndexQuestions,
-  readTableFile,
+  type Table,
 } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
 import { Button } from "../../../parts/button.tsx";
 import { ChoiceField } from "../../../parts/field.tsx";
-import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Progress } from "../../../parts/progress.tsx";
 import type { Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
+import { useRemote } from "../../../use-remote.ts";
 import { createRegistersClient } from "../register-client.ts";
 import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
 import { CounterFrame } from "./counter-frame.tsx";
+import { findEarlierDocuments } from "./find-earlier-documents.ts";
+import { IndexTableField } from "./index-table-field.tsx";
 
 const batchSize = 1000;
 const maxListed = 50;
-const importDictionaries = {
-  en: () => import("../../../words/en/register-import.ts"),
-  es: () => import("../../../words/es/register-import.ts"),
-};
 
 interface OldIndexProps {
   readonly words: CounterWords;
@@ -54,29 +48,21 @@ function OldIndex({ words: counterWords, context, session }: OldIndexProps): VNo
   const { language } = useShell();
   const words = counterWords.oldIndex;
   const { profile, rules } = context;
-  const { error, run } = useAction();
   const [tables, setTables] = useState<IndexTables>({});
   const [answers, setAnswers] = useState<IndexAnswers>({});
   const choices = { kind: rules.fields["kind"]?.of ?? [], role: context.roles };
   const questions = useMemo(() => listIndexQuestions(tables, answers, choices), [tables, answers]);
   const isAnswered = tables.documents && tables.parties && questions.every(({ answer }) => answer !== undefined);
-  const joinedIndex = useMemo(
-    () => isAnswered && joinIndex(tables, Object.fromEntries(questions.map(({ id, answer = "" }) => [id, answer]))),
+  const allAnswers = useMemo(
+    () => Object.fromEntries(questions.map(({ id, answer = "" }) => [id, answer])),
     [questions],
   );
-  async function loadTable(name: keyof IndexTables, file: File): Promise<void> {
-    const openDatabase = (): Promise<never> => Promise.reject(new AttestryError("USAGE_FILE", words.noTable));
-    const bytes = new Uint8Array(await file.arrayBuffer());
-    const table = await readTableFile(bytes, { openDatabase, wanted: [], headerRows: "1" }).catch(
-      async (cause: unknown) => {
-        const reason = isAttestryError(cause) && cause.data["reason"];
-        if (!isReason(reason)) throw cause;
-        const { reasons } = (await importDictionaries[language]()).words;
-        throw new AttestryError("USAGE_FILE", formatReason(reason, reasons), { cause });
-      },
-    );
-    setTables((previous) => ({ ...previous, [name]: table }));
-    setAnswers((previous) => Object.fromEntries(Object.entries(previous).filter(([id]) => !id.startsWith(`${name}.`))));
+  const [loadCount, setLoadCount] = useState(0);
+  function setTable(name: keyof IndexTables, table: Table | undefined): void {
+    setLoadCount((count) => count + 1);
+    setTables(({ [name]: _replaced, ...others }) => (table === undefined ? others : { ...others, [name]: table }));
+    const isAboutTable = (id: string): boolean => id.replace(/^numbers /, "").startsWith(`${name}.`);
+    setAnswers((previous) => Object.fromEntries(Object.entries(previous).filter(([id]) => !isAboutTable(id))));
   }
   const renderQuestion = (id: string, label: string, options: readonly (readonly [string, string])[]): VNode => {
     const questionIndex = questions.findIndex((question) => question.id === id);
@@ -95,7 +81,7 @@ function OldIndex({ words: counterWords, context, session }: OldIndexProps): VNo
     );
   };
   const codeQuestions = questions.flatMap(({ id }) => {
-    const [, meaning, code = ""] = /^(kind|role) (.*)$/s.exec(id) ?? [];
+    const [, meaning, code = ""] = /^(kind|role|numbers) (.*)$/s.exec(id) ?? [];
     if (meaning === "kind")
       return renderQuestion(
         id,
@@ -108,21 +94,21 @@ function OldIndex({ words: counterWords, context, session }: OldIndexProps): VNo
         words.roleOf(code),
         choices.role.map((role) => [role, profileLabelOf(profile, "entries", role, language)]),
       );
+    if (meaning === "numbers")
+      return renderQuestion(
+        id,
+        words.numbers.question(words.tables[code.split(".")[0] as keyof IndexTables], allAnswers[code] ?? ""),
+        Object.entries(words.numbers.answers),
+      );
     return id === "dates" ? renderQuestion(id, words.dates, Object.entries(words.dateOrders)) : [];
   });
   return (
     <>
       <p class="intro">{words.intro}</p>
-      <CounterError words={counterWords} error={error} />
       {(Object.keys(indexColumns) as (keyof IndexTables)[]).map((name) => (
         <section key={name} aria-labelledby={`table-${name}`}>
           <h2 id={`table-${name}`}>{words.tables[name]}</h2>
-          <FileDrop
-            label={words.drop}
-            action={words.pick(words.tables[name])}
-            compact
-            onFiles={([file]) => void run(() => loadTable(name, file as File))}
-          />
+          <IndexTableField words={counterWords} name={name} onTable={(table) => setTable(name, table)} />
           {tables[name] && <p role="status">{words.rows(tables[name].rows.length)}</p>}
           <div class="counter__names">
             {tables[name] &&
@@ -138,13 +124,14 @@ function OldIndex({ words: counterWords, context, session }: OldIndexProps): VNo
       ))}
       {codeQuestions.length > 0 && tables.documents && <h2>{words.questions}</h2>}
       <div class="counter__names">{tables.documents && codeQuestions}</div>
-      {joinedIndex ? (
+      {isAnswered ? (
         <ImportPreview
-          key={JSON.stringify([answers, joinedIndex.records.length, joinedIndex.problems.length])}
+          key={JSON.stringify([answers, loadCount])}
           words={counterWords}
           context={context}
           session={session}
-          {...joinedIndex}
+          tables={tables}
+          answers={allAnswers}
         />
       ) : (
         <p role="status">{words.incomplete}</p>
@@ -154,21 +141,31 @@ function OldIndex({ words: counterWords, context, session }: OldIndexProps): VNo
 }
 
 interface ImportPreviewProps extends OldIndexProps {
-  readonly records: readonly OldRecord[];
-  readonly problems: readonly IndexProblem[];
+  readonly tables: IndexTables;
+  readonly answers: IndexAnswers;
 }
 
 function ImportPreview({
   words: counterWords,
   context: { register, profile },
   session,
-  records,
-  problems,
+  tables,
+  answers,
 }: ImportPreviewProps): VNode {
   const { language } = useShell();
   const words = counterWords.oldIndex;
   const { busy, error, run } = useAction();
   const [totals, setTotals] = useState<ImportAnswer & { readonly sentCount: number }>();
+  const firstJoin = useMemo(() => joinIndex(tables, answers), []);
+  const [lookUpCount, setLookUpCount] = useState(0);
+  const { value: earlierDocuments, problem: lookUpError } = useRemote(
+    () => findEarlierDocuments(createRegistersClient(session), register, firstJoin.unknownBooks),
+    String(lookUpCount),
+  );
+  const { records, problems } = useMemo(
+    () => (earlierDocuments?.length ? joinIndex(tables, answers, earlierDocuments) : firstJoin),
+    [earlierDocuments],
+  );
   async function send(): Promise<void> {
     let runningTotals: NonNullable<typeof totals> = { sentCount: 0, imported: 0, unchanged: 0, refused: [] };
     setTotals(undefined);
@@ -203,6 +200,15 @@ function ImportPreview({
       ...entries.map(({ kind, name }) => `${profileLabelOf(profile, "entries", kind, language)}: ${name}`),
       ...refers.map((reference) => `${counterWords.refersTo}: ${reference}`),
     ].join(" · ");
+  if (lookUpError !== undefined)
+    return (
+      <>
+        <CounterError words={counterWords} error={lookUpError} />
+        <Button label={words.books.retry} onClick={() => setLookUpCount(lookUpCount + 1)} />
+      </>
+    );
+  if (earlierDocuments === undefined)
+    return <p role="status">{words.books.searching(firstJoin.unknownBooks.length)}</p>;
   return (
     <section aria-labelledby="preview">
       <h2 id="preview">{words.ready(records.length)}</h2>
