@@ -19,7 +19,7 @@ import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
 import { FormRefusal } from "./form-refusal.tsx";
 import { CheckboxGroup, emptyIndexInput, IndexFields, indexFaultOf, toInstrumentFields } from "./index-fields.tsx";
-import { type Arrangement, allPagesOf } from "./page-arrangement.ts";
+import { type Arrangement, recordedPagesOf } from "./page-arrangement.ts";
 import { resolveReferences } from "./references.tsx";
 import { ScanPages } from "./scan-pages.tsx";
 
@@ -149,9 +149,9 @@ export function ShieldForm({
 }: AmendInstrumentProps): VNode {
   const { busy, error, run } = useAction();
   const [names, setNames] = useState<string[]>([]);
-  const { "counter-scan": scan, pages, copy, "counter-pages": keptPages } = fieldValues;
+  const { "counter-scan": scan, copy } = fieldValues;
   const [arrangement, setArrangement] = useState<Arrangement>(() => ({
-    pages: keptPages === undefined ? allPagesOf(Number(pages ?? 0)) : JSON.parse(keptPages),
+    pages: recordedPagesOf(fieldValues),
     areas: JSON.parse(fieldValues["counter-hidden"] ?? "[]"),
   }));
   const hiddenAreas = arrangement.areas;

@@ -28,6 +28,7 @@ import { CorrectionForm, ShieldForm } from "./amend-instrument.tsx";
 import { type CounterContext, type CounterWords, loadCounterContext } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
 import { CounterNav } from "./counter-nav.tsx";
+import { pageUrlOf, recordedPagesOf } from "./page-arrangement.ts";
 import { type Paper, PaperButtons } from "./paper-buttons.tsx";
 import { VoidForm, VoidNotice } from "./void-form.tsx";
 import "../../../style/counter.scss";
@@ -60,7 +61,7 @@ export function Instrument({ words, record: initialRecord, session }: Instrument
     notice: isClerk && !isRecorded,
   };
   const scanId = isClerk ? fieldValues["counter-scan"] : undefined;
-  const registerUrl = `/v1/registers/${encodeURIComponent(register)}`;
+  const keptPages = recordedPagesOf(fieldValues);
   const amendProps = {
     words,
     context,
@@ -77,7 +78,7 @@ export function Instrument({ words, record: initialRecord, session }: Instrument
         picture={
           scanId !== undefined && (
             <ScanViewer
-              urlOf={(page) => `${registerUrl}/scans/${scanId}/pages/${page}`}
+              urlOf={(page) => pageUrlOf(register, scanId, keptPages[page - 1] ?? { page, turns: 0 })}
               pageCount={Number(fieldValues["pages"]) || undefined}
             />
           )

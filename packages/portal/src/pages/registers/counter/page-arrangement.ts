@@ -51,3 +51,13 @@ export function restorePage({ pages, areas }: Arrangement, removed: RemovedPage)
     ],
   };
 }
+
+/** The pages of a recorded instrument, by its fields. */
+export function recordedPagesOf(fieldValues: Partial<Record<string, string>>): KeptPage[] {
+  const { pages = "0", "counter-pages": keptPages } = fieldValues;
+  return keptPages === undefined ? allPagesOf(Number(pages)) : JSON.parse(keptPages);
+}
+
+export function pageUrlOf(register: string, scanId: string, { page, turns }: KeptPage): string {
+  return `/v1/registers/${encodeURIComponent(register)}/scans/${scanId}/pages/${page}${turns > 0 ? `?turns=${turns}` : ""}`;
+}

@@ -8,7 +8,14 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
 import type { CounterWords } from "./counter-context.ts";
-import { type Arrangement, type RemovedPage, removePage, restorePage, turnPage } from "./page-arrangement.ts";
+import {
+  type Arrangement,
+  pageUrlOf,
+  type RemovedPage,
+  removePage,
+  restorePage,
+  turnPage,
+} from "./page-arrangement.ts";
 
 interface ScanPagesProps {
   readonly words: CounterWords;
@@ -64,8 +71,7 @@ export function ScanPages({
   const [failedUrl, setFailedUrl] = useState<string>();
   const [isEnlarged, setEnlarged] = useState(false);
   const [removedPages, setRemovedPages] = useState<readonly RemovedPage[]>([]);
-  const { page: scanPage, turns } = pages[page - 1] as KeptPage;
-  const url = `/v1/registers/${encodeURIComponent(register)}/scans/${scanId}/pages/${scanPage}${turns > 0 ? `?turns=${turns}` : ""}`;
+  const url = pageUrlOf(register, scanId, pages[page - 1] as KeptPage);
   const onHiddenAreasChange = (change: (areas: readonly HiddenArea[]) => readonly HiddenArea[]): void =>
     onChange((previous) => ({ ...previous, areas: change(previous.areas) }));
   const lastRemoved = removedPages.at(-1);

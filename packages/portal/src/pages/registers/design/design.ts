@@ -10,6 +10,7 @@ import {
   pruneFees,
 } from "@attestry/core/internal/register";
 import { isGranted, parseRules, type Rules } from "@attestry/core/register";
+import { toUniqueName } from "../unique-name.ts";
 
 type Editable<T> = { -readonly [K in keyof T]: Editable<T[K]> };
 
@@ -91,21 +92,6 @@ export function checkDesign(design: Design, rulesInForce?: string): CheckedDesig
   const profile = parseProfile(texts.profile);
   checkProfile(profile, rules);
   return { rules, profile, texts };
-}
-
-/** The name that a rule file has for this label, and that is not among `takenNames`: "dogs-name" for "Dog’s name". */
-export function toUniqueName(label: string, takenNames: readonly string[] = []): string {
-  const normalized = label
-    .normalize("NFKD")
-    .replace(/[\p{M}'’]/gu, "")
-    .toLowerCase()
-    .slice(0, 48);
-  const name = normalized.match(/[a-z0-9]+/g)?.join("-") ?? "x";
-  for (let count = 1; ; count++) {
-    const candidate = count === 1 ? name : `${name}-${count}`;
-    if (!takenNames.includes(candidate) && !(candidate in Object.prototype) && candidate !== "prototype")
-      return candidate;
-  }
 }
 
 /** Adds the item to the list, or removes it. */

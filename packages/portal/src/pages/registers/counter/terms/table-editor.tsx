@@ -7,7 +7,7 @@ import { Button } from "../../../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../../../parts/field.tsx";
 import { formatIsoDate } from "../../../../parts/time.tsx";
 import { useShell } from "../../../../shell.ts";
-import { toUniqueName } from "../../design/design.ts";
+import { toUniqueName } from "../../unique-name.ts";
 import { createFeeDraft, type FeeDraft, type FeeProblem, type TableDraft, withNewId } from "./fee-drafts.ts";
 import { FeeEditor, type Options } from "./fee-editor.tsx";
 import type { TermsWords } from "./terms-words.ts";
