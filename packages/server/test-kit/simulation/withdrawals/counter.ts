@@ -144,7 +144,6 @@ async function release(world: World, instrument: Instrument): Promise<void> {
   await checkSecret(world, instrument.secrets[0] as Secret, world.stranger);
 }
 
-/** It leaves the instruments that other acts pick from, since its image cannot be released. */
 async function restrictKind(world: World, instrument: Instrument): Promise<void> {
   const { number, lines } = instrument;
   note(world, `${number} turns out to be a military discharge`);
@@ -152,7 +151,6 @@ async function restrictKind(world: World, instrument: Instrument): Promise<void>
   const correction = { version, note: "Misread", values: { kind: "military-discharge" } };
   await createCounterClient(register, world.local).correct(number, correction);
   for (const line of lines) line.isHidden = true;
-  world.instruments.splice(world.instruments.indexOf(instrument), 1);
 }
 
 const listPublicNames = ({ instruments }: World): Line[] =>
@@ -176,8 +174,9 @@ export const counterWithdrawals: Readonly<Record<string, Withdrawal>> = {
   },
   "restricted kind": {
     ends: ["name", "image"],
-    listTargets: ({ instruments }) => instruments.filter(({ lines, isWithheld }) => !isWithheld && !lines[2].isHidden),
-    createTarget: record,
+    // Its image can never be released, so it is kept from the instruments that other acts pick from.
+    listTargets: () => [],
+    createTarget: (world) => record(world).then(() => world.instruments.pop()),
     run: restrictKind,
   },
   "second shielded name": {
