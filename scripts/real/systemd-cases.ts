@@ -10,7 +10,7 @@ export interface County {
   readonly newPackage: string;
   readonly oldPackage: string | undefined;
   /** Resolves when such a mail has come after `cause` began. */
-  expectMail(pattern: RegExp, cause: () => Promise<unknown>): Promise<void>;
+  expectMail(pattern: RegExp, cause: () => Promise<unknown>, timeoutMs?: number): Promise<void>;
 }
 
 interface Case {
@@ -26,6 +26,8 @@ const curl = "curl --silent --show-error --fail-with-body";
 const health = `${curl} https://records.kent.test/healthz`;
 const backupsApi = `${curl} -H "authorization: Bearer $(cat ${data}/admin.token)" https://records.kent.test/v1/backups`;
 const enrollFile = fileURLToPath(new URL("./systemd-enroll.ts", import.meta.url));
+/** The notary checks every five minutes, and tells what it has found twice. */
+const twoRoundsMs = 660_000;
 const liveFolder = "/etc/letsencrypt/live/kent";
 
 export const certify = (hosts: string, cert: string, key: string, days: number): string =>
@@ -84,18 +86,15 @@ export const cases: Readonly<Record<string, Case>> = {
   },
 
   share: {
-    title: "it boots without its share, tells of it, leaves the mount point empty, and uses the share later",
-    async run({ guest, expectMail }) {
+    title: "it boots without its share, leaves the mount point empty, and uses the share later",
+    async run({ guest }) {
       await guest.powerOff();
-      await expectMail(/\/mnt\/backup is not mounted/, async () => {
-        await guest.boot();
-        await guest.runUntilSuccess(health);
-        assert.match(String(await runOwnJob(guest, "backup")), /not mounted/);
-      }).finally(async () => {
-        assert.match(await guest.runFailing(`attestry backup ${dataOption}`), /not mounted/);
-        assert.match(await guest.run(installCommand), /not mounted/);
-        assert.equal(await guest.run("ls -A /mnt/backup; mount /mnt/backup"), "");
-      });
+      await guest.boot();
+      await guest.runUntilSuccess(health);
+      assert.match(String(await runOwnJob(guest, "backup")), /not mounted/);
+      assert.match(await guest.runFailing(`attestry backup ${dataOption}`), /not mounted/);
+      assert.match(await guest.run(installCommand), /not mounted/);
+      assert.equal(await guest.run("ls -A /mnt/backup; mount /mnt/backup"), "");
       assert.equal(await runOwnJob(guest, "backup"), undefined);
       await guest.run(`${restart}; umount /mnt/backup; mv /etc/fstab /etc/fstab.off`);
       const failure = await runOwnJob(guest, "backup");
@@ -121,7 +120,7 @@ export const cases: Readonly<Record<string, Case>> = {
     title: "a unit that cannot start tells somebody, even without its data folder, and again when it runs",
     async run({ guest, expectMail }) {
       for (const [path, reason] of [
-        [`${data}.passphrase`, /does not start.*credentials/i],
+        [`${data}.passphrase`, /does not start.*passphrase is missing/],
         [data, /does not start.*has no keys/],
       ] as const) {
         const breakIt = () =>
@@ -146,16 +145,22 @@ export const cases: Readonly<Record<string, Case>> = {
     },
   },
 
-  expiry: {
-    title: "a certificate that is about to expire is mailed, and named by the doctor",
+  checks: {
+    title: "an expiring certificate and failing backups are mailed, and named by the doctor",
     async run({ guest, expectMail }) {
-      await expectMail(/certificate.*expires/i, async () => {
-        await guest.run(renewLikeCertbot(2));
-        await guest.runUntilSuccess(servesLiveCertificate);
-        await guest.run(restart); // it would otherwise wait for its next round of checks
-      });
-      assert.match(await guest.runFailing(`attestry doctor --strict ${dataOption}`), /[!✗] .*certificate.*expires/i);
-      await guest.run(renewLikeCertbot(90));
+      await expectMail(/TLS certificate[^.]*expires/i, () =>
+        expectMail(
+          /\/mnt\/backup is not mounted/,
+          async () => {
+            await guest.run(`${renewLikeCertbot(2)}; umount /mnt/backup`);
+            await guest.runUntilSuccess(servesLiveCertificate);
+            await runOwnJob(guest, "backup");
+            const report = await guest.runFailing(`attestry doctor --strict ${dataOption}`);
+            for (const finding of [/[!✗] .*TLS certificate.*expires/, /not mounted/]) assert.match(report, finding);
+          },
+          twoRoundsMs,
+        ),
+      ).finally(() => guest.run(`${renewLikeCertbot(90)}; mount /mnt/backup`));
       await guest.runUntilSuccess(servesLiveCertificate);
     },
   },

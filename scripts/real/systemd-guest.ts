@@ -113,10 +113,14 @@ export function createGuest(story: Story): Guest {
     async boot() {
       const options = ["--boot", "--register=no", "--keep-unit", "--console=passive", "--link-journal=no"];
       const isolation = [`--network-namespace-path=/run/netns/${network}`, "--resolv-conf=off", "--timezone=off"];
-      nspawn = spawn("systemd-nspawn", ["--quiet", "--directory", root, ...options, ...isolation], {
-        env: { ...process.env, SYSTEMD_NSPAWN_UNIFIED_HIERARCHY: "1" },
-        stdio: ["ignore", "ignore", "inherit"],
-      });
+      nspawn = spawn(
+        "systemd-nspawn",
+        ["--quiet", "--directory", root, "--machine", network, ...options, ...isolation],
+        {
+          env: { ...process.env, SYSTEMD_NSPAWN_UNIFIED_HIERARCHY: "1" },
+          stdio: ["ignore", "ignore", "inherit"],
+        },
+      );
       // Until then, the child is not inside the guest, and a script would run on this machine.
       const isInit = async (): Promise<boolean> =>
         /^\d+$/.test(readInitPid()) &&

@@ -44,6 +44,7 @@ export function createSystemdStory(words: readonly string[]): StoryFunction {
           .step(`${name}: ${title}`, () => run(county))
           .catch(async ({ message }: Error) => {
             story.signal.throwIfAborted();
+            console.error(message);
             failures.push(`--- ${name}\n${message}\n${await guest.run("journalctl -n 25 --no-pager")}`);
           });
     }
@@ -91,10 +92,13 @@ function startMailServer(story: Story, guest: Guest): County["expectMail"] {
   const mails: string[] = [];
   createInterface(server.stdout).on("line", (line) => mails.push(line));
   story.addFailureSection("Mails", async () => mails.map((mail) => mail.replace(/^.*?Subject:/, "")).join("\n"));
-  return async (pattern, cause) => {
+  return async (pattern, cause, timeoutMs = 90_000) => {
     const earlierCount = mails.length;
     await cause();
-    const hasArrived = async (): Promise<boolean> => mails.slice(earlierCount).some((mail) => pattern.test(mail));
-    if (!(await waitFor(hasArrived, 120_000))) throw new Error(`No mail matches ${pattern}.`);
+    const hasArrived = async (): Promise<boolean> => {
+      story.signal.throwIfAborted();
+      return mails.slice(earlierCount).some((mail) => pattern.test(mail));
+    };
+    if (!(await waitFor(hasArrived, timeoutMs))) throw new Error(`No mail matches ${pattern}.`);
   };
 }

@@ -12,7 +12,7 @@ import type { Command } from "commander";
 import { type BackupSettings, parseBackupPlan } from "../backup/backup-options.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
-import { announceListening } from "../serve/announce-listening.ts";
+import { announceListening, formatStopHint, isService } from "../serve/announce-listening.ts";
 import { type AnchoringOptions, configureLedgers, describeLedger, parseRunBy } from "../serve/configure-ledgers.ts";
 import { createNetworkPlanner } from "../serve/network-planner.ts";
 import { reloadTlsOnChange } from "../serve/reload-tls.ts";
@@ -277,7 +277,7 @@ function printWelcome(
       ? output.style(["green", "bold"], "The notary is running.")
       : `${output.style(["red", "bold"], "The notary answers, and registers nothing.")}\n\n  ${sanitize(blockingError.message)}`;
   const nextStep =
-    blockingError !== undefined
+    blockingError !== undefined || isService()
       ? ""
       : `
 Notarize something, in another terminal:
@@ -295,7 +295,7 @@ Notarize something, in another terminal:
 ${noRegistersReason === undefined ? "" : `  registers none: ${sanitize(noRegistersReason)}\n`}${targets.map((target) => `  ${sanitize(describeLedger(target))}\n`).join("")}
 ${warnings.map((warning) => `${output.style(["yellow"], sanitize(warning))}\n\n`).join("")}${portalHint}
 ${nextStep}
-Ctrl-C stops it; starting it again continues.`);
+${formatStopHint()}`);
 }
 
 /** The start-up line that says where the vault stores files, and where the passphrase of their keys is. */

@@ -22,7 +22,7 @@ const remove = (path: string): void => rmSync(path, { recursive: true, force: tr
 /** The steps that prepare the copies while the service may still run, and those that put them in place. */
 export function planCopySteps(
   run: ProgramRunner,
-  { name, dataDir, tlsFiles }: Service,
+  { name, dataDir, passphraseFile, tlsFiles }: Service,
   layout: SystemdLayout,
   accountName: string,
 ): [prepare: ServiceStep[], replace: ServiceStep[]] {
@@ -45,6 +45,7 @@ export function planCopySteps(
       name,
       version,
       dataDir,
+      passphraseFile,
       tlsFiles,
       account: readAccount(),
       stateFolder,

@@ -16,6 +16,7 @@ import { lookIntervalMs, watchStart } from "./watch-start.ts";
 export interface HelperSettings extends TlsSource {
   readonly name: string;
   readonly version: string;
+  readonly passphraseFile: string | undefined;
   readonly account: Account;
   readonly stateFolder: string;
   readonly tlsFolder: string;
@@ -23,7 +24,7 @@ export interface HelperSettings extends TlsSource {
 
 const [task, settingsPath = ""] = process.argv.slice(2);
 const settings = JSON.parse(readFileSync(settingsPath, "utf8")) as HelperSettings;
-const { name, dataDir, account, stateFolder, tlsFolder } = settings;
+const { name, dataDir, passphraseFile, account, stateFolder, tlsFolder } = settings;
 const unit = `${name}.service`;
 const noticesFolder = join(stateFolder, "notices");
 const isDataPresent = (): boolean => existsSync(join(dataDir, "keys"));
@@ -58,11 +59,16 @@ async function send(notice: Notice): Promise<void> {
   await (await importNoticeCopy()).sendWithNoticeCopy(noticesFolder, { ...notice, more: 0 });
 }
 
+function findFailureCause(): string {
+  if (!isDataPresent()) return `${dataDir} has no keys. Is its disk mounted?`;
+  if (passphraseFile !== undefined && !existsSync(passphraseFile)) return `${passphraseFile} is missing.`;
+  return findFailureReason(runProgram(["journalctl", "-u", unit, "--since=-1min", "-o", "cat", "--no-pager"]).output);
+}
+
 function describeFailedStart(): Notice {
-  const { output } = runProgram(["journalctl", "-u", unit, "--since=-2min", "-n", "30", "-o", "cat", "--no-pager"]);
   return {
     subject: `Attestry: the service ${name} does not start`,
-    lines: [isDataPresent() ? findFailureReason(output) : `${dataDir} has no keys. Is its disk mounted?`],
+    lines: [findFailureCause()],
     advice: `Nobody can use it. It starts by itself once the cause is removed. Its log: journalctl -u ${unit}`,
   };
 }
