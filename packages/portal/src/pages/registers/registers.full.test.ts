@@ -84,7 +84,7 @@ test("anybody finds a title by its number or parcel, and sees its current state;
   assert.ok(registrar);
   await registrar.getByText("A. Moreau", { exact: true }).waitFor();
   await registrar.getByText("<img src=x>", { exact: true }).waitFor();
-  await registrar.getByText("Mill Lane 3").waitFor();
+  await registrar.getByRole("heading", { name: "Mill Lane 3" }).waitFor();
   await registrar.getByRole("button", { name: "Expedir un extracto" }).click();
   const [pdf] = await Promise.all([
     registrar.waitForEvent("download"),

@@ -75,7 +75,7 @@ test("a case from filing to disposal", async (t) => {
   await page.getByRole("button", { name: "Find" }).click();
   await page.getByText("1 on this page").waitFor();
   await screenshot(page, "vault-words-desktop");
-  await page.getByRole("link", { name: "Cases", exact: true }).click();
+  await page.locator("main").getByRole("link", { name: "Cases", exact: true }).click();
   await page.getByText("State v. <b>Roe</b>").waitFor();
   await look(page, "vault-cases-desktop");
 

@@ -20,7 +20,7 @@ export const words: typeof en = {
     event: "Anotación interna",
   },
   record: (register, number) => `${register}, inscripción ${number}`,
-  ownNotary: "este servicio",
+  ownNotary: "esta oficina",
   unnamedSigner: "un firmante sin nombre",
   entry: (index: number) => `Asiento ${index}`,
   noSubject: "Sin número",

@@ -38,7 +38,7 @@ export const words: typeof en = {
   to: "Sellado hasta",
   dateHint: (zone) => `Días enteros, ${zone}`,
   custody: "Mostrar también los actos de custodia: cada vez que un documento se guardó, se vio o se exportó",
-  housekeeping: "Mostrar también las anotaciones internas del servicio, como los cambios de configuración",
+  housekeeping: "Mostrar también las anotaciones internas del sistema, como los cambios de configuración",
   clear: "Borrar",
   searching: "Buscando…",
   found: (count: number) => (count === 1 ? "1 documento en esta página" : `${count} documentos en esta página`),

@@ -4,7 +4,7 @@ import { getRoutes, KiB, type LimitTable, MiB, postRoutes, rate } from "./route-
 export const registerPath: string = "/v1/registers/:register";
 export const applicationPath: string = `${registerPath}/applications/:application`;
 
-type RegisterLimitGroup = "apply" | "sign" | "object" | "document" | "attach" | "introduce" | "follow";
+type RegisterLimitGroup = "apply" | "sign" | "object" | "document" | "page" | "attach" | "introduce" | "follow";
 
 export const registerLimits: LimitTable<RegisterLimitGroup> = {
   apply: {
@@ -51,6 +51,13 @@ export const registerLimits: LimitTable<RegisterLimitGroup> = {
     maxBodyBytes: KiB,
     requestRate: rate(0.02, 10),
     byteRate: rate(KiB, 64 * KiB),
+    appliesTo: "strangers",
+  },
+  page: {
+    description: "pictures of a recorded instrument's pages",
+    routes: getRoutes(`${registerPath}/records/:number/pages/:page`),
+    maxBodyBytes: 0,
+    requestRate: rate(1, 100),
     appliesTo: "strangers",
   },
   attach: {

@@ -62,6 +62,11 @@ export function Instrument({ words, record: initialRecord, session }: Instrument
   };
   const scanId = isClerk ? fieldValues["counter-scan"] : undefined;
   const keptPages = recordedPagesOf(fieldValues);
+  // A clerk sees all of a page, and everybody else what a certified copy would show.
+  const pictureUrlOf = (page: number): string =>
+    scanId === undefined
+      ? `/v1/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(number)}/pages/${page}`
+      : pageUrlOf(register, scanId, keptPages[page - 1] ?? { page, turns: 0 });
   const amendProps = {
     words,
     context,
@@ -76,11 +81,8 @@ export function Instrument({ words, record: initialRecord, session }: Instrument
       {access !== "public" && <p>{words.access.notices[access]}</p>}
       <RecordBody
         picture={
-          scanId !== undefined && (
-            <ScanViewer
-              urlOf={(page) => pageUrlOf(register, scanId, keptPages[page - 1] ?? { page, turns: 0 })}
-              pageCount={Number(fieldValues["pages"]) || undefined}
-            />
+          (scanId !== undefined || (access === "public" && isImageOpen)) && (
+            <ScanViewer urlOf={pictureUrlOf} pageCount={Number(fieldValues["pages"]) || undefined} />
           )
         }
         actions={

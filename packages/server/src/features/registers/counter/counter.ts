@@ -29,7 +29,7 @@ import { createPdfWorker } from "./pdf-worker.ts";
 import { createProtectedNames } from "./protected-names.ts";
 import { type CounterContext, recordInstrument, rejectPaper } from "./record-instrument.ts";
 import { createRedrawnScans } from "./redrawn-scans.ts";
-import { type PaperKind, type PaperNotary, renderPaper } from "./render-paper.ts";
+import { type PaperKind, type PaperNotary, type PaperRequest, renderPaper, renderPublicPage } from "./render-paper.ts";
 import { createScanStore } from "./scan-store.ts";
 import { releaseImage, shieldNames } from "./shield-instrument.ts";
 import { createStoredScans, type StoredScans } from "./stored-scans.ts";
@@ -45,8 +45,8 @@ export interface CounterRequest {
 }
 
 /**
- * Every method throws NOT_FOUND for a register without a counter. All but the certified copy are for those who may see
- * whole records.
+ * Every method throws NOT_FOUND for a register without a counter. All but the certified copy and its pages are for
+ * those who may see whole records.
  */
 export interface Counter {
   /** @throws MALFORMED_REQUEST */
@@ -64,6 +64,8 @@ export interface Counter {
     kind: PaperKind,
     language: CertificateLanguage,
   ): Promise<Uint8Array>;
+  /** A page as a PNG, as a certified copy shows it, for whoever may have one. */
+  renderPublicPage(request: CounterRequest, number: string, page: number): Promise<Uint8Array>;
   /** These are for the vault's readers, whatever their rights at a counter. */
   readonly storedScans: StoredScans;
   close(): Promise<void>;
@@ -112,6 +114,48 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
     return result;
   }
 
+  /** Draws something of a record, for whoever may have that kind of paper. */
+  async function drawRecord(
+    request: CounterRequest,
+    { number, kind, language }: { number: string; kind: PaperKind; language: CertificateLanguage },
+    draw: (paperRequest: PaperRequest) => Promise<Uint8Array>,
+  ): Promise<Uint8Array> {
+    const { register, viewer, accountName, baseUrl } = request;
+    const isClerk = viewer.roles.includes("officers") && accountName !== undefined;
+    const officer = isClerk ? ({ act: "issued", name: accountName } as const) : undefined;
+    const view = createRegisterView(context, register, viewer);
+    const buildPaper = async (counter: CounterContext): Promise<Uint8Array> => {
+      const storedRecord = await view.readRecord(number);
+      if (storedRecord === undefined || (await view.showSearchSummary(storedRecord)) === undefined)
+        throw recordNotFoundError(register, number);
+      const fieldValues = await readPaperValues(context, view, storedRecord);
+      const pdfWorker = viewer.roles.length > 0 ? staffWorker : publicWorker;
+      const voidedBy = findVoidingOrder(storedRecord.links, fieldValues["counter-wrong"]);
+      const record = { rules: view.rules, number, version: storedRecord.version, fieldValues, voidedBy };
+      const paper = await draw({
+        ...counter,
+        ...record,
+        notary,
+        scans,
+        redrawnScans,
+        pdfWorker,
+        language,
+        baseUrl,
+        officer,
+      });
+      // Drawing takes seconds, in which a clerk may have shielded a name.
+      const isCurrent = (await context.reader.readRecord(register, number))?.version === storedRecord.version;
+      return isCurrent ? paper : buildPaper(counter);
+    };
+    // A paper shows names, so copies are public only where the rules make the names and the field `copy` public.
+    const { public: publicGrants, confidentialBy } = view.rules.visibility;
+    const isCopyPublic =
+      isGranted(publicGrants, "names") && isGranted(publicGrants, "field", "copy") && confidentialBy === undefined;
+    return kind === "certified" && isCopyPublic
+      ? buildPaper(await loadCounterContext(request))
+      : asStaff(request, buildPaper);
+  }
+
   return {
     uploadScan: (request, file) =>
       asStaff(request, async ({ register, clerk }) => {
@@ -141,35 +185,12 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
       asStaff(request, (counter) => correctIndex(counter, number, correction)),
     shieldNames: (request, number, shielding) => asStaff(request, (counter) => shieldNames(counter, number, shielding)),
     releaseImage: (request, number, release) => asStaff(request, (counter) => releaseImage(counter, number, release)),
-    async renderPaper(request, number, kind, language) {
-      const { register, viewer, accountName, baseUrl } = request;
-      const isClerk = viewer.roles.includes("officers") && accountName !== undefined;
-      const officer = isClerk ? ({ act: "issued", name: accountName } as const) : undefined;
-      const view = createRegisterView(context, register, viewer);
-      const buildPaper = async (counter: CounterContext): Promise<Uint8Array> => {
-        const storedRecord = await view.readRecord(number);
-        if (storedRecord === undefined || (await view.showSearchSummary(storedRecord)) === undefined)
-          throw recordNotFoundError(register, number);
-        const fieldValues = await readPaperValues(context, view, storedRecord);
-        const pdfWorker = viewer.roles.length > 0 ? staffWorker : publicWorker;
-        const voidedBy = findVoidingOrder(storedRecord.links, fieldValues["counter-wrong"]);
-        const record = { rules: view.rules, number, version: storedRecord.version, fieldValues, voidedBy };
-        const paper = await renderPaper(
-          { ...counter, ...record, notary, scans, redrawnScans, pdfWorker, language, baseUrl, officer },
-          kind,
-        );
-        // Drawing takes seconds, in which a clerk may have shielded a name.
-        const isCurrent = (await context.reader.readRecord(register, number))?.version === storedRecord.version;
-        return isCurrent ? paper : buildPaper(counter);
-      };
-      // A paper shows names, so copies are public only where the rules make the names and the field `copy` public.
-      const { public: publicGrants, confidentialBy } = view.rules.visibility;
-      const isCopyPublic =
-        isGranted(publicGrants, "names") && isGranted(publicGrants, "field", "copy") && confidentialBy === undefined;
-      return kind === "certified" && isCopyPublic
-        ? buildPaper(await loadCounterContext(request))
-        : asStaff(request, buildPaper);
-    },
+    renderPaper: (request, number, kind, language) =>
+      drawRecord(request, { number, kind, language }, (paperRequest) => renderPaper(paperRequest, kind)),
+    renderPublicPage: (request, number, page) =>
+      drawRecord(request, { number, kind: "certified", language: "en" }, (paperRequest) =>
+        renderPublicPage(paperRequest, page),
+      ),
     storedScans: createStoredScans(context, vault, staffWorker),
     close: async () => void (await Promise.all([staffWorker.close(), publicWorker.close()])),
   };

@@ -1,6 +1,7 @@
 // Hiding fails safe: what is newly protected withholds the image, warns when it comes again, and cannot be lost to a repeat.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { inflateSync } from "node:zlib";
 import type { NewInstrument } from "@attestry/core/client";
 import { testPdf } from "../../../../../core/test-kit/pdf.ts";
 import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
@@ -42,6 +43,23 @@ test("hiding at the counter", async (t) => {
     });
     const { records } = await registers.search(register, "yew", anonymousViewer);
     assert.deepEqual(records.find((found) => found.number === number)?.lines, [{ role: "grantor", name: "YEW, IVO" }]);
+  });
+
+  await t.test("the public's picture of a page has the black areas, and is withheld with the image", async () => {
+    const number = await record("FIR, ODA");
+    const isBlackAtArea = async (picture: Promise<Uint8Array>): Promise<boolean> => {
+      const png = Buffer.from(await picture);
+      const [columns, rows] = [png.readUInt32BE(16), png.readUInt32BE(20)];
+      const pixels = inflateSync(png.subarray(41, 41 + png.readUInt32BE(33)));
+      return pixels[Math.round(0.55 * rows) * (columns + 1) + Math.round(0.3 * columns)] === 0;
+    };
+    const publicPage = (page = 1) => counter.renderPublicPage(stranger, number, page);
+    assert.equal(await isBlackAtArea(publicPage()), false);
+    await assert.rejects(publicPage(2), { code: "NOT_FOUND" });
+    await counter.shieldNames(clerk, number, { version: 1, hidden: [otherArea] });
+    assert.equal(await isBlackAtArea(publicPage()), true);
+    await counter.shieldNames(clerk, number, { version: 2, names: ["FIR, ODA"] });
+    await assert.rejects(publicPage(), { code: "POLICY_FORBIDDEN" });
   });
 
   await t.test("a newly protected name withholds the image, whatever is blacked out", async () => {

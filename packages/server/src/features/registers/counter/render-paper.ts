@@ -39,29 +39,51 @@ const specimenMarks = { en: "SPECIMEN", es: "MUESTRA" } as const;
 
 /** @throws NOT_FOUND if the record has no such paper, POLICY_FORBIDDEN for a public copy that is withheld */
 export async function renderPaper(request: PaperRequest, kind: PaperKind): Promise<Uint8Array> {
-  const { context, register, rules, notary, pdfWorker, number, version, fieldValues } = request;
+  const { context, rules, notary, pdfWorker, number, version } = request;
   if (kind === "receipt") return pdfWorker.run("paper", describeReceipt(request));
-  const scanId = fieldValues["counter-scan"];
-  if (scanId === undefined)
-    throw new AttestryError("NOT_FOUND", `The index has no image of ${number}. Ask the office for a copy.`);
-  const hiddenAreas = kind === "certified" ? hiddenAreasOf(request) : [];
+  const { scan, receivedScan, hiddenAreas, redraw } = await loadRecordedScan(request, kind);
   const isRedacted = hiddenAreas.length > 0;
-  const receivedScan = await request.scans.load(register, scanId, request.clerk, pdfWorker);
-  const scan = await arrangeAsRecorded(request, scanId, receivedScan);
   const marks = request.voidedBy === undefined ? [] : [describeVoid(request.voidedBy, request.language)];
   const copy = kind === "certified" ? describeCopy(request, { version, pages: scan.pages, isRedacted }) : undefined;
   const certificate = copy && { ...copy, cover: await pdfWorker.run("paper", copy.cover) };
   const endorsement = describeStamp(request, scan.pages, marks);
   const stamp = (pdf: Uint8Array) => pdfWorker.run("stamp", pdf, endorsement, certificate);
-  const stampedPdf =
-    (isRedacted ? undefined : await stamp(scan.pdf)) ??
-    (await stamp(await request.redrawnScans.redraw(`${register} ${number} ${scanId}`, scan, hiddenAreas, pdfWorker)));
+  const stampedPdf = (isRedacted ? undefined : await stamp(scan.pdf)) ?? (await stamp(await redraw()));
   if (stampedPdf === undefined) throw createScanError("damaged");
   const sources = findCopySources(receivedScan.pdf, notary.origin);
   const signedPdf = await notary.signPdf(await withUpgradeNotice(stampedPdf, sources));
   const also = copySubjects(sha256(signedPdf), sources);
   const claims = { contentType: "application/pdf", subject: logSubjectOf(rules, number), also };
   return sealPdf(signedPdf, await notary.proofFile((await context.issuer.register(signedPdf, claims)).index));
+}
+
+/** A page of the certified copy as a PNG, without its stamp. Nothing is issued. @throws as `renderPaper` */
+export async function renderPublicPage(request: PaperRequest, page: number): Promise<Uint8Array> {
+  const { scan, hiddenAreas, redraw } = await loadRecordedScan(request, "certified");
+  const png = await request.pdfWorker.run("picture", hiddenAreas.length > 0 ? await redraw() : scan.pdf, page);
+  if (png === undefined) throw new AttestryError("NOT_FOUND", `${request.number} has no page ${page}.`);
+  return png;
+}
+
+interface RecordedScan {
+  readonly receivedScan: ParsedScan;
+  /** Its pages as they were recorded. Nothing in them is black yet. */
+  readonly scan: ParsedScan;
+  readonly hiddenAreas: readonly HiddenArea[];
+  /** Those pages as pictures, with the hidden areas black. */
+  redraw(): Promise<Uint8Array>;
+}
+
+async function loadRecordedScan(request: PaperRequest, kind: PaperKind): Promise<RecordedScan> {
+  const { register, number, fieldValues, pdfWorker } = request;
+  const scanId = fieldValues["counter-scan"];
+  if (scanId === undefined)
+    throw new AttestryError("NOT_FOUND", `The index has no image of ${number}. Ask the office for a copy.`);
+  const hiddenAreas = kind === "certified" ? hiddenAreasOf(request) : [];
+  const receivedScan = await request.scans.load(register, scanId, request.clerk, pdfWorker);
+  const scan = await arrangeAsRecorded(request, scanId, receivedScan);
+  const redraw = () => request.redrawnScans.redraw(`${register} ${number} ${scanId}`, scan, hiddenAreas, pdfWorker);
+  return { receivedScan, scan, hiddenAreas, redraw };
 }
 
 /** The receipt for an instrument of three pages, under the stamp that the instrument would get. It is not signed. */

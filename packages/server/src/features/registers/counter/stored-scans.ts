@@ -85,8 +85,10 @@ export function createStoredScans(context: RegisterContext, vault: DocumentVault
         const fields = record && (await view.showRecord(record))?.fields;
         if (fields === undefined) return undefined;
         const { kind, pages } = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
+        // The vault's scan still has the pages that the clerk removed.
+        const isArranged = record?.fields.some(({ name }) => name === "counter-pages");
         const title = kind === undefined ? number : `${choiceLabel(profile, "kind", kind, language)} ${number}`;
-        return { register, number, title, ...(pages !== undefined && { pages: Number(pages) }) };
+        return { register, number, title, ...(pages !== undefined && !isArranged && { pages: Number(pages) }) };
       }
       return undefined;
     },

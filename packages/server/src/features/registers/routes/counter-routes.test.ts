@@ -97,6 +97,7 @@ test("the counter's routes", async (t) => {
       const register = `strict-${index}`;
       await addRegister(register, visibility);
       assert.match(await call(register, certifiedCopy, {}), refusal);
+      assert.match(await call(register, `records/${number}/pages/1`, undefined), refusal);
       assert.match(await call(register, certifiedCopy, {}, token), /^NOT_FOUND.*has no image/);
     });
 

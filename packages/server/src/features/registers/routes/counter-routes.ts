@@ -28,6 +28,7 @@ import {
   positiveIntSchema,
   type RecordParams,
   type RegisterParams,
+  recordNumberSchema,
   recordParams,
   registerParams,
   strict,
@@ -171,6 +172,19 @@ export async function addCounterRoutes(
     async handler(request, reply) {
       const { scan, page } = request.params;
       const png = await counter.renderPage(toCounterRequest(request), scan, page, request.query.turns);
+      return reply.type("image/png").send(Buffer.from(png));
+    },
+  });
+
+  app.get<{ Params: RecordParams & { page: number } }>(`${registerPath}/records/:number/pages/:page`, {
+    schema: {
+      summary: "A picture of what is public of an instrument's page",
+      produces: ["image/png"],
+      params: Type.Object({ register: nameSchema, number: recordNumberSchema, page: positiveIntSchema }, strict),
+    },
+    async handler(request, reply) {
+      const { number, page } = request.params;
+      const png = await counter.renderPublicPage(toCounterRequest(request), number, page);
       return reply.type("image/png").send(Buffer.from(png));
     },
   });
