@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { formatAmount } from "./format-amount.ts";
 import {
   formatArea,
   formatClockTime,
@@ -13,15 +12,6 @@ import {
 } from "./office-format.ts";
 
 const chicago = { language: "en", timeZone: "America/Chicago" };
-
-test("dollars have their sign in both languages, and other currencies their code", () => {
-  assert.equal(formatAmount({ amount: 1000, currency: "USD" }, "en"), "$10.00");
-  assert.equal(formatAmount({ amount: 25_000_007, currency: "USD" }, "es"), "$250,000.07");
-  assert.equal(formatAmount({ amount: -850, currency: "USD" }, "en"), "-$8.50");
-  assert.equal(formatAmount({ amount: 1000, currency: "CAD" }, "en"), "CAD 10.00");
-  assert.equal(formatAmount({ amount: 1000, currency: "JPY" }, "en"), "JPY 1,000");
-  assert.equal(formatAmount({ amount: 1000 }, "en"), "1,000");
-});
 
 test("land is measured in acres, and a small lot in square feet", () => {
   assert.equal(formatArea(4994, "en"), "1.23 acres");

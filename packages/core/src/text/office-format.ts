@@ -1,6 +1,6 @@
 /**
  * Numbers, areas, days and times as an American office writes them, in English or Spanish. Pages, papers and mails all
- * use these functions, so that a receipt reads like the screen. For money, see `format-amount.ts`.
+ * use these functions, so that a receipt reads like the screen. For money, see `register/format-amount.ts`.
  */
 import { zoneNameAt } from "./time-zone.ts";
 

@@ -1,7 +1,7 @@
 /** A bill as a record keeps it, and its lines in words: the same on the counter's form, the receipt and the day book. */
 import { AttestryError } from "../../errors.ts";
 import { parseJson, type Schema, v } from "../../json/json-schema.ts";
-import { formatAmount } from "../../text/format-amount.ts";
+import { formatAmount } from "../format-amount.ts";
 import type { Bill } from "./calculate-fees.ts";
 import { localize } from "./profile-labels.ts";
 

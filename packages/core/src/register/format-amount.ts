@@ -1,6 +1,7 @@
-/** Money as an American office writes it. It is apart from `office-format.ts`, which every page of the portal loads. */
-import { decimalPlacesOf, type Money } from "../register/money.ts";
-import { formatNumber } from "./office-format.ts";
+/** Money as an American office writes it. For numbers, areas and times, see `text/office-format.ts`. */
+
+import { formatNumber } from "../text/office-format.ts";
+import { decimalPlacesOf, type Money } from "./money.ts";
 
 /**
  * "$1,250.00". Any other currency gets its code, as in "EUR 1,250.00": signs are ambiguous, and a paper's font lacks
