@@ -1,6 +1,6 @@
 /**
  * Warnings in the header, shown to staff and on the status page: stored data needs repair, a guard has an open alarm, or
- * the backups fail.
+ * backups or mail fail.
  * The notary decides who sees the list of what is damaged.
  */
 import type { Alarm } from "@attestry/core/client";
@@ -20,6 +20,7 @@ export function AlarmNotices({ showsGuards }: { readonly showsGuards: boolean })
       {status?.repairNeeded === true && <RepairNotice alarms={status.alarms} />}
       {status?.guardAlarm === true && showsGuards && renderLinkAlert("/guards", words.guardAlarm)}
       {status?.backupAlarm === true && renderLinkAlert("/admin", words.backupAlarm)}
+      {status?.noticeAlarm === true && <Alert tone="error" isSlim text={words.noticeAlarm} />}
     </>
   );
 }

@@ -8,6 +8,7 @@ import { useRemote } from "../use-remote.ts";
 import type { attention } from "../words/en/admin-attention.ts";
 import type { checklist, Facts } from "../words/en/checklist.ts";
 import { Icon } from "./icons.tsx";
+import { ProblemAlert } from "./problem-alert.tsx";
 import { formatTime } from "./time.tsx";
 
 interface Words {
@@ -30,7 +31,7 @@ export function AttentionList({ isBesideChecklist = false }: { readonly isBeside
   const { value: words } = useRemote(() => loadWords(language), language);
   const { value, problem } = useRemote(() => createAccessClient({ url: location.origin }).checks(), "checks");
   if (words === undefined) return null;
-  if (problem !== undefined) return <p>{words.checklist.codes["not-checked"](noFacts)}</p>;
+  if (problem !== undefined) return <ProblemAlert error={problem} />;
   if (value === undefined) return null;
   const items = value.items.filter(({ check }) => !(isBesideChecklist && check in words.checklist.checks));
   const shown = [
@@ -50,7 +51,6 @@ export function AttentionList({ isBesideChecklist = false }: { readonly isBeside
   );
 }
 
-const noFacts: Facts = { about: "", names: "", count: 0, time: "", day: "" };
 const registerChecks = ["officers", "deputies", "holidays"];
 
 /** A finding's facts, as the reader's language writes them. */
@@ -90,7 +90,7 @@ function AttentionRow({ words, item }: { readonly words: Words; readonly item: C
           {sentences[code]?.(facts) ?? <span lang="en">{message}</span>}
         </p>
         {check in words.checklist.checks ? (
-          <a href="/admin">{words.attention.checklist}</a>
+          <a href="/admin/checklist">{words.attention.checklist}</a>
         ) : (
           <details>
             <summary>{words.attention.advice}</summary>

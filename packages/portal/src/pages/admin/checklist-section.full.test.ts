@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { run } from "../../../../cli/test-kit/program.ts";
 import { diagnose } from "../../../../server/src/app/doctor/doctor.ts";
+import { startMailServer } from "../../../../server/test-kit/mail.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { createPerson } from "../../../../server/test-kit/register.ts";
 import { countyAt } from "../../../../server/test-kit/registers/county.ts";
@@ -60,13 +61,23 @@ test("the checklist says what is missing, as the doctor does, and follows what i
   await server.close();
 
   writeFileSync(join(data, "backup.failed"), JSON.stringify({ time: new Date().toISOString(), message: "Disk full." }));
+  const smtp = await startMailServer(t);
+  smtp.configure(data);
+  smtp.isDown = true;
   const office = { agency: { name: "Kent County" }, timeZone: "America/Detroit" };
   const named = await startPortal(t, { ...office, data, registers: ["land"] });
+  await named.checks.run();
   const stale = createAccessClient({ url: named.url, token }).markTrustPublished("0".repeat(64), "https://a.example");
   await assert.rejects(stale, { code: "CONFLICT_EXISTS" });
   const phone = await openPage(t, `${named.url}/admin?lang=es`, { width: "phone", signInLink: named.makePortalLink() });
   assert.ok(phone);
-  for (const text of ["nombran a Kent County", "usan America/Detroit", "Publique el nuevo.", "Disk full."])
+  for (const text of [
+    "nombran a Kent County",
+    "usan America/Detroit",
+    "Publique el nuevo.",
+    "Disk full.",
+    "No se pueden enviar correos",
+  ])
     await phone.getByText(text).waitFor();
   await phone.getByRole("button", { name: "Hacer una copia ahora" }).click();
   await phone.getByText("No se ha indicado dónde guardar las copias.").waitFor();

@@ -65,6 +65,7 @@ export const words = {
     dataAsOf: "What you see is as of",
   },
   mirror: "This is a mirror of the agency’s site. It knows of no registration or revocation after",
+  noticeAlarm: "Emails or warnings cannot be sent. Please tell an administrator, who may not have heard of it.",
   backupAlarm: "The backups fail. An administrator must look into it.",
   guardAlarm: "A guard has raised an alarm.",
   repair: {

@@ -67,6 +67,7 @@ export const words: typeof en = {
     dataAsOf: "Lo que ve es del",
   },
   mirror: "Esta es una réplica del sitio de la agencia. No conoce ningún asiento ni revocación posterior al",
+  noticeAlarm: "No se pueden enviar correos o avisos. Dígaselo a un administrador, que quizá no lo sepa.",
   backupAlarm: "Las copias de seguridad fallan. Un administrador debe revisarlo.",
   guardAlarm: "Un vigilante ha dado la alarma.",
   repair: {

@@ -34,12 +34,12 @@ const pendingStats = new Map<string, Promise<StatsFs>>();
 
 export const processChecks: Checks<ProcessSubject> = {
   async tls({ tls, proxyUrl, now }) {
-    if (proxyUrl?.startsWith("https:")) {
-      // Only the certificate's dates are read, and they matter most when it is refused.
-      const { certificate } = await probe(`${proxyUrl}/healthz`, probeTimeoutMs, { rejectUnauthorized: false });
-      if (certificate !== undefined) return checkTlsExpiry(certificate, now);
-    }
-    return tls === undefined ? [] : checkTlsExpiry(new X509Certificate(tls.cert), now);
+    const own = tls && checkTlsExpiry(new X509Certificate(tls.cert), now);
+    if (own !== undefined && own.code !== "tls-valid") return own;
+    if (!proxyUrl?.startsWith("https:")) return own ?? [];
+    // Only the certificate's dates are read, and they matter most when it is refused.
+    const { certificate } = await probe(`${proxyUrl}/healthz`, probeTimeoutMs, { rejectUnauthorized: false });
+    return certificate === undefined ? [] : checkTlsExpiry(certificate, now);
   },
 
   "client-ca": ({ tls, now }) =>
