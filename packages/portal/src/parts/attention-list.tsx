@@ -38,10 +38,10 @@ export function AttentionList({ isBesideChecklist = false }: { readonly isBeside
     ...items.filter(({ result }) => result === "fail"),
     ...items.filter(({ result, code }) => result === "warn" || code === "not-checked"),
   ];
+  if (shown.length === 0) return isBesideChecklist ? null : <p>{words.attention.allWell}</p>;
   return (
     <>
-      {isBesideChecklist && <h3>{words.attention.heading}</h3>}
-      {shown.length === 0 && <p>{words.attention.allWell}</p>}
+      {isBesideChecklist && <h2>{words.attention.heading}</h2>}
       <ul class="listed">
         {shown.map((item) => (
           <AttentionRow key={`${item.check} ${item.message}`} words={words} item={item} />

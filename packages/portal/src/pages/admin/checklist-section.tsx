@@ -20,6 +20,7 @@ export function ChecklistSection({ context }: { readonly context: AdminContext }
   const passedCount = value?.items.filter(({ result }) => result === "pass").length ?? 0;
   return (
     <>
+      <AttentionList isBesideChecklist />
       <p>{words.intro}</p>
       {problem && <FailureAlert words={context.words} error={problem} />}
       <p role="status">
@@ -41,7 +42,6 @@ export function ChecklistSection({ context }: { readonly context: AdminContext }
           />
         ))}
       </ul>
-      {value && <AttentionList isBesideChecklist />}
     </>
   );
 }

@@ -64,7 +64,7 @@ const codes: CodeWords = {
 };
 
 export const attention = {
-  heading: "Other checks",
+  heading: "Needs attention",
   allWell: "Nothing needs attention.",
   advice: "What to do",
   checklist: "Open the checklist",

@@ -2,7 +2,7 @@
 import type { attention as en } from "../en/admin-attention.ts";
 
 export const attention: typeof en = {
-  heading: "Otras comprobaciones",
+  heading: "Requiere atención",
   allWell: "Nada requiere atención.",
   advice: "Qué hacer (en inglés)",
   checklist: "Abrir la lista de tareas",

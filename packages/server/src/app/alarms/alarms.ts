@@ -7,6 +7,7 @@ import type { Alarm, NotaryStatus } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import type { Registry } from "prom-client";
+import { isDeliveryFailing } from "../../access/notices/delivery-failing.ts";
 import type { Notices } from "../../access/notices/notices.ts";
 import { can, type Principal } from "../../access/roles.ts";
 import { ledgerPart, type Mismatch, type MismatchTracker } from "../../log/map/mismatches.ts";
@@ -17,7 +18,6 @@ import type { DataFolder } from "../../platform/folder/data-folder.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { createJsonSaver } from "../../platform/system/saved-file.ts";
 import { type AuditReport, readAuditReport } from "../audit/audit-report.ts";
-import { isDeliveryFailing } from "../checks/check-delivery.ts";
 import { type IsRegisterVisible, redactMismatch, redactReport } from "./redact-items.ts";
 import {
   describeAlarm,

@@ -2,7 +2,6 @@
 import type { DeliveryRecord } from "../../access/notices/delivery-record.ts";
 import { channelsOf } from "../../access/notices/notice-channels.ts";
 import type { NoticeChannel, NoticeConfig } from "../../access/notices/notice-config.ts";
-import type { Notices } from "../../access/notices/notices.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { daySeconds } from "./expiry.ts";
 import type { Finding } from "./finding.ts";
@@ -23,8 +22,4 @@ export function checkDelivery(config: NoticeConfig, record: DeliveryRecord, now:
     return now - Math.max(lastAcceptedAt, lastConnectedAt) / 1000 > maxSilenceSeconds[channel];
   });
   return untried.length > 0 ? { code: "notices-untried", names: untried } : { code: "notices-on", names };
-}
-
-export function isDeliveryFailing(notices: Pick<Notices, "listChannels" | "getDeliveryRecord">): boolean {
-  return notices.listChannels().some((channel) => notices.getDeliveryRecord()[channel]?.failure !== undefined);
 }

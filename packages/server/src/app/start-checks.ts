@@ -1,19 +1,19 @@
 /** The one list of checks, over the parts of a running notary. */
 import type { RegisterParty } from "@attestry/core/register";
-import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "../../access/published-trust.ts";
-import { describeStatus } from "../../notary/routes/status-routes.ts";
-import type { SecurityLog } from "../../platform/http/security-log.ts";
-import type { Tls } from "../../platform/http/tls.ts";
-import type { ServerOptions } from "../server-options.ts";
-import type { BaseServices } from "../start-base-services.ts";
-import type { Features } from "../start-features.ts";
-import { type CheckItem, runChecks } from "./finding.ts";
-import { folderChecks } from "./folder-checks.ts";
-import { type OfficeSubject, officeChecks } from "./office-checks.ts";
-import { type ProcessSubject, processChecks } from "./process-checks.ts";
-import { statusChecks } from "./status-checks.ts";
-import { storageChecks } from "./storage-checks.ts";
-import { type CheckWatch, watchChecks } from "./watch-checks.ts";
+import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "../access/published-trust.ts";
+import { describeStatus } from "../notary/routes/status-routes.ts";
+import type { SecurityLog } from "../platform/http/security-log.ts";
+import type { Tls } from "../platform/http/tls.ts";
+import { type CheckItem, runChecks } from "./checks/finding.ts";
+import { folderChecks } from "./checks/folder-checks.ts";
+import { type OfficeSubject, officeChecks } from "./checks/office-checks.ts";
+import { type ProcessSubject, processChecks } from "./checks/process-checks.ts";
+import { statusChecks } from "./checks/status-checks.ts";
+import { storageChecks } from "./checks/storage-checks.ts";
+import { type CheckWatch, watchChecks } from "./checks/watch-checks.ts";
+import type { ServerOptions } from "./server-options.ts";
+import type { BaseServices } from "./start-base-services.ts";
+import type { Features } from "./start-features.ts";
 
 export interface CheckedParts extends BaseServices, Pick<Features, "access" | "guards" | "registers"> {
   readonly securityLog: SecurityLog;
