@@ -2,10 +2,11 @@
 
 import type { VNode } from "preact";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
+import { frontPage, type LoadedPage, type PageEntry } from "./define-page.ts";
 import { focusErrorAfterSubmit } from "./form-errors.ts";
 import { chooseLanguage, currentLanguage, type Language } from "./language.ts";
 import { isMirror } from "./mirror.ts";
-import { findPage, type LoadedPage, notFoundPage } from "./page-routes.ts";
+import type { Route } from "./page-props.ts";
 import { Footer } from "./parts/footer.tsx";
 import { Header } from "./parts/header.tsx";
 import { LoadError } from "./parts/load-error.tsx";
@@ -17,6 +18,9 @@ const commonWordLoaders: Readonly<Record<Language, () => Promise<{ readonly word
   en: () => import("./words/en/common.ts"),
   es: () => import("./words/es/common.ts"),
 };
+
+/** The list of pages is long, and the front page needs it only once a link is followed. */
+const loadRoutes = () => import("./page-routes.ts");
 
 interface ShownPage extends LoadedPage {
   readonly language: Language;
@@ -62,10 +66,12 @@ export function App(): VNode | null {
   useEffect(() => {
     const onPopState = (): void => void showPage(true);
     const onClick = (event: MouseEvent): void => {
-      const href = findPortalLinkTarget(event);
-      if (href === undefined) return;
+      const url = findOwnLinkTarget(event);
+      if (url === undefined) return;
       event.preventDefault();
-      navigate(href);
+      const leave = (): void => location.assign(url);
+      // harmless: reported; the browser says why the address does not load
+      loadRoutes().then(({ findPage }) => (findPage(url) === undefined ? leave() : navigate(url.href)), leave);
     };
     addEventListener("popstate", onPopState);
     document.addEventListener("click", onClick);
@@ -102,12 +108,15 @@ export function App(): VNode | null {
   );
 }
 
+async function matchPage(url: URL): Promise<{ readonly page: PageEntry; readonly route: Route }> {
+  const route = { path: isMirror ? "/" : url.pathname, query: url.searchParams, params: {} };
+  if (frontPage.path.test(route.path)) return { page: frontPage, route };
+  const { findPage, notFoundPage } = await loadRoutes();
+  return findPage(url) ?? { page: notFoundPage, route };
+}
+
 async function loadPage(language: Language): Promise<ShownPage> {
-  const url = new URL(location.href);
-  const match = findPage(isMirror ? new URL(`/${url.search}`, url) : url) ?? {
-    page: notFoundPage,
-    route: { path: url.pathname, query: url.searchParams, params: {} },
-  };
+  const match = await matchPage(new URL(location.href));
   const [{ words: commonWords }, page] = await Promise.all([
     commonWordLoaders[language](),
     match.page.load(language, match.route),
@@ -115,8 +124,8 @@ async function loadPage(language: Language): Promise<ShownPage> {
   return { ...page, language, commonWords, name: match.page.name };
 }
 
-/** The target of a click, if it is a page of the portal and the user did not ask for a new tab or a download. */
-function findPortalLinkTarget(event: MouseEvent): string | undefined {
+/** The target of a click, if it is on this site and the user did not ask for a new tab or a download. */
+function findOwnLinkTarget(event: MouseEvent): URL | undefined {
   const link = event.target instanceof Element ? event.target.closest("a") : null;
   const isModifiedClick =
     event.defaultPrevented || event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey;
@@ -124,7 +133,6 @@ function findPortalLinkTarget(event: MouseEvent): string | undefined {
     return undefined;
   const url = new URL(link.href);
   const isSamePageAnchor = url.pathname === location.pathname && url.search === location.search && url.hash !== "";
-  return url.origin === location.origin && !isMirror && !isSamePageAnchor && findPage(url) !== undefined
-    ? link.href
-    : undefined;
+  const isOnThisSite = url.href.startsWith(`${location.origin}/`); // a blob has the same origin
+  return isOnThisSite && !isMirror && !isSamePageAnchor ? url : undefined;
 }

@@ -2,47 +2,8 @@
  * The pages: each one's address, code and texts, loaded when it is opened. A page is a folder in `pages/` that exports
  * `Page`, and a dictionary for each language in `words/`.
  */
-import { type ComponentChildren, h, type VNode } from "preact";
-import type { Language } from "./language.ts";
-import type { PageProps, Route } from "./page-props.ts";
-
-interface PageWords {
-  /** The title of the browser's tab, until the page has a heading. */
-  readonly title: string;
-}
-
-export interface LoadedPage {
-  readonly title: string;
-  readonly content: ComponentChildren;
-}
-
-export interface PageEntry {
-  readonly name: string;
-  readonly path: RegExp;
-  /** Whether the page answers for that query. Default: for any. */
-  accepts?(query: URLSearchParams): boolean;
-  load(language: Language, route: Route): Promise<LoadedPage>;
-}
-
-function definePage<Words extends PageWords>(
-  name: string,
-  path: RegExp,
-  load: () => Promise<{ readonly Page: (props: PageProps<Words>) => VNode }>,
-  dictionaries: Readonly<Record<Language, () => Promise<{ readonly words: Words }>>>,
-): PageEntry {
-  return {
-    name,
-    path,
-    async load(language, route) {
-      const [{ Page }, { words }] = await Promise.all([load(), dictionaries[language]()]);
-      const isRegisterPage = route.params["register"] !== undefined && "terms" in words;
-      const pageWords = isRegisterPage
-        ? await (await import("./pages/registers/terms.ts")).loadWords(words, route)
-        : words;
-      return { title: words.title, content: h(Page, { words: pageWords, route }) };
-    },
-  };
-}
+import { definePage, frontPage, type PageEntry } from "./define-page.ts";
+import type { Route } from "./page-props.ts";
 
 const registerWords = {
   en: () => import("./words/en/registers.ts"),
@@ -66,10 +27,7 @@ const copyPath = /^\/registers\/(?<register>[^/]+)\/copies\/(?<number>[^/]+)$/;
 const extractPath = /^\/registers\/(?<register>[^/]+)\/extracts\/(?<number>[^/]+)$/;
 
 export const pages: readonly PageEntry[] = [
-  definePage("verify", /^\/$/, () => import("./pages/verify/index.tsx"), {
-    en: () => import("./words/en/verify.ts"),
-    es: () => import("./words/es/verify.ts"),
-  }),
+  frontPage,
   definePage("entry", /^\/entry\/(?<index>0|[1-9]\d{0,15})$/, () => import("./pages/entry/index.tsx"), {
     en: () => import("./words/en/entry.ts"),
     es: () => import("./words/es/entry.ts"),

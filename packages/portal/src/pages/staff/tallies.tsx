@@ -36,7 +36,7 @@ export function Age({ words, since }: { readonly words: Words; readonly since: s
 
 export function QueueTable({ words, sources }: TalliesProps): VNode {
   return (
-    <Table class="usa-table usa-table--borderless" columns={[words.queue, words.waiting, words.oldest]}>
+    <Table columns={[words.queue, words.waiting, words.oldest]}>
       {sources.map((source) => (
         <QueueRow key={source.href} words={words} source={source} />
       ))}

@@ -51,7 +51,7 @@ function WorkQueue({ words, registers }: { readonly words: Words; readonly regis
         {lists?.some(({ hasMore }) => hasMore) && words.hasOlder}
       </p>
       {applications !== undefined && applications.length > 0 && (
-        <Table class="usa-table usa-table--borderless" columns={[words.application, words.about, words.age]}>
+        <Table columns={[words.application, words.about, words.age]}>
           {applications.map(({ register, application, name, record, about = [], lodgedAt }) => (
             <tr key={`${register} ${application}`}>
               <th scope="row">
