@@ -24,10 +24,11 @@ export async function openEditor(page: Page): Promise<void> {
   await page.getByLabel("What do you need it for?").fill("redacting for the defense");
   await page.getByRole("button", { name: /^(Play|Show) here$/ }).click();
   await page.getByRole("button", { name: "Redact" }).click();
+  await page.locator(".redact__stage").waitFor({ state: "attached" });
 }
 
 /** Drags from one point of the editor's picture to another. Points are shares of its width and height. */
-async function drag(page: Page, ...points: readonly (readonly [number, number])[]): Promise<void> {
+export async function drag(page: Page, ...points: readonly (readonly [number, number])[]): Promise<void> {
   const layer = page.locator(".redact__layer");
   await layer.evaluate((element) => element.scrollIntoView({ block: "center", behavior: "instant" }));
   const { x, y, width, height } = (await layer.boundingBox()) ?? assert.fail("no picture");
@@ -42,7 +43,7 @@ async function drag(page: Page, ...points: readonly (readonly [number, number])[
 export async function makeCopy(page: Page): Promise<string> {
   await page.getByRole("button", { name: "Make the redacted copy" }).click();
   const link = page.getByRole("link", { name: "Open the copy’s page" });
-  await link.or(page.locator(".redact .usa-alert")).first().waitFor();
+  await link.or(page.locator(".redact .usa-alert--warning, .redact .usa-alert--error")).first().waitFor();
   assert.ok(await link.isVisible(), await page.locator(".redact").innerText());
   return (await link.getAttribute("href"))?.split("/").at(-1) ?? "";
 }
@@ -57,5 +58,10 @@ export async function coverMovingFace(page: Page): Promise<string> {
   await page.getByRole("slider", { name: "Moment in the recording" }).fill("3.9");
   await drag(page, [0.2, 0.5], [0.785, 0.5]);
   await page.getByRole("group", { name: "Box 1" }).getByLabel("Reason").fill("a minor");
-  return makeCopy(page);
+  const release = await makeCopy(page);
+  // Until its maker has been shown the copy, it cannot be handed over.
+  await page.waitForFunction(
+    () => (document.querySelector<HTMLVideoElement>(".redact__result video")?.currentTime ?? 0) > 0,
+  );
+  return release;
 }

@@ -5,7 +5,6 @@ import { AttestryError, hasNoOriginalPicture, type ProofFile, type RecordingSpan
 import { type Clip, type ClipChoice, clipRecording, durationOf } from "@attestry/core/frames";
 import { mediaFormatOf } from "@attestry/core/internal/rendering";
 import { describeRecipe, describeRedacted, formatSpan } from "@attestry/core/internal/report";
-import { createNotRedactableError } from "@attestry/server/internal/render";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { withContent } from "../files/file-content.ts";
@@ -62,7 +61,7 @@ export function configure(command: Command): void {
       "Writes a part of a recording, and PART.proof: it shows that all of the part is as it was signed, and from where in which " +
         "recording, without the rest. A video begins at a key frame, so the part may be longer than asked for, and so may a cut. " +
         "No key and no notary are needed.\n\n" +
-        "With --box, --blur, --mute, --recipe or --redacted, and for the seconds of a WAV or MP3 file, you sign for the whole " +
+        "With --box, --blur, --mute, --recipe or --redacted, and for the seconds of other formats than MP4 and MPEG-TS, you sign for the whole " +
         "new file. Its proof shows what is original, and what you changed and why. That needs ffmpeg.",
     )
     .argument("<recording>", "the recording, with its proof beside it")
@@ -119,8 +118,7 @@ async function clip({ output }: CommandContext, options: Options, path: string):
     const { format, otherFormat } = mediaFormatOf(await content.read(0, Math.min(1024, content.size)));
     // A finished file of these formats has no signed times: its segments tell only how long signing it took.
     const lacksTimes = choice.unit === "seconds" && (recording === undefined || startOf(recording).unit === "bytes");
-    if (lacksTimes && otherFormat !== undefined) throw createNotRedactableError(otherFormat);
-    if (!isRedaction(options) && !(lacksTimes && format !== undefined && format !== "video")) {
+    if (!isRedaction(options) && !(lacksTimes && (format ?? otherFormat ?? "video") !== "video")) {
       if (recording === undefined)
         throw new AttestryError(
           "USAGE",

@@ -954,6 +954,29 @@ export interface MappedRecord {
   readonly outline?: unknown;
 }
 
+/** What a recording or photo holds, as ffmpeg reads it */
+export interface MediaDescription {
+  readonly kind: "video" | "audio" | "image";
+  readonly tracks: readonly {
+    readonly channel: number;
+    readonly kind: "picture" | "sound" | "data";
+    readonly codec: string;
+    readonly isDecodable: boolean;
+    /** Whether players choose it */
+    readonly isDefault: boolean;
+  }[];
+  /** Whether browsers play all of the original, at the right times */
+  readonly playsInBrowsers: boolean;
+}
+
+/** Why a file was not decoded or rendered */
+export interface MediaFailure {
+  readonly code: string;
+  readonly message: string;
+  /** Such as no_ffmpeg, format, damaged or too_large */
+  readonly problem?: string;
+}
+
 /** The names around a place in the alphabet */
 export interface NameList {
   readonly before: readonly string[];
@@ -1211,6 +1234,16 @@ export interface RecordOnLedger {
   readonly block?: number;
   /** The ledger's step that approvals of the next step build on */
   readonly made?: string;
+}
+
+/** The caller's last rendering of an object */
+export interface RedactionJob {
+  readonly state: "none" | "running" | "done" | "failed" | "interrupted";
+  /** From 0 to 1. Missing while others come first */
+  readonly progress?: number;
+  /** The id of the redacted copy */
+  readonly release?: string;
+  readonly error?: MediaFailure;
 }
 
 /** A charge, restriction or notice; charges come in order of rank */
@@ -1650,6 +1683,14 @@ export interface StepCountsQuery {
   readonly per?: "day" | "month" | "year";
 }
 
+/** The caller's unfinished redaction of an object */
+export interface StoredRedactionDraft {
+  /** 0 before the first. When writing, the one to replace */
+  readonly revision: number;
+  /** In the editor's own form. Missing: there is none */
+  readonly text?: string;
+}
+
 /** A ledger that a trust file leaves out */
 export interface TrustOmission {
   readonly name: string;
@@ -1779,4 +1820,27 @@ export interface WitnessSummary {
   readonly healthy: boolean;
   /** Why it is not healthy; VERIFY_CONSISTENCY: it has seen a different history of this log */
   readonly code?: string;
+}
+
+/** Chosen tracks as the renderer decodes them. It is no evidence */
+export interface WorkingCopy {
+  /** Its SHA-256, in hexadecimal */
+  readonly digest: string;
+  readonly contentType: string;
+  /** What a recipe must have, if its times and boxes were set by this copy */
+  readonly recipe: {
+    readonly channels?: readonly number[];
+    readonly isConverted?: boolean;
+    readonly from?: number;
+  };
+  /** Sound before the first picture, which `dropsEarlySound` leaves out */
+  readonly earlySeconds: number;
+}
+
+/** What an editor needs to step through a working copy */
+export interface WorkingCopyIndex {
+  /** Milliseconds */
+  readonly frameTimes: readonly number[];
+  /** From 0 to 255, twenty a second */
+  readonly peaks: readonly number[];
 }

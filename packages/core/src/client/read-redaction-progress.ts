@@ -4,7 +4,7 @@ import { looseObject, parseJson, v } from "../json/json-schema.ts";
 import type { Recipe } from "../recording/redaction-recipe.ts";
 import { isErrorCode } from "./http.ts";
 
-export interface RedactionJob {
+export interface RedactionRequest {
   readonly recipe: Recipe;
   readonly purpose: string;
   /** Cancels the rendering, within a second. */
@@ -20,7 +20,10 @@ const lineSchema = looseObject({
 });
 
 /** Returns the redacted copy's id. @throws the notary's errors, with `data.problem`; UNAVAILABLE_SERVER */
-export async function readRedactionProgress(response: AsyncIterable<Uint8Array>, job: RedactionJob): Promise<string> {
+export async function readRedactionProgress(
+  response: AsyncIterable<Uint8Array>,
+  job: RedactionRequest,
+): Promise<string> {
   const decoder = new TextDecoder();
   let partialLine = "";
   for await (const bytes of response) {

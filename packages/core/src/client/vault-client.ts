@@ -8,7 +8,7 @@ import { fallbackIf } from "../fallback.ts";
 import type { Case, Custody, Notes, ObjectLabel, RecordClass, VaultKeys, VaultObject } from "./api-types.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
 import { getJson, getList, postJson, readJson, toSearchParams } from "./json-requests.ts";
-import { type RedactionJob, readRedactionProgress } from "./read-redaction-progress.ts";
+import { type RedactionRequest, readRedactionProgress } from "./read-redaction-progress.ts";
 
 export interface UploadState {
   /** Offset of the next byte; all bytes before it are stored durably. */
@@ -109,7 +109,7 @@ export interface VaultClient {
   /** Like `read`, but recorded as an export: for content that leaves the agency. */
   export(ref: string, purpose: string): Promise<AsyncIterable<Uint8Array>>;
   /** Has the notary render a redacted copy, and file it beside the object (role custodian). Returns its id. */
-  redact(ref: string, order: RedactionJob): Promise<string>;
+  redact(ref: string, order: RedactionRequest): Promise<string>;
   custody(ref: string, options?: { readonly forOutsider?: boolean }): Promise<Custody>;
   hold(ref: string, order: string, purpose: string): Promise<VaultObject>;
   release(ref: string, order: string, purpose: string): Promise<VaultObject>;

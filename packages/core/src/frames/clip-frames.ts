@@ -5,14 +5,12 @@
 import { concatBytes, equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
-import type { Frame, Interval, MediaTrack } from "../media/media.ts";
-import type { Mp4 } from "../media/mp4.ts";
-import { markAsAfterCut } from "../media/nal.ts";
+import type { Frame, Interval } from "../media/media.ts";
+import type { Mp4Track } from "../media/mp4-track.ts";
 import { boundedReaderOf, parseVideo } from "../media/open-video.ts";
-import type { TransportVideo } from "../media/transport-reader.ts";
 import { createMp4Writer } from "../media/write-mp4.ts";
 import { createTransportWriter } from "../media/write-transport.ts";
-import type { ClipLayout, FrameTree } from "../recording/frame-tree.ts";
+import type { FrameTree } from "../recording/frame-tree.ts";
 import { selectLeaves } from "../recording/partial-tree.ts";
 import type { Content } from "../recording/random-access-content.ts";
 import { mergeIntervals, originalSpansOf, toSpans } from "./check-clip.ts";
@@ -20,19 +18,22 @@ import { chooseRuns, intervalOf, layOutRuns } from "./choose-runs.ts";
 import { type Clip, type ClipChoice, changedContentError, emptySelectionError, isWidened } from "./clip-choice.ts";
 import { hashFrames } from "./frame-hashes.ts";
 import { parseSignedFrames, runEndOf, type SignedFrames, type SignedRun } from "./frame-marks.ts";
-import { lastFrameBounds } from "./last-frame-bounds.ts";
-import { type PlacedRun, placeRuns, roundingMs, sourceShiftAt } from "./place-runs.ts";
+import { placeRuns, sourceShiftAt } from "./place-runs.ts";
+import {
+  type ClipSource,
+  extentOfAll,
+  type LocatedRuns,
+  type Replacement,
+  readClipFrames,
+} from "./read-clip-frames.ts";
 import {
   chooseRunsToReplace,
   extentOf,
   findRunsWithEmbeddedData,
   type RedactionOptions,
-  type ReplacementContent,
-  replacementFrames,
+  readReencodedTrack,
 } from "./replace-runs.ts";
 import { checkOutsideJumps, checkTimeRunsForward, findTimestampJumps, trimAtJumps } from "./timestamp-jumps.ts";
-
-type ClipSource = Mp4 | TransportVideo;
 
 /** The clip, with the marks that its proof needs. @throws USAGE, VERIFY_DIGEST, MALFORMED_PROOF_FILE */
 export async function clipFrames(
@@ -79,8 +80,11 @@ export async function clipFrames(
     from: Math.max(0, run.from) / 1000,
     to: Math.max(10, intervalOf(run).to) / 1000,
   }));
-  const groups = chooseRunsToReplace(chosenRuns, [...(redaction?.spans ?? []), ...embeddedSpans], signedFrames);
+  const { spans = [], reencodedChannels = [] } = redaction ?? {};
+  const wholeSpans = reencodedChannels.map((channel) => ({ channel, from: 0, to: Number.POSITIVE_INFINITY }));
+  const groups = chooseRunsToReplace(chosenRuns, [...spans, ...embeddedSpans, ...wholeSpans], signedFrames);
   const replacements = new Map<SignedRun, Replacement>();
+  let target = video;
   for (const group of groups) {
     const { channel } = group[0] as SignedRun;
     const { from, to } = extentOf(group);
@@ -94,14 +98,21 @@ export async function clipFrames(
       ...(group.some((run) => runsWithEmbeddedData.has(run)) && { hasEmbedded: true }),
     });
     const shownInterval = { from: from - sourceShiftAt(layout, from), to: to - sourceShiftAt(layout, from) };
-    const replacement = { content: replacementContent, shownInterval };
+    let replacement: Replacement = { content: replacementContent, shownInterval };
+    if (target.container === "mp4" && reencodedChannels.includes(channel)) {
+      const trackIndex = signedFrames.layout.channels.indexOf(channel);
+      const track = await readReencodedTrack(target.tracks[trackIndex] as Mp4Track, replacementContent);
+      target = { ...target, tracks: target.tracks.with(trackIndex, track) };
+      replacement = { ...replacement, settings: track.settings };
+    }
     for (const run of group) replacements.set(run, replacement);
   }
 
   const frames = (): AsyncGenerator<Frame> =>
-    readClipFrames(video, { range, placedRuns, layout, signedFrames, replacements });
+    readClipFrames(target, { range, placedRuns, layout, signedFrames, replacements });
   const createWriter = async () => {
-    const writer = video.container === "mp4" ? createMp4Writer(video, groups.length > 0) : createTransportWriter(video);
+    const writer =
+      target.container === "mp4" ? createMp4Writer(target, groups.length > 0) : createTransportWriter(target);
     for await (const frame of frames()) writer.planFrame(frame);
     return writer;
   };
@@ -153,17 +164,6 @@ function shownIntervalsOf(runs: readonly SignedRun[]): Interval[] {
   );
 }
 
-function extentOfAll(runs: readonly SignedRun[], { duration }: SignedFrames): Interval {
-  const to = runs.reduce((max, run) => Math.max(max, intervalOf(run).to), 0);
-  return { from: runs.reduce((min, { from }) => Math.min(min, from), to), to: Math.min(to, duration) };
-}
-
-interface LocatedRuns {
-  readonly range: Interval | undefined;
-  /** The chosen runs with their positions, for each of the file's tracks. */
-  readonly placedRuns: readonly (readonly PlacedRun[])[];
-}
-
 /** Finds the chosen runs in the file, and checks their hashes. @throws VERIFY_DIGEST */
 async function locateRuns(
   video: ClipSource,
@@ -191,109 +191,4 @@ async function locateRuns(
     if (placedRuns.flat().length === chosenRuns.flat().length) return { range, placedRuns };
   }
   throw changedContentError();
-}
-
-interface Replacement {
-  readonly content: ReplacementContent;
-  /** When the replacement is shown, in milliseconds of the clip. */
-  readonly shownInterval: Interval;
-}
-
-interface ClipPlan extends LocatedRuns {
-  readonly signedFrames: SignedFrames;
-  readonly layout: ClipLayout;
-  readonly replacements: ReadonlyMap<SignedRun, Replacement>;
-}
-
-/** The clip's frames at their new times, in the order of the source. A frame is valid until the next is read. */
-async function* readClipFrames(
-  video: ClipSource,
-  { range, placedRuns, signedFrames, layout, replacements }: ClipPlan,
-): AsyncGenerator<Frame> {
-  const states = placedRuns.map(() => ({
-    framePosition: 0,
-    nextRunIndex: 0,
-    pendingReplacement: undefined as ReplacementCursor | undefined,
-  }));
-  const { to: end } = extentOfAll(
-    placedRuns.flat().map(({ run }) => run),
-    signedFrames,
-  );
-  const maxLastDurations = placedRuns.map((trackRuns, trackIndex) => {
-    const runs = trackRuns.map(({ run }) => run);
-    return runs.length === 0
-      ? 0
-      : lastFrameBounds(runs, (video.tracks[trackIndex] as MediaTrack).kind, signedFrames.duration).maxMs;
-  });
-  for await (const batch of video.frames(range)) {
-    for (const frame of batch) {
-      const state = states[frame.track];
-      const runs = placedRuns[frame.track] ?? [];
-      const track = video.tracks[frame.track] as MediaTrack;
-      if (state === undefined) continue;
-      const { run, position = Number.POSITIVE_INFINITY } = runs[state.nextRunIndex] ?? {};
-      const frameIndex = state.framePosition++ - position;
-      const previousRun = runs[state.nextRunIndex - 1]?.run;
-      if (run === undefined || frameIndex < 0) continue;
-      if (frameIndex === run.times.length - 1) state.nextRunIndex += 1;
-      const ticksPerMs = track.timescale / 1000;
-      const shiftedTime =
-        frame.time + (sourceShiftAt(signedFrames.layout, run.from) - sourceShiftAt(layout, run.from)) * ticksPerMs;
-      // Signed times are rounded. A frame that fell just before time 0 for that reason would be hidden.
-      const time = (run.times[frameIndex] as number) >= 0 ? Math.max(0, shiftedTime) : shiftedTime;
-      const replacement = replacements.get(run);
-      if (state.pendingReplacement?.replacement !== replacement) {
-        if (state.pendingReplacement !== undefined)
-          yield* state.pendingReplacement.framesUntil(Number.POSITIVE_INFINITY);
-        state.pendingReplacement = replacement && createReplacementCursor(replacement, frame, track);
-      }
-      if (state.pendingReplacement !== undefined) {
-        yield* state.pendingReplacement.framesUntil(time);
-        continue;
-      }
-      const isCut =
-        frameIndex === 0 &&
-        frame.entryPoint === "open" &&
-        previousRun &&
-        (previousRun.number !== run.number - 1 || replacements.has(previousRun));
-      // A data frame, such as a time code, can last as long as the whole recording, so it is shortened to end with the
-      // clip.
-      const frameDuration =
-        track.kind === "data"
-          ? Math.min(frame.duration, (end - (run.times[frameIndex] as number)) * ticksPerMs)
-          : frame.duration;
-      const maxDuration = maxLastDurations[frame.track] as number;
-      const duration =
-        state.nextRunIndex === runs.length && frameDuration > (maxDuration + roundingMs - 1) * ticksPerMs
-          ? maxDuration * ticksPerMs
-          : frameDuration;
-      yield { ...frame, time, duration, ...(isCut && { units: markAsAfterCut(frame.units), entryPoint: "clean" }) };
-    }
-  }
-  for (const { pendingReplacement } of states)
-    if (pendingReplacement !== undefined) yield* pendingReplacement.framesUntil(Number.POSITIVE_INFINITY);
-}
-
-interface ReplacementCursor {
-  readonly replacement: Replacement;
-  /** Yields the replacement's next frames up to `time`, which is in ticks. */
-  framesUntil(time: number): AsyncGenerator<Frame>;
-}
-
-function createReplacementCursor(replacement: Replacement, replacedFrame: Frame, track: MediaTrack): ReplacementCursor {
-  const frames = replacementFrames(
-    replacement.content,
-    { trackIndex: replacedFrame.track, track, settings: replacedFrame.settings },
-    replacement.shownInterval,
-  );
-  let next = frames.next();
-  return {
-    replacement,
-    async *framesUntil(time) {
-      for (let { value } = await next; value !== undefined && value.time <= time; { value } = await next) {
-        yield value;
-        next = frames.next();
-      }
-    },
-  };
 }

@@ -6,6 +6,7 @@
  */
 import { AttestryError } from "../errors.ts";
 import type { Frame, Interval, Media, MediaTrack } from "../media/media.ts";
+import type { Mp4Track } from "../media/mp4-track.ts";
 import { hasUserData, isSameSettings } from "../media/nal.ts";
 import { boundedReaderOf, parseVideo } from "../media/open-video.ts";
 import type { Content } from "../recording/random-access-content.ts";
@@ -26,6 +27,8 @@ export interface RedactionOptions {
   replacement(change: ReplacementRequest): Promise<ReplacementContent>;
   /** Whether pictures are replaced too that the recording hides, or that may have captions or other data in their stream. */
   readonly withoutEmbedded?: boolean | undefined;
+  /** Channels of an MP4 that are replaced as a whole, and so may get another codec. */
+  readonly reencodedChannels?: readonly number[] | undefined;
 }
 
 export interface ReplacementContent extends Content {
@@ -140,6 +143,15 @@ export async function* replacementFrames(
     }
   }
   if (firstTime === undefined) throw incompatibleReplacementError();
+}
+
+/** The track as it is once `content` has replaced all its frames: placed as before, and switched on. @throws USAGE_FILE */
+export async function readReencodedTrack(original: Mp4Track, content: Content): Promise<Mp4Track> {
+  const video = await parseVideo(boundedReaderOf(content));
+  const track = video?.container === "mp4" ? video.tracks[0] : undefined;
+  if (track === undefined) throw incompatibleReplacementError();
+  const header = { ...original.header, description: track.header.description, flags: original.header.flags | 1 };
+  return { ...track, timescale: original.timescale, header };
 }
 
 function incompatibleReplacementError(): AttestryError {

@@ -5,11 +5,20 @@
  * libraries mp4box and mediabunny do the opposite: they play whatever they can.
  */
 
-export { boxAt, boxesIn, encodeBox, maxBoxHeaderLength, readBoxHeader, readTopLevelBoxes } from "./boxes.ts";
+export {
+  boxAt,
+  boxesIn,
+  encodeBox,
+  maxBoxHeaderLength,
+  readBoxBody,
+  readBoxHeader,
+  readTopLevelBoxes,
+} from "./boxes.ts";
+export { type HeifPicture, readHeifPicture } from "./heif.ts";
 export { klvFormat, klvItemsOf } from "./klv.ts";
 export { readElementHeader } from "./matroska-elements.ts";
 export { mavlinkFormat, mavlinkMessageOf } from "./mavlink.ts";
-export { boundedReaderOf, ifReadable } from "./media.ts";
+export { boundedReaderOf, ifReadable, ifReadableAsync } from "./media.ts";
 export {
   fragmentBoxTypes,
   type MovieTrack,

@@ -52,6 +52,13 @@ export interface Recipe {
   readonly keepsEmbedded?: boolean | undefined;
   /** The person for whom the statement's issuer made it. */
   readonly by?: string | undefined;
+  /**
+   * Whether the whole file is encoded anew. Times then count from the start of its first track, and on over jumps of its
+   * clock. Otherwise they count from a video's first picture.
+   */
+  readonly isConverted?: boolean | undefined;
+  /** The tracks that were encoded anew as a whole, in a file that is not converted. The renderer sets it. */
+  readonly reencoded?: readonly number[] | undefined;
 }
 
 const code = "MALFORMED_STATEMENT";
@@ -60,6 +67,7 @@ const unitsPerSecond = 1000;
 /** Positions are signed in ten-thousandths. */
 const unitsPerSide = 10_000;
 const limits = { maxItems: 200, maxKeyframes: 1500, maxTimeMs: 1e10 };
+export const recipeLimits: Readonly<typeof limits> = limits;
 
 export function recipeToCbor(recipe: Recipe): CborValue {
   const encodeTime = (seconds: number | undefined): CborValue =>
@@ -88,11 +96,18 @@ export function recipeToCbor(recipe: Recipe): CborValue {
   ];
 }
 
+/** The members that have a header of their own, since released verifiers refuse a longer recipe. */
+export function encodingToCbor({ isConverted, reencoded = [] }: Recipe): CborValue | undefined {
+  return isConverted || reencoded.length > 0 ? [Number(isConverted === true), [...reencoded]] : undefined;
+}
+
 /** @throws MALFORMED_STATEMENT */
-export function recipeFromCbor(value: CborValue): Recipe {
+export function recipeFromCbor(value: CborValue, encoding: CborValue = [0, []]): Recipe {
+  const [isConverted, reencodedList] = parseFields(encoding, "A recipe's encoding", 2);
   const [boxes, mutes, range, without, channels, changed, keepsEmbedded, by] = parseFields(value, "A recipe", 8);
   const parseTrackNumbers = (list: CborValue | undefined): number[] =>
     parseItems(list, "tracks").map((item) => asInteger(item, "A track's number", code, 1));
+  const reencoded = parseTrackNumbers(reencodedList);
   const recipe: Recipe = {
     boxes: parseItems(boxes, "boxes").map(parseBox),
     mutes: parseItems(mutes, "muted ranges").map((item) => {
@@ -105,6 +120,8 @@ export function recipeFromCbor(value: CborValue): Recipe {
     ...(changed !== null && { changed: parseTrackNumbers(changed) }),
     ...(keepsEmbedded !== 0 && { keepsEmbedded: true }),
     ...(by !== null && { by: asText(by, "The redactor's name", code) }),
+    ...(isConverted !== 0 && { isConverted: true }),
+    ...(reencoded.length > 0 && { reencoded }),
   };
   if (recipe.boxes.flatMap(({ moments }) => moments).length > limits.maxKeyframes)
     throw new AttestryError(code, `All boxes together have at most ${limits.maxKeyframes} positions.`);

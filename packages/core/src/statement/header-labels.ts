@@ -82,6 +82,8 @@ export const headerLabels = {
   redaction: "attestry/redaction",
   /** For a redacted file: its boxes and ranges. Older versions ignore it. */
   recipe: "attestry/recipe",
+  /** Beside a recipe: what was encoded anew as a whole. Older versions ignore it. */
+  encoding: "attestry/encoding",
   /**
    * Beside the statement of a recording: the hardware evidence that its start mark names. The label is an integer,
    * which older versions ignore.

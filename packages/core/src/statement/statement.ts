@@ -12,7 +12,7 @@ import { AttestryError } from "../errors.ts";
 import { quotedCheckpointFromCbor, quotedCheckpointToCbor } from "../note/quoted-checkpoint.ts";
 import { recordingHeadFromCbor } from "../recording/recording-head.ts";
 import { redactionFromCbor, redactionToCbor } from "../recording/redaction.ts";
-import { recipeFromCbor, recipeToCbor } from "../recording/redaction-recipe.ts";
+import { encodingToCbor, recipeFromCbor, recipeToCbor } from "../recording/redaction-recipe.ts";
 import { findExtraItems, parseUnproven, type UnknownFeature } from "../unknown-feature.ts";
 import { cwtClaimKeys, headerLabels, sha256Algorithm } from "./header-labels.ts";
 import { encodeMapRootClaim, mapRootItemCount, parseMapRootClaim } from "./map-root.ts";
@@ -93,6 +93,8 @@ export async function signStatement(
   if (claims.frames !== undefined) header.set(headerLabels.frames, [claims.frames.size, claims.frames.rootHash]);
   if (claims.redaction !== undefined) header.set(headerLabels.redaction, redactionToCbor(claims.redaction));
   if (claims.recipe !== undefined) header.set(headerLabels.recipe, recipeToCbor(claims.recipe));
+  const encoding = claims.recipe && encodingToCbor(claims.recipe);
+  if (encoding !== undefined) header.set(headerLabels.encoding, encoding);
   if (claims.request !== undefined) header.set(headerLabels.request, claims.request);
   if (claims.facts !== undefined) header.set(headerLabels.facts, encodeFacts(claims.facts));
   if (claims.also !== undefined) header.set(headerLabels.also, [...claims.also]);
@@ -189,7 +191,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   if (recording !== undefined) claims.recording = recordingHeadFromCbor(recording, code);
   if (frames !== undefined) claims.frames = recordingHeadFromCbor(frames, code);
   if (redaction !== undefined) claims.redaction = redactionFromCbor(redaction);
-  if (recipe !== undefined) claims.recipe = recipeFromCbor(recipe);
+  if (recipe !== undefined) claims.recipe = recipeFromCbor(recipe, header.get(headerLabels.encoding));
   if (request instanceof Uint8Array) claims.request = request;
   if (facts !== undefined) claims.facts = facts;
   if (additionalSubjects !== undefined) claims.also = additionalSubjects;

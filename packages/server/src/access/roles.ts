@@ -162,6 +162,9 @@ export function labelOf({ kind, name, roles: heldRoles }: Principal): string {
   return `${name} (${isDevice ? "device" : kind})`;
 }
 
+/** Whether a label of `labelOf` is a program's, and not a person's. */
+export const isProgramLabel = (label: string): boolean => / \((token|certificate|device)\)$/.test(label);
+
 /** @param owner from `ownerKeyOf`; or a name, in an upload or export that an earlier version began */
 export function isOwner(principal: Principal, owner: string): boolean {
   return owner === ownerKeyOf(principal) || owner === principal.name;

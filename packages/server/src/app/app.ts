@@ -15,6 +15,7 @@ import type { DisclosureService } from "../features/evidence/disclosure/disclosu
 import { recipientRoutes } from "../features/evidence/disclosure/routes/recipient-routes.ts";
 import { senderRoutes } from "../features/evidence/disclosure/routes/sender-routes.ts";
 import { redactionRoutes } from "../features/evidence/redaction/redaction-routes.ts";
+import { workingCopyRoutes } from "../features/evidence/redaction/working-copy-routes.ts";
 import { guardRoutes } from "../features/guards/guard-routes.ts";
 import type { Guards } from "../features/guards/guards.ts";
 import type { Programs } from "../features/programs/programs.ts";
@@ -146,7 +147,7 @@ const routeGroups = {
   devices: [deviceRoutes],
   guards: [guardRoutes],
   staff: [staffRoutes],
-  vault: [objectRoutes, uploadRoutes, labelRoutes, caseRoutes, redactionRoutes, vaultAdminRoutes],
+  vault: [objectRoutes, uploadRoutes, labelRoutes, caseRoutes, workingCopyRoutes, redactionRoutes, vaultAdminRoutes],
   disclosure: [senderRoutes, recipientRoutes],
   registers: [registerRoutes, introductionRoutes],
   wallets: [walletRoutes],

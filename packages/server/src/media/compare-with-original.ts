@@ -5,9 +5,10 @@
 import { AttestryError, type Content, equalBytes, type ProofFile } from "@attestry/core";
 import { containerOf } from "@attestry/core/frames";
 import { mediaFormatOf } from "@attestry/core/internal/rendering";
-import { type MediaInput, type ProbedTrack, probeTracks } from "./ffmpeg.ts";
+import type { MediaInput } from "./ffmpeg.ts";
 import type { Canvas, Plane } from "./paint.ts";
 import { createTrackCanvas, type DecodedPicture, decodePictures } from "./picture-codec.ts";
+import { type ProbedTrack, probeTracks } from "./probe.ts";
 import { hasDigest, type RenderRequest, render } from "./render.ts";
 import { bytesOf } from "./scratch-file.ts";
 import { decodeSound, type SampleFormat, sampleFormatOf } from "./sound-codec.ts";
@@ -47,6 +48,7 @@ export async function compareWithOriginal(
   const rerendered = await render({
     ...original,
     recipe: statement.recipe,
+    isRepeat: true,
     proof: (isSameProof && original.proof) || sourceProof,
   });
   if (await hasDigest(rerendered.bytes(), statement.digest)) return { result: "same" };

@@ -1,5 +1,5 @@
 /**
- * Runs ffmpeg and ffprobe on media that nobody vouches for. They read it from a pipe, with a named demuxer, and may use
+ * Runs ffmpeg and ffprobe on media that nobody vouches for. They read it from a pipe, with one of a few demuxers, and may use
  * no other protocol: so it can name no address and no file, and no plain text reaches the disk.
  */
 
@@ -8,18 +8,22 @@ import { once } from "node:events";
 import type { Readable, Writable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { AttestryError } from "@attestry/core";
-import { type Schema, v } from "@attestry/core/internal/schema";
-import { parseStoredJson } from "../platform/system/stored-json.ts";
 
-/** Media in one of ffmpeg's formats, or a file that the command's own user has named. */
-export type MediaInput =
-  | { readonly format: string; bytes(): AsyncIterable<Uint8Array> | Iterable<Uint8Array> }
-  | { readonly path: string };
+export interface PipedInput {
+  /** ffmpeg's name. If it is undefined, ffmpeg chooses among `pipedFormats`. */
+  readonly format: string | undefined;
+  bytes(): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+}
+
+/** Media from a pipe, or a file that the command's own user has named. */
+export type MediaInput = PipedInput | { readonly path: string };
 
 export interface FfmpegOptions {
   readonly input: MediaInput;
   /** Options for reading the input. */
   readonly inputArgs?: readonly string[] | undefined;
+  /** Inputs after the first, each with its own options. */
+  readonly furtherInputs?: readonly { readonly input: PipedInput; readonly inputArgs: readonly string[] }[];
   readonly outputArgs: readonly string[];
   readonly signal?: AbortSignal | undefined;
   /** Receives what ffmpeg writes to `pipe:3`. */
@@ -32,6 +36,14 @@ const limitScript = `ulimit -c 0; ulimit -f 0; ulimit -d ${maxMemoryKiB} 2>/dev/
 export const maxPixels = 64_000_000;
 /** The containers of editors. Playlists, which name other files, are not among them. */
 const fileFormats = "mov,mpegts,matroska,avi,asf,mpeg,mxf,flv,ogg,wav,mp3,aac,flac,h264,hevc,nut";
+/** Also those of recorders, dictation machines and cameras. */
+const pipedFormats = [
+  `${fileFormats},dhav,ifv,ivf,m4v,mpegvideo,mjpeg,dv,rm,wtv,gif,apng`,
+  "amr,dss,aiff,caf,au,w64,wv,ape,tta,ac3,eac3,dts,loas,qcp,oma,voc,gsm",
+  "jpeg_pipe,png_pipe,tiff_pipe,webp_pipe,bmp_pipe,j2k_pipe,jpegxl_pipe",
+].join();
+/** After standard input, output and error, and the side output. */
+const firstFurtherPipe = 4;
 const notFoundExitCode = 127;
 
 /**
@@ -42,25 +54,29 @@ export async function* runFfmpeg(
   options: FfmpegOptions,
   program: "ffmpeg" | "ffprobe" = "ffmpeg",
 ): AsyncGenerator<Uint8Array> {
-  const { input, inputArgs = [], outputArgs, signal } = options;
+  const { input, inputArgs = [], furtherInputs = [], outputArgs, signal } = options;
   signal?.throwIfAborted();
   const sourceArgs =
     "path" in input
       ? ["-protocol_whitelist", "file", "-format_whitelist", fileFormats, "-i", `file:${input.path}`]
-      : ["-protocol_whitelist", "pipe", "-f", input.format, "-i", "pipe:0"];
+      : pipeArgsOf(input, 0);
   const commonArgs = ["-loglevel", "error", "-max_alloc", `${2 ** 30}`, "-threads", "2"];
   const args = [
     ...(program === "ffmpeg" ? ["-nostdin", "-filter_threads", "1"] : []),
     ...commonArgs,
     ...inputArgs,
     ...sourceArgs,
+    ...furtherInputs.flatMap((further, index) => [
+      ...further.inputArgs,
+      ...pipeArgsOf(further.input, firstFurtherPipe + index),
+    ]),
     ...outputArgs,
   ];
   const [command, shellArgs] =
     process.platform === "win32" ? [program, []] : ["/bin/sh", ["-c", limitScript, "sh", program]];
   const { PATH, LD_LIBRARY_PATH, SystemRoot } = process.env;
   const child = spawn(command, [...shellArgs, ...args], {
-    stdio: ["pipe", "pipe", "pipe", "pipe"],
+    stdio: ["pipe", "pipe", "pipe", "pipe", ...furtherInputs.map(() => "pipe" as const)],
     env: { PATH, LD_LIBRARY_PATH, SystemRoot },
     windowsHide: true,
   });
@@ -77,17 +93,24 @@ export async function* runFfmpeg(
   const sideOutput = child.stdio[3] as Readable;
   if (options.onSideOutput === undefined) sideOutput.resume();
   else options.onSideOutput(sideOutput);
-  const inputWritten = writeInput(child.stdin, "path" in input ? [] : input.bytes()).then(
-    () => undefined,
-    (error: unknown) => {
-      stop();
-      return { error };
-    },
+  let inputFailure: { readonly error: unknown } | undefined;
+  const inputWritten = Promise.all(
+    [
+      writeInput(child.stdin, "path" in input ? [] : input.bytes()),
+      ...furtherInputs.map((further, index) =>
+        writeInput(child.stdio[firstFurtherPipe + index] as Writable, further.input.bytes()),
+      ),
+    ].map((writing) =>
+      writing.catch((error: unknown) => {
+        inputFailure ??= { error };
+        stop();
+      }),
+    ),
   );
   try {
     yield* child.stdout;
     const code = await exited;
-    const inputFailure = await inputWritten;
+    await inputWritten;
     signal?.throwIfAborted();
     if (inputFailure !== undefined || code instanceof Error) throw inputFailure?.error ?? code;
     if (code === notFoundExitCode) throw createNotInstalledError();
@@ -101,6 +124,11 @@ export async function* runFfmpeg(
     stop();
     await inputWritten;
   }
+}
+
+function pipeArgsOf({ format }: PipedInput, descriptor: number): string[] {
+  const formatArgs = format === undefined ? ["-format_whitelist", pipedFormats] : ["-f", format];
+  return ["-protocol_whitelist", "pipe", ...formatArgs, "-i", `pipe:${descriptor}`];
 }
 
 /** Ends early, without an error, if the program stops reading: its exit code says whether it had enough. */
@@ -137,49 +165,6 @@ export async function getPassthroughArgs(): Promise<readonly string[]> {
   return [/^ffmpeg version n?([0-4]\.|5\.0)/.test(ffmpegVersionText) ? "-vsync" : "-fps_mode", "passthrough"];
 }
 let ffmpegVersionText: string | undefined;
-
-/** ffprobe's description of a track. */
-export interface ProbedTrack {
-  readonly codec_type: string;
-  readonly codec_name?: string;
-  /** Seconds. */
-  readonly start_time?: string;
-  readonly width?: number;
-  readonly height?: number;
-  readonly pix_fmt?: string;
-  readonly sample_aspect_ratio?: string;
-  readonly color_space?: string;
-  readonly color_transfer?: string;
-  readonly color_primaries?: string;
-  readonly sample_rate?: string;
-  readonly channels?: number;
-  readonly side_data_list?: readonly { readonly displaymatrix?: string }[];
-}
-
-const optionalString = v.exactOptional(v.string());
-const optionalNumber = v.exactOptional(v.number());
-const probedTrackSchema: Schema<ProbedTrack> = v.object({
-  codec_type: v.optional(v.string(), "unknown"),
-  codec_name: optionalString,
-  start_time: optionalString,
-  width: optionalNumber,
-  height: optionalNumber,
-  pix_fmt: optionalString,
-  sample_aspect_ratio: optionalString,
-  color_space: optionalString,
-  color_transfer: optionalString,
-  color_primaries: optionalString,
-  sample_rate: optionalString,
-  channels: optionalNumber,
-  side_data_list: v.exactOptional(v.array(v.object({ displaymatrix: optionalString }))),
-});
-
-/** The input's tracks, in order. @throws as `runFfmpeg` */
-export async function probeTracks(input: MediaInput, signal?: AbortSignal): Promise<readonly ProbedTrack[]> {
-  const json = await buffer(runFfmpeg({ input, outputArgs: ["-show_streams", "-of", "json"], signal }, "ffprobe"));
-  return parseStoredJson(json.toString(), v.object({ streams: v.array(probedTrackSchema) }), "The answer of ffprobe")
-    .streams;
-}
 
 /** Regroups bytes into blocks of that length, each in memory of its own. The last may be shorter. */
 export async function* toBlocks(bytes: AsyncIterable<Uint8Array>, length: number): AsyncGenerator<Uint8Array> {

@@ -6,11 +6,11 @@ import {
   type FfmpegOptions,
   getPassthroughArgs,
   maxPixels,
-  type ProbedTrack,
   runFfmpeg,
   toBlocks,
 } from "./ffmpeg.ts";
 import { type Canvas, createCanvas } from "./paint.ts";
+import type { ProbedTrack } from "./probe.ts";
 
 export interface DecodedPicture {
   readonly pixels: Uint8Array;
@@ -23,10 +23,25 @@ export interface DecodeOptions extends Pick<FfmpegOptions, "input" | "inputArgs"
   readonly trackIndex?: number | undefined;
   /** ffmpeg's filters, which come before all others. */
   readonly filters?: readonly string[] | undefined;
+  /**
+   * If it is set, times are ffmpeg's own: from the start of the first of these tracks, and on over jumps. Otherwise they
+   * are the input's. The tracks are indexes among all of the input's.
+   */
+  readonly clockTracks?: readonly number[] | undefined;
+}
+
+/** ffmpeg sets its clock by the tracks that it reads, so each decoder of a file reads the same ones. */
+export function clockArgsOf({ clockTracks }: DecodeOptions): string[] {
+  if (clockTracks === undefined) return [];
+  return [...clockTracks.flatMap((index) => ["-map", `0:${index}`]), "-c", "copy", "-f", "null", "-"];
 }
 
 /** @throws USAGE_FILE for a track without pictures, or with too large ones */
-export function createTrackCanvas(track: ProbedTrack | undefined, format: Canvas["format"], rotation = 0): Canvas {
+export function createTrackCanvas(
+  track: Pick<ProbedTrack, "width" | "height"> | undefined,
+  format: Canvas["format"],
+  rotation = 0,
+): Canvas {
   const { width = 0, height = 0 } = track ?? {};
   if (width * height === 0) throw createDamagedMediaError("no picture was found in it.");
   if (width * height <= maxPixels) return createCanvas(format, width, height, rotation);
@@ -46,7 +61,7 @@ export async function* decodePictures(options: DecodeOptions, canvas: Canvas): A
   let lines: AsyncIterator<string> | undefined;
   const bytes = runFfmpeg({
     ...options,
-    inputArgs: ["-copyts", "-max_pixels", `${2 * maxPixels}`, ...inputArgs],
+    inputArgs: [...(options.clockTracks ? [] : ["-copyts"]), "-max_pixels", `${2 * maxPixels}`, ...inputArgs],
     outputArgs: [
       "-map",
       `0:v:${trackIndex}`,
@@ -56,6 +71,7 @@ export async function* decodePictures(options: DecodeOptions, canvas: Canvas): A
       "-f",
       "rawvideo",
       "pipe:1",
+      ...clockArgsOf(options),
     ],
     onSideOutput(input) {
       lines = createInterface({ input })[Symbol.asyncIterator]();
@@ -72,6 +88,20 @@ export async function* decodePictures(options: DecodeOptions, canvas: Canvas): A
       throw createDamagedMediaError("a picture is incomplete.");
     yield { pixels, time: Number(ticks) / 90_000 };
   }
+}
+
+/** Each picture with the time at which the next replaces it. Pictures whose time does not advance are left out. */
+export async function* withEndTimes(
+  pictures: AsyncIterable<DecodedPicture>,
+): AsyncGenerator<DecodedPicture & { readonly until: number }> {
+  let previous: DecodedPicture | undefined;
+  for await (const picture of pictures) {
+    if (previous !== undefined && picture.time < previous.time + 0.001) continue;
+    if (previous !== undefined) yield { ...previous, until: picture.time };
+    previous = picture;
+  }
+  // Players show the last picture for as long as there is sound.
+  if (previous !== undefined) yield { ...previous, until: Number.POSITIVE_INFINITY };
 }
 
 export interface EncodeOptions extends Pick<FfmpegOptions, "outputArgs" | "signal"> {
@@ -95,10 +125,18 @@ export function encoderArgsOf(track: ProbedTrack): string[] {
   const quality = codec === "h264" || codec === "hevc" ? ["-crf", "18", "-preset", "veryfast"] : ["-q:v", "2"];
   const codecArgs =
     codec === "hevc" ? ["-x265-params", "log-level=error:bframes=0:open-gop=0:pools=2:frame-threads=2"] : [];
-  const { color_space: colorspace, color_transfer: color_trc, color_primaries } = track;
+  const filters = [`setsar=${aspect.replace(":", "/")}:max=65535`, colourFilterOf(track)];
+  return ["-filter", filters.join(), "-c:v", codec, "-pix_fmt", format, "-bf", "0", ...quality, ...codecArgs];
+}
+
+/** The filter that marks bare pixels with the track's colours. */
+export function colourFilterOf({
+  color_space: colorspace,
+  color_transfer: color_trc,
+  color_primaries,
+}: ProbedTrack): string {
   const colours = Object.entries({ colorspace, color_trc, color_primaries }).flatMap(([name, value]) =>
     value === undefined || /^(reserved|unknown|gbr)$/.test(value) ? [] : [`${name}=${value}`],
   );
-  const filters = [`setsar=${aspect.replace(":", "/")}:max=65535`, ["setparams=range=tv", ...colours].join(":")];
-  return ["-filter", filters.join(), "-c:v", codec, "-pix_fmt", format, "-bf", "0", ...quality, ...codecArgs];
+  return ["setparams=range=tv", ...colours].join(":");
 }

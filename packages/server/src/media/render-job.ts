@@ -1,5 +1,5 @@
 /** The inputs and results of the renderers of videos, sound files and photos. */
-import { AttestryError, type Content, type Recipe, type RecordingSpan } from "@attestry/core";
+import { AttestryError, type Content, type Recipe, type RecipeBox, type RecordingSpan } from "@attestry/core";
 import type { Clip, ReplacementRequest } from "@attestry/core/frames";
 import type { FrameTree } from "@attestry/core/internal/rendering";
 import type { DecodeOptions } from "./picture-codec.ts";
@@ -12,8 +12,10 @@ export interface RenderJob {
   readonly signal?: AbortSignal | undefined;
   /** Replaces seconds of a video with those of another program's edit. */
   readonly externalEdit?: ExternalEdit | undefined;
-  /** Whether a video keeps only its first picture and its first sound, which players play, if the recipe names none. */
+  /** Whether a video keeps only the picture and the sound that players play, if the recipe names no tracks. */
   readonly usesDefaultTracks?: boolean;
+  /** Whether the recipe was signed already, so that nothing may be added to it. */
+  readonly isRepeat?: boolean;
   /** From 0 to 1. */
   onProgress(share: number): void;
 }
@@ -35,6 +37,10 @@ export interface Rendering {
   readonly clip?: (Omit<Clip, "proof" | "bytes"> & { readonly frames: FrameTree }) | undefined;
   /** Whether pictures were encoded again to leave out what their stream had beside them. */
   readonly hadEmbeddedData?: boolean;
+  /** Seconds of sound before the first picture, which the file lacks although the recipe has no start. */
+  readonly droppedSeconds?: number;
+  /** Channels that were left out since they cannot be decoded, although the recipe names none. */
+  readonly skippedChannels?: readonly number[];
   /** The released file. Each call yields it anew, while the scratch file is open. */
   bytes(): AsyncIterable<Uint8Array>;
 }
@@ -42,6 +48,28 @@ export interface Rendering {
 /** A recipe that does not fit the file. */
 export function createRecipeMismatchError(message: string): AttestryError {
   return new AttestryError("USAGE", message, { data: { problem: "unfit" } });
+}
+
+/** Whether the recipe's boxes and muted ranges apply to the channel. */
+export const isChanged = ({ changed }: Recipe, channel: number): boolean => changed?.includes(channel) ?? true;
+
+/** The channel's boxes, and a blur over each picture that is on screen in withheld time. */
+export function boxesOf(recipe: Recipe, channel: number): RecipeBox[] {
+  const moments = [{ at: 0, x: 0, y: 0, width: 1, height: 1 }];
+  const blurs = withheldSpansOf(recipe).map(
+    ({ from, to }): RecipeBox => ({ reason: "", fill: "blur", from, to, moments }),
+  );
+  return [...(isChanged(recipe, channel) ? recipe.boxes : []), ...blurs];
+}
+
+/** @param kinds of the channels that the recipe changes @throws USAGE */
+export function checkHasTargets({ boxes, mutes }: Recipe, kinds: readonly (string | undefined)[]): void {
+  for (const [kind, items] of [
+    ["picture", boxes],
+    ["sound", mutes],
+  ] as const)
+    if (items.length > 0 && !kinds.includes(kind))
+      throw createRecipeMismatchError(`There is no ${kind} to change in these channels of the recording.`);
 }
 
 /** All time that the recipe does not release. */

@@ -1,6 +1,8 @@
-/** Redacts a JPEG or PNG photo. The copy is made from bare pixels, upright: it has no Exif and no thumbnail. */
+/** Redacts a photo. The copy is made from bare pixels, upright: it has no Exif and no thumbnail. */
 import { AttestryError } from "@attestry/core";
-import { createDamagedMediaError, probeTracks } from "./ffmpeg.ts";
+import type { HeifPicture } from "@attestry/core/internal/media";
+import { createDamagedMediaError } from "./ffmpeg.ts";
+import type { MediaFile } from "./media-file.ts";
 import { type Canvas, createCanvas, paintBoxes } from "./paint.ts";
 import { createTrackCanvas, decodePictures, encodePictures } from "./picture-codec.ts";
 import { createRecipeMismatchError, type Rendering, type RenderJob, withheldSpansOf } from "./render-job.ts";
@@ -21,7 +23,7 @@ const orientationFilters = [
 /** @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function renderPhoto(
   { content, recipe, scratch, signal }: RenderJob,
-  format: "jpeg" | "png",
+  file: MediaFile,
 ): Promise<Rendering> {
   const isTimed = recipe.boxes.some(({ from, to, moments }) => (from ?? to) !== undefined || moments.length > 1);
   if (isTimed || recipe.mutes.length + withheldSpansOf(recipe).length > 0)
@@ -32,13 +34,9 @@ export async function renderPhoto(
     throw new AttestryError("USAGE_FILE", `A photo of more than ${maxPhotoBytes / 1e6} MB cannot be redacted.`, {
       data: { problem: "too_large" },
     });
-  const fileBytes = await content.read(0, content.size);
-  const file = Buffer.from(fileBytes.buffer, fileBytes.byteOffset, fileBytes.length);
-  const input = { format: `${format}_pipe`, bytes: () => [file] };
-  const storedCanvas = createTrackCanvas((await probeTracks(input, signal))[0], "gbrap");
-  const orientation = readOrientation(format === "jpeg" ? exifOfJpeg(file) : exifOfPng(file));
-  const canvas = orientation < 5 ? storedCanvas : createCanvas("gbrap", storedCanvas.height, storedCanvas.width);
-  const filters = ["format=gbrap", orientationFilters[orientation - 2] ?? "null"];
+  const { input, heif } = file;
+  const format = input.format === "jpeg_pipe" || heif !== undefined ? "jpeg" : "png";
+  const { canvas, filters } = heif ? layOutTiles(heif, file) : turnUpright(await content.read(0, content.size), file);
   for await (const { pixels } of decodePictures({ input, filters, inputArgs: ["-noautorotate"], signal }, canvas)) {
     clearTransparentPixels(pixels, canvas);
     paintBoxes(pixels, canvas, recipe.boxes, 0, 1);
@@ -49,6 +47,34 @@ export async function renderPhoto(
     return { recipe, extension, contentType: `image/${format}`, bytes: () => bytesOf(photo) };
   }
   throw createDamagedMediaError("no picture was found in it.");
+}
+
+interface PhotoLayout {
+  readonly canvas: Canvas;
+  readonly filters: readonly string[];
+}
+
+function turnUpright(bytes: Uint8Array, { input, tracks }: MediaFile): PhotoLayout {
+  const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  const storedCanvas = createTrackCanvas(tracks[0]?.probed, "gbrap");
+  const exifReaders: Record<string, typeof exifOfPng> = { jpeg_pipe: exifOfJpeg, png_pipe: exifOfPng };
+  const orientation = readOrientation(exifReaders[input.format ?? ""]?.(file));
+  const canvas = orientation < 5 ? storedCanvas : createCanvas("gbrap", storedCanvas.height, storedCanvas.width);
+  return { canvas, filters: ["format=gbrap", orientationFilters[orientation - 2] ?? "null"] };
+}
+
+function layOutTiles({ columns, rows, width, height, transforms }: HeifPicture, { tracks }: MediaFile): PhotoLayout {
+  const { width: tileWidth = 0, height: tileHeight = 0 } = tracks[0]?.probed ?? {};
+  createTrackCanvas({ width: columns * tileWidth, height: rows * tileHeight }, "gbrap");
+  const isTurned = transforms.filter((transform) => transform === "turn").length % 2 === 1;
+  const transformFilters = { turn: "transpose=cclock", "flip-vertically": "vflip", "flip-horizontally": "hflip" };
+  return {
+    canvas: createTrackCanvas(isTurned ? { width: height, height: width } : { width, height }, "gbrap"),
+    filters: [
+      `tile=${columns}x${rows},format=gbrap,crop=${width}:${height}:0:0`,
+      ...transforms.map((transform) => transformFilters[transform]),
+    ],
+  };
 }
 
 /** A transparent pixel has a colour, which the redactor never saw. */

@@ -1,6 +1,6 @@
 /** Clips and mutes a WAV or MP3 file. The copy is made from bare samples, so it has no tags and no cover art. */
 import { AttestryError } from "@attestry/core";
-import { probeTracks } from "./ffmpeg.ts";
+import { probeTracks } from "./probe.ts";
 import { createRecipeMismatchError, type Rendering, type RenderJob, withheldSpansOf } from "./render-job.ts";
 import { bytesOf } from "./scratch-file.ts";
 import { decodeSound, editSound, encodeSound, type SampleFormat, sampleFormatOf } from "./sound-codec.ts";

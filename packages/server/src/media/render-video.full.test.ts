@@ -10,6 +10,7 @@ import { type Recipe, type RecordingSpan, sha256 } from "@attestry/core";
 import { ffmpeg, withoutFfmpeg } from "../../../agent/test-kit/videos.ts";
 import { contentOf } from "../../../core/test-kit/recording.ts";
 import { signVideo } from "../../../core/test-kit/video.ts";
+import { randomFrom } from "../../test-kit/marked-media.ts";
 import { render } from "./render.ts";
 import { openScratchFile } from "./scratch-file.ts";
 
@@ -18,14 +19,6 @@ after(() => rmSync(folder, { recursive: true }));
 const at = (name: string): string => join(folder, name);
 const seed = Number(process.env["ATTESTRY_TEST_SEED"] ?? 51);
 const [width, height, side, seconds, soundRate] = [96, 64, 12, 9, 48_000];
-
-function randomFrom(start: number): (least: number, most: number) => number {
-  let state = start;
-  return (least, most) => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.round((least + (state / 2 ** 32) * (most - least)) * 1000) / 1000;
-  };
-}
 
 const isIn = (spans: readonly RecordingSpan[], time: number): boolean =>
   spans.some(({ from, to }) => time >= from && time < to);

@@ -3,89 +3,131 @@
  * and so can be proven to be original.
  */
 import { AttestryError, type Recipe, type RecipeBox, type RecordingSpan } from "@attestry/core";
-import { containerOf, type RedactionOptions, type ReplacementRequest } from "@attestry/core/frames";
-import { clipFrames, type FrameTree, parseSignedFrames } from "@attestry/core/internal/rendering";
-import { createDamagedMediaError, type ProbedTrack, probeTracks } from "./ffmpeg.ts";
+import type { RedactionOptions, ReplacementRequest } from "@attestry/core/frames";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { clipFrames } from "@attestry/core/internal/rendering";
+import { createDamagedMediaError } from "./ffmpeg.ts";
+import {
+  clipChannel,
+  type DecodeSource,
+  decodeChannelSound,
+  type FramedVideo,
+  hasExactPicture,
+  kindOf,
+  roundingSeconds,
+  soundOverlapSeconds,
+} from "./framed-video.ts";
 import { type Canvas, paintBoxes } from "./paint.ts";
 import {
   createTrackCanvas,
   type DecodedPicture,
-  type DecodeOptions,
   decodePictures,
   encodePictures,
   encoderArgsOf,
 } from "./picture-codec.ts";
-import { createRecipeMismatchError, type Rendering, type RenderJob, withheldSpansOf } from "./render-job.ts";
-import { decodeSound, editSound, encodeSound, sampleFormatOf } from "./sound-codec.ts";
+import { type ProbedTrack, probeTracks } from "./probe.ts";
+import {
+  boxesOf,
+  checkHasTargets,
+  createRecipeMismatchError,
+  isChanged,
+  type Rendering,
+  type RenderJob,
+  withheldSpansOf,
+} from "./render-job.ts";
+import { editSound, encodeSound, sampleFormatOf } from "./sound-codec.ts";
 
-type SignedFrames = ReturnType<typeof parseSignedFrames>;
-type DecodeSource = DecodeOptions & { readonly startTime: number };
-
-/** Signed times are rounded to milliseconds. */
-const roundingSeconds = 0.002;
-/** Compressed sound has some of the following frame in each frame, which lasts up to this many seconds. */
-const soundOverlapSeconds = 0.15;
 const contentTypes = { ".mp4": "video/mp4", ".mov": "video/quicktime", ".ts": "video/mp2t" } as const;
 
-/** @throws USAGE, USAGE_FILE, VERIFY_DIGEST, UNAVAILABLE_STORAGE */
-export async function renderVideo(job: RenderJob, frames: FrameTree): Promise<Rendering> {
-  const { content, scratch, signal, externalEdit } = job;
-  const signedFrames = parseSignedFrames(frames);
-  const kindOf = (channel: number) => signedFrames.tracks[channel - 1]?.kind;
-  // Data tracks cannot be redacted, and subtitles may have the muted words. So they stay only if they were chosen.
-  const mediaChannels = signedFrames.layout.channels.filter((channel) => kindOf(channel) !== "data");
-  const defaultChannels = mediaChannels.filter(
-    (channel) => channel === mediaChannels.find((candidate) => kindOf(candidate) === kindOf(channel)),
-  );
-  const channels = job.recipe.channels ?? (job.usesDefaultTracks ? defaultChannels : mediaChannels);
-  const recipe = { ...job.recipe, channels };
-  checkRecipeFits(recipe, signedFrames);
-  const isTransport = containerOf(await content.read(0, Math.min(1024, content.size))) === "transport";
-  const format = isTransport ? "mpegts" : "mov";
-  const fragmentArgs = ["-movflags", "empty_moov+delay_moov+default_base_moof", "-frag_duration", "2000000"];
-  const containerArgs = [...(isTransport ? [] : fragmentArgs), "-f", format];
+const fragmentArgs = ["-movflags", "empty_moov+delay_moov+default_base_moof", "-frag_duration", "2000000"];
 
+/** @param job its recipe names the channels @throws USAGE, USAGE_FILE, VERIFY_DIGEST, UNAVAILABLE_STORAGE */
+export async function renderVideo(job: RenderJob, video: FramedVideo): Promise<Rendering> {
+  checkRecipeFits(job.recipe, video);
+  const { channels = [] } = job.recipe;
   // A video begins and ends where its frames allow. What it then has beyond the chosen seconds is hidden.
-  const hiddenSpans = withheldSpansOf(recipe);
-  const fullFrame = [{ at: 0, x: 0, y: 0, width: 1, height: 1 }];
-  const blurBoxes = hiddenSpans.map(
-    ({ from, to }): RecipeBox => ({ reason: "", fill: "blur", from, to, moments: fullFrame }),
-  );
-  const isChanged = (channel: number): boolean => recipe.changed?.includes(channel) ?? true;
-  const boxesOf = (channel: number): RecipeBox[] => [...(isChanged(channel) ? recipe.boxes : []), ...blurBoxes];
-  const mutesOf = (channel: number): RecordingSpan[] => [...(isChanged(channel) ? recipe.mutes : []), ...hiddenSpans];
   const spans = channels.flatMap((channel): RecordingSpan[] => {
-    if (kindOf(channel) === "picture")
-      return boxesOf(channel).map(({ from = 0, to = Number.POSITIVE_INFINITY }) => ({ from, to, channel }));
-    const muted = kindOf(channel) === "sound" ? mutesOf(channel) : [];
+    if (kindOf(video, channel) === "picture")
+      return boxesOf(job.recipe, channel).map(({ from = 0, to = Number.POSITIVE_INFINITY }) => ({ from, to, channel }));
+    const muted = kindOf(video, channel) === "sound" ? mutesOf(job.recipe, channel) : [];
     return muted.map(({ from, to }) => ({ from: Math.max(0, from - soundOverlapSeconds), to, channel }));
   });
+  const reencoded = job.isRepeat ? (job.recipe.reencoded ?? []) : await findChannelsToReencode(job, video, spans);
+  const recipe = { ...job.recipe, ...(reencoded.length > 0 && { reencoded }) };
+  const encodeChange = createChangeEncoder({ ...job, recipe }, video);
+  let hadEmbeddedData = false;
+  const { bytes, ...clip } = await clipFrames(video.frames, video.content, recipe, {
+    spans: [...spans, ...(job.externalEdit?.spans ?? [])],
+    moments: recipe.boxes.flatMap((box) => box.moments.map(({ at }) => at)),
+    withoutEmbedded: !recipe.keepsEmbedded,
+    reencodedChannels: reencoded,
+    replacement(change) {
+      hadEmbeddedData ||= change.hasEmbedded === true;
+      return encodeChange(change);
+    },
+  });
+  const { extension = ".mp4" } = clip;
+  const hasPicture = channels.some((channel) => kindOf(video, channel) === "picture");
+  const contentType = hasPicture || video.format === "mpegts" ? contentTypes[extension] : "audio/mp4";
+  return { recipe, clip, hadEmbeddedData, extension, contentType, bytes };
+}
 
-  /** The change's own channel alone, as a clip: so ffmpeg gets only frames that were checked, in a container of ours. */
-  async function clipOriginal({ channel, from, to }: ReplacementRequest): Promise<DecodeSource> {
-    const leadSeconds = kindOf(channel) === "sound" ? soundOverlapSeconds : 0;
-    const range = { from: Math.max(0, from - leadSeconds), to: to + leadSeconds, channels: [channel] };
-    const channelClip = await clipFrames(frames, content, range, undefined);
-    const pieces = channelClip.frames.layout?.pieces ?? [];
-    const { file = 0, source = 0 } =
-      pieces.findLast((piece) => piece.source <= 1000 * (from + roundingSeconds)) ?? pieces[0] ?? {};
-    return {
-      input: { format, bytes: channelClip.bytes },
-      inputArgs: ["-noautorotate"],
-      startTime: from + (file - source) / 1000,
-    };
+function mutesOf(recipe: Recipe, channel: number): RecordingSpan[] {
+  return [...(isChanged(recipe, channel) ? recipe.mutes : []), ...withheldSpansOf(recipe)];
+}
+
+/** The channels into which no second can be spliced, and those that players would not play, since they are switched off. */
+async function findChannelsToReencode(
+  job: RenderJob,
+  video: FramedVideo,
+  spans: readonly RecordingSpan[],
+): Promise<number[]> {
+  if (video.format === "mpegts") return [];
+  const { channels = [], keepsEmbedded } = job.recipe;
+  const { tracks, layout } = video.signedFrames;
+  const reencoded: number[] = [];
+  for (const channel of channels.filter((candidate) => layout.channels.includes(candidate))) {
+    const kind = kindOf(video, channel);
+    const isOn = (other: number): boolean => kindOf(video, other) === kind && !tracks[other - 1]?.playback.isOff;
+    const isUnplayed = kind !== "data" && !channels.some(isOn) && layout.channels.some(isOn);
+    const isEdited = spans.some((span) => span.channel === channel) || (kind === "picture" && !keepsEmbedded);
+    if (isUnplayed || (isEdited && !(await canSplice(job, video, channel)))) reencoded.push(channel);
   }
+  return reencoded;
+}
 
-  const pictureChannels = channels.filter((channel) => kindOf(channel) === "picture");
+/** Tries it with the channel's first second, since only the encoder knows whether it can match the settings. */
+export async function canSplice(
+  { scratch, signal }: Pick<RenderJob, "scratch" | "signal">,
+  video: FramedVideo,
+  channel: number,
+): Promise<boolean> {
+  const { tracks, runs } = video.signedFrames;
+  if (/^h26[45]$/.test(tracks[channel - 1]?.codec ?? "")) return true;
+  const from = Math.max(0, runs[channel - 1]?.[0]?.from ?? 0) / 1000;
+  const recipe = { boxes: [], mutes: [], channels: [channel], from, to: from + 0.5 };
+  const replacement = createChangeEncoder({ content: video.content, recipe, scratch, signal, onProgress() {} }, video);
+  const spans = [{ channel, from: 0, to: Number.POSITIVE_INFINITY }];
+  return clipFrames(video.frames, video.content, recipe, { spans, replacement }).then(
+    () => true,
+    fallbackIf(hasCode("USAGE_FILE"), false),
+  );
+}
+
+function createChangeEncoder(job: RenderJob, video: FramedVideo): RedactionOptions["replacement"] {
+  const { recipe, scratch, signal, externalEdit } = job;
+  const { signedFrames } = video;
+  const pictureChannels = recipe.channels?.filter((channel) => kindOf(video, channel) === "picture") ?? [];
   const startSeconds = recipe.from ?? 0;
   const endSeconds = Math.min(recipe.to ?? Number.POSITIVE_INFINITY, signedFrames.duration / 1000);
   const probedTracks = new Map<number, ProbedTrack | undefined>();
-  let hadEmbeddedData = false;
 
-  const replacement: RedactionOptions["replacement"] = async (change) => {
+  return async (change) => {
     const { channel, from, to } = change;
-    hadEmbeddedData ||= change.hasEmbedded === true;
-    const original = await clipOriginal(change);
+    const isReencoded = recipe.reencoded?.includes(channel) === true;
+    const containerArgs =
+      video.format === "mpegts" ? ["-f", "mpegts"] : [...fragmentArgs, "-f", isReencoded ? "mp4" : "mov"];
+    const original = await clipChannel(video, change);
     if (!probedTracks.has(channel)) probedTracks.set(channel, (await probeTracks(original.input, signal))[0]);
     const track = probedTracks.get(channel);
     const source = { ...((await externalEdit?.sourceOf(change)) ?? original), signal };
@@ -95,19 +137,12 @@ export async function renderVideo(job: RenderJob, frames: FrameTree): Promise<Re
       else if (pictureChannels.includes(channel))
         job.onProgress((pictureChannels.indexOf(channel) + share) / pictureChannels.length);
     };
-    if (kindOf(channel) === "sound") {
+    if (kindOf(video, channel) === "sound") {
       const sampleFormat = sampleFormatOf(track);
-      const { startTime } = source;
-      const filters = [
-        `atrim=start=${startTime},asetpts=PTS-(${startTime})/TB,aresample=async=1:min_hard_comp=0.01:first_pts=0`,
-        `apad,atrim=duration=${to - from + 1}`,
-      ];
-      const decoded = decodeSound(
-        { ...source, inputArgs: ["-copyts", ...(source.inputArgs ?? [])], filters },
-        sampleFormat,
-      );
-      const muted = editSound(decoded, sampleFormat, { startSeconds: from, mutedSpans: mutesOf(channel) }, onTime);
-      const codec = track?.codec_name ?? "aac";
+      const decoded = decodeChannelSound(source, sampleFormat, to - from + 1);
+      const edits = { startSeconds: from, mutedSpans: mutesOf(recipe, channel) };
+      const muted = editSound(decoded, sampleFormat, edits, onTime);
+      const codec = isReencoded ? "aac" : (track?.codec_name ?? "aac");
       // Uncompressed sound is signed in frames of 10 milliseconds.
       const framing = codec.startsWith("pcm_")
         ? ["-filter", `asetnsamples=${Math.ceil(sampleFormat.sampleRate / 100)}`]
@@ -118,26 +153,16 @@ export async function renderVideo(job: RenderJob, frames: FrameTree): Promise<Re
     }
     const canvas = createTrackCanvas(track, "yuv420p", signedFrames.tracks[channel - 1]?.playback.rotation);
     const times: number[] = [];
-    const painted = paintChange(source, canvas, change, boxesOf(channel), (time) => {
+    const painted = paintChange(source, canvas, change, boxesOf(recipe, channel), (time) => {
       times.push(times.length === 0 ? 0 : time - from);
       onTime(time);
     });
     const frameRate = Math.max(1, Math.round(change.times.length / (to - from)));
-    const outputArgs = [...encoderArgsOf(track as ProbedTrack), "-g", `${10 * frameRate}`, ...containerArgs];
+    const encodedTrack = { ...(track as ProbedTrack), ...(isReencoded && { codec_name: "h264", pix_fmt: "yuv420p" }) };
+    const outputArgs = [...encoderArgsOf(encodedTrack), "-g", `${10 * frameRate}`, ...containerArgs];
     const encoded = await scratch.store(encodePictures(painted, canvas, { frameRate, outputArgs, signal }));
     return { ...encoded, times: [...times, to - from] };
   };
-
-  const redactionOptions = {
-    spans: [...spans, ...(externalEdit?.spans ?? [])],
-    replacement,
-    withoutEmbedded: !recipe.keepsEmbedded,
-  };
-  const moments = recipe.boxes.flatMap((box) => box.moments.map(({ at }) => at));
-  const { bytes, ...clip } = await clipFrames(frames, content, recipe, { ...redactionOptions, moments });
-  const { extension = ".mp4" } = clip;
-  const contentType = pictureChannels.length === 0 && !isTransport ? "audio/mp4" : contentTypes[extension];
-  return { recipe, clip, hadEmbeddedData, extension, contentType, bytes };
 }
 
 /** Yields the change's pictures. Each is painted once the next is known, since it stays on screen until then. */
@@ -166,25 +191,23 @@ async function* paintChange(
 }
 
 /** @throws USAGE, USAGE_FILE */
-function checkRecipeFits({ boxes, mutes, channels = [], changed }: Recipe, { tracks, layout }: SignedFrames): void {
+function checkRecipeFits(recipe: Recipe, video: FramedVideo): void {
+  const { boxes, channels = [], changed } = recipe;
+  const { tracks, layout } = video.signedFrames;
   const invalidChannel = changed?.find(
     (channel) => !layout.channels.includes(channel) || tracks[channel - 1]?.kind === "data",
   );
   if (invalidChannel !== undefined)
     throw createRecipeMismatchError(`The recording has no channel ${invalidChannel} with picture or sound.`);
-  const changedTracks = tracks.filter(
-    (_, index) => channels.includes(index + 1) && (changed?.includes(index + 1) ?? true),
+  const changedChannels = channels.filter((channel) => isChanged(recipe, channel));
+  checkHasTargets(
+    recipe,
+    changedChannels.map((channel) => kindOf(video, channel)),
   );
-  for (const [kind, items] of [
-    ["picture", boxes],
-    ["sound", mutes],
-  ] as const)
-    if (items.length > 0 && !changedTracks.some((track) => track.kind === kind))
-      throw createRecipeMismatchError(`There is no ${kind} to change in these channels of the recording.`);
   const isPartial = boxes.some(({ moments }) => moments.some(({ width, height }) => width * height < 1));
-  if (isPartial && changedTracks.some(({ playback }) => playback.rotation % 90 !== 0 || playback.shape.area < 990)) {
+  if (isPartial && !changedChannels.every((channel) => hasExactPicture(video, channel))) {
     const message =
-      "Its container crops or tilts the picture, which players do differently. So a box could miss its place.";
+      "Its container crops or tilts the picture, which players do differently. So a box could miss its place. Redact it at the portal.";
     throw new AttestryError("USAGE_FILE", message, { data: { problem: "format" } });
   }
 }

@@ -1,16 +1,19 @@
 /** The one renderer of redactions, for command and notary: makes a redacted copy from a signed file and a recipe. */
 import { createHash } from "node:crypto";
-import { AttestryError, type Content, isAttestryError, type ProofFile, type Recipe, selectMarks } from "@attestry/core";
-import { frameTreeOf, indexVideo, proofOfPart } from "@attestry/core/frames";
-import { boundedReaderOf } from "@attestry/core/internal/media";
+import { AttestryError, isAttestryError, type ProofFile, type Recipe, selectMarks } from "@attestry/core";
+import { proofOfPart } from "@attestry/core/frames";
 import {
   checkRecipeTexts,
-  checkTimeRunsForward,
-  type FrameTree,
+  encodingToCbor,
   mediaFormatOf,
+  type RedactableFormat,
   recipeFromCbor,
   recipeToCbor,
 } from "@attestry/core/internal/rendering";
+import { chooseChannels, convertForEarlyTrack } from "./complete-recipe.ts";
+import { earlySecondsOf, openFramedVideo } from "./framed-video.ts";
+import { openMediaFile } from "./media-file.ts";
+import { renderConverted } from "./render-converted.ts";
 import { createRecipeMismatchError, type Rendering, type RenderJob } from "./render-job.ts";
 import { renderPhoto } from "./render-photo.ts";
 import { renderSoundFile } from "./render-sound-file.ts";
@@ -33,7 +36,7 @@ const maxReasonBytes = 16_000;
 /** The recipe as a statement holds it, with its numbers rounded. @throws with that code */
 export function normalizeRecipe(input: Recipe, code: "USAGE" | "MALFORMED_REQUEST" = "USAGE"): Recipe {
   try {
-    const recipe = recipeFromCbor(recipeToCbor(input));
+    const recipe = recipeFromCbor(recipeToCbor(input), encodingToCbor(input));
     checkRecipeTexts(recipe);
     const reasons = [...recipe.boxes, ...recipe.mutes].map(({ reason }) => reason);
     if (reasons.some((reason) => reason.trim() === ""))
@@ -53,39 +56,47 @@ export function normalizeRecipe(input: Recipe, code: "USAGE" | "MALFORMED_REQUES
 export async function render(request: RenderRequest): Promise<RedactedCopy> {
   const { content, proof } = request;
   const job = { ...request, recipe: normalizeRecipe(request.recipe) };
-  const { format, otherFormat } = mediaFormatOf(await content.read(0, Math.min(1024, content.size)));
-  if (format === undefined) throw createNotRedactableError(otherFormat);
-  if (proof.frames === undefined && !(await hasDigest(bytesOf(content), proof.statement.digest)))
-    throw new AttestryError("VERIFY_DIGEST");
+  const { format } = mediaFormatOf(await content.read(0, Math.min(1024, content.size)));
   const recording = proof.recording && selectMarks(proof.recording, () => false);
-  if (format !== "video") {
-    if ((job.recipe.channels ?? job.recipe.changed) !== undefined)
-      throw createRecipeMismatchError("Only a video has channels to choose.");
-    const isPhoto = format === "jpeg" || format === "png";
-    const rendering = await (isPhoto ? renderPhoto(job, format) : renderSoundFile(job, format));
-    return { ...rendering, source: proofOfPart(proof, { recording }) };
-  }
-  const rendering = await renderVideo(job, proof.frames ?? (await readFrameTree(content)));
-  return { ...rendering, source: proofOfPart(proof, { recording, frames: proof.frames && rendering.clip?.frames }) };
+  const checkDigest = async (): Promise<void> => {
+    if (!(await hasDigest(bytesOf(content), proof.statement.digest))) throw new AttestryError("VERIFY_DIGEST");
+  };
+  const isSpliced = format === "video" && !job.recipe.isConverted;
+  // Signed frames are checked one by one, as they are read.
+  if (!isSpliced || proof.frames === undefined) await checkDigest();
+  if (!isSpliced) return { ...(await renderWhole(job, format)), source: proofOfPart(proof, { recording }) };
+
+  const video = await openFramedVideo(content, proof.frames);
+  const { channels, skippedChannels } = await chooseChannels(job, video);
+  const recipe = { ...job.recipe, channels };
+  const droppedSeconds = recipe.from === undefined ? earlySecondsOf(video, channels) : 0;
+  const converted = droppedSeconds > 0 ? await convertForEarlyTrack({ ...job, recipe }, video) : undefined;
+  if (converted !== undefined) return render({ ...request, recipe: converted });
+  const rendering = await renderVideo({ ...job, recipe }, video);
+  const source = proofOfPart(proof, { recording, frames: proof.frames && rendering.clip?.frames });
+  return { ...rendering, droppedSeconds, skippedChannels, source };
 }
 
-/** @param name the format's, if it is known */
-export function createNotRedactableError(name: string | undefined): AttestryError {
-  const summary = name === undefined ? "This file is no video, sound or photo" : `This file's format is ${name}`;
-  const message = `${summary}. Only MP4, MOV, MPEG-TS, WAV, MP3, JPEG and PNG can be cut by time or redacted.`;
-  return new AttestryError("USAGE", message, { data: { problem: "format" } });
+/** Renders a file of which no frame is kept. */
+async function renderWhole(job: RenderJob, format: RedactableFormat | undefined): Promise<Rendering> {
+  const checkHasNoChannels = (): void => {
+    if ((job.recipe.channels ?? job.recipe.changed) !== undefined)
+      throw createRecipeMismatchError("Only a video has channels to choose.");
+  };
+  if (job.externalEdit !== undefined)
+    throw createRecipeMismatchError("Another program's edit cannot go into a file that is converted.");
+  if (format === "wav" || format === "mp3") {
+    checkHasNoChannels();
+    return renderSoundFile(job, format);
+  }
+  const file = await openMediaFile(job.content, job.signal);
+  if (file.kind !== "image") return renderConverted(job, file);
+  checkHasNoChannels();
+  return renderPhoto(job, file);
 }
 
 export async function hasDigest(bytes: AsyncIterable<Uint8Array>, digest: Uint8Array): Promise<boolean> {
   const hash = createHash("sha256");
   for await (const chunk of bytes) hash.update(chunk);
   return hash.digest().equals(digest);
-}
-
-async function readFrameTree(content: Content): Promise<FrameTree> {
-  const video = await indexVideo(boundedReaderOf(content), checkTimeRunsForward);
-  const marks = video?.isDamaged === false ? video.marks(3 * 2 ** 20) : [];
-  if (marks.length > 0) return frameTreeOf(marks).tree;
-  const message = "Its frames cannot be read: the video is damaged, cut short or encrypted, or it was edited in place.";
-  throw new AttestryError("USAGE_FILE", message, { data: { problem: "damaged" } });
 }

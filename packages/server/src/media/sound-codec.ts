@@ -1,7 +1,8 @@
 /** Decodes sound into bare samples of 32 bits, mutes and cuts them, and encodes them again. */
 import type { RecordingSpan } from "@attestry/core";
-import { createDamagedMediaError, type FfmpegOptions, type ProbedTrack, runFfmpeg, toBlocks } from "./ffmpeg.ts";
-import type { DecodeOptions } from "./picture-codec.ts";
+import { createDamagedMediaError, type FfmpegOptions, runFfmpeg, toBlocks } from "./ffmpeg.ts";
+import { clockArgsOf, type DecodeOptions } from "./picture-codec.ts";
+import type { ProbedTrack } from "./probe.ts";
 
 export interface SampleFormat {
   /** Samples a second. */
@@ -18,6 +19,9 @@ export function sampleFormatOf(track: ProbedTrack | undefined): SampleFormat {
   return { sampleRate, channels };
 }
 
+/** Fills pauses with silence, from time 0 on, so that counting samples gives the time of the time stamps. */
+export const followTimestampsFilter = "aresample=async=1:min_hard_comp=0.01:first_pts=0";
+
 /** Yields a second at a time. */
 export function decodeSound(
   options: DecodeOptions,
@@ -25,7 +29,7 @@ export function decodeSound(
 ): AsyncGenerator<Uint8Array> {
   const { trackIndex = 0, filters = ["anull"] } = options;
   const formatArgs = ["-ar", `${sampleRate}`, "-ac", `${channels}`, "-f", "s32le", "pipe:1"];
-  const outputArgs = ["-map", `0:a:${trackIndex}`, "-filter", filters.join(), ...formatArgs];
+  const outputArgs = ["-map", `0:a:${trackIndex}`, "-filter", filters.join(), ...formatArgs, ...clockArgsOf(options)];
   return toBlocks(runFfmpeg({ ...options, outputArgs }), 4 * sampleRate * channels);
 }
 

@@ -93,16 +93,18 @@ describe("a release by a recipe", { skip: withoutFfmpeg }, () => {
     assert.equal((await verify("covered.jpg")).values[0].verdict, "verified");
   });
 
-  test("of another format is refused by its name", async () => {
+  test("of another format is converted, and the verdict says so", async () => {
     ffmpeg("-f", "lavfi", "-i", "testsrc2=s=64x64:r=5:d=3", at("cctv.avi"));
     await record("cctv.avi");
-    for (const options of [
-      ["--from", "1s"],
-      ["--blur", "1s-2s", ...reason],
+    for (const [out = "", ...options] of [
+      ["cctv-part.mp4", "--from", "1s"],
+      ["cctv-blurred.mp4", "--blur", "1s-2s", ...reason],
     ]) {
-      const { code, stderr } = await run(["clip", "cctv.avi", ...options, "--out", "x.avi", ...notaryArgs], { home });
-      assert.equal(code, 2);
-      assert.match(stderr, /format is AVI\. Only MP4, .* can be cut by time or redacted/);
+      const { code, stderr } = await run(["clip", "cctv.avi", ...options, "--out", out, ...notaryArgs], { home });
+      assert.equal(code, 0, stderr);
+      const [{ verdict, summary }] = (await verify(out)).values;
+      assert.equal(verdict, "verified");
+      assert.match(summary, /Encoded anew as a whole: the file\. No part of it is proven to be original/);
     }
   });
 

@@ -40,6 +40,7 @@ const recipeSchema = exactObject({
   channels: v.optional(v.array(numberSchema)),
   changed: v.optional(v.array(numberSchema)),
   keepsEmbedded: v.optional(v.boolean()),
+  isConverted: v.optional(v.boolean()),
 });
 
 /** Options add to the file's lists, and override its other members. @throws USAGE, USAGE_FILE */
@@ -61,6 +62,7 @@ export function buildRecipe(request: RedactionRequest): Recipe {
     channels: clipChoice.channels ?? fileRecipe.channels,
     changed: request.changedChannels ?? fileRecipe.changed,
     keepsEmbedded: request.keepsEmbedded || fileRecipe.keepsEmbedded,
+    isConverted: fileRecipe.isConverted,
   };
 }
 

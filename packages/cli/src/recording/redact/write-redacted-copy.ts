@@ -131,6 +131,9 @@ function planByRecipe(request: RedactedCopyRequest, note: PrintNote): ComposeCop
     await writeNewFile(out, redactedCopy.bytes());
     const dataChannels = frames && tracksOf(frames).flatMap(({ kind, channel }) => (kind === "data" ? [channel] : []));
     warnOfDataChannels(dataChannels ?? [], signedRecipe.channels, note);
+    if (signedRecipe.channels === undefined)
+      for (const channel of redactedCopy.skippedChannels ?? [])
+        note(`Channel ${channel} is left out: it cannot be decoded, and so cannot be redacted.`);
     warnOfSideEffects(redactedCopy, out, note);
     const endSeconds = Math.max(...(redactedCopy.clip?.parts.map(({ to }) => to) ?? [Number.POSITIVE_INFINITY]));
     if (
@@ -159,7 +162,7 @@ function warnOfDataChannels(
 }
 
 function warnOfSideEffects(
-  { clip, recipe, hadEmbeddedData, extension }: RedactedCopy,
+  { clip, recipe, hadEmbeddedData, droppedSeconds = 0, extension }: RedactedCopy,
   out: string,
   note: PrintNote,
 ): void {
@@ -167,9 +170,11 @@ function warnOfSideEffects(
     note(
       "Pictures were encoded again, since their stream may hold captions, positions or hidden pictures. To release those as they are, add --keep-embedded.",
     );
+  if (droppedSeconds > 0)
+    note(`A track begins ${droppedSeconds} seconds before the first picture. Those seconds are left out.`);
   if (clip === undefined) {
     if (extname(out).toLowerCase().replace(".jpeg", ".jpg") !== extension)
-      note(`${out} has the original's format. Some programs need its name to end with ${extension}.`);
+      note(`Some programs need the name of ${out} to end with ${extension}, which is its format.`);
     return;
   }
   const clipStart = Math.min(...clip.parts.map(({ from }) => from));

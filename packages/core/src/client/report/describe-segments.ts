@@ -105,11 +105,13 @@ export function describeRecipe(recipe: Recipe, report: SegmentsReport | undefine
     return `${label}, ${formatRange(box)} (${JSON.stringify(box.reason)})`;
   });
   const original = report?.parts?.map((span) => formatSpan(span, report)) ?? [];
+  const reencoded = recipe.reencoded?.map((channel) => formatTrack(channel, report ?? {})) ?? [];
   const lists = [
     ["Released", (recipe.from ?? recipe.to) === undefined ? [] : [formatRange(recipe)]],
     ["Cut out", recipe.without?.map(formatRange) ?? []],
     ["Covered", boxes],
     ["Muted", recipe.mutes.map((mute) => `${formatRange(mute)} (${JSON.stringify(mute.reason)})`)],
+    ["Encoded anew as a whole", recipe.isConverted ? ["the file"] : reencoded],
     ["Proven to be original", original],
   ] as const;
   const sentences = lists.flatMap(([label, items]) => (items.length === 0 ? [] : [`${label}: ${items.join("; ")}.`]));

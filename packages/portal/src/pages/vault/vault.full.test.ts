@@ -193,10 +193,14 @@ test("videos and pictures are displayed; types that may contain scripts are only
   const onlySound = page.getByText("This browser plays only its sound.");
   assert.equal(await onlySound.count(), 0);
   const blind = await server.store(createWav(1), { subject: "Bodycam 8", type: "video/mp4" });
+  // Without ffmpeg, only the browser can tell what the file holds.
+  const json = { error: { code: "USAGE", message: "", problem: "no_ffmpeg" } };
+  await page.route(`**/${blind.id}/media`, (route) => route.fulfill({ json }));
   await page.goto(`${server.url}/vault/${blind.id}`);
   await purpose(page).fill("review");
   await page.getByRole("button", { name: "Play here" }).click();
   await onlySound.waitFor();
+  await page.getByText("install the program ffmpeg").waitFor();
 
   await page.goto(`${server.url}/vault/${picture.id}`);
   await purpose(page).fill("review");

@@ -3,17 +3,12 @@
  * cookie and the purpose in the address; the notary decrypts only those ranges. Content that could contain scripts is
  * never displayed, only saved.
  */
-
-import { AttestryError, isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
-import { Alert } from "../../parts/alert.tsx";
-import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { ScanViewer } from "../../parts/scan-viewer.tsx";
-import { isScan, recordName } from "./describe-object.ts";
-import { baseMediaTypeOf, contentUrlOf } from "./download-content.ts";
-import { RecordingPlayer } from "./player/recording-player.tsx";
+import { isScan } from "./describe-object.ts";
+import { baseMediaTypeOf } from "./download-content.ts";
+import { MediaView } from "./player/media-view.tsx";
 import { Redactable } from "./player/redactable.tsx";
 import { TelemetryView } from "./player/telemetry.tsx";
 import { useInstrument } from "./use-instrument.ts";
@@ -21,7 +16,14 @@ import type { VaultContext } from "./vault-context.ts";
 
 export type MediaKind = "video" | "audio" | "image" | "file";
 
-const imageTypes: readonly string[] = ["image/png", "image/jpeg", "image/gif", "image/webp", "image/avif", "image/bmp"];
+const imageTypePattern = /^image\/(png|jpeg|gif|webp|avif|bmp|hei[cf]|jp2|jxl)$/;
+
+/** Recorders and dictation machines write files for which no type is registered, or none that the storing program knew. */
+const namePatterns = {
+  video: /\.(avi|dav|ifv|asf|wmv|flv|mpe?g|vob|mod|tod|dv|mxf|3gp|m4v|h?26[45]|hevc)$/i,
+  audio: /\.(dss|amr|wma|aiff?|caf|au|aac|e?ac3|ogg|opus|wv|ape|gsm)$/i,
+  image: /\.(hei[cf]|avif)$/i,
+};
 
 /**
  * The browser element that can display the object; `file` if there is none. Telemetry is `file` too, since the page
@@ -31,7 +33,12 @@ export function mediaKindOf(object: VaultObject): MediaKind {
   const type = baseMediaTypeOf(object);
   if (type.startsWith("video/")) return "video";
   if (type.startsWith("audio/")) return "audio";
-  return imageTypes.includes(type) ? "image" : "file";
+  if (imageTypePattern.test(type)) return "image";
+  const isUntyped = type === "" || type === "application/octet-stream";
+  return (
+    (["video", "audio", "image"] as const).find((kind) => isUntyped && namePatterns[kind].test(object.subject)) ??
+    "file"
+  );
 }
 
 export interface ViewerProps {
@@ -42,35 +49,14 @@ export interface ViewerProps {
   onAccessed(): void;
 }
 
-export function Viewer({ context, object, purpose, onAccessed }: ViewerProps): VNode {
-  const words = context.words.access;
-  const [error, setError] = useState<AttestryError | "unplayable">();
-  const fail = async (knownError?: AttestryError): Promise<void> => {
-    const reason = knownError ?? (await fetchFailureReason(context, object.id));
-    setError(reason);
-    if (reason === "unplayable") onAccessed();
-  };
-  if (error !== undefined && error !== "unplayable") return <FailureAlert words={context.words} error={error} />;
-  const kind = mediaKindOf(object);
-  const isUnplayable = error === "unplayable";
-  const viewerProps = { context, object, purpose, onAccessed } as const;
+export function Viewer(props: ViewerProps): VNode {
+  const kind = mediaKindOf(props.object);
   return (
     <div class="viewer">
-      {isUnplayable && <Alert tone="warning" isSlim text={words.playFailed} />}
-      {(kind === "video" || kind === "audio") && (
-        <Redactable {...viewerProps} kind={kind}>
-          <RecordingPlayer {...viewerProps} kind={kind} isUnplayable={isUnplayable} onError={fail} />
-        </Redactable>
-      )}
-      {kind === "file" && (isScan(object) ? <StoredScan {...viewerProps} /> : <TelemetryView {...viewerProps} />)}
-      {kind === "image" && !isUnplayable && (
-        <Redactable {...viewerProps} kind={kind}>
-          <img
-            src={contentUrlOf(object, purpose)}
-            alt={words.picture(recordName(object, context.words))}
-            onLoad={onAccessed}
-            onError={() => fail()}
-          />
+      {kind === "file" && (isScan(props.object) ? <StoredScan {...props} /> : <TelemetryView {...props} />)}
+      {kind !== "file" && (
+        <Redactable {...props} kind={kind}>
+          <MediaView {...props} kind={kind} />
         </Redactable>
       )}
     </div>
@@ -85,14 +71,4 @@ function StoredScan({ context, object, purpose, onAccessed }: ViewerProps): VNod
       onShown={onAccessed}
     />
   );
-}
-
-/** Asks the notary why playback failed, since the browser's player reports only that it did. */
-async function fetchFailureReason({ vault }: VaultContext, id: string): Promise<AttestryError | "unplayable"> {
-  try {
-    const { state } = await vault.object(id);
-    return state === "erased" ? new AttestryError("POLICY_ERASED") : "unplayable";
-  } catch (error) {
-    return isAttestryError(error) ? error : "unplayable";
-  }
 }

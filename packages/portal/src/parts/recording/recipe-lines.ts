@@ -22,5 +22,7 @@ export function describeRecipe(words: RecordingWords, recipe: Recipe, language: 
       ] as const;
     }),
     ...recipe.mutes.map((mute) => [labels.muted(formatRange(mute)), mute.reason] as const),
+    ...(recipe.isConverted ? [[labels.converted] as const] : []),
+    ...(recipe.reencoded ?? []).map((channel) => [labels.reencoded(String(channel))] as const),
   ];
 }

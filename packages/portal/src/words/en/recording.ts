@@ -19,6 +19,9 @@ export const recording = {
     solid: (percent: string, when: string): string => `Covered in black, up to ${percent} % of the picture: ${when}.`,
     blur: (percent: string, when: string): string => `Blurred, up to ${percent} % of the picture: ${when}.`,
     muted: (when: string): string => `Muted: ${when}.`,
+    converted: "The whole recording was encoded anew. None of it is proven to be original.",
+    reencoded: (track: string): string =>
+      `Track ${track} was encoded anew as a whole. None of it is proven to be original.`,
     reason: "Reason:",
   },
   redacted: {

@@ -1,7 +1,5 @@
 /** English words of the editor of redactions. */
 
-const unchanged = "Nothing was released, and your boxes and ranges are kept.";
-
 export const redact = {
   heading: "Make a redacted copy",
   instructions: {
@@ -10,11 +8,6 @@ export const redact = {
     audio: "Play the recording, and mark what is to be muted. The original does not change.",
     image: "Drag over a face to draw a box. The original does not change.",
   },
-  keyboardHelp:
-    "With the keyboard: add a box, then move it with the arrow keys. Shift and the arrow keys change its size.",
-  unplayable: "This browser cannot show the original, so no box can be placed on it. Try another browser.",
-  original: "The original",
-  copy: "The redacted copy",
   play: "Play",
   pause: "Pause",
   position: "Moment in the recording",
@@ -22,7 +15,6 @@ export const redact = {
   addBox: "Add a box",
   addMute: "Mute from here",
   seeThrough: "See through the boxes",
-  showFilled: "Show the boxes filled",
   box: (number: number): string => `Box ${number}`,
   mute: (number: number): string => `Muted range ${number}`,
   boxPosition: (left: string, top: string, width: string, height: string): string =>
@@ -36,11 +28,9 @@ export const redact = {
   fill: "Fill",
   fills: { solid: "Solid black", blur: "Blurred" },
   blurHint: "A blur still shows colors and movement.",
-  moments: "Moments at which the box was placed",
-  placedAt: (time: string): string => `Placed at ${time}`,
-  undoMoment: (time: string): string => `Undo ${time}`,
   remove: (name: string): string => `Remove ${name.toLowerCase()}`,
   errors: {
+    tooLong: "One copy can have 200 boxes, 200 muted ranges and 1,500 placed moments. Release the recording in parts.",
     reason: "Give a reason, such as “a minor”.",
     time: "Type a time like 1:15 or 1:15.5.",
     order: "The end must come after the beginning.",
@@ -53,26 +43,55 @@ export const redact = {
   discard: "Discard the boxes and ranges",
   waiting: "Waiting for other redactions…",
   rendering: "Making the copy…",
-  keepPageOpen: "Keep this page open.",
   cancel: "Cancel",
   done: "The redacted copy is filed with its original",
   reviewNote: "Check all of it before you hand it out. If something still shows, correct it above and make a new copy.",
   open: "Open the copy’s page",
-  problems: {
-    no_ffmpeg: `The server needs the program ffmpeg for this. Ask the person who runs it to install that. ${unchanged}`,
-    format:
-      "This file cannot be redacted. Only MP4, MOV, MPEG-TS, WAV, MP3, JPEG and PNG can, unless their picture is cropped or tilted by the player.",
-    damaged: `The original cannot be decoded and encoded again: it is damaged, or its codec is unusual. ${unchanged}`,
-    unfit: "The original has no sound to mute, or nothing at the times that you gave. Check the ranges.",
-    jump: "The recording’s clock jumps ahead, and one of your times lies where nothing was recorded. Move it.",
-    backwards: `The recording’s clock runs backwards, so a box could miss its moment. Have it converted to MP4, and store that copy. ${unchanged}`,
-    USAGE_FILE: `The original’s sound or picture cannot be encoded again in its own format. ${unchanged}`,
-    too_large: "This file is too large to be redacted. Of a recording, release a shorter part.",
-    too_slow: `Making the copy took too long. Release the recording in parts. ${unchanged}`,
-    redacted: "This is a redacted copy already. Redact its original.",
-    PUSHBACK: `Too many redactions are waiting. Try again later. ${unchanged}`,
-    UNAVAILABLE_STORAGE: `The server’s disk is full or cannot be written. Tell the person who runs it. ${unchanged}`,
-    UNAVAILABLE:
-      "The system stopped answering. Your boxes and ranges are kept. Unless the copy is listed with its original, make it again.",
+  closeResult: "Close the copy",
+  mayClose: "You may close this page. The copy will be here when you come back.",
+  unchanged: "Nothing was released, and your boxes and ranges are kept.",
+  interrupted: "The system stopped while it made the copy. Unless the copy is listed with its original, make it again.",
+  unplayable: "This browser cannot show the working copy. Reload the page, or try another browser.",
+  workspace: "Editor",
+  picture: "Working copy",
+  workingCopy: "You are looking at a working copy. The redacted copy is made from the original, at its full size.",
+  converted: "This recording must be encoded anew as a whole, so no part of the copy can be proven to be original.",
+  hasData: "Its subtitles and data tracks are left out.",
+  dropEarlySound: (seconds: string): string =>
+    `Leave out the first ${seconds} seconds, which have no picture. Then the unchanged seconds can be proven to be original.`,
+  skipBack: "Skip back",
+  skipForward: "Skip forward",
+  stepBack: { video: "One frame back", audio: "One step back" },
+  stepForward: { video: "One frame forward", audio: "One step forward" },
+  speed: "Speed",
+  timeline: "Timeline",
+  sound: "Sound",
+  zoom: "Show",
+  wholeRecording: "the whole recording",
+  seconds: (count: number): string => `${count} seconds`,
+  goTo: (name: string): string => `${name}: go to its beginning`,
+  undo: "Undo",
+  redo: "Redo",
+  follow: "Play slowly while I hold a box",
+  moments: (count: number): string => (count === 1 ? "Placed at one moment." : `Placed at ${count} moments.`),
+  earlierMoment: "Earlier",
+  laterMoment: "Later",
+  removeMoment: "Remove this moment",
+  keysHeading: "Keys",
+  keys: {
+    boxes: "B adds a box. The arrow keys move it, and with Shift they change its size.",
+    playback: [
+      "K or the space bar plays and pauses. Minus and plus change the speed.",
+      "J and L skip 5 seconds, and with Shift 30. The comma and the period go one step back and forward.",
+      "M mutes from here. I and O make the chosen box or range begin and end here.",
+    ] as readonly string[],
+    history: "Ctrl+Z undoes a change, and Ctrl+Y redoes it.",
   },
+  saving: {
+    saved: "Your draft is saved.",
+    saving: "Saving…",
+    failed: "Your last changes are not saved yet. Keep this page open: it tries again.",
+    conflict: "You changed this draft in another window, so your changes here are not saved.",
+  },
+  loadOther: "Load the saved draft",
 };

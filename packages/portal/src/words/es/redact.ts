@@ -1,8 +1,6 @@
 /** Spanish words of the editor of redactions. */
 import type { redact as en } from "../en/redact.ts";
 
-const unchanged = "No se entregó nada, y sus recuadros y tramos se conservan.";
-
 export const redact: typeof en = {
   heading: "Hacer una copia con partes ocultas",
   instructions: {
@@ -11,10 +9,6 @@ export const redact: typeof en = {
     audio: "Reproduzca la grabación y marque lo que hay que silenciar. El original no cambia.",
     image: "Arrastre sobre una cara para dibujar un recuadro. El original no cambia.",
   },
-  keyboardHelp: "Con el teclado: añada un recuadro y muévalo con las flechas. Mayús y las flechas cambian su tamaño.",
-  unplayable: "Este navegador no puede mostrar el original, así que no se pueden colocar recuadros. Pruebe con otro.",
-  original: "El original",
-  copy: "La copia con partes ocultas",
   play: "Reproducir",
   pause: "Pausar",
   position: "Momento de la grabación",
@@ -22,7 +16,6 @@ export const redact: typeof en = {
   addBox: "Añadir un recuadro",
   addMute: "Silenciar desde aquí",
   seeThrough: "Ver a través de los recuadros",
-  showFilled: "Mostrar los recuadros rellenos",
   box: (number) => `Recuadro ${number}`,
   mute: (number) => `Tramo silenciado ${number}`,
   boxPosition: (left, top, width, height) =>
@@ -36,11 +29,10 @@ export const redact: typeof en = {
   fill: "Relleno",
   fills: { solid: "Negro opaco", blur: "Difuminado" },
   blurHint: "El difuminado aún deja ver colores y movimiento.",
-  moments: "Momentos en que se colocó el recuadro",
-  placedAt: (time) => `Colocado en ${time}`,
-  undoMoment: (time) => `Deshacer ${time}`,
   remove: (name) => `Quitar ${name.toLowerCase()}`,
   errors: {
+    tooLong:
+      "Una copia admite 200 recuadros, 200 tramos silenciados y 1500 momentos colocados. Entregue la grabación por partes.",
     reason: "Indique un motivo, como «un menor».",
     time: "Escriba un tiempo como 1:15 o 1:15,5.",
     order: "El final debe ser posterior al principio.",
@@ -53,26 +45,56 @@ export const redact: typeof en = {
   discard: "Descartar los recuadros y tramos",
   waiting: "Esperando a otras copias…",
   rendering: "Haciendo la copia…",
-  keepPageOpen: "Mantenga esta página abierta.",
   cancel: "Cancelar",
   done: "La copia quedó archivada con su original",
   reviewNote: "Revísela entera antes de entregarla. Si aún se ve algo, corríjalo arriba y haga otra copia.",
   open: "Abrir la página de la copia",
-  problems: {
-    no_ffmpeg: `El sistema necesita el programa ffmpeg para esto. Pida a quien lo administra que lo instale. ${unchanged}`,
-    format:
-      "En este archivo no se pueden ocultar partes. Solo se puede en MP4, MOV, MPEG-TS, WAV, MP3, JPEG y PNG, salvo que el reproductor recorte o incline su imagen.",
-    damaged: `El original no se puede decodificar y volver a codificar: está dañado o su códec es poco común. ${unchanged}`,
-    unfit: "El original no tiene sonido que silenciar, o no tiene nada en los tiempos indicados. Revise los tramos.",
-    jump: "El reloj de la grabación salta hacia adelante, y uno de sus tiempos cae donde no se grabó nada. Muévalo.",
-    backwards: `El reloj de la grabación retrocede, así que un recuadro podría errar su momento. Pida que se convierta a MP4 y guarde esa copia. ${unchanged}`,
-    USAGE_FILE: `El sonido o la imagen del original no se pueden volver a codificar en su propio formato. ${unchanged}`,
-    too_large: "Este archivo es demasiado grande. De una grabación, entregue una parte más corta.",
-    too_slow: `Hacer la copia tardó demasiado. Entregue la grabación por partes. ${unchanged}`,
-    redacted: "Esta ya es una copia con partes ocultas. Trabaje sobre su original.",
-    PUSHBACK: `Hay demasiadas copias en espera. Inténtelo más tarde. ${unchanged}`,
-    UNAVAILABLE_STORAGE: `El disco del sistema está lleno o no se puede escribir. Avise a quien lo administra. ${unchanged}`,
-    UNAVAILABLE:
-      "El sistema dejó de responder. Sus recuadros y tramos se conservan. Si la copia no aparece junto a su original, hágala de nuevo.",
+  closeResult: "Cerrar la copia",
+  mayClose: "Puede cerrar esta página. La copia estará aquí cuando vuelva.",
+  unchanged: "No se entregó nada, y sus recuadros y tramos se conservan.",
+  interrupted: "El sistema se detuvo mientras hacía la copia. Si no aparece junto a su original, hágala de nuevo.",
+  unplayable: "Este navegador no puede mostrar la copia de trabajo. Vuelva a cargar la página o pruebe con otro.",
+  workspace: "Editor",
+  picture: "Copia de trabajo",
+  workingCopy: "Está viendo una copia de trabajo. La copia con partes ocultas se hace del original, a tamaño completo.",
+  converted:
+    "Esta grabación debe codificarse de nuevo entera, así que no podrá probarse que ninguna parte de la copia sea original.",
+  hasData: "Sus subtítulos y pistas de datos quedan fuera.",
+  dropEarlySound: (seconds) =>
+    `Omitir los primeros ${seconds} segundos, que no tienen imagen. Así podrá probarse que los segundos sin cambios son originales.`,
+  skipBack: "Retroceder",
+  skipForward: "Avanzar",
+  stepBack: { video: "Un fotograma atrás", audio: "Un paso atrás" },
+  stepForward: { video: "Un fotograma adelante", audio: "Un paso adelante" },
+  speed: "Velocidad",
+  timeline: "Línea de tiempo",
+  sound: "Sonido",
+  zoom: "Mostrar",
+  wholeRecording: "toda la grabación",
+  seconds: (count) => `${count} segundos`,
+  goTo: (name) => `${name}: ir a su principio`,
+  undo: "Deshacer",
+  redo: "Rehacer",
+  follow: "Reproducir despacio mientras sujeto un recuadro",
+  moments: (count) => (count === 1 ? "Colocado en un momento." : `Colocado en ${count} momentos.`),
+  earlierMoment: "Anterior",
+  laterMoment: "Siguiente",
+  removeMoment: "Quitar este momento",
+  keysHeading: "Teclas",
+  keys: {
+    boxes: "B añade un recuadro. Las flechas lo mueven, y con Mayús cambian su tamaño.",
+    playback: [
+      "K o la barra espaciadora reproduce y pausa. Menos y más cambian la velocidad.",
+      "J y L saltan 5 segundos, y con Mayús 30. La coma y el punto dan un paso atrás y adelante.",
+      "M silencia desde aquí. I y O hacen que el recuadro o tramo elegido empiece y termine aquí.",
+    ],
+    history: "Ctrl+Z deshace un cambio, y Ctrl+Y lo rehace.",
   },
+  saving: {
+    saved: "Su borrador está guardado.",
+    saving: "Guardando…",
+    failed: "Sus últimos cambios aún no están guardados. Mantenga esta página abierta: lo intentará de nuevo.",
+    conflict: "Cambió este borrador en otra ventana, así que los cambios de aquí no se guardan.",
+  },
+  loadOther: "Cargar el borrador guardado",
 };

@@ -16,7 +16,7 @@ import type { Snapshot } from "./repository/snapshot.ts";
 
 /**
  * Files and folders that are not backed up as files. `objects` is copied object by object, as the vault's catalogue
- * lists them; the caches can be rebuilt from the log; the others are specific to this machine or this run.
+ * lists them; the caches can be made again; the others are specific to this machine or this run.
  */
 const excludedPaths = new Set([
   "objects",
@@ -29,6 +29,7 @@ const excludedPaths = new Set([
   "map.db",
   "digests.cache",
   "search.cache",
+  "working.cache",
   "outbox.json",
   "told.json",
   "deliveries.json",

@@ -5,7 +5,7 @@ import { pino } from "pino";
 import { type CaseDeps, createCases } from "./case-actions.ts";
 import { createCaseFiles } from "./case-files.ts";
 import { createCaseMembers } from "./case-members.ts";
-import { createCustodyActions, createCustodyOperations } from "./custody-actions.ts";
+import { type CustodyActionDeps, createCustodyActions, createCustodyOperations } from "./custody-actions.ts";
 import { readCustodyByCase } from "./custody-by-case.ts";
 import { createCustodyEventLogger } from "./custody-event-logger.ts";
 import { readDeviceClass } from "./device-class.ts";
@@ -78,7 +78,8 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
   const caseFiles = createCaseFiles({ ...deps, uploads, labels });
   const exhibits = createExhibits({ ...deps, binding, caseFiles, caseMembers });
   const awaitsUpgrade = async (id?: string) => ((await upgrade?.findPending(catalogue, id)) ?? []).length > 0;
-  const custody = createCustodyOperations({ ...deps, binding, exhibits, awaitsUpgrade });
+  const erasureListeners: CustodyActionDeps["erasureListeners"][number][] = [];
+  const custody = createCustodyOperations({ ...deps, binding, exhibits, awaitsUpgrade, erasureListeners });
   const custodyActions = createCustodyActions(deps, custody);
   const caseDeps = { ...deps, ...custodyActions, custody, exhibits, caseFiles, caseMembers, labels };
   const { finishFiling, ...cases } = createCases(caseDeps);
@@ -118,6 +119,10 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     addLabel: labels.addLabel,
     readLabel: labels.readLabel,
     setNotes: labels.setNotes,
+    readWork: labels.readWork,
+    writeWork: labels.writeWork,
+    deriveKey: labels.deriveKey,
+    onErased: (listener) => void erasureListeners.push(listener),
     rewrap: housekeeping.rewrap,
     async sweep() {
       const sweepResult = await housekeeping.sweep();

@@ -23,6 +23,7 @@ export interface CustodyActionDeps extends VaultDeps {
   readonly exhibits: Pick<Exhibits, "loadGroup" | "redactedCopiesOf">;
   /** Whether an upgrade has yet to reach the object. Until then, not everything that keeps it is known. */
   awaitsUpgrade(id: string): Promise<boolean>;
+  readonly erasureListeners: readonly ((id: string) => Promise<void>)[];
 }
 
 /** The operations that custody actions are made of. */
@@ -116,6 +117,7 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
     await deps.catalogue
       .removeLabel(id)
       .catch((err: unknown) => deps.logger.warn({ err, id }, "an erased object's label was not removed"));
+    for (const listener of deps.erasureListeners) await listener(id);
     return isCiphertextGone;
   }
 

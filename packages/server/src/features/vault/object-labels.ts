@@ -5,7 +5,7 @@
  * again from the content.
  */
 
-import { randomBytes } from "node:crypto";
+import { hkdfSync, randomBytes } from "node:crypto";
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { Notes, ObjectLabel } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
@@ -32,6 +32,23 @@ export interface LabelStore {
    * @throws NOT_FOUND, POLICY_ERASED, MALFORMED_REQUEST
    */
   setNotes(id: string, notes: Notes): Promise<void>;
+  /** Reads what somebody's unfinished work on the object has left, such as a draft. @throws NOT_FOUND, POLICY_ERASED */
+  readWork<T>(id: string, name: string): Promise<WorkRecord<T>>;
+  /**
+   * Replaces it, and returns the new revision.
+   * @param name at most 24 characters, without spaces
+   * @param previous `revision` is the one that is replaced
+   * @throws CONFLICT_EXISTS if that is not the newest; NOT_FOUND, POLICY_ERASED
+   */
+  writeWork<T>(id: string, name: string, previous: WorkRecord<T>): Promise<number>;
+  /** A key for one purpose, which is destroyed with the object's own. @throws NOT_FOUND, POLICY_ERASED */
+  deriveKey(id: string, purpose: string): Promise<Uint8Array>;
+}
+
+export interface WorkRecord<T> {
+  /** 0 before the first. */
+  readonly revision: number;
+  readonly value: T | undefined;
 }
 
 /** All methods throw UNAVAILABLE_MISMATCH. */
@@ -76,11 +93,15 @@ export function createLabelStore({ catalogue, reader, uploadReader, keys }: Labe
     return isLabelStated(id, (await reader.histories.readObject(object.subject, id))?.statedFacts);
   }
 
-  async function addPart(key: WrappedDataKey, part: string, value: unknown): Promise<void> {
+  /** @throws CONFLICT_EXISTS */
+  async function insertPart(key: WrappedDataKey, part: string, value: unknown): Promise<void> {
     const plaintext = encodeUtf8(JSON.stringify({ [part]: value }));
     const ciphertext = await withDataKey(keys, key, (dataKey) => encryptLabel(dataKey, key.id, plaintext));
-    await catalogue.addLabel(key.id, part, ciphertext).catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined));
+    await catalogue.addLabel(key.id, part, ciphertext);
   }
+
+  const addPart = (key: WrappedDataKey, part: string, value: unknown): Promise<void> =>
+    insertPart(key, part, value).catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined));
 
   async function readStoredLabel(key: WrappedDataKey): Promise<StoredLabel> {
     const parts = await catalogue.readLabel(key.id);
@@ -115,13 +136,36 @@ export function createLabelStore({ catalogue, reader, uploadReader, keys }: Labe
           );
         const key = await findDataKey(id);
         const label = await readStoredLabel(key);
-        const olderParts = listNotesParts(label);
+        const olderParts = listParts(label, notesPartPrefix);
         const texts = Object.entries({ ...notesOf(label), ...changes }).map(([name, text]) => [name, text.trim()]);
         const version = String(Number(olderParts.at(-1)?.split(" ")[1] ?? 0) + 1).padStart(9, "0");
         const notes = Object.fromEntries(texts.filter(([, text]) => text !== ""));
         await addPart(key, `${notesPartPrefix}${version} ${randomBytes(4).toString("hex")}`, notes);
         for (const part of olderParts) await catalogue.removeLabel(id, part);
       }),
+    async readWork<T>(id: string, name: string) {
+      const label: Record<string, unknown> = await readStoredLabel(await findDataKey(id));
+      const part = listParts(label, `work ${name} `).at(-1);
+      return { revision: revisionOf(part), value: (label[part ?? ""] ?? undefined) as T | undefined };
+    },
+    writeWork: (id, name, { revision, value }) =>
+      lock.run([id], async () => {
+        const key = await findDataKey(id);
+        const olderParts = listParts(await readStoredLabel(key), `work ${name} `);
+        if (revisionOf(olderParts.at(-1)) !== revision)
+          throw new AttestryError("CONFLICT_EXISTS", "It was changed meanwhile, perhaps in another window.");
+        // Of two notaries that write the same revision, the table's key admits one.
+        await insertPart(key, `work ${name} ${String(revision + 1).padStart(9, "0")}`, value ?? null);
+        for (const part of olderParts) await catalogue.removeLabel(id, part);
+        if ((await reader.readObject(id))?.state === "erased") await catalogue.removeLabel(id);
+        return revision + 1;
+      }),
+    deriveKey: async (id, purpose) =>
+      withDataKey(
+        keys,
+        await findDataKey(id),
+        (dataKey) => new Uint8Array(hkdfSync("sha256", dataKey, "", `attestry/vault-derived ${purpose} ${id}`, 32)),
+      ),
     async readSearchTerms(object) {
       const label = object.state === "whole" ? await readStoredLabel(object) : {};
       const notes = notesOf(label);
@@ -142,13 +186,15 @@ export function createLabelStore({ catalogue, reader, uploadReader, keys }: Labe
   };
 }
 
-const listNotesParts = (label: StoredLabel): string[] =>
+const revisionOf = (part: string | undefined): number => Number(part?.split(" ")[2] ?? 0);
+
+const listParts = (label: object, prefix: string): string[] =>
   Object.keys(label)
-    .filter((part) => part.startsWith(notesPartPrefix))
+    .filter((part) => part.startsWith(prefix))
     .sort();
 
 function notesOf(label: StoredLabel): Notes | undefined {
-  const notes = (label as Record<string, Notes | undefined>)[listNotesParts(label).at(-1) ?? ""];
+  const notes = (label as Record<string, Notes | undefined>)[listParts(label, notesPartPrefix).at(-1) ?? ""];
   return Object.keys(notes ?? {}).length === 0 ? undefined : notes;
 }
 

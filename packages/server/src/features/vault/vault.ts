@@ -257,6 +257,8 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
    * @throws POLICY_RETAINED when its exhibit or a redacted copy of it has a legal hold or an open case, or is retained
    */
   erase(ref: string, order: string, actor: Actor): Promise<VaultObject>;
+  /** Calls the listener with the id of each object that this notary erases. It must not reject. */
+  onErased(listener: (id: string) => Promise<void>): void;
   /** Moves the object into another record class. @throws POLICY_RETAINED when that would shorten its retention */
   reclassify(ref: string, recordClass: string, actor: Actor): Promise<VaultObject>;
 

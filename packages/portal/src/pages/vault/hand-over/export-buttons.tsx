@@ -13,6 +13,7 @@ import { ShareLink } from "../../../parts/share-link.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
+import { useWorkingCopyWords } from "../player/working-copy/use-media.ts";
 import { type EventDecisions, PackagePreviewList } from "./package-preview.tsx";
 import { loadSenderClient, useHandOverWords } from "./sender-client.ts";
 
@@ -195,7 +196,9 @@ function ExportDialog({
 
 function RefusalAlert({ error }: { readonly error: AttestryError }): VNode {
   const words = useHandOverWords();
-  const errors = error.data["fault"] === "case" ? { [error.code]: words.notOneCase } : words.errors;
+  const names = Array.isArray(error.data["names"]) ? error.data["names"].join(", ") : "";
+  const text = { case: words.notOneCase, unseen: useWorkingCopyWords().unseen(names) }[String(error.data["fault"])];
+  const errors = text === undefined ? words.errors : { [error.code]: text };
   return <FailureAlert words={{ errors }} error={error} />;
 }
 

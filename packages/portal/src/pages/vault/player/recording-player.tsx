@@ -23,6 +23,8 @@ export interface RecordingPlayerProps {
   readonly object: VaultObject;
   readonly purpose: string;
   readonly kind: "video" | "audio";
+  /** Played in place of the object. `leadSeconds` of it come before the recording's first picture. */
+  readonly workingCopy?: { readonly url: string; readonly leadSeconds: number } | undefined;
   /** True if this browser cannot play the recording. Its strip is still shown, and clips can be exported. */
   readonly isUnplayable: boolean;
   /** Called when the access is recorded. */
@@ -33,7 +35,7 @@ export interface RecordingPlayerProps {
 export function RecordingPlayer(props: RecordingPlayerProps): VNode {
   const { context, object, purpose } = props;
   const segmentList = useSegmentList(context, object, purpose);
-  const [source, setSource] = useState<Feeder | "address">();
+  const [source, setSource] = useState<Feeder | "address" | undefined>(props.workingCopy && "address");
   const unmountController = useRef(new AbortController());
   useEffect(() => () => unmountController.current.abort(), []);
   useEffect(() => {
@@ -59,7 +61,8 @@ interface PlayerProps extends RecordingPlayerProps {
 }
 
 function Player(props: PlayerProps): VNode {
-  const { context, object, purpose, kind, source, segmentList, isUnplayable, onAccessed, onError } = props;
+  const { context, object, purpose, kind, source, segmentList, isUnplayable, workingCopy, onAccessed, onError } = props;
+  const leadSeconds = workingCopy?.leadSeconds ?? 0;
   const words = context.words.access;
   const element = useRef<HTMLMediaElement>(null);
   const [time, setTime] = useState({ position: 0, length: 0 });
@@ -88,14 +91,14 @@ function Player(props: PlayerProps): VNode {
     const sourceAnchors = source === "address" ? [] : source.anchors;
     const duration = sourceAnchors === undefined || time.length === 0 ? to - from : time.length;
     const innerAnchors = sourceAnchors?.filter(({ player }) => player > 0 && player < duration) ?? [];
-    const anchors = [{ player: 0, recording: from }, ...innerAnchors, { player: duration, recording: to }];
+    const anchors = [{ player: leadSeconds, recording: from }, ...innerAnchors, { player: duration, recording: to }];
     const onSeek = (position: number): void => {
       if (element.current !== null) element.current.currentTime = mapTime(anchors, "recording", position);
     };
     return { position: mapTime(anchors, "player", time.position), onSeek };
   };
   const mediaProps = {
-    ...(source === "address" && { src: contentUrlOf(object, purpose) }),
+    ...(source === "address" && { src: workingCopy?.url ?? contentUrlOf(object, purpose) }),
     "aria-label": words.player(recordName(object, context.words)),
     onError: () => onError(),
     onLoadedMetadata(): void {

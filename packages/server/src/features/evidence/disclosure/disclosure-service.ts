@@ -8,6 +8,7 @@ import { ownerKeyOf } from "../../../access/principal.ts";
 import { labelOf, type Principal } from "../../../access/roles.ts";
 import { hashSecret } from "../../../access/secrets.ts";
 import { leaderDuty } from "../../../notary/peers/peers.ts";
+import { checkWereShown } from "../redaction/check-were-shown.ts";
 import type { Disclosure } from "./disclosure-collections.ts";
 import { type DisclosureDeps, mapInBatches, notaryKeyIdOf } from "./disclosure-deps.ts";
 import { createDisclosures, type Disclosures } from "./disclosures.ts";
@@ -75,6 +76,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
       if (archive !== undefined) return archive;
       const progress = await jobs.startOrPoll(id, async (progress, signal) => {
         await readVerifierPage(deps);
+        await checkWereShown(vault, request.exhibits, labelOf(principal));
         const exhibits = await inspectExhibits(deps, request, progress, signal);
         const objectIds = objectIdsOf(exhibits);
         const scope = await requirePackageScope(vault, principal, request, objectIds);
@@ -97,6 +99,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
       if (existingDisclosure !== undefined) return existingDisclosure;
       const progress = await jobs.startOrPoll(id, async (progress, signal) => {
         await readVerifierPage(deps);
+        await checkWereShown(vault, request.exhibits, labelOf(principal));
         const exhibits = await inspectExhibits(deps, request, progress, signal);
         const objectIds = objectIdsOf(exhibits);
         const scope = await requirePackageScope(vault, principal, request, objectIds);

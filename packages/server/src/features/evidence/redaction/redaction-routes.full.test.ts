@@ -1,17 +1,25 @@
-/** The notary's refusals of redactions. What it files is tested through the program, and in the browser. */
+/** The notary's refusals of redactions, its working copies and its jobs. What it files is tested through the program, and in the browser. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Recipe } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
+import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
+import { createRedactionClient } from "@attestry/core/internal/redaction";
+import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { ffmpeg, withoutFfmpeg } from "../../../../../agent/test-kit/videos.ts";
 import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
+import { acceptLink } from "../../../../test-kit/access/staff.ts";
+import { eventually } from "../../../../test-kit/bare-features.ts";
+import { startDiscloser, wishFor } from "../../../../test-kit/disclosure.ts";
 import { startVaultServer } from "../../../../test-kit/http/vault.ts";
+import { listBackupFiles } from "../../../app/backup/backup-files.ts";
 
 const mute = { reason: "a name", from: 0, to: 1 };
 const moment = { at: 0, x: 0.5, y: 0, width: 0.5, height: 1 };
+const soundRequest = { choice: { picture: 0, sound: 1, dropsEarlySound: false }, purpose: "listening" };
 
 test("a redaction that cannot be made is refused for its reason, and files nothing", {
   skip: withoutFfmpeg,
@@ -49,5 +57,61 @@ test("a redaction that cannot be made is refused for its reason, and files nothi
 
   t.mock.property(process, "env", { ...process.env, PATH: temporaryFolder(t) });
   await assert.rejects(redact({}), { message: /ffmpeg, and it is not installed/, data: { problem: "no_ffmpeg" } });
+  const editor = createRedactionClient({ url: server.url, token: server.token }, id);
+  await assert.rejects(editor.describe(), { data: { problem: "no_ffmpeg" } });
+  await assert.rejects(editor.openWorkingCopy(soundRequest), { data: { problem: "no_ffmpeg" } });
   assert.equal((await vault.find({})).objects.length, 2);
+});
+
+test("a working copy is recorded as an access, is made again when it is lost, and goes with its object", {
+  skip: withoutFfmpeg,
+}, async (t) => {
+  const [server, path] = [await startDiscloser(t), join(temporaryFolder(t), "talk.flac")];
+  ffmpeg("-f", "lavfi", "-i", "sine=d=2:r=8000", path);
+  const { id, hash } = await server.store(readFileSync(path));
+  const token = await server.tokenFor("Ana", "reader");
+  const client = createRedactionClient({ url: server.url, token }, id);
+  assert.equal((await client.describe()).playsInBrowsers, false);
+  const copy = await client.openWorkingCopy(soundRequest);
+  assert.deepEqual([copy.recipe, copy.digest === hash], [{ channels: [1], isConverted: true }, false]);
+  const readStart = () => server.ask("GET", copy.path, { token, headers: { range: "bytes=4-7" } });
+  assert.equal(await (await readStart()).text(), "ftyp");
+  assert.equal((await server.custody(id)).at(-1), "read by Ana (token)");
+  const folder = join(server.data, "working.cache");
+  assert.ok(readdirSync(folder).length > 0);
+  assert.deepEqual(
+    listBackupFiles(server.data).filter((name) => name.includes(id)),
+    [],
+  );
+
+  rmSync(folder, { recursive: true }); // as at another notary of the database, or after a restore
+  assert.equal(await (await readStart()).text(), "ftyp");
+  assert.equal((await server.ask("GET", copy.path.replace(copy.digest, hash), { token })).status, 404);
+
+  await createVaultClient({ url: server.url, token: server.token }).erase(id, "order 7", "expunging");
+  assert.deepEqual(readdirSync(folder), []);
+  assert.equal((await (await readStart()).json()).code, "POLICY_ERASED");
+  await assert.rejects(client.openWorkingCopy(soundRequest), { code: "POLICY_ERASED" });
+});
+
+test("a person's copy is rendered without them, and is not handed over until they have been shown it", {
+  skip: withoutFfmpeg,
+}, async (t) => {
+  const [server, path] = [await startDiscloser(t), join(temporaryFolder(t), "talk.wav")];
+  ffmpeg("-f", "lavfi", "-i", "sine=d=2:r=8000", path);
+  const { id } = await server.store(readFileSync(path));
+  const { link } = await createStaffClient({ url: server.url, token: server.token }).invite("Lee", ["custodian"]);
+  const lee = { url: server.url, fetch: (await acceptLink(server.url, link)).fetch };
+  const editor = createRedactionClient(lee, id);
+  await editor.startJob({ boxes: [], mutes: [mute] }, "discovery");
+  await eventually("it is rendered", async () => (await editor.readJob()).state !== "running");
+  const { release = assert.fail("no release") } = await editor.readJob();
+
+  const sender = createDisclosureSenderClient(lee);
+  const isUnseen = ({ data }: { data: Record<string, unknown> }): boolean => data["fault"] === "unseen";
+  const { key, exhibits, purpose } = wishFor([release]);
+  await assert.rejects(sender.export({ key, exhibits, purpose }), isUnseen);
+  await assert.rejects(server.sender.disclose(wishFor([release])), isUnseen);
+  await Array.fromAsync(await createVaultClient(lee).read(release, "checking"));
+  assert.equal((await server.sender.disclose(wishFor([release]))).disclosure.state, "delivered");
 });

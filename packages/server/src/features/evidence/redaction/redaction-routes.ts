@@ -1,52 +1,58 @@
-/** Renders a redaction of one of the vault's objects, and reports its progress in the response. */
+/** Renders a redaction of one of the vault's objects, while its client waits or without it, and keeps its draft. */
 import { tmpdir } from "node:os";
 import { PassThrough } from "node:stream";
-import { AttestryError, checkCustodyText, isAttestryError, type Recipe } from "@attestry/core";
+import { checkCustodyText, type Recipe } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
-import { createLock } from "@attestry/core/lock";
-import type { FastifyInstance } from "fastify";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
+import { principalOf } from "../../../access/access-hook.ts";
+import { ownerKeyOf } from "../../../access/principal.ts";
+import { hashSecret } from "../../../access/secrets.ts";
 import { normalizeRecipe } from "../../../media/render.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
+import { defineResource } from "../../../platform/http/resource.ts";
 import { limitToCases } from "../../vault/routes/case-scope.ts";
 import { actorOf } from "../../vault/routes/object-routes.ts";
-import type { VaultRouteContext } from "../../vault/routes/vault-route-context.ts";
 import { type RefParams, refParams, strict } from "../../vault/routes/vault-schemas.ts";
 import { createRedactedCopy } from "./create-redacted-copy.ts";
+import { createRedactionJobs } from "./redaction-jobs.ts";
+import { failureSchema, progressSchema, redactionBody } from "./redaction-schemas.ts";
+import { createWorkQueue, type Work } from "./work-queue.ts";
+import { type RedactionRouteContext, readUnerased } from "./working-copy-routes.ts";
 
-/** One rendering runs at a time. */
-const maxQueued = 8;
-const maxRenderHours = 4;
-
-const secondsSchema = Type.Number({ minimum: 0, maximum: 1e7, description: "Seconds of the recording" });
-const fractionSchema = Type.Number({ minimum: 0, maximum: 1, description: "Share of the picture as it is shown" });
-const reason = Type.String({ minLength: 1, maxLength: 512, description: "Public in the log" });
-const rangeProperties = { from: secondsSchema, to: secondsSchema };
-const optionalRangeProperties = { from: Type.Optional(secondsSchema), to: Type.Optional(secondsSchema) };
-const moments = Type.Array(
-  Type.Object(
-    { at: secondsSchema, x: fractionSchema, y: fractionSchema, width: fractionSchema, height: fractionSchema },
-    strict,
-  ),
-);
-const fill = Type.Optional(Type.String({ enum: ["solid", "blur"], description: "Default: solid" }));
-const channels = Type.Optional(Type.Array(Type.Integer({ minimum: 1, maximum: 64 })));
-const recipeSchema = Type.Object(
-  {
-    boxes: Type.Array(Type.Object({ reason, fill, ...optionalRangeProperties, moments }, strict)),
-    mutes: Type.Array(Type.Object({ reason, ...rangeProperties }, strict)),
-    ...optionalRangeProperties,
-    without: Type.Optional(Type.Array(Type.Object(rangeProperties, strict))),
-    channels,
-    changed: channels,
-    keepsEmbedded: Type.Optional(Type.Boolean()),
-  },
-  strict,
-);
-
-interface RedactionRouteContext extends VaultRouteContext {
-  readonly installation?: { readonly folder: { readonly folder: string } } | undefined;
+interface RedactionRoute {
+  readonly Params: RefParams;
+  readonly Body: { readonly purpose: string; readonly recipe: Recipe };
 }
+
+const config = { permission: "object:export", allowsCaseScope: true } as const;
+const bodyLimit = 512 * 1024;
+
+const jobSchema = defineResource("RedactionJob", "The caller's last rendering of an object", {
+  state: Type.Enum(["none", "running", "done", "failed", "interrupted"]),
+  progress: progressSchema,
+  release: Type.Optional(Type.String({ description: "The id of the redacted copy" })),
+  error: failureSchema,
+});
+const draftFields = {
+  revision: Type.Integer({
+    minimum: 0,
+    maximum: 999_999_998,
+    description: "0 before the first. When writing, the one to replace",
+  }),
+  text: Type.Optional(
+    Type.String({ maxLength: 400_000, description: "In the editor's own form. Missing: there is none" }),
+  ),
+};
+const draftSchema = defineResource(
+  "StoredRedactionDraft",
+  "The caller's unfinished redaction of an object",
+  draftFields,
+);
+
+/** An exhibit may be in several cases, so each person sees only their own work on it. */
+const workNameOf = (request: FastifyRequest, kind: "draft" | "job"): string =>
+  `${kind}-${hashSecret(ownerKeyOf(principalOf(request))).slice(0, 16)}`;
 
 export async function redactionRoutes(app: FastifyInstance, context: RedactionRouteContext): Promise<void> {
   const { vault, notary, access, installation, isStopping } = context;
@@ -54,13 +60,27 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
   forbidCaching(app);
   limitToCases(app, vault);
   const deps = { vault, notary, issuer: access.notaryIssuer, scratchFolder: installation?.folder.folder ?? tmpdir() };
-  const renderLock = createLock();
-  let queuedCount = 0;
-  app.addHook("onClose", () => renderLock.run(async () => {}));
+  const queue = createWorkQueue(isStopping, app.log);
+  const jobs = createRedactionJobs(vault, app.log);
+  app.addHook("onClose", () => queue.close().then(jobs.idle));
+  const idOf = async ({ params }: { readonly params: RefParams }) => (await readUnerased(vault, params.ref)).id;
 
-  app.post<{ Params: RefParams; Body: { purpose: string; recipe: Recipe } }>("/v1/objects/:ref/redactions", {
-    config: { permission: "object:export", allowsCaseScope: true },
-    bodyLimit: 512 * 1024,
+  /** Checks the request, and returns a function that queues its rendering. */
+  async function prepare(request: FastifyRequest<RedactionRoute>): Promise<() => Work<string>> {
+    const actor = actorOf(request, request.body.purpose);
+    checkCustodyText(actor.purpose, "purpose");
+    const source = await readUnerased(deps.vault, request.params.ref);
+    const recipe = normalizeRecipe(request.body.recipe, "MALFORMED_REQUEST");
+    return () =>
+      queue.add(
+        async (signal, onProgress) =>
+          (await createRedactedCopy(deps, { source, recipe, actor, signal, onProgress })).id,
+      );
+  }
+
+  app.post<RedactionRoute>("/v1/objects/:ref/redactions", {
+    config,
+    bodyLimit,
     schema: {
       operationId: "redactObject",
       produces: ["application/x-ndjson"],
@@ -69,67 +89,95 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
         "Each second the answer has a line of JSON: `{progress}` from 0 to 1, or `{waiting}`. The last is `{release}` with " +
         "the new object's id, or `{error: {code, message, problem}}`. Closing the connection cancels the rendering.",
       params: refParams,
-      body: Type.Object({ purpose: Type.String({ minLength: 1, maxLength: 512 }), recipe: recipeSchema }, strict),
+      body: redactionBody,
     },
     async handler(request, reply) {
-      const actor = actorOf(request, request.body.purpose);
-      checkCustodyText(actor.purpose, "purpose");
-      const source = await vault.readObject(request.params.ref);
-      if (source.state === "erased") throw new AttestryError("POLICY_ERASED");
-      const requestedRecipe = normalizeRecipe(request.body.recipe, "MALFORMED_REQUEST");
-      if (queuedCount >= maxQueued)
-        throw new AttestryError("PUSHBACK", `${maxQueued} redactions are waiting to be rendered. Try again later.`);
-
+      const work = (await prepare(request))();
       const lines = new PassThrough();
-      const abortController = new AbortController();
       const writeLine = (line: object): void => void lines.write(`${JSON.stringify(line)}\n`);
-      reply.raw.once("close", () =>
-        abortController.abort(new AttestryError("UNAVAILABLE_SERVER", "It was cancelled.")),
+      reply.raw.once("close", work.cancel);
+      const progressTask = runEvery("telling the progress of a redaction", 1000, () =>
+        writeLine(work.progress() === undefined ? { waiting: true } : { progress: work.progress() }),
       );
-      let progress: number = 0;
-      let startedAt: number | undefined;
-      const reportProgress = (): void => {
-        if (isStopping()) abortController.abort(new AttestryError("UNAVAILABLE_STOPPING"));
-        if (startedAt !== undefined && performance.now() - startedAt > maxRenderHours * 3_600_000)
-          abortController.abort(createTimeoutError());
-        writeLine(startedAt === undefined ? { waiting: true } : { progress: Math.round(progress * 1000) / 1000 });
-      };
-      const progressTask = runEvery("telling the progress of a redaction", 1000, reportProgress);
-      queuedCount += 1;
-      void renderLock
-        .run(async () => {
-          abortController.signal.throwIfAborted();
-          startedAt = performance.now();
-          reportProgress();
-          const onProgress = (fraction: number): void => {
-            progress = Math.max(progress, fraction);
-          };
-          const redactedCopy = await createRedactedCopy(deps, {
-            source,
-            recipe: requestedRecipe,
-            actor,
-            signal: abortController.signal,
-            onProgress,
-          });
-          writeLine({ release: redactedCopy.id });
-        })
-        .catch((err: unknown) => {
-          if (!isAttestryError(err)) request.log.error({ err }, "a redaction failed");
-          const { code, message, data } = isAttestryError(err) ? err : new AttestryError("FATAL_INTERNAL");
-          writeLine({ error: { code, message, problem: data["problem"] } });
-        })
-        .finally(() => {
-          queuedCount -= 1;
-          void progressTask.stop();
-          lines.end();
-        });
+      progressTask.wake(0);
+      void work.outcome.then(async (outcome) => {
+        await progressTask.stop();
+        writeLine("result" in outcome ? { release: outcome.result } : outcome);
+        lines.end();
+      });
       // nginx would otherwise hold the lines back.
       return reply.type("application/x-ndjson").header("x-accel-buffering", "no").send(lines);
     },
   });
-}
 
-function createTimeoutError(): AttestryError {
-  const message = `Rendering took more than ${maxRenderHours} hours, and was stopped. Release the recording in parts.`;
-  return new AttestryError("UNAVAILABLE_TIMEOUT", message, { data: { problem: "too_slow" } });
+  app.post<RedactionRoute>("/v1/objects/:ref/redaction-job", {
+    config,
+    bodyLimit,
+    schema: {
+      operationId: "startRedactionJob",
+      summary: "Begin to render a redacted copy, without waiting for it",
+      params: refParams,
+      body: redactionBody,
+      response: { 200: jobSchema },
+    },
+    handler: async (request) => jobs.start(await idOf(request), workNameOf(request, "job"), await prepare(request)),
+  });
+
+  app.get<{ Params: RefParams }>("/v1/objects/:ref/redaction-job", {
+    config,
+    schema: {
+      operationId: "getRedactionJob",
+      summary: "How far your redacted copy is",
+      params: refParams,
+      response: { 200: jobSchema },
+    },
+    handler: async (request) => jobs.read(await idOf(request), workNameOf(request, "job")),
+  });
+
+  app.post<{ Params: RefParams }>("/v1/objects/:ref/redaction-job/end", {
+    config,
+    schema: {
+      operationId: "endRedactionJob",
+      summary: "Cancel your rendering, or forget one that has ended",
+      params: refParams,
+      response: { 200: jobSchema },
+    },
+    async handler(request) {
+      await jobs.clear(await idOf(request), workNameOf(request, "job"));
+      return { state: "none" };
+    },
+  });
+
+  app.get<{ Params: RefParams }>("/v1/objects/:ref/redaction-draft", {
+    config,
+    schema: {
+      operationId: "getRedactionDraft",
+      summary: "Your draft of a redaction",
+      params: refParams,
+      response: { 200: draftSchema },
+    },
+    async handler(request) {
+      const { revision, value } = await vault.readWork<string>(await idOf(request), workNameOf(request, "draft"));
+      return { revision, text: value };
+    },
+  });
+
+  app.post<{ Params: RefParams; Body: { revision: number; text?: string } }>("/v1/objects/:ref/redaction-draft", {
+    config,
+    bodyLimit,
+    schema: {
+      operationId: "saveRedactionDraft",
+      summary: "Replace your draft of a redaction",
+      description: "It is encrypted, and erased with the object. If `revision` is not the newest, the answer is 409.",
+      params: refParams,
+      body: Type.Object(draftFields, strict),
+      response: { 200: draftSchema },
+    },
+    async handler(request) {
+      const { revision, text: value } = request.body;
+      return {
+        revision: await vault.writeWork(await idOf(request), workNameOf(request, "draft"), { revision, value }),
+      };
+    },
+  });
 }

@@ -292,9 +292,14 @@ async function storeObjectRoute(
 }
 
 /** Sends content with headers that forbid caching it, or running it as a page of the notary's own origin. */
-function sendContent(
+export function sendContent(
   reply: FastifyReply,
-  { object, start, end, content }: ContentStream,
+  {
+    object,
+    start,
+    end,
+    content,
+  }: Omit<ContentStream, "object"> & { readonly object: Pick<VaultObject, "size" | "contentHash" | "contentType"> },
   isPartial = false,
 ): FastifyReply {
   if (isPartial) reply.code(206).header("content-range", `bytes ${start}-${end - 1}/${object.size}`);

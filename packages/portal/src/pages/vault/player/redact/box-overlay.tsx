@@ -1,30 +1,40 @@
-/** The boxes over the picture. They are drawn, moved and resized by pointer, or with the arrow keys. */
+/**
+ * The boxes over the picture. They are drawn, moved and resized by pointer, or with the arrow keys. With `follows`, the
+ * video plays while a box is held, and the box keeps each place that it was held at.
+ */
 import type { Rectangle } from "@attestry/core";
 import { positionAt } from "@attestry/core/internal/rendering";
 import type { VNode } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { DraftActions, Gesture } from "./draft-actions.ts";
 import { type DraftBox, isDuring } from "./redaction-draft.ts";
 import type { RedactWords } from "./redaction-props.ts";
+import type { PlaybackClock } from "./use-playback-clock.ts";
 
 export interface BoxOverlayProps {
   readonly words: RedactWords;
   readonly boxes: readonly DraftBox[];
-  readonly time: number;
+  readonly clock: PlaybackClock;
+  readonly actions: Pick<DraftActions, "placeBox" | "finishGesture">;
   /** Whether boxes let the picture show through, so that a face can be followed. */
   readonly isSeeThrough: boolean;
-  /** Called before a box is changed, so that the picture stands still. */
-  onEditStart(): void;
-  /** @param index that of a new box if it is beyond the last */
-  onPlace(index: number, rectangle: Rectangle): void;
+  readonly follows: boolean;
+  onSelect(index: number): void;
 }
 
-interface Drag {
+interface Drag extends Gesture {
   readonly index: number;
   readonly mode: "draw" | "move" | "resize";
   readonly startRectangle: Rectangle;
+  /** Where the pointer was pressed. */
   readonly x: number;
   readonly y: number;
+  /** Where the box is now, if the video plays while it is held. */
+  heldRectangle: Rectangle | undefined;
 }
+
+/** A held box gets a position this often, in seconds of the recording. */
+const holdIntervalSeconds = 0.03;
 
 const arrows: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-0.01, 0],
@@ -33,7 +43,8 @@ const arrows: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 0.01],
 };
 
-export function BoxOverlay({ words, boxes, time, isSeeThrough, onEditStart, onPlace }: BoxOverlayProps): VNode {
+export function BoxOverlay({ words, boxes, clock, actions, isSeeThrough, follows, onSelect }: BoxOverlayProps): VNode {
+  const { time } = clock;
   const layer = useRef<HTMLDivElement>(null);
   const drag = useRef<Drag | undefined>(undefined);
   const [isDragging, setDragging] = useState(false);
@@ -47,28 +58,45 @@ export function BoxOverlay({ words, boxes, time, isSeeThrough, onEditStart, onPl
     event.stopPropagation();
     layer.current?.setPointerCapture(event.pointerId);
     const point = pointOf(event);
-    drag.current = { index, mode, startRectangle: start ?? { ...point, width: 0, height: 0 }, ...point };
+    const startRectangle = start ?? { ...point, width: 0, height: 0 };
+    const heldRectangle = follows && mode === "move" ? startRectangle : undefined;
+    drag.current = { index, mode, startRectangle, heldRectangle, ...point, from: clock.now(), to: clock.now() };
     setDragging(true);
-    onEditStart();
+    if (mode !== "draw") onSelect(index);
+    if (heldRectangle === undefined) clock.pause();
+    else {
+      actions.placeBox(index, heldRectangle, drag.current);
+      clock.play();
+    }
   };
   const onDrag = (event: PointerEvent): void => {
-    if (drag.current === undefined) return;
-    const { index, mode, startRectangle, ...from } = drag.current;
+    const current = drag.current;
+    if (current === undefined) return;
+    const { index, mode, startRectangle } = current;
     const { x, y } = pointOf(event);
-    const dx = x - from.x;
-    const dy = y - from.y;
-    if (mode !== "draw") onPlace(index, moveOrResize(startRectangle, dx, dy, mode === "resize"));
-    else if (Math.min(Math.abs(dx), Math.abs(dy)) > 0.01)
-      onPlace(index, {
-        x: Math.min(x, from.x),
-        y: Math.min(y, from.y),
-        width: Math.abs(dx),
-        height: Math.abs(dy),
-      });
+    const dx = x - current.x;
+    const dy = y - current.y;
+    if (current.heldRectangle !== undefined) current.heldRectangle = moveOrResize(startRectangle, dx, dy, false);
+    else if (mode !== "draw") actions.placeBox(index, moveOrResize(startRectangle, dx, dy, mode === "resize"), current);
+    else if (Math.min(Math.abs(dx), Math.abs(dy)) > 0.01) {
+      const corner = { x: Math.min(x, current.x), y: Math.min(y, current.y) };
+      actions.placeBox(index, { ...corner, width: Math.abs(dx), height: Math.abs(dy) }, current);
+      onSelect(index);
+    }
   };
+  useEffect(() => {
+    const current = drag.current;
+    if (current?.heldRectangle !== undefined && Math.abs(time - current.to) >= holdIntervalSeconds)
+      actions.placeBox(current.index, current.heldRectangle, current);
+  }, [time]);
   const endDrag = (): void => {
+    const current = drag.current;
     drag.current = undefined;
     setDragging(false);
+    if (current?.heldRectangle === undefined) return;
+    clock.pause();
+    actions.placeBox(current.index, current.heldRectangle, current);
+    actions.finishGesture(current.index, current);
   };
   return (
     <div
@@ -81,7 +109,8 @@ export function BoxOverlay({ words, boxes, time, isSeeThrough, onEditStart, onPl
       onPointerCancel={endDrag}
     >
       {boxes.map((box, index) => {
-        const rectangle = positionAt(box, time);
+        const heldRectangle = drag.current?.index === index ? drag.current.heldRectangle : undefined;
+        const rectangle = heldRectangle ?? positionAt(box, time);
         const [left, top, width, height] = [rectangle.x, rectangle.y, rectangle.width, rectangle.height].map(
           (side) => Math.round(side * 1000) / 10,
         );
@@ -89,8 +118,11 @@ export function BoxOverlay({ words, boxes, time, isSeeThrough, onEditStart, onPl
           const [dx, dy] = arrows[event.key] ?? [];
           if (dx === undefined || dy === undefined) return;
           event.preventDefault();
-          onEditStart();
-          onPlace(index, moveOrResize(rectangle, dx, dy, event.shiftKey));
+          if (!follows) clock.pause();
+          actions.placeBox(index, moveOrResize(rectangle, dx, dy, event.shiftKey), {
+            from: clock.now(),
+            to: clock.now(),
+          });
         };
         return (
           <button
@@ -98,12 +130,14 @@ export function BoxOverlay({ words, boxes, time, isSeeThrough, onEditStart, onPl
             type="button"
             id={`box-${index}`}
             class="redact__box"
-            hidden={!isDuring(box, time)}
+            data-shown={isDuring(box, time) || heldRectangle !== undefined}
+            tabIndex={isDuring(box, time) ? 0 : -1}
             data-fill={box.fill}
             style={{ left: `${left}%`, top: `${top}%`, width: `${width}%`, height: `${height}%` }}
             aria-label={`${words.box(index + 1)}: ${words.boxPosition(`${left}`, `${top}`, `${width}`, `${height}`)}`}
             aria-describedby="redact-keys"
             onPointerDown={(event) => startDrag(event, index, "move", rectangle)}
+            onFocus={() => onSelect(index)}
             onKeyDown={onKeyDown}
           >
             <span class="redact__number">{index + 1}</span>

@@ -1,10 +1,8 @@
-/** A redaction while it is being made: times are the texts that were typed. The browser keeps it until it is discarded. */
-import type { Recipe, RecipeBox, Rectangle } from "@attestry/core";
-import { ifValid } from "@attestry/core/internal/fallback";
+/** A redaction while it is being made: times are the texts that were typed. */
+import type { Recipe, RecipeBox } from "@attestry/core";
+import type { TrackChoice } from "@attestry/core/internal/redaction";
 import { isSubject } from "@attestry/core/internal/rendering";
-import { fileErrorFactory, parseJson, v } from "@attestry/core/internal/schema";
-import { useEffect, useState } from "preact/hooks";
-import { readStored, writeStored } from "../../../../storage.ts";
+import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { parseTime } from "../parse-time.ts";
 
 export interface RangeInput {
@@ -24,6 +22,8 @@ export interface DraftBox extends DraftMute, Pick<RecipeBox, "moments"> {
 export interface RedactionDraft extends RangeInput {
   readonly boxes: readonly DraftBox[];
   readonly mutes: readonly DraftMute[];
+  /** Default: the tracks that players choose. */
+  readonly choice?: TrackChoice;
 }
 
 export const emptyDraft: RedactionDraft = { boxes: [], mutes: [], from: "", to: "" };
@@ -39,36 +39,19 @@ const boxFields = {
 const draftSchema = v.object({
   boxes: v.array(v.object(boxFields)),
   mutes: v.array(v.object({ reason: v.string(), ...rangeFields })),
+  choice: v.exactOptional(v.object({ picture: v.number(), sound: v.number(), dropsEarlySound: v.boolean() })),
   ...rangeFields,
 });
 
-export function useRedactionDraft(
-  id: string,
-): readonly [RedactionDraft, (change: (previous: RedactionDraft) => RedactionDraft) => void] {
-  const key = `attestry-redaction-${id}`;
-  const [draft, setDraft] = useState<RedactionDraft>(
-    () => ifValid(() => parseJson(readStored(key) ?? "", draftSchema, fileErrorFactory("USAGE", key))) ?? emptyDraft,
-  );
-  // Without storage, the draft lasts as long as the page.
-  useEffect(() => void writeStored(key, draft === emptyDraft ? undefined : JSON.stringify(draft)), [draft]);
-  return [draft, setDraft];
+export function parseDraft(text: string): RedactionDraft | undefined {
+  return tryParseJson(text, draftSchema);
 }
 
-const minBoxSize = 0.01;
-
-/** The box with a position at `time`, in seconds, clamped to the picture. */
-export function placeBox(box: DraftBox, time: number, rectangle: Rectangle): DraftBox {
-  const clamp = (value: number, min: number, max: number): number =>
-    Math.round(Math.min(max, Math.max(min, value)) * 10_000) / 10_000;
-  const width = clamp(rectangle.width, minBoxSize, 1);
-  const height = clamp(rectangle.height, minBoxSize, 1);
-  const at = Math.round(time * 1000) / 1000;
-  const moment = { at, x: clamp(rectangle.x, 0, 1 - width), y: clamp(rectangle.y, 0, 1 - height), width, height };
-  const otherMoments = box.moments.filter((existing) => Math.abs(existing.at - at) > 0.005);
-  return { ...box, moments: [...otherMoments, moment].sort((a, b) => a.at - b.at) };
+export function isEmptyDraft({ boxes, mutes, from, to }: RedactionDraft): boolean {
+  return boxes.length + mutes.length === 0 && (from + to).trim() === "";
 }
 
-function secondsOf({ from, to }: RangeInput): Record<keyof RangeInput, number | undefined> {
+export function secondsOf({ from, to }: RangeInput): Record<keyof RangeInput, number | undefined> {
   return { from: parseTime(from), to: parseTime(to) };
 }
 
@@ -96,15 +79,20 @@ export function rangeProblemOf(
   return to - from < 0.01 ? "order" : undefined;
 }
 
-/** @param durationSeconds as for `rangeProblemOf` */
-export function recipeOf({ boxes, mutes, ...releasedRange }: RedactionDraft, durationSeconds: number): Recipe {
+/**
+ * @param durationSeconds as for `rangeProblemOf`
+ * @param base what the working copy says that its recipes must have
+ */
+export function recipeOf(draft: RedactionDraft, durationSeconds: number, base: Partial<Recipe>): Recipe {
+  const { from = base.from, to } = secondsOf(draft);
   return {
-    boxes: boxes.map((box) => ({ ...box, ...secondsOf(box), reason: box.reason.trim() })),
-    mutes: mutes.map((mute) => {
-      // A player may only estimate a file's length.
-      const { from = 0, to = Math.ceil(durationSeconds) + 86_400 } = secondsOf(mute);
-      return { from, to, reason: mute.reason.trim() };
+    ...base,
+    boxes: draft.boxes.map((box) => ({ ...box, ...secondsOf(box), reason: box.reason.trim() })),
+    mutes: draft.mutes.map((mute) => {
+      const range = secondsOf(mute);
+      return { from: range.from ?? 0, to: range.to ?? Math.ceil(durationSeconds) + 1, reason: mute.reason.trim() };
     }),
-    ...secondsOf(releasedRange),
+    from,
+    to,
   };
 }

@@ -9,7 +9,14 @@ import { ffmpeg, withoutFfmpeg } from "../../../../../../agent/test-kit/videos.t
 import { startVaultServer } from "../../../../../../server/test-kit/http/vault.ts";
 import { temporaryFolder } from "../../../../../../server/test-kit/vault/sample-vault.ts";
 import { builtPortal, checkAccessibility, openBrowser, openPage, screenshot } from "../../../../../test-kit/browser.ts";
-import { coverMovingFace, filmMovingFace, makeCopy, openEditor, showsFace } from "../../../../../test-kit/redact.ts";
+import {
+  coverMovingFace,
+  drag,
+  filmMovingFace,
+  makeCopy,
+  openEditor,
+  showsFace,
+} from "../../../../../test-kit/redact.ts";
 import { sessionOf } from "../../../../../test-kit/staff.ts";
 
 async function enter(t: TestContext, name: string, type: string, make: (path: string) => void) {
@@ -35,17 +42,6 @@ async function enter(t: TestContext, name: string, type: string, make: (path: st
   return { server, page, save };
 }
 
-/** As a busy browser may: the first picture that it reports is the one sought, and "seeking" has not fired yet. */
-function reportFirstPictureAfterSeek(): void {
-  HTMLVideoElement.prototype.requestVideoFrameCallback = function (callback) {
-    document.addEventListener("input", ({ target }) => {
-      if ((target as HTMLInputElement).type === "range")
-        callback(0, { mediaTime: this.currentTime } as VideoFrameCallbackMetadata);
-    });
-    return 0;
-  };
-}
-
 test("a moving face is covered by pointer, and the verdict says whose word the rest is", {
   skip: withoutFfmpeg,
 }, async (t) => {
@@ -54,11 +50,10 @@ test("a moving face is covered by pointer, and the verdict says whose word the r
   const { server, page, save } = entered;
   const path = await save(await coverMovingFace(page));
   assert.equal(showsFace(path), false);
-  await page.waitForFunction(
-    () => (document.querySelector<HTMLVideoElement>(".redact__result video")?.currentTime ?? 0) > 0,
-  );
 
-  await page.addInitScript(reportFirstPictureAfterSeek);
+  await page.locator("[data-saving=saved]").waitFor();
+  await page.getByRole("button", { name: "Close the copy" }).click();
+  await page.locator(".redact__result").waitFor({ state: "detached" });
   await page.reload(); // the draft outlasts the page
   await openEditor(page);
   await page.getByRole("slider", { name: "Moment in the recording" }).fill("1.5");
@@ -104,4 +99,77 @@ test("a face in a photo is covered by keyboard", { skip: withoutFfmpeg }, async 
   await page.getByRole("button", { name: "Box 1: 43 % from the left, 35 % from the top, 23 % wide" }).waitFor();
   await page.getByLabel("Reason").fill("a witness");
   assert.equal(showsFace(await save(await makeCopy(page))), false);
+});
+
+test("the keys step, skip, set ends and undo; a held box follows the pointer; the copy is made without the page", {
+  skip: withoutFfmpeg,
+}, async (t) => {
+  const entered = await enter(t, "cam.mp4", "video/mp4", filmMovingFace);
+  if (entered === undefined) return;
+  const { server, page, save } = entered;
+  await openEditor(page);
+  const pressKeys = async (...keys: string[]): Promise<void> => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  const showsTime = (text: string) => page.locator(".redact__time", { hasText: text }).waitFor();
+  await page.getByRole("list", { name: "Timeline" }).getByText("Sound").waitFor();
+  await page.getByRole("slider", { name: "Moment in the recording" }).focus();
+  await pressKeys(".", ".", "ArrowRight", ",");
+  await showsTime("0:00.201 /");
+  await pressKeys("m", ".", "o");
+  const muteEnd = page.getByRole("group", { name: "Muted range 1" }).getByLabel("To", { exact: true });
+  await page.getByRole("button", { name: "Muted range 1: go to its beginning" }).waitFor();
+  assert.equal(await muteEnd.inputValue(), "0:00.301");
+  await pressKeys("Control+z");
+  assert.equal(await muteEnd.inputValue(), "0:02.201");
+  await pressKeys("Control+y");
+  assert.equal(await muteEnd.inputValue(), "0:00.301");
+  await pressKeys("l");
+  await showsTime("0:04.0");
+  await pressKeys("j", "+");
+  await showsTime("0:00.000 /");
+
+  await drag(page, [0.02, 0.2], [0.38, 0.8]);
+  await page.getByLabel("Play slowly while I hold a box").check();
+  assert.equal(await page.getByLabel("Speed").inputValue(), "0.25");
+  await page.getByLabel("Speed").selectOption("1");
+  const layer = page.locator(".redact__layer");
+  await layer.evaluate((element) => element.scrollIntoView({ block: "center", behavior: "instant" }));
+  const { x, y, width, height } = (await layer.boundingBox()) ?? assert.fail("no picture");
+  await page.mouse.move(x + 0.2 * width, y + 0.5 * height);
+  // The pointer moves with each drawing, so that it keeps up with the face on a busy machine too.
+  await layer.evaluate((element) => {
+    const video = document.querySelector(".redact__stage video") as HTMLVideoElement;
+    const follow = (): void => {
+      const { left, top, width: across, height: down } = element.getBoundingClientRect();
+      const clientX = left + (0.2 + 0.15 * video.currentTime) * across;
+      element.dispatchEvent(new PointerEvent("pointermove", { clientX, clientY: top + 0.5 * down }));
+      if (!video.ended) requestAnimationFrame(follow);
+    };
+    video.addEventListener("play", follow, { once: true });
+  });
+  await page.mouse.down();
+  await page.waitForFunction(() => document.querySelector<HTMLVideoElement>(".redact__stage video")?.ended);
+  await page.mouse.move(x + 0.8 * width, y + 0.5 * height);
+  await page.mouse.up();
+  await page.getByRole("group", { name: "Box 1" }).getByLabel("Reason").fill("a minor");
+  await page.getByRole("group", { name: "Muted range 1" }).getByLabel("Reason").fill("a name");
+  await page.locator("[data-saving=saved]").waitFor();
+  await checkAccessibility(page);
+  await screenshot(page, "vault-redact-editor");
+  const started = page.waitForResponse(
+    (response) => response.request().method() === "POST" && response.url().endsWith("/redaction-job"),
+  );
+  await page.getByRole("button", { name: "Make the redacted copy" }).click();
+  await started;
+  const address = page.url();
+  await page.goto(server.url);
+
+  await page.goto(address);
+  await openEditor(page);
+  const link = await page.getByRole("link", { name: "Open the copy’s page" }).getAttribute("href");
+  const path = await save(link?.split("/").at(-1) ?? "");
+  assert.equal(showsFace(path), false);
+  const { length = 0 } = parseProofFile(readFileSync(`${path}.proof`)).statement.recipe?.boxes[0]?.moments ?? [];
+  assert.ok(length > 1 && length < 135, `${length} positions`);
 });

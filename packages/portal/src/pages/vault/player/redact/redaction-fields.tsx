@@ -2,13 +2,13 @@
 import type { VNode } from "preact";
 import { Button } from "../../../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../../../parts/field.tsx";
-import { formatTimecode } from "../../../../parts/recording/positions.ts";
-import { useShell } from "../../../../shell.ts";
+import { isSameMoment } from "./box-path.ts";
+import type { DraftActions } from "./draft-actions.ts";
 import { type DraftBox, type DraftMute, isValidReason, type RangeInput, rangeProblemOf } from "./redaction-draft.ts";
 import type { RedactWords } from "./redaction-props.ts";
 import type { PlaybackClock } from "./use-playback-clock.ts";
 
-export interface RedactionItemContext {
+interface RedactionItemContext extends Pick<DraftActions, "timeTextOf"> {
   readonly words: RedactWords;
   /** Undefined for a photo. */
   readonly clock: PlaybackClock | undefined;
@@ -22,8 +22,8 @@ interface FieldsProps<T> extends RedactionItemContext {
   onChange(change: Partial<T>): void;
 }
 
-export function RangeFields({ words, clock, showsErrors, id, value, onChange }: FieldsProps<RangeInput>): VNode | null {
-  const { language } = useShell();
+export function RangeFields(props: FieldsProps<RangeInput>): VNode | null {
+  const { words, clock, showsErrors, id, value, timeTextOf, onChange } = props;
   if (clock === undefined) return null;
   return (
     <div class="clip__ends">
@@ -41,7 +41,7 @@ export function RangeFields({ words, clock, showsErrors, id, value, onChange }: 
             />
             <LinkButton
               text={words.atCurrentPosition[end]}
-              onClick={() => onChange({ [end]: formatTimecode(clock.time, language) })}
+              onClick={() => onChange({ [end]: timeTextOf(end, "moments" in value) })}
             />
           </div>
         );
@@ -77,10 +77,14 @@ export function RedactionItem(props: ItemProps<DraftMute>): VNode {
   );
 }
 
-export function BoxItem(props: ItemProps<DraftBox>): VNode {
+export function BoxItem(props: ItemProps<DraftBox> & { onRemoveMoment(): void }): VNode {
   const { words, clock, id, value, onChange } = props;
-  const { language } = useShell();
   const { moments } = value;
+  const time = clock?.time ?? 0;
+  const otherMoments = moments.filter(({ at }) => !isSameMoment(at, time));
+  const earlier = otherMoments.findLast(({ at }) => at < time);
+  const later = otherMoments.find(({ at }) => at > time);
+  const isRemovable = otherMoments.length > 0 && otherMoments.length < moments.length;
   return (
     <RedactionItem {...props}>
       <div>
@@ -93,25 +97,19 @@ export function BoxItem(props: ItemProps<DraftBox>): VNode {
           onChange={(fill) => onChange({ fill: fill === "blur" ? fill : "solid" })}
         />
         {clock && (
-          <ul class="redact__moments" aria-label={words.moments}>
-            {moments.map(({ at }) => (
-              <li key={at}>
-                <LinkButton text={words.placedAt(formatTimecode(at, language))} onClick={() => clock.seek(at)} />
-                {moments.length > 1 && (
-                  <LinkButton
-                    text={words.undoMoment(formatTimecode(at, language))}
-                    onClick={() => onChange({ moments: moments.filter((moment) => moment.at !== at) })}
-                  />
-                )}
-              </li>
-            ))}
-          </ul>
+          <p class="redact__moments">
+            <span>{words.moments(moments.length)}</span>
+            <LinkButton text={words.earlierMoment} onClick={earlier && (() => clock.seek(earlier.at))} />
+            <LinkButton text={words.laterMoment} onClick={later && (() => clock.seek(later.at))} />
+            <LinkButton text={words.removeMoment} onClick={isRemovable ? props.onRemoveMoment : undefined} />
+          </p>
         )}
       </div>
     </RedactionItem>
   );
 }
 
-function LinkButton({ text, onClick }: { readonly text: string; onClick(): void }): VNode {
-  return <Button variant="unstyled" label={text} onClick={onClick} />;
+/** Without an action it is dimmed, but keeps the focus. */
+function LinkButton({ text, onClick }: { readonly text: string; readonly onClick: (() => void) | undefined }): VNode {
+  return <Button variant="unstyled" label={text} aria-disabled={onClick === undefined} onClick={onClick} />;
 }

@@ -1,10 +1,13 @@
 /** What the parts of the editor share. */
 import type { redact } from "../../../../words/en/redact.ts";
-import type { RecordingPlayerProps } from "../recording-player.tsx";
+import type { MediaViewProps } from "../media-view.tsx";
 
 export type RedactWords = typeof redact;
 
-export interface RedactionEditorProps
-  extends Pick<RecordingPlayerProps, "context" | "object" | "purpose" | "onAccessed"> {
-  readonly kind: "video" | "audio" | "image";
+export type RedactionEditorProps = MediaViewProps;
+
+/** A box or a muted range of the draft. */
+export interface ItemRef {
+  readonly list: "boxes" | "mutes";
+  readonly index: number;
 }

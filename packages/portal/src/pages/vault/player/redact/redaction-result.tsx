@@ -1,95 +1,103 @@
-/** A rendering under way, and then its release, or why there is none. */
-import { AttestryError, isAttestryError, type Recipe } from "@attestry/core";
-import type { VaultObject } from "@attestry/core/client";
+/** A rendering under way, and then the rendered file, or why there is none. The rendering does not need this page. */
+import type { AttestryError, Recipe } from "@attestry/core";
+import { errorOfFailure, type RedactionClient, type RedactionJob } from "@attestry/core/internal/redaction";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Alert } from "../../../../parts/alert.tsx";
 import { Button } from "../../../../parts/button.tsx";
-import { FailureAlert } from "../../../../parts/failure-alert.tsx";
 import { Progress } from "../../../../parts/progress.tsx";
-import { contentUrlOf } from "../../download-content.ts";
-import { RecordingPlayer } from "../recording-player.tsx";
+import { useAction } from "../../../../use-action.ts";
+import { useRemote } from "../../../../use-remote.ts";
+import { MediaView } from "../media-view.tsx";
+import { MediaProblem } from "../working-copy/copy-status.tsx";
 import type { RedactionEditorProps, RedactWords } from "./redaction-props.ts";
 
-export interface RedactionResultProps extends RedactionEditorProps {
-  readonly words: RedactWords;
-  readonly recipe: Recipe;
-  onEnd(): void;
-  onCancel(): void;
+export interface JobState {
+  /** Undefined while it is not known. */
+  readonly job: RedactionJob | undefined;
+  readonly isBusy: boolean;
+  readonly problem: AttestryError | undefined;
+  start(recipe: Recipe): void;
+  end(): void;
 }
 
-export function RedactionResult({
-  context,
-  object,
-  purpose,
-  kind,
-  words,
-  recipe,
-  onAccessed,
-  onEnd,
-  onCancel,
-}: RedactionResultProps): VNode {
-  const [progress, setProgress] = useState<number | undefined>(0);
-  const [outcome, setOutcome] = useState<VaultObject | AttestryError>();
+const pollMs = 500;
+
+export function useRedactionJob(client: RedactionClient, purpose: string): JobState {
+  const [changeCount, setChangeCount] = useState(0);
+  const [isRunning, setRunning] = useState(false);
+  const { busy, error, run } = useAction();
+  const { value: job, problem } = useRemote(client.readJob, `${changeCount}`, isRunning ? pollMs : undefined);
+  useEffect(() => setRunning(job === undefined || job.state === "running"), [job]);
+  const change = (action: () => Promise<unknown>): void =>
+    void run(() => action().finally(() => setChangeCount((count) => count + 1)));
+  return {
+    job: busy ? undefined : job,
+    isBusy: busy || job?.state === "running",
+    problem: error ?? problem,
+    start: (recipe) => change(() => client.startJob(recipe, purpose)),
+    end: () => change(client.endJob),
+  };
+}
+
+interface RedactionResultProps extends RedactionEditorProps {
+  readonly words: RedactWords;
+  readonly job: JobState;
+}
+
+export function RedactionResult({ words, job: { job, problem, end }, ...props }: RedactionResultProps): VNode {
+  const { context } = props;
+  return (
+    <>
+      {problem && <MediaProblem context={context} error={problem} />}
+      {job?.state === "running" && (
+        <>
+          <Progress
+            label={job.progress === undefined ? words.waiting : words.rendering}
+            fraction={job.progress}
+            detail={words.mayClose}
+          />
+          <Button label={words.cancel} onClick={end} />
+        </>
+      )}
+      {job?.state === "interrupted" && <Alert tone="warning" isSlim text={words.interrupted} />}
+      {job?.error && (
+        <>
+          <MediaProblem context={context} error={errorOfFailure(job.error)} />
+          <p>{words.unchanged}</p>
+        </>
+      )}
+      {job?.release && <Release key={job.release} {...props} words={words} id={job.release} onClose={end} />}
+    </>
+  );
+}
+
+interface ReleaseProps extends RedactionEditorProps {
+  readonly words: RedactWords;
+  readonly id: string;
+  onClose(): void;
+}
+
+function Release({ words, id, onClose, context, purpose, kind, onAccessed }: ReleaseProps): VNode {
+  const { value: release, problem } = useRemote(() => context.vault.object(id), id);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    const abortController = new AbortController();
-    const { signal } = abortController;
-    const warnBeforeUnload = (event: Event): void => event.preventDefault();
-    addEventListener("beforeunload", warnBeforeUnload, { signal });
-    void context.vault
-      .redact(object.id, { purpose, recipe, signal, onProgress: setProgress })
-      .then((id) => context.vault.object(id))
-      .catch((cause: unknown) =>
-        isAttestryError(cause) ? cause : new AttestryError("FATAL_INTERNAL", undefined, { cause }),
-      )
-      .then((result) => {
-        if (signal.aborted) return;
-        abortController.abort();
-        setOutcome(result);
-        onEnd();
-        onAccessed();
-      });
-    return () => abortController.abort();
+    heading.current?.focus();
+    onAccessed();
   }, []);
-  useEffect(() => heading.current?.focus(), [outcome]);
-  if (outcome === undefined)
-    return (
-      <>
-        <Progress
-          label={progress === undefined ? words.waiting : words.rendering}
-          fraction={progress}
-          detail={words.keepPageOpen}
-        />
-        <Button label={words.cancel} onClick={onCancel} />
-      </>
-    );
-  if (isAttestryError(outcome)) {
-    const problems: Partial<Record<string, string>> = words.problems;
-    const text =
-      problems[String(outcome.data["problem"])] ?? problems[outcome.code] ?? problems[outcome.code.split("_")[0] ?? ""];
-    return (
-      <FailureAlert words={text === undefined ? context.words : { errors: { [outcome.code]: text } }} error={outcome} />
-    );
-  }
   return (
     <section class="redact__result" aria-labelledby="released">
       <h4 id="released" ref={heading} tabIndex={-1}>
         {words.done}
       </h4>
       <p>
-        {words.reviewNote} <a href={`/vault/${outcome.id}`}>{words.open}</a>
+        {words.reviewNote} <a href={`/vault/${id}`}>{words.open}</a>
       </p>
-      {kind === "image" ? (
-        <img src={contentUrlOf(outcome, purpose)} alt={words.copy} />
-      ) : (
-        <RecordingPlayer
-          {...{ context, purpose, kind }}
-          object={outcome}
-          isUnplayable={false}
-          onAccessed={() => {}}
-          onError={() => {}}
-        />
-      )}
+      {problem && <MediaProblem context={context} error={problem} />}
+      {release && <MediaView {...{ context, purpose, kind }} object={release} onAccessed={() => {}} />}
+      <p>
+        <Button label={words.closeResult} onClick={onClose} />
+      </p>
     </section>
   );
 }

@@ -1,70 +1,80 @@
-/** Plays the editor's recording, and tells its time in seconds since the first picture, as a recipe counts them. */
-import type { VaultObject } from "@attestry/core/client";
+/** Controls the player of a working copy, whose time is that of the recipe. */
 import type { RefObject } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
-import { createFeeder } from "../create-feeder.ts";
+import { useEffect, useState } from "preact/hooks";
+import { frameStartOf } from "./exact-time.ts";
 
 export interface PlaybackClock {
   readonly time: number;
   /** 0 until the recording is loaded. */
   readonly length: number;
   readonly isPlaying: boolean;
+  readonly speed: number;
+  /** The player's time now. `time` is that of the last drawing. */
+  now(): number;
+  /** When the picture on screen begins and ends. For sound, both are the present time. */
+  shownRange(): { readonly from: number; readonly to: number };
   seek(time: number): void;
-  togglePlayback(): void;
+  /** Pauses, and goes that many pictures forward, or back. */
+  step(count: number): void;
+  play(): void;
+  pause(): void;
+  setSpeed(speed: number): void;
 }
+
+export const speeds: readonly number[] = [0.1, 0.25, 0.5, 1, 1.5, 2, 4];
+
+/** The times of pictures are rounded to milliseconds, so a seek aims this far into one. */
+const intoFrameSeconds = 0.001;
 
 export function usePlaybackClock(
   element: RefObject<HTMLMediaElement | null>,
-  object: VaultObject,
-  contentUrl: string,
-  onError: () => void,
+  frameTimes: readonly number[],
 ): PlaybackClock {
-  const [state, setState] = useState({ time: 0, length: 0, isPlaying: false });
-  const originSeconds = useRef<number | undefined>(undefined);
-  const hasMoved = useRef(false);
+  const [state, setState] = useState({ time: 0, length: 0, isPlaying: false, speed: 1 });
+  function syncState(): void {
+    if (element.current === null) return;
+    const { currentTime: time, duration, paused, playbackRate: speed } = element.current;
+    setState({ time, length: Number.isFinite(duration) ? duration : 0, isPlaying: !paused, speed });
+  }
+  const now = (): number => element.current?.currentTime ?? 0;
+  function seek(time: number): void {
+    const player = element.current;
+    if (player !== null && player.duration > 0) player.currentTime = Math.min(player.duration, Math.max(0, time));
+    syncState();
+  }
   useEffect(() => {
     const player = element.current;
     if (player === null) return;
     const abortController = new AbortController();
     const { signal } = abortController;
-    const syncState = (): void => {
-      if (originSeconds.current === undefined) return;
-      const length = Number.isFinite(player.duration) ? player.duration - originSeconds.current : 0;
-      setState({ time: Math.max(0, player.currentTime - originSeconds.current), length, isPlaying: !player.paused });
-    };
     const trackFrames = (): void => {
-      hasMoved.current = true;
       syncState();
       if (!player.paused && !signal.aborted) requestAnimationFrame(trackFrames);
     };
-    const setOrigin = (time: number): void => {
-      originSeconds.current = time;
-      syncState();
-    };
-    player.addEventListener("loadeddata", () => setOrigin(originSeconds.current ?? player.currentTime), { signal });
-    if (player instanceof HTMLVideoElement)
-      player.requestVideoFrameCallback?.(
-        (_, { mediaTime }) => (hasMoved.current && originSeconds.current !== undefined) || setOrigin(mediaTime),
-      );
-    for (const name of ["play", "seeking"]) player.addEventListener(name, trackFrames, { signal });
-    for (const name of ["pause", "timeupdate", "durationchange"]) player.addEventListener(name, syncState, { signal });
-    player.addEventListener("error", onError, { signal });
-    createFeeder(object, contentUrl, undefined, signal)
-      .then((feeder) => (feeder === undefined ? player.setAttribute("src", contentUrl) : feeder.play(player, signal)))
-      .catch(() => signal.aborted || onError()); // harmless: reported; the page says that it cannot be played
+    player.addEventListener("play", trackFrames, { signal });
+    // A player that stops may be a picture ahead of its time. A seek makes the two agree.
+    player.addEventListener("pause", () => player.ended || player.seeking || seek(now()), { signal });
+    for (const name of ["pause", "timeupdate", "durationchange", "ratechange"])
+      player.addEventListener(name, syncState, { signal });
+    syncState();
     return () => abortController.abort();
   }, []);
   return {
     ...state,
-    seek(time) {
-      hasMoved.current = true; // the picture that is sought may be reported before "seeking" is fired
-      const clamped = Math.min(state.length, Math.max(0, time));
-      if (element.current !== null) element.current.currentTime = clamped + (originSeconds.current ?? 0);
-      setState((previous) => ({ ...previous, time: clamped }));
+    now,
+    seek,
+    shownRange() {
+      if (frameTimes.length === 0) return { from: now(), to: now() };
+      return { from: frameStartOf(frameTimes, now(), 0), to: frameStartOf(frameTimes, now(), 1) };
     },
-    togglePlayback() {
-      if (state.isPlaying) element.current?.pause();
-      else element.current?.play().catch(() => {}); // harmless: optional; a pause interrupts it
+    step(count) {
+      element.current?.pause();
+      seek(frameStartOf(frameTimes, now(), count) + (frameTimes.length > 0 ? intoFrameSeconds : 0));
+    },
+    play: () => void element.current?.play().catch(() => {}), // harmless: optional; a pause interrupts it
+    pause: () => element.current?.pause(),
+    setSpeed(speed) {
+      if (element.current !== null) element.current.playbackRate = speed;
     },
   };
 }

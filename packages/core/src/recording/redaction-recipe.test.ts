@@ -1,0 +1,20 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { describeRecipe } from "../client/report/describe-segments.ts";
+import { encodingToCbor, recipeFromCbor, recipeToCbor } from "./redaction-recipe.ts";
+
+const plain = recipeFromCbor(recipeToCbor({ boxes: [], mutes: [], channels: [1, 2] }));
+
+test("what was encoded anew is signed beside the recipe, which keeps its released form, and the verdict says it", () => {
+  assert.equal(encodingToCbor(plain), undefined);
+  assert.doesNotMatch(describeRecipe(plain, undefined), /anew/);
+  for (const [more, text] of [
+    [{ isConverted: true }, /Encoded anew as a whole: the file\./],
+    [{ reencoded: [2] }, /Encoded anew as a whole: channel 2\./],
+  ] as const) {
+    const recipe = { ...plain, ...more };
+    assert.deepEqual(recipeToCbor(recipe), recipeToCbor(plain));
+    assert.deepEqual(recipeFromCbor(recipeToCbor(recipe), encodingToCbor(recipe)), recipe);
+    assert.match(describeRecipe(recipe, undefined), text);
+  }
+});
