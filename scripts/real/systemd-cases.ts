@@ -173,7 +173,7 @@ export const cases: Readonly<Record<string, Case>> = {
       const env = { ...process.env, NODE_EXTRA_CA_CERTS: join(guest.root, "etc/ssl/certs/ca-certificates.crt") };
       execFileSync(program, [...options, process.execPath, enrollFile, "https://localhost", link], { env });
       await withSettings(guest, "'/^publicUrl/s/records/archive/'", () =>
-        expectMail(/does not start.*passkey/, () => guest.runFailing(restart)),
+        expectMail(/does not start.*Passkeys work only at/, () => guest.runFailing(restart)),
       );
       await expectMail(/runs again/, () => guest.runUntilSuccess(health));
     },

@@ -2,4 +2,4 @@
 import { acceptLink } from "../../packages/server/test-kit/access/staff.ts";
 
 const [url = "", link = ""] = process.argv.slice(2);
-await acceptLink(url, link, "Ana");
+await acceptLink(url, link, "Ben");

@@ -41,7 +41,10 @@ export function createSystemdStory(words: readonly string[]): StoryFunction {
         story.addReportLine("Skipped upgrade: no .tgz file was named.");
       else
         await story
-          .step(`${name}: ${title}`, () => run(county))
+          .step(`${name}: ${title}`, async () => {
+            await guest.runUntilSuccess("systemctl is-active county"); // a case that failed may have left it restarting
+            await run(county);
+          })
           .catch(async ({ message }: Error) => {
             story.signal.throwIfAborted();
             console.error(message);

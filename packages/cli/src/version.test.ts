@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import manifest from "../package.json" with { type: "json" };
-import { programRoot } from "./service/program-paths.ts";
+import { programRoot } from "./settings/program-paths.ts";
 import { readSourceVersion } from "./version.ts";
 
 function git(folder: string, ...args: string[]): string {

@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import manifest from "../package.json" with { type: "json" };
-import { isPacked, programRoot } from "./service/program-paths.ts";
+import { isPacked, programRoot } from "./settings/program-paths.ts";
 
 /** The file in `dist/` that holds a package's version. */
 export const versionFile = "version";

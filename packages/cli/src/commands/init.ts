@@ -20,9 +20,9 @@ import {
 import { type CliValues, completeAnswers, deriveSettings, memberOptions, parseAnswer } from "../init/init-questions.ts";
 import { printRecoverySheet } from "../init/recovery-sheet.ts";
 import { privateUmask } from "../serve/serving-options.ts";
-import { checkDedicatedDataFolder } from "../service/service-folders.ts";
 import { dataFolder, toBrowserUrl } from "../settings/cli-settings.ts";
 import { addSettings, loadFolderSettings, localAddressOf } from "../settings/folder-settings.ts";
+import { checkDedicatedDataFolder } from "../settings/service-folders.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
 import { canPrompt, type Prompt, withPrompts } from "../terminal/prompts.ts";
 

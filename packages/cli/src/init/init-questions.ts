@@ -8,9 +8,9 @@ import { settingsByName } from "@attestry/server/internal/settings";
 import type { SettingValue } from "@attestry/server/internal/settings-file";
 import { withFileErrors } from "../file-errors.ts";
 import { isPfx } from "../serve/read-tls.ts";
-import { isInside } from "../service/is-inside.ts";
-import { checkUnitPath, outputPathSettings, resolveDedicatedFolder } from "../service/service-folders.ts";
 import { readBytes, serverUrl } from "../settings/cli-settings.ts";
+import { isInside } from "../settings/is-inside.ts";
+import { checkUnitPath, outputPathSettings, resolveDedicatedFolder } from "../settings/service-folders.ts";
 import type { Prompt } from "../terminal/prompts.ts";
 
 /** The options that were given, by the names of settings or of `memberOptions`. */

@@ -1,7 +1,7 @@
 /** Copies this program for a service, which must not depend on a user's folders, a cache or npm's next upgrade. */
 import { cpSync, existsSync } from "node:fs";
 import { join, relative } from "node:path";
-import { programRoot } from "./program-paths.ts";
+import { programRoot } from "../settings/program-paths.ts";
 
 /** Where a file of this program is in its copy. */
 export const pathInCopy = (copyFolder: string, file: string): string =>

@@ -11,12 +11,12 @@ import { readFolderPassphrase } from "../serve/serving-options.ts";
 import { dataFolder } from "../settings/cli-settings.ts";
 import { applySettings, loadFolderSettings } from "../settings/folder-settings.ts";
 import { importKeysModule } from "../settings/import-keys-module.ts";
+import { isInside } from "../settings/is-inside.ts";
+import { checkDedicatedDataFolder, outputPathSettings, resolveDedicatedFolder } from "../settings/service-folders.ts";
 import { quotePath } from "../terminal/output.ts";
 import { acceptedLogsPath } from "../witness/peer-lists.ts";
 import { chooseTls, type SettingValues, type TlsChoice } from "./choose-tls.ts";
 import { removeOptions } from "./installed-unit.ts";
-import { isInside } from "./is-inside.ts";
-import { checkDedicatedDataFolder, outputPathSettings, resolveDedicatedFolder } from "./service-folders.ts";
 import type { Service, ServiceManager, ServiceStep } from "./service-manager.ts";
 import { tlsSettings } from "./tls-copies.ts";
 

@@ -4,8 +4,8 @@ import { dirname, join } from "node:path";
 import { writeAtomically } from "@attestry/files";
 import type { Account } from "@attestry/files/internal/owner";
 import manifest from "../../package.json" with { type: "json" };
+import { isPacked } from "../settings/program-paths.ts";
 import { copyProgram } from "./copy-program.ts";
-import { isPacked } from "./program-paths.ts";
 import {
   createCommandStep,
   createStep,

@@ -1,8 +1,8 @@
 /** Where the parts of a service under systemd are. A service's name has no dot, so they never collide with another's. */
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { isPacked, mainFile } from "../settings/program-paths.ts";
 import { pathInCopy } from "./copy-program.ts";
-import { isPacked, mainFile } from "./program-paths.ts";
 
 export interface SystemdLayout {
   /** The folder of the administrator's units. */

@@ -11,7 +11,7 @@ import type { Account } from "@attestry/files/internal/owner";
 import { checkTlsDates, toTlsOptions } from "@attestry/server/internal/tls";
 import { readTls, type TlsFiles } from "../serve/read-tls.ts";
 import { readBytes } from "../settings/cli-settings.ts";
-import { isInside } from "./is-inside.ts";
+import { isInside } from "../settings/is-inside.ts";
 
 export const tlsSettings = ["tlsCert", "tlsKey", "tlsPfx", "tlsPasswordFile", "clientCa"] as const;
 

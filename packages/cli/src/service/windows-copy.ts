@@ -10,8 +10,8 @@ import { renameFile } from "@attestry/files";
 import { findAddOn } from "@attestry/server/add-ons";
 import manifest from "../../package.json" with { type: "json" };
 import { installLibraries } from "../settings/install-libraries.ts";
+import { isPacked, mainFile, nodeOptions, programRoot } from "../settings/program-paths.ts";
 import { copyProgram, pathInCopy } from "./copy-program.ts";
-import { isPacked, mainFile, nodeOptions, programRoot } from "./program-paths.ts";
 import { createStep, type Service, type ServiceStep } from "./service-manager.ts";
 import { type HostSettings, readHostSettingsFile } from "./windows-host-settings.ts";
 

@@ -9,9 +9,9 @@ import { existsSync } from "node:fs";
 import { type Account, describeRootOwned, findFolderOwner } from "@attestry/files/internal/owner";
 import type { Command } from "commander";
 import { untilInterrupted } from "../interrupt.ts";
-import { mainFile } from "../service/program-paths.ts";
 import { sanitize } from "../terminal/output.ts";
 import { defaultDataFolder } from "./cli-settings.ts";
+import { mainFile } from "./program-paths.ts";
 
 const capabilities = "+dac_override,+fowner,+net_bind_service";
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { makeCertificate } from "../../test-kit/certificate.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
-import { mainFile } from "../service/program-paths.ts";
+import { mainFile } from "./program-paths.ts";
 
 test("the system's authorities are trusted, however the program is started; a refused certificate is named", async (t) => {
   const home = temporaryHome(t);

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { homeFolder } from "../settings/home-folder.ts";
+import { homeFolder } from "./home-folder.ts";
 
 /** The settings that name what the service writes to. It reads every other path. */
 export const outputPathSettings: readonly string[] = [
