@@ -202,7 +202,7 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
 }
 
 /** The notary's name in the DNS. Relays refuse a greeting with an IP address or a bare name. */
-export function findPublicHost({ publicUrl, origin }: Pick<NoticeDeps, "publicUrl" | "origin">): string | undefined {
+function findPublicHost({ publicUrl, origin }: Pick<NoticeDeps, "publicUrl" | "origin">): string | undefined {
   return [publicUrl ?? "", `https://${origin}`]
     .map((url) => URL.parse(url)?.hostname ?? "")
     .find((host) => host.includes(".") && isIP(host) === 0);
