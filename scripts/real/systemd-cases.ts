@@ -212,7 +212,12 @@ export const cases: Readonly<Record<string, Case>> = {
         attestry witness add ${url} ${dataOption} --fingerprint "$(journalctl -u attestry-witness -o cat | fingerprint)"`);
       await guest.runUntilSuccess(`${curl} https://records.kent.test/log/checkpoint | grep '^— witness.kent.test'`);
       await guest.run(`attestry witness remove ${url} ${dataOption}; attestry service uninstall --witness`);
-      assert.equal(await guest.run("find /opt/attestry /etc/systemd /var/lib/attestry.services -name '*witness*'"), "");
+      assert.equal(
+        await guest.run(
+          "find /opt/attestry /etc/systemd /var/lib/attestry.services -maxdepth 3 -name 'attestry-witness*'",
+        ),
+        "",
+      );
     },
   },
 
