@@ -3,6 +3,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ComponentChildren, VNode } from "preact";
 import { searchEntries } from "../../notary-api.ts";
 import { officeRegisters } from "../../office.ts";
+import { isHash } from "../../parts/hash-input.ts";
 import { Time } from "../../parts/time.tsx";
 import { fetchSession } from "../../session.ts";
 import { fetchRegisterTitles } from "../../use-profiles.ts";
@@ -12,7 +13,7 @@ import { SearchResultItem } from "../registers/search-results.tsx";
 import { caseHref, vaultHref } from "../vault/vault-query.ts";
 import { fetchOperator } from "./describe-entry.ts";
 import { EntryResults } from "./entry-results.tsx";
-import { hasLogFilter, isHash, type SearchFields, toQuery } from "./search-query.ts";
+import { hasLogFilter, type SearchFields, toQuery } from "./search-query.ts";
 import { type Found, findCases, findFiles, findRecords, maySearchVault } from "./search-sources.ts";
 
 type Words = typeof en;

@@ -8,12 +8,13 @@ import { Checkbox } from "../../parts/checkbox.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { hashDroppedFile } from "../../parts/hash-dropped-file.ts";
+import { isHash, normalizeHash } from "../../parts/hash-input.ts";
 import { SearchBox } from "../../parts/search-box.tsx";
 import { fetchSession } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { words as en } from "../../words/en/search.ts";
-import { hasLogFilter, isHash, normalizeHash, type SearchFields, searchHref } from "./search-query.ts";
+import { hasLogFilter, type SearchFields, searchHref } from "./search-query.ts";
 
 type Words = typeof en;
 

@@ -1,6 +1,7 @@
 /** The search parameters in the page's address, so that a search can be shared as a link. */
 import { endOfDay, startOfDay } from "@attestry/core/internal/time-zone";
 import { timeZone } from "../../office.ts";
+import { isHash, normalizeHash } from "../../parts/hash-input.ts";
 
 /** The search form's fields as the user typed them; a field that was not filled in is empty. */
 export interface SearchFields {
@@ -43,15 +44,6 @@ export function searchHref(fields: SearchFields, cursor?: string): string {
   for (const name of fieldNames) if (fields[name].trim() !== "") query.set(name, fields[name].trim());
   if (cursor !== undefined) query.set("cursor", cursor);
   return query.size === 0 ? "/search" : `/search?${query}`;
-}
-
-/** Removes white space and converts to lower case, since hashes are copied in many forms. */
-export function normalizeHash(text: string): string {
-  return text.replaceAll(/\s/g, "").toLowerCase();
-}
-
-export function isHash(text: string): boolean {
-  return /^[0-9a-f]{64}$/.test(normalizeHash(text));
 }
 
 /** The query for the notary. Invalid values, such as half a date, are left out. */

@@ -2,10 +2,10 @@
 import { decodeHex } from "@attestry/core";
 import { type Case, createVaultClient, type FoundRecord, type VaultObject } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { isHash, normalizeHash } from "../../parts/hash-input.ts";
 import { hasPermission, type Session } from "../../session.ts";
 import { registers } from "../registers/register-client.ts";
 import { findObjects } from "../vault/find-objects.ts";
-import { isHash, normalizeHash } from "./search-query.ts";
 
 export interface Found<Item> {
   readonly items: readonly Item[];

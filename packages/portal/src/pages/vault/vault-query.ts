@@ -3,7 +3,7 @@
 import { decodeHex } from "@attestry/core";
 import type { ObjectQuery } from "@attestry/core/client";
 import { inputTimeZone } from "../../office.ts";
-import { isHash, normalizeHash } from "../search/search-query.ts";
+import { isHash, normalizeHash } from "../../parts/hash-input.ts";
 
 /** The search form's fields as the user typed them; a field that was not filled in is empty. */
 export interface VaultSearchFields {
