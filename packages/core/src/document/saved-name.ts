@@ -25,7 +25,7 @@ const extensionsByType: ReadonlyMap<string, string> = new Map(
 
 /** Formats that are often stored without a media type, and that other programs know by their extension. */
 const knownExtension =
-  /\.(tlog|klv|srt|pb|jsonl|gpx|geojson|nmea|ts|m2ts|mts|mp4|mov|mkv|avi|asf|wav|mp3|m4a|amr|jpe?g|png|heic|pdf|txt|docx|xlsx)$/i;
+  /\.(tlog|klv|srt|vtt|lrv|lrf|thm|pb|jsonl|gpx|geojson|nmea|ts|m2ts|mts|mp4|mov|mkv|avi|asf|wav|mp3|m4a|amr|jpe?g|png|heic|pdf|txt|docx|xlsx)$/i;
 
 /**
  * The subject ("record number"), reduced to characters that every file system allows, or else the start of the hash.

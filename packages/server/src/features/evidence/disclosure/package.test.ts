@@ -28,7 +28,7 @@ test("a package has all that a court needs, verifies by itself, and has the same
 
   const files = await unpack(zip);
   const text = (path: string): string => decodeUtf8(files.get(path) ?? assert.fail(`${path}: ${[...files.keys()]}`));
-  const stored = ["001/001-unit-12-stop.mp4", "001/001.1-unit-12-stop.gpx", "002/002-script-html.bin"];
+  const stored = ["001/001-unit-12-stop.mp4", "001/001-unit-12-stop.gpx", "002/002-script-html.bin"];
   assert.deepEqual(
     stored.map((path) => files.get(`exhibit-${path}`)),
     [video, gpx, note].map((content) => Buffer.from(content)),

@@ -42,7 +42,7 @@ test("a package", async (t) => {
     const exhibits = await examineAll(report, video, report);
     assert.deepEqual(
       exhibits.map(({ files }) => files.map(({ name }) => name)),
-      [["001-report.bin"], ["002-unit-1-A.mp4", "002.1-unit-1-A.gpx"]],
+      [["001-report.bin"], ["002-unit-1-A.mp4", "002-unit-1-A.gpx"]],
     );
   });
 

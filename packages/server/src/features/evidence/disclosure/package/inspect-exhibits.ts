@@ -8,9 +8,9 @@ import { crc32 } from "node:zlib";
 import { AttestryError, equalBytes, maxProofFileLength, parseProofFile } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { mergeProofs } from "@attestry/core/internal/merge-proofs";
-import { downloadFileName } from "@attestry/core/internal/saved-name";
 import type { VaultObject } from "../../../vault/vault.ts";
 import type { DisclosureDeps, Language } from "../disclosure-deps.ts";
+import { nameFiles } from "./name-files.ts";
 import type { ScopeRequest } from "./package-scope.ts";
 
 export interface InspectedFile {
@@ -103,6 +103,7 @@ export async function inspectExhibits(
   return Array.fromAsync(exhibits, async ({ object, files, proofs }, index): Promise<InspectedExhibit> => {
     const number = String(index + 1).padStart(3, "0");
     const storedProofs = await Array.fromAsync(proofs, ({ id, size }) => buffer(vault.readWithoutLogging(id, 0, size)));
+    const names = nameFiles(number, files);
     const { notes } = await vault.readLabel(object.id);
     return {
       id: object.id,
@@ -111,7 +112,7 @@ export async function inspectExhibits(
       officer: notes?.officer || undefined,
       files: await Array.fromAsync(files, async (fileObject, position) => ({
         object: fileObject,
-        name: `${number}${position === 0 ? "" : `.${position}`}-${fileNameOf(fileObject)}`,
+        name: names[position] as string,
         checksum: await computeChecksum(fileObject),
         proof: await buildProof(fileObject, storedProofs),
       })),
@@ -119,12 +120,4 @@ export async function inspectExhibits(
       certificate: await notary.certificate(object.entryIndex, { language, base: page }),
     };
   });
-}
-
-function fileNameOf({ subject, contentHash, contentType = "" }: VaultObject): string {
-  const essence = contentType.toLowerCase().split(";")[0]?.trim() ?? "";
-  const name = downloadFileName(subject, Buffer.from(contentHash).toString("hex"), essence);
-  const [, stem = "", extension = ""] = /^(.*)\.(\w+)$/.exec(name) ?? [];
-  // File systems allow 255 bytes, and a letter takes up to four.
-  return `${[...stem.replace(new RegExp(`-${extension}$`, "i"), "")].slice(0, 56).join("")}.${extension}`;
 }

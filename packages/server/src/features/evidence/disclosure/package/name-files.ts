@@ -1,0 +1,35 @@
+/** The names of an exhibit's files in a package. Players find a video's subtitles by its name, so the names match. */
+import { encodeHex } from "@attestry/core";
+import { downloadFileName } from "@attestry/core/internal/saved-name";
+import type { VaultObject } from "../../../vault/vault.ts";
+
+type NamedObject = Pick<VaultObject, "subject" | "contentHash" | "contentType">;
+
+/**
+ * Names that are safe on every file system, and differ only in their endings.
+ * @param files the recording or document, and then its sidecars
+ */
+export function nameFiles(number: string, [main, ...sidecars]: readonly NamedObject[]): string[] {
+  if (main === undefined) return [];
+  const [fullStem, extension] = splitName(main, main.contentType);
+  // File systems allow 255 bytes, and a letter takes up to four.
+  const stem = [...fullStem.replace(new RegExp(`-${extension}$`, "i"), "")].slice(0, 56).join("");
+  const endings = [extension, ...sidecars.map(endingOf)];
+  return endings.map((ending, position) =>
+    endings.indexOf(ending) === position ? `${number}-${stem}.${ending}` : `${number}-${stem}.${position}.${ending}`,
+  );
+}
+
+/** A sidecar's own extension, whatever its media type. One that may be harmful, such as xml, is followed by a safe one. */
+function endingOf(sidecar: NamedObject): string {
+  const ownExtension = sidecar.subject.slice(sidecar.subject.lastIndexOf(".") + 1).toLowerCase();
+  const isSafe = [undefined, sidecar.contentType].some((type) => splitName(sidecar, type)[1] === ownExtension);
+  return isSafe ? ownExtension : `${ownExtension}.bin`;
+}
+
+function splitName({ subject, contentHash }: NamedObject, contentType = ""): [stem: string, extension: string] {
+  const essence = contentType.toLowerCase().split(";")[0]?.trim() ?? "";
+  const [, stem = "", extension = ""] =
+    /^(.*)\.(\w+)$/.exec(downloadFileName(subject, encodeHex(contentHash), essence)) ?? [];
+  return [stem, extension];
+}
