@@ -1,8 +1,14 @@
 /**
- * Existing logs of timestamped packets: flight logs (MAVLink) and position data of drone videos (KLV). Segments consist
- * of whole packets, and are measured in seconds.
+ * Existing logs of timestamped packets: flight logs (MAVLink) and position data of drone videos (KLV, subtitles).
+ * Segments consist of whole packets, and are measured in seconds.
  */
-import { klvFormat, mavlinkFormat, type PacketFormat, splitLoggedPackets } from "@attestry/core/internal/media";
+import {
+  klvFormat,
+  mavlinkFormat,
+  type PacketFormat,
+  splitLoggedPackets,
+  subripFormat,
+} from "@attestry/core/internal/media";
 import type { SourceChunk } from "../segmenter.ts";
 import { createLogClock, lookaheadStamps } from "./log-clock.ts";
 
@@ -13,7 +19,7 @@ const maxLookaheadBytes = 256 * 1024;
 
 /** Detects the format from the file's name or its first two packets. @param name the file's name */
 export function packetFormatOf(head: Uint8Array, name: string): PacketFormat | undefined {
-  return [mavlinkFormat, klvFormat].find(({ packetLength, extension }) => {
+  return [mavlinkFormat, klvFormat, subripFormat].find(({ packetLength, extension }) => {
     const firstPacketLength = packetLength(head) ?? 0;
     if (firstPacketLength === 0 || firstPacketLength > head.length) return false;
     return name.toLowerCase().endsWith(extension) || (packetLength(head.subarray(firstPacketLength)) ?? 0) > 0;

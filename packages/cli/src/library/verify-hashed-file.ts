@@ -9,6 +9,7 @@ import { readCameraSignature } from "../recording/camera-signature.ts";
 import { describeUnfinishedRecording } from "../recording/unfinished-recording.ts";
 import { createRehasher } from "../renew/rehash.ts";
 import { addContentReports } from "../verify/container-reports.ts";
+import { findTrackSource } from "../verify/find-track-source.ts";
 import { buildReport, type FileReport, judgeExhibit, type VerifyContext } from "../verify/judge-exhibit.ts";
 import { addMatchingProofHint } from "../verify/matching-proof.ts";
 import { withRestoreHint } from "../verify/restore-hint.ts";
@@ -58,7 +59,10 @@ async function verifyWithProof(
   const judgement = await (path === undefined || isStream(path)
     ? judgeExhibit(exhibit, context)
     : withContent(path, (content) =>
-        judgeExhibit({ ...exhibit, content }, { ...context, rehash: createRehasher(path, digest) }),
+        judgeExhibit(
+          { ...exhibit, content, findSource: async () => findTrackSource(path) },
+          { ...context, rehash: createRehasher(path, digest) },
+        ),
       ));
   const expectedPath = location?.folder === undefined ? undefined : location.path;
   const report = {

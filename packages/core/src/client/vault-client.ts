@@ -39,7 +39,7 @@ export interface ObjectQuery {
   /** The first and the last of a range of such days. */
   readonly from?: string;
   readonly to?: string;
-  /** Words of the record number, file name, title, officer or notes. */
+  /** Words of the record number, file name, title, officer or notes, or a vehicle in a fleet's feed. */
   readonly text?: string;
   readonly officer?: string;
   /** `due`: the retention is over, and nothing keeps the exhibit. `approved`: it will be erased at `disposalAt`. */

@@ -30,4 +30,5 @@ export {
 } from "./mp4-fragments.ts";
 export { isPictureBrand } from "./open-video.ts";
 export { type PacketFormat, splitLoggedPackets } from "./packet-format.ts";
+export { subripFormat } from "./subrip.ts";
 export { findPacketOffset, packetAt, packetLength, packetsIn, parsePes, syncByte } from "./transport-packets.ts";

@@ -3,7 +3,7 @@
  * a country.
  */
 import { metresPerDegree, roundScaleLength } from "@attestry/core/internal/outline";
-import type { GeoPosition } from "./track-types.ts";
+import type { GeoPosition } from "@attestry/core/internal/track";
 
 export interface Projection {
   /** From the upper left corner. */

@@ -1,5 +1,12 @@
 /** Passes the page's input to core's `judgeContent`, and adds what the page needs to show the result. */
-import { decodeHex, decodeSavedProof, defaultSubject, parseTrustFile, type Report } from "@attestry/core";
+import {
+  decodeHex,
+  decodeSavedProof,
+  defaultSubject,
+  maxProofFileLength,
+  parseTrustFile,
+  type Report,
+} from "@attestry/core";
 import {
   followPin,
   judgeContent,
@@ -16,7 +23,7 @@ import type { EntryLink, Pin, VerifyInput, VerifyResult, VerifyWarning } from ".
  * @throws MALFORMED_TRUST_FILE; as `checkFirstContact`; USAGE_FILE when the file cannot be read any more
  */
 export async function verifyInput(
-  { notary, hash, file: content, name, proof: savedProof, link, paper, trust, pass }: VerifyInput,
+  { notary, hash, file: content, name, proof: savedProof, link, paper, trust, pass, source }: VerifyInput,
   customFetch?: typeof fetch,
   onRead?: (bytes: number) => void,
 ): Promise<VerifyResult> {
@@ -48,6 +55,11 @@ export async function verifyInput(
     proof,
     paper,
     record: recordOf(link),
+    findSource: async () =>
+      source && {
+        content: contentOf(source.file),
+        proof: decodeSavedProof(await contentOf(source.proof).read(0, 2 * maxProofFileLength)),
+      },
   };
   const context = {
     trust: parsedTrustFile,

@@ -25,6 +25,8 @@ export interface VerifyInput {
   readonly file?: Blob | RemoteContent;
   /** Given for a dropped file, so that a mail or ZIP archive is looked into. */
   readonly name?: string;
+  /** The file that this one follows from, if this is a track's table or map. */
+  readonly source?: { readonly file: Blob; readonly proof: Blob } | undefined;
   /** The facts in an extract's QR code. */
   readonly paper?: PaperAddress;
   /** Bytes of a given proof file. */

@@ -10,6 +10,7 @@ import { isManifestPath } from "../../document/manifest-name.ts";
 import { decodeSavedProof } from "../../document/saved-proof.ts";
 import { type AttestryError, isAttestryError } from "../../errors.ts";
 import type { Content } from "../../recording/random-access-content.ts";
+import { sourceNameOf } from "../../track/track-view-header.ts";
 import { findSignatureFault } from "./container-signature-check.ts";
 import { withFolderComparison } from "./judge-folder.ts";
 import type { ContainerFindings, ContainerRefusalReport, Exhibit, JudgedDocument, JudgeResult } from "./judge-types.ts";
@@ -65,11 +66,19 @@ async function judgeEach(
     }
     // `openContainer` has opened those containers that have no proof. One with a proof needs its name, to be looked into.
     const exhibit = { digest, content: contentOf(bytes), ...(proof && { name, proof: decodeSavedProof(proof) }) };
-    const fileResult = await judge(exhibit);
+    const fileResult = await judge({ ...exhibit, findSource: async () => findSource(contents, name) });
     const result = isManifestPath(name)
       ? withFolderComparison(fileResult, { path: name, bytes, files: [...presentFiles, ...hidden] })
       : fileResult;
     documents.push({ name, proof, found: { bytes, digest, answer: result } });
   }
   return documents;
+}
+
+function findSource(
+  contents: readonly Contained[],
+  viewName: string,
+): { content: Content; proof: Uint8Array } | undefined {
+  const { bytes, proof } = contents.find(({ name }) => name === sourceNameOf(viewName)) ?? {};
+  return bytes && proof && { content: contentOf(bytes), proof: decodeSavedProof(proof) };
 }

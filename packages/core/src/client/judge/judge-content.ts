@@ -21,6 +21,7 @@ import {
   mayHaveAttachments,
   readClaimsText,
   readFirstBytes,
+  readTrackViewHeader,
 } from "./read-content.ts";
 
 /** What a result shows beside its verdict, and never bears on it. */
@@ -56,7 +57,13 @@ async function gather(exhibit: Exhibit, context: JudgeContext): Promise<Gathered
   const start = exhibit.start ?? (await readFirstBytes(content));
   const gatherAsFile = (): Promise<GatheredContent> => gatherBytes(exhibit, content, start, context);
 
-  // A credential and a row's proof make claims. Registering one as a plain file proves none of them.
+  // A track's table or map, a credential and a row's proof make claims. Registering one as a plain file proves none.
+  const trackHeader = await readTrackViewHeader(content, start);
+  if (trackHeader !== undefined) {
+    const { gatherTrackView } = await import("./gather-track-view.ts");
+    const ofTrack = await gatherTrackView(trackHeader, exhibit, createInnerJudge(context));
+    return (exhibit.proof ?? exhibit.record) === undefined ? ofTrack : mergeGathered(ofTrack, await gatherAsFile());
+  }
   const text = await readClaimsText(content, start);
   const ofText = text && (await (await import("./gather-text.ts")).gatherText(text, exhibit, context, gatherAsFile));
   if (ofText) return ofText;

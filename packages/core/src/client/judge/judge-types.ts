@@ -49,6 +49,13 @@ export interface Exhibit extends Omit<StatementQuery, "segments">, PresentationC
   readonly name?: string | undefined;
   /** Set for an attachment of a PDF. Its own attachments are listed with those of that PDF. */
   readonly isAttached?: boolean | undefined;
+  /**
+   * Finds the file that a track's table or map follows from: the one beside it whose name lacks the last extension.
+   * Undefined if that file or its proof is missing. It is called only for such a table or map.
+   */
+  readonly findSource?:
+    | (() => Promise<{ readonly content: Content; readonly proof: Uint8Array } | undefined>)
+    | undefined;
   /** In place of content: the facts on a printed extract. */
   readonly paper?: PaperAddress | undefined;
 }
@@ -89,7 +96,7 @@ export type JudgeOutcome = Verdict | "registered" | "other_file" | "unreachable"
  * `issuer_in_doubt` can also occur with a proof file: a server says that the issuer was revoked before the entry, and
  * does not prove it. `indexing`: the registers cannot say yet whether a step has the file. `step_unproven`: a step has
  * it, but may not be shown whole, which its proof needs. `needs_content`: the proof covers a part of its file, which
- * the file's hash does not show.
+ * the file's hash does not show. `needs_source`: a track's table or map came without the file that it follows from.
  */
 export type Obstacle =
   | "not_asked"
@@ -100,7 +107,8 @@ export type Obstacle =
   | "issuer_in_doubt"
   | "indexing"
   | "step_unproven"
-  | "needs_content";
+  | "needs_content"
+  | "needs_source";
 
 /**
  * A check that was impossible, and that the verdict therefore leaves out:
@@ -161,6 +169,8 @@ export interface JudgeResult extends Partial<ContainerFindings> {
   readonly credential?: (ShownCredential & { readonly binding: HolderBinding }) | undefined;
   /** Set if the file is the proof of a guarded row: the row's values if they are verified, and null otherwise. */
   readonly row?: ReadRowProof["row"] | null | undefined;
+  /** Set if the file is a track's table or map. The report is then that of the signed file that it follows from. */
+  readonly isTrackView?: true | undefined;
   /** The facts in an extract's QR code, if the register issued them. */
   readonly paper?: PaperFacts | undefined;
   /**

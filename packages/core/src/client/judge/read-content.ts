@@ -4,6 +4,12 @@ import { beginsLikePdf, findBackwards, headerSearchBytes } from "../../document/
 import { maxSealedPdfLength } from "../../document/sealed-pdf.ts";
 import type { Content } from "../../recording/random-access-content.ts";
 import { decodeSavedText } from "../../text/saved-text.ts";
+import {
+  mayBeTrackView,
+  parseTrackViewHeader,
+  type TrackViewHeader,
+  trackViewHeaderBytes,
+} from "../../track/track-view-header.ts";
 import type { VerifyOptions } from "../../verify/verify-options.ts";
 
 /**
@@ -51,7 +57,7 @@ export const maxClaimsTextBytes: number = 32 * 1024 * 1024;
  * enough to judge it.
  */
 export function mayEmbedProof(start: Uint8Array): boolean {
-  return beginsLikePdf(start) || beginsLikeClaims(start.subarray(0, 8));
+  return beginsLikePdf(start) || beginsLikeClaims(start.subarray(0, 8)) || parseTrackViewHeader(start) !== undefined;
 }
 
 function beginsLikeClaims(start: Uint8Array): boolean {
@@ -65,6 +71,14 @@ export async function readClaimsText({ size, read }: Content, start: Uint8Array)
     const text = decodeSavedText(await read(0, size), "replace").trim();
     return text.startsWith("eyJ") || text.includes('"attestry-row/') ? text : undefined;
   });
+}
+
+/** Undefined unless the content claims to be a track's table or map. */
+export async function readTrackViewHeader(
+  { size, read }: Content,
+  start: Uint8Array,
+): Promise<TrackViewHeader | undefined> {
+  return mayBeTrackView(start) ? parseTrackViewHeader(await read(0, Math.min(size, trackViewHeaderBytes))) : undefined;
 }
 
 const chunkBytes = 8 * 1024 * 1024;

@@ -173,11 +173,14 @@ function appendSegmentsText(
 }
 
 function describeVerdict(
-  { ended, ownEntry, outcome, revisionLength, seals }: JudgeResult,
+  { ended, ownEntry, outcome, revisionLength, seals, isTrackView, reason }: JudgeResult,
   report: Report,
   serverLabel: string,
 ): string {
   const { summary } = report;
+  if (isTrackView && outcome === "verified")
+    return `This table or map follows exactly from the signed positions in the file beside it. Of that file: ${summary}`;
+  if (isTrackView && reason?.name !== "content") return `Of the file that this table or map follows from: ${summary}`;
   const decidingSeal = seals?.find(({ decides }) => decides);
   if (decidingSeal !== undefined)
     return `This PDF ${decidingSeal.isNamed ? "is a copy of" : "contains"} ${describeSealedRecord(report)}. ${summary}`;
@@ -254,6 +257,10 @@ function reportWithoutProof(
       );
     case "step_unproven":
       return incompleteReport(`${describeSteps(behindSteps)} That is the word of ${serverLabel}: the proof shows the whole step, which is not public. A party gets it with --key, the office with --token-file.`, serverLabel); // biome-ignore format: one line
+    case "needs_source":
+      return incompleteReport(
+        "This is a track's table or map. It is checked against the signed file whose name lacks its last extension. Put that file and its proof beside it.",
+      );
     case "needs_content":
       return incompleteReport(
         "This proof covers a part of its file, as that of a credential or a clip does, so the file's hash cannot show whether it matches.",

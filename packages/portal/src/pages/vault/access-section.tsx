@@ -11,7 +11,7 @@ import { isScan } from "./describe-object.ts";
 import { ExportCopy } from "./export-copy.tsx";
 import { DisclosureList } from "./hand-over/disclosure-list.tsx";
 import { ExportButtons } from "./hand-over/export-buttons.tsx";
-import { findSegmentLists } from "./player/segment-list.ts";
+import { findSegmentLists } from "./segment-list.ts";
 import type { VaultContext } from "./vault-context.ts";
 import { mediaKindOf, Viewer } from "./viewer.tsx";
 

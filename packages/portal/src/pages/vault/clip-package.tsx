@@ -47,6 +47,7 @@ export async function preparePackage(packageContext: PackageContext): Promise<(c
     const files: ZipFile[] = [
       { name, content },
       { name: `${name}.proof`, content: proof },
+      ...(clip.positions?.files ?? []),
       { name: "certificate.pdf", content: certificate },
     ];
     const events: CheckedEvent[] = [];
@@ -96,11 +97,13 @@ function writeReport(
   const formatSeconds = (seconds: number): string => formatTimecode(seconds, shell.language);
   const title = `${report.title}: ${recordName(object, words)}`;
   const page = document.implementation.createHTMLDocument(title);
+  const positionNames = clip.positions?.files.map(({ name }) => name).filter((name) => !name.endsWith(".proof")) ?? [];
   const rows = [
     agency && { label: report.agency, value: agency.name },
     { label: report.file, value: `${clip.name} (${formatBytes(clip.content.size)})` },
     { label: report.clip, value: words.recording.range(formatSeconds(clip.span.from), formatSeconds(clip.span.to)) },
     { label: report.clipHash, value: clip.hash },
+    clip.positions && { label: words.route.reportFiles, value: positionNames.join(", ") },
     { label: report.source, value: `${fileNameOf(object)} (${formatBytes(object.size)})` },
     { label: facts.hash, value: object.hash },
     { label: facts.statement, value: `${facts.entry(object.entryIndex)}, ${origin}` },
@@ -124,7 +127,7 @@ function writeReport(
         ))}
         <p>{report.clipNote}</p>
         <p>{report.evidenceNote}</p>
-        <code>{`attestry verify ${clip.name} custody --server ${location.origin}`}</code>
+        <code>{`attestry verify ${[clip.name, ...positionNames].join(" ")} custody --server ${location.origin}`}</code>
       </main>
     </ShellContext.Provider>,
     page.body,

@@ -29,6 +29,7 @@ const kindsByMediaType = [
 
 export function describeKind(object: VaultObject, { storedFile: { kinds } }: VaultWords): string {
   if (isScan(object)) return kinds.scan;
+  if (/\.(pb|tlog|klv)$/i.test(object.subject)) return kinds.route; // these formats have no media type
   const mediaType = baseMediaTypeOf(object);
   return kinds[kindsByMediaType.find(([pattern]) => pattern.test(mediaType))?.[1] ?? "other"];
 }

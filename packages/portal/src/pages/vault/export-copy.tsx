@@ -20,6 +20,7 @@ import { type Shell, useShell } from "../../shell.ts";
 import { preparePackage } from "./clip-package.tsx";
 import { fileNameOf, readToBlob } from "./download-content.ts";
 import { type ClipRequest, type ExportedClip, exportClip } from "./export-clip.ts";
+import { OtherVehiclesNotice, PlanNotice } from "./route/position-notices.tsx";
 import type { VaultContext } from "./vault-context.ts";
 
 export interface ExportCopyProps {
@@ -42,7 +43,7 @@ type ExportStage =
   | { readonly name: "cutting" }
   | { readonly name: "checking"; readonly bytes: number }
   | { readonly name: "good"; readonly url: string; readonly clip?: ExportedClip | undefined }
-  | { readonly name: "bad" | "broken off" | "cancelled" | "too large" | "empty" }
+  | { readonly name: "bad" | "broken off" | "cancelled" | "too large" | "too long" | "empty" }
   | { readonly name: "failed"; readonly error: AttestryError };
 
 export function ExportCopy({ context, object, mode, clip, purpose, onAccessed }: ExportCopyProps): VNode {
@@ -103,6 +104,13 @@ export function ExportCopy({ context, object, mode, clip, purpose, onAccessed }:
           </a>
         </p>
       )}
+      {stage.name === "good" && clip?.routeFile && (
+        <PlanNotice words={context.words.route} plan={stage.clip?.positions?.source?.plan} />
+      )}
+      {stage.name === "good" && (
+        <OtherVehiclesNotice words={context.words.route} names={stage.clip?.positions?.otherVehicles ?? []} />
+      )}
+      {stage.name === "too long" && <ErrorAlert text={context.words.route.tooLong} />}
       {stage.name === "cancelled" && <p role="status">{clip ? context.words.clip.cancelled : words.cancelled}</p>}
       {stage.name === "empty" && <ErrorAlert text={context.words.clip.empty} />}
       {stage.name === "bad" && <ErrorAlert text={words.hashMismatch} />}
@@ -164,7 +172,10 @@ async function downloadCopy({
   return { file: blob };
 }
 
-async function downloadClip(job: ExportJob, request: ClipRequest): Promise<ExportedCopy | "bad" | "empty"> {
+async function downloadClip(
+  job: ExportJob,
+  request: ClipRequest,
+): Promise<ExportedCopy | "bad" | "empty" | "too long"> {
   const pack = await preparePackage(job);
   try {
     const clip = await exportClip({ ...job, vault: job.context.vault }, request);
@@ -172,6 +183,7 @@ async function downloadClip(job: ExportJob, request: ClipRequest): Promise<Expor
     return { file: await pack(clip), clip };
   } catch (error) {
     if (isAttestryError(error) && error.code === "USAGE") return "empty";
+    if (isAttestryError(error) && error.code === "POLICY_TOO_LARGE") return "too long";
     if (isAttestryError(error) && error.code === "VERIFY_DIGEST") return "bad";
     throw error;
   }

@@ -44,6 +44,12 @@ function outcomeOf({ result }: DocumentResult): string | undefined {
   return result?.outcome;
 }
 
+function describeTrackView({ result }: DocumentResult, words: typeof en.trackView): string {
+  if (result?.verdict === "verified") return words.follows;
+  if (result?.obstacle === "needs_source") return words.lacksSource;
+  return result?.verdict === "altered" ? words.differs : words.asSource;
+}
+
 /** The names of its attachments that are known, and not good. */
 function doubtfulAttachmentsOf({ result }: DocumentResult): string[] {
   const attachments = result?.attachments ?? [];
@@ -97,6 +103,11 @@ export function ContainerResults({
               <p>
                 <strong>{titleOf(document)}</strong>
                 <bdi>{document.name}</bdi>
+                {document.result?.isTrackView && (
+                  <span class="contents__difference">
+                    {describeTrackView(document, { en, es }[language].trackView)}
+                  </span>
+                )}
                 <ManifestDifferences words={differences} report={document.result?.folder} />
                 {doubtfulAttachmentsOf(document).map((attachmentName) => (
                   <span key={attachmentName} class="contents__difference">
@@ -104,7 +115,8 @@ export function ContainerResults({
                   </span>
                 ))}
               </p>
-              {document.result !== undefined && (
+              {/* A table or map cannot be verified apart from its source. */}
+              {document.result !== undefined && !document.result.isTrackView && (
                 <Button variant="unstyled" onClick={() => onOpen(document.files)}>
                   {document.result.folder === undefined ? labels.open : labels.signer}{" "}
                   <span class="usa-sr-only">({document.name})</span>

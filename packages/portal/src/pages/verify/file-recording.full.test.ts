@@ -10,6 +10,7 @@ import { type ClipChoice, clipRecording, type RedactionOptions } from "@attestry
 import type { Page } from "playwright-core";
 import { contentOf } from "../../../../core/test-kit/recording.ts";
 import { good, head, kept, original } from "../../../../core/test-kit/redacted.ts";
+import { globalPosition } from "../../../../core/test-kit/telemetry.ts";
 import { framesOf, signVideo, videoOf } from "../../../../core/test-kit/video.ts";
 import {
   checkAccessibility,
@@ -21,7 +22,6 @@ import {
 } from "../../../test-kit/browser.ts";
 import { registerRecording } from "../../../test-kit/recordings.ts";
 import { register, type TestFile, type TestRecord, testFile } from "../../../test-kit/records.ts";
-import { globalPosition } from "../../../test-kit/telemetry.ts";
 
 async function drop(page: Page, ...files: TestFile[]): Promise<void> {
   await page.locator(":is(.verify, .next) > .file-drop input").setInputFiles(files as never);

@@ -50,8 +50,8 @@ export function FileRecording({ recording, content }: FileRecordingProps): VNode
     language,
   );
   const { value } = useRemote(async () => {
-    const { findTracks } = await import("../../track/read-tracks.ts");
-    const tracks = await findTracks(content);
+    const { findFileTracks } = await import("../../track/find-file-tracks.ts");
+    const tracks = await findFileTracks(content);
     if (tracks.length === 0) return undefined;
     const { TrackedRecording } = await import("../../parts/recording/tracked-recording.tsx");
     return { tracks, TrackedRecording };

@@ -3,7 +3,7 @@
 import { belowManifest, isManifestPath } from "@attestry/core";
 import type { JudgeResult as Judged } from "@attestry/core/client/judge";
 import { pairWithProofs } from "@attestry/core/container";
-import { withFolderComparison } from "@attestry/core/internal/judge";
+import { sourceNameOf, withFolderComparison } from "@attestry/core/internal/judge";
 import { isCompanion, maxCompanionLength, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
 import { hashFile } from "../../hash/hash-file.ts";
 import { serverUrl } from "../../mirror.ts";
@@ -11,7 +11,7 @@ import { pathOf, readSkippedFiles } from "../../parts/dropped-files.ts";
 import { isJunkFile } from "../../parts/file-kinds.ts";
 import { loadTrustInput, savePin } from "../../verify/trust-store.ts";
 import { requestVerification } from "../../verify/verifier.ts";
-import type { VerifyResult } from "../../verify/verify-messages.ts";
+import type { VerifyInput, VerifyResult } from "../../verify/verify-messages.ts";
 import { maxProofLength } from "./classify-files.ts";
 
 export interface DocumentResult {
@@ -105,7 +105,7 @@ async function verifyDocuments(inputs: readonly DocumentInput[], options: Progre
   const results: DocumentResult[] = [];
   const presentFiles: PresentFile[] = [];
   for (const input of inputs) {
-    const { hash, ...document } = await verifyDocument(input, options);
+    const { hash, ...document } = await verifyDocument(input, findSource(inputs, input), options);
     results.push(document);
     if (hash !== undefined) presentFiles.push([input.name, hash]);
   }
@@ -117,8 +117,16 @@ async function verifyDocuments(inputs: readonly DocumentInput[], options: Progre
   return manifestsFirst(await Promise.all(comparedResults));
 }
 
+/** The file that the document follows from, should it be a track's table or map. */
+function findSource(inputs: readonly DocumentInput[], document: DocumentInput): VerifyInput["source"] {
+  const sourceName = sourceNameOf(document.name);
+  const { file, proof } = inputs.find(({ name }) => name === sourceName) ?? {};
+  return file && proof && { file, proof };
+}
+
 async function verifyDocument(
   { name, file: content, proof: proofFile }: DocumentInput,
+  source: VerifyInput["source"],
   { signal, onBytes }: ProgressOptions,
 ): Promise<DocumentResult & { readonly hash?: string }> {
   if (content === undefined) return { name, files: [], result: undefined };
@@ -127,7 +135,7 @@ async function verifyDocument(
   const hash = await hashFile(file, { onBytes: (done) => onBytes?.(name, done, file.size), signal });
   // Only the start is read: a longer file cannot be a proof, even in base64, and the verdict says so.
   const proof = proofFile && new Uint8Array(await proofFile.slice(0, 2 * maxProofLength).arrayBuffer());
-  const input = { notary: serverUrl, trust: loadTrustInput(), file, hash, ...(proof && { proof }) };
+  const input = { notary: serverUrl, trust: loadTrustInput(), file, hash, source, ...(proof && { proof }) };
   const result = await requestVerification(input, { signal });
   if (result.keysToPin) savePin(result.keysToPin);
   return { name, hash, result, files };

@@ -3,11 +3,12 @@
  * current playback time.
  * No map server is contacted.
  */
+
+import type { GeoPosition, Track } from "@attestry/core/internal/track";
+import { linesOf, type TrackBreaks } from "@attestry/core/internal/track";
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { downsample, projectionOf } from "../../track/projection.ts";
-import { linesOf, type TrackBreaks } from "../../track/track-lines.ts";
-import type { GeoPosition, Track } from "../../track/track-types.ts";
 import { MapLegend } from "../map/map-legend.tsx";
 import type { RecordingWords } from "./positions.ts";
 

@@ -1,8 +1,9 @@
 /** The positions of a recording as a table. */
+
+import type { Track } from "@attestry/core/internal/track";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import { downsample } from "../../track/projection.ts";
-import type { Track } from "../../track/track-types.ts";
 import { Time } from "../time.tsx";
 import { formatTimecode, type RecordingWords } from "./positions.ts";
 

@@ -1,6 +1,12 @@
 /** English words for a folder, mail or archive: its documents, its signature, what was skipped, and why it was not opened. */
 
 export const words = {
+  trackView: {
+    follows: "It follows exactly from the signed positions in the file of the same name.",
+    differs: "It does not follow from positions that were signed. Do not rely on it.",
+    lacksSource: "The signed file that it follows from, or that file’s proof, is missing.",
+    asSource: "It is no more reliable than the signed file of the same name.",
+  },
   documents: {
     title: (good: number, all: number): string => `Documents verified: ${good} of ${all}`,
     text: (name: string): string => `${name} has no proof of its own, so each document in it was checked.`,

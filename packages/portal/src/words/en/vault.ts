@@ -1,10 +1,12 @@
 /** English words of the page `vault`. */
 import { recording } from "./recording.ts";
+import { route } from "./route.ts";
 import { storedFile } from "./stored-file.ts";
 import { verdicts } from "./verdicts.ts";
 
 export const words = {
   recording: recording as typeof recording,
+  route: route as typeof route,
   storedFile: storedFile as typeof storedFile,
   verdicts: verdicts as typeof verdicts,
   title: "Evidence",
@@ -18,7 +20,7 @@ export const words = {
   tabs: { label: "Parts of the vault", records: "Records" },
   find: {
     text: "Words",
-    textHint: "From its title, notes or name",
+    textHint: "From its title, notes or name, or a vehicle’s number",
     officer: "Officer",
     officerHint: "The name, or a part of it",
     to: "Until",

@@ -183,6 +183,7 @@ export const words = {
     too_many: "This site has too many records of this content to find the first. Add the file’s proof file.",
     damaged_copy:
       "This site has the content, but its copy of the proof is damaged. That says nothing about the file. Add the file’s proof file, or ask the agency for it.",
+    needs_source: "Add the whole ZIP file or folder that it came in.",
     needs_content: "This proof covers a part of its file. Add the file itself to check it.",
     issuer_in_doubt:
       "This server says that the signer is no longer accepted, but does not prove that this applies to the record. Ask the agency itself.",

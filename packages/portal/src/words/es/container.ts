@@ -2,6 +2,12 @@
 import type { words as en } from "../en/container.ts";
 
 export const words: typeof en = {
+  trackView: {
+    follows: "Se deriva exactamente de las posiciones firmadas del archivo del mismo nombre.",
+    differs: "No se deriva de posiciones firmadas. No se fíe de este archivo.",
+    lacksSource: "Falta el archivo firmado del que se deriva, o su prueba.",
+    asSource: "No es más fiable que el archivo firmado del mismo nombre.",
+  },
   documents: {
     title: (good, all) => `Documentos verificados: ${good} de ${all}`,
     text: (name) => `${name} no tiene prueba propia, así que se comprobó cada documento que contiene.`,

@@ -1,11 +1,13 @@
 /** Spanish words of the page `vault`. */
 import type { words as en } from "../en/vault.ts";
 import { recording } from "./recording.ts";
+import { route } from "./route.ts";
 import { storedFile } from "./stored-file.ts";
 import { verdicts } from "./verdicts.ts";
 
 export const words: typeof en = {
   recording,
+  route,
   storedFile,
   verdicts,
   title: "Evidencia",
@@ -20,7 +22,7 @@ export const words: typeof en = {
   tabs: { label: "Partes de la bóveda", records: "Documentos" },
   find: {
     text: "Palabras",
-    textHint: "De su título, notas o nombre",
+    textHint: "De su título, notas o nombre, o el número de un vehículo",
     officer: "Agente",
     officerHint: "El nombre, o una parte",
     to: "Hasta",

@@ -183,6 +183,7 @@ export const words: typeof en = {
       "Este sitio tiene demasiados asientos de este contenido para encontrar el primero. Añada el archivo de prueba.",
     damaged_copy:
       "Este sitio tiene el contenido, y su copia de la prueba está dañada. Eso no dice nada sobre el archivo. Añada su archivo de prueba, o pídalo a la agencia.",
+    needs_source: "Añada todo el archivo ZIP o la carpeta en que llegó.",
     needs_content: "Esta prueba cubre una parte de su archivo. Añada el propio archivo para comprobarlo.",
     issuer_in_doubt:
       "Este servidor dice que ya no se acepta al firmante, pero no prueba que eso afecte a este asiento. Pregunte a la propia agencia.",

@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
+import { cameraPackets, cameraPosition, globalPosition } from "../../../../../core/test-kit/telemetry.ts";
 import { startVaultServer, type VaultServer } from "../../../../../server/test-kit/http/vault.ts";
 import {
   builtPortal,
@@ -21,7 +22,6 @@ import {
 import { encodeFragments, encodeTransportStream } from "../../../../test-kit/media.ts";
 import { registerRecording, type Taken, type TestRecording } from "../../../../test-kit/recordings.ts";
 import { sessionOf } from "../../../../test-kit/staff.ts";
-import { cameraPackets, cameraPosition, globalPosition } from "../../../../test-kit/telemetry.ts";
 
 async function startVault(t: TestContext): Promise<VaultServer | undefined> {
   if ((await openBrowser(t)) === undefined) return undefined;

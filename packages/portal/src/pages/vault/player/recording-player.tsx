@@ -6,16 +6,13 @@ import { type AttestryError, isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { readVideoTracks } from "../../../track/read-tracks.ts";
-import { useRemote } from "../../../use-remote.ts";
-import { readRange } from "../../../verify/file-content.ts";
 import { recordName } from "../describe-object.ts";
-import { baseMediaTypeOf, contentUrlOf, transportStreamType } from "../download-content.ts";
+import { contentUrlOf } from "../download-content.ts";
 import type { VaultContext } from "../vault-context.ts";
 import { createFeeder, type Feeder } from "./create-feeder.ts";
 import { isRedactedCopyName } from "./redacted-copy-name.ts";
 import { mapTime } from "./time-map.ts";
-import { TimelineControls, type TimelineControlsProps } from "./timeline-controls.tsx";
+import { PlayerControls, type TimelineControlsProps } from "./timeline-controls.tsx";
 import { useSegmentList } from "./use-segment-list.ts";
 
 export interface RecordingPlayerProps {
@@ -83,10 +80,6 @@ function Player(props: PlayerProps): VNode {
     });
     return () => stopController.abort();
   }, []);
-  const { value: tracks = [] } = useRemote(async () => {
-    const read = (from: number, to: number) => readRange(contentUrlOf(object, purpose), from, to);
-    return baseMediaTypeOf(object) === transportStreamType ? readVideoTracks({ size: object.size, read }) : [];
-  }, object.id);
   const syncWithPlayer: TimelineControlsProps["syncWithPlayer"] = ({ from, to }) => {
     const sourceAnchors = source === "address" ? [] : source.anchors;
     const duration = sourceAnchors === undefined || time.length === 0 ? to - from : time.length;
@@ -124,8 +117,9 @@ function Player(props: PlayerProps): VNode {
       {lacksPicture && !isUnplayable && <p role="status">{words.noPicture}</p>}
       {source !== "address" && source.lacksSound && <p role="status">{words.noSound}</p>}
       {!isRedactedCopyName(object.subject) && (
-        <TimelineControls
-          {...{ context, object, purpose, segmentList, tracks, onAccessed }}
+        <PlayerControls
+          {...{ context, object, purpose, segmentList, onAccessed }}
+          videoSeconds={time.position - leadSeconds}
           syncWithPlayer={isUnplayable ? undefined : syncWithPlayer}
         />
       )}

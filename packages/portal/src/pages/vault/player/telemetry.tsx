@@ -1,11 +1,14 @@
 /** Shows telemetry, which cannot be played: its strip (timeline) and any GPS positions, as a map and a table. */
 import type { VaultObject } from "@attestry/core/client";
+import { maxTrackBytes, readTracks } from "@attestry/core/internal/track";
 import type { VNode } from "preact";
+import { useMemo, useState } from "preact/hooks";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
-import { maxTrackBytes, readTracks } from "../../../track/read-tracks.ts";
+import { TrackViews } from "../../../parts/recording/tracked-recording.tsx";
 import { useRemote } from "../../../use-remote.ts";
 import { readRange } from "../../../verify/file-content.ts";
 import { contentUrlOf } from "../download-content.ts";
+import { VehicleField } from "../route/vehicle-field.tsx";
 import type { VaultContext } from "../vault-context.ts";
 import { TimelineControls } from "./timeline-controls.tsx";
 import { useSegmentList } from "./use-segment-list.ts";
@@ -21,17 +24,37 @@ export interface TelemetryProps {
 export function TelemetryView({ context, object, purpose, onAccessed }: TelemetryProps): VNode {
   const words = context.words.recording;
   const segmentList = useSegmentList(context, object, purpose);
-  const { value: tracks, problem } = useRemote(async () => {
+  const { value, problem } = useRemote(async () => {
     const content = await readRange(contentUrlOf(object, purpose), 0, Math.min(object.size, maxTrackBytes));
     onAccessed();
     return readTracks(content);
   }, object.id);
+  const tracks = value ?? [];
+  const [chosenVehicle, setChosenVehicle] = useState("");
+  const isComplete = object.size <= maxTrackBytes;
+  const isOnlyTrack = tracks.length === 1 && (isComplete || tracks[0]?.name === "");
+  const vehicle = isOnlyTrack ? tracks[0]?.name : chosenVehicle.trim() || undefined;
+  const shownTracks = useMemo(() => tracks.filter(({ name }) => name === (vehicle ?? name)), [value, vehicle]);
   if (problem !== undefined) return <FailureAlert words={context.words} error={problem} />;
-  if (tracks === undefined) return <p role="status">{context.words.loading}</p>;
+  if (value === undefined) return <p role="status">{context.words.loading}</p>;
   return (
     <>
       {tracks.length === 0 && <p>{words.map.none}</p>}
-      <TimelineControls {...{ context, object, purpose, segmentList, tracks, onAccessed }} />
+      {tracks.length > 0 && !isOnlyTrack && (
+        <VehicleField
+          words={context.words.route}
+          {...{ tracks, isComplete }}
+          value={chosenVehicle}
+          onChange={setChosenVehicle}
+        />
+      )}
+      <TimelineControls
+        {...{ context, object, purpose, segmentList, onAccessed }}
+        positions={{ tracks, vehicle, isComplete }}
+        renderMap={(recording, playhead) =>
+          shownTracks.length === 0 ? null : <TrackViews {...{ words, recording, playhead }} tracks={shownTracks} />
+        }
+      />
     </>
   );
 }

@@ -4,7 +4,7 @@
  * during a gap.
  */
 import type { Content, SegmentMark } from "@attestry/core";
-import { firstPictureTime } from "../../../track/mpegts.ts";
+import { firstPictureTime } from "@attestry/core/internal/track";
 
 /** The same moment in seconds of the player and of the recording. */
 export type TimeAnchor = Readonly<Record<"player" | "recording", number>>;

@@ -1,17 +1,15 @@
-/**
- * The controls under a player: the recording's strip (timeline), the clip export, and a map if it has GPS positions.
- */
+/** The controls under a player: the recording's strip (timeline), the clip export, and a map of its positions. */
 import type { RecordingSpan } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { RecordingSegments } from "../../../parts/recording/recording-segments.tsx";
 import type { StripPlayer, StripRange } from "../../../parts/recording/recording-strip.tsx";
-import { TrackViews } from "../../../parts/recording/tracked-recording.tsx";
-import type { Track } from "../../../track/track-types.ts";
 import type { RecordingReport } from "../../../verify/describe-recording.ts";
+import { RouteView } from "../route/route-view.tsx";
+import { useRoute } from "../route/use-route.ts";
 import type { VaultContext } from "../vault-context.ts";
-import { ClipForm } from "./clip-form.tsx";
+import { ClipForm, type ClipPositions } from "./clip-form.tsx";
 import { SegmentCheck } from "./segment-check.tsx";
 import type { SegmentListState } from "./use-segment-list.ts";
 
@@ -20,29 +18,46 @@ export interface TimelineControlsProps {
   readonly object: VaultObject;
   readonly purpose: string;
   readonly segmentList: SegmentListState;
-  readonly tracks: readonly Track[];
+  readonly positions: ClipPositions;
   /** Returns the handlers that keep the strip in step with a player, given the recording's span. */
   readonly syncWithPlayer?: ((extent: RecordingSpan) => Pick<StripPlayer, "position" | "onSeek">) | undefined;
+  /** Called without arguments if the recording's list of segments is not available. */
+  renderMap(recording?: RecordingReport, playhead?: number): VNode | null;
   /** Called when the export of a clip has been recorded as a custody event. */
   onAccessed(): void;
 }
 
+interface PlayerControlsProps extends Omit<TimelineControlsProps, "positions" | "renderMap"> {
+  /** The player's position, in seconds since the first picture. */
+  readonly videoSeconds: number;
+}
+
+/** The controls of a video or a sound recording, with its route. */
+export function PlayerControls({ videoSeconds, ...props }: PlayerControlsProps): VNode {
+  const route = useRoute(props.context, props.object, props.purpose);
+  const renderMap: TimelineControlsProps["renderMap"] = (recording, stripPosition = videoSeconds) => {
+    const playhead = recording?.unit === "bytes" && route.file ? videoSeconds : stripPosition;
+    // Without a player, only the strip moves the mark.
+    const seconds = props.syncWithPlayer ? videoSeconds : playhead;
+    return <RouteView words={props.context.words} {...{ route, recording, playhead }} videoSeconds={seconds} />;
+  };
+  return <TimelineControls {...props} positions={{ route }} renderMap={renderMap} />;
+}
+
 export function TimelineControls(props: TimelineControlsProps): VNode {
-  const { context, object, purpose, segmentList, tracks } = props;
+  const { context, object, purpose, segmentList, renderMap } = props;
   return (
     <>
       <SegmentCheck {...{ context, object, purpose, segmentList }}>
         {(recording) => <VerifiedTimeline {...props} recording={recording} />}
       </SegmentCheck>
-      {tracks.length > 0 && segmentList.isLoaded && segmentList.value === undefined && (
-        <TrackViews words={context.words.recording} tracks={tracks} />
-      )}
+      {segmentList.isLoaded && segmentList.value === undefined && renderMap()}
     </>
   );
 }
 
 function VerifiedTimeline(props: TimelineControlsProps & { readonly recording: RecordingReport }): VNode {
-  const { context, object, purpose, segmentList, recording, tracks, syncWithPlayer, onAccessed } = props;
+  const { context, object, purpose, segmentList, recording, positions, syncWithPlayer, renderMap, onAccessed } = props;
   const words = context.words.recording;
   const [selectedPosition, setSelectedPosition] = useState(recording.extent.from);
   const { position, onSeek } = syncWithPlayer?.(recording.extent) ?? {
@@ -68,13 +83,13 @@ function VerifiedTimeline(props: TimelineControlsProps & { readonly recording: R
         // In a changed file, player time cannot be mapped to the recording's seconds.
         player={recording.isIntact ? { label: words.position, position, onSeek, range: proof && range } : undefined}
       />
+      {renderMap(recording, position)}
       {proof && (
         <ClipForm
-          {...{ context, object, purpose, proof, range, playbackSeconds: position, onAccessed }}
-          extent={recording.extent}
+          {...{ context, object, purpose, proof, recording, range, positions, onAccessed }}
+          playbackSeconds={position}
         />
       )}
-      {tracks.length > 0 && <TrackViews words={words} recording={recording} tracks={tracks} playhead={position} />}
     </>
   );
 }

@@ -3,8 +3,8 @@
 import type { VaultObject } from "@attestry/core/client";
 import { useState } from "preact/hooks";
 import { useRemote } from "../../../use-remote.ts";
+import { parseSegmentList, readSegmentList, type SegmentList } from "../segment-list.ts";
 import type { VaultContext } from "../vault-context.ts";
-import { parseSegmentList, readSegmentList, type SegmentList } from "./segment-list.ts";
 
 export interface SegmentListState {
   /** Whether the search for the list has finished. */

@@ -10,6 +10,8 @@ export interface GeoPosition {
   readonly time?: number | undefined;
   /** For a subtitle: milliseconds since the start of its video. */
   readonly shownAtMs?: number | undefined;
+  /** What a feed shows to passengers for the vehicle. It may change, and several vehicles may share it. */
+  readonly label?: string;
   /** Whether the file starts a new line of the track here, such as a GPX track segment. */
   readonly beginsLine?: boolean;
 }

@@ -1,10 +1,13 @@
 /** Extracts the tracks from telemetry in any known format. */
-import type { Content } from "@attestry/core";
+
+import { boundedReaderOf, containerOf } from "../media/open-video.ts";
+import type { Content } from "../recording/random-access-content.ts";
 import { readGeoJson } from "./geojson.ts";
 import { readGpx } from "./gpx.ts";
 import { readGtfs } from "./gtfs.ts";
 import { readKlv } from "./klv.ts";
 import { readMavlink } from "./mavlink.ts";
+import { readMp4Subtitles } from "./mp4-subtitles.ts";
 import { readMpegTs } from "./mpegts.ts";
 import { readMqttMessages } from "./mqtt.ts";
 import { readSubtitles } from "./subtitles.ts";
@@ -14,8 +17,8 @@ const readers: readonly (readonly [RegExp, (content: Uint8Array) => Iterable<Tra
   [/^.{8}(?:\xfd|\xfe)/s, readMavlink], // a time stamp is before each packet
   [/^\x06\x0e\x2b\x34/, readKlv],
   [/^.{0,187}\x47.{187}\x47.{187}\x47/s, readMpegTs],
-  [/^(?:\xef\xbb\xbf)?\s*\d+\s+[\d:,]{12} -->/, readSubtitles],
-  [/^(?:\xef\xbb\xbf)?\s*<(?:\?xml|gpx)/, readGpx],
+  [/\d\s+[\d:,]{12} -->/, readSubtitles], // a clip may begin within a cue
+  [/^(?:\xef\xbb\xbf)?\s*<(?:\?xml|gpx)|<trkpt\s/, readGpx],
   [/^\{"time":"[^"]{1,40}","topic":/, readMqttMessages],
   [/^(?:\xef\xbb\xbf)?\s*\{/, readGeoJson],
   [/^\x0a|^\s*<(?:!doctype|html)/i, readGtfs], // a feed's first answer may have been an error page
@@ -25,10 +28,11 @@ const readers: readonly (readonly [RegExp, (content: Uint8Array) => Iterable<Tra
 export const maxTrackBytes: number = 64 * 1024 * 1024;
 
 /** The tracks in a file. The whole file is read only if its first bytes look like telemetry. */
-export async function findTracks(file: Blob): Promise<Track[]> {
-  const read = async (to: number): Promise<Uint8Array> => new Uint8Array(await file.slice(0, to).arrayBuffer());
-  const head = headOf(await read(headBytes));
-  return readers.some(([signature]) => signature.test(head)) ? readTracks(await read(maxTrackBytes)) : [];
+export async function findTracks(content: Content): Promise<Track[]> {
+  const read = boundedReaderOf(content);
+  const head = await read(0, headBytes);
+  if (containerOf(head) === "mp4") return readVideoTracks(content);
+  return readers.some(([signature]) => signature.test(headOf(head))) ? readTracks(await read(0, maxTrackBytes)) : [];
 }
 
 const headBytes = 1024;
@@ -51,8 +55,15 @@ export function readTracks(content: Uint8Array): Track[] {
 const sampleCount = 128;
 const sampleBytes = 512 * 1024;
 
-/** The tracks in a drone's video (MPEG-TS). One without positions in its first 4 MiB is not read further. */
-export async function readVideoTracks({ size, read }: Content): Promise<Track[]> {
+/** The tracks inside a drone's video: in the subtitles of an MP4 file, or in the metadata of a transport stream. */
+export async function readVideoTracks(content: Content): Promise<Track[]> {
+  const container = containerOf(await boundedReaderOf(content)(0, headBytes));
+  if (container === "mp4") return tracksOf(await readMp4Subtitles(content));
+  return container === "transport" ? readTransportTracks(content) : [];
+}
+
+/** A stream without positions in its first 4 MiB is not read further. */
+async function readTransportTracks({ size, read }: Content): Promise<Track[]> {
   const firstBytes = await read(0, Math.min(size, 8 * sampleBytes));
   if (readMpegTs(firstBytes).next().done) return [];
   if (size <= maxTrackBytes) return tracksOf(readMpegTs(size === firstBytes.length ? firstBytes : await read(0, size)));

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { lacksEvidence, sample } from "../../../core/test-kit/shared-evidence.ts";
+import { lacksEvidence, sample } from "../../test-kit/shared-evidence.ts";
 import { cameraPosition, globalPosition, heartbeat, vehiclePosition } from "../../test-kit/telemetry.ts";
 import { maxTrackBytes, readTracks, readVideoTracks } from "./read-tracks.ts";
-import { breaksOf, linesOf, type TrackBreaks } from "./track-lines.ts";
+import { linesOf, type TrackBreaks } from "./track-lines.ts";
 
 const textOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -134,10 +134,7 @@ test("a track's line ends at a gap, a cut and a pause, but not at a wrong time s
   assert.deepEqual(lengthsOf(log(1, 2, 86_403, 4, 5, 6, 7)), [7]);
   assert.deepEqual(lengthsOf(log(1, 2, 3, 5, 6), "unknown"), [3, 2], "a changed file lacks one position");
 
-  const { length } = log(1);
-  const segmentLocations = [0, 1, 3].map((from, at) => ({ from, to: from + 1, fileOffset: at * length, length }));
-  assert.deepEqual(lengthsOf(log(1, 2, 3), breaksOf({ isIntact: true, segmentLocations, gaps: [] })), [2, 1]);
-  assert.equal(breaksOf({ isIntact: false, segmentLocations: [], gaps: [] }), "unknown");
+  assert.deepEqual(lengthsOf(log(1, 2, 3), [2 * log(1).length]), [2, 1]);
 
   const points = '<trkpt lat="40" lon="-3"/><trkpt lat="41" lon="-3"/>';
   const gpx = textOf(`<gpx><trk><trkseg>${points}</trkseg><trkseg>${points}</trkseg></trk></gpx>`);

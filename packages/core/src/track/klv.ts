@@ -1,5 +1,5 @@
 /** Reads positions from a drone camera's metadata: consecutive key-length-value (KLV) sets, as in MISB ST 0601. */
-import { klvFormat, klvItemsOf, splitLoggedPackets } from "@attestry/core/internal/media";
+import { klvFormat, klvItemsOf, splitLoggedPackets } from "../media/index.ts";
 import type { TrackPoint } from "./track-types.ts";
 
 const latitudeTag = 13;

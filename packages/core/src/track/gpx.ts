@@ -1,4 +1,5 @@
 /** GPX 1.1 (topografix.com/GPX/1/1): the points of tracks; if there are none, of routes and waypoints. */
+import { parseUtcTime } from "./parse-utc-time.ts";
 import type { TrackPoint } from "./track-types.ts";
 
 export function* readGpx(content: Uint8Array): Generator<TrackPoint> {
@@ -13,13 +14,13 @@ export function* readGpx(content: Uint8Array): Generator<TrackPoint> {
       const tag = point.slice(0, point.indexOf(">"));
       const readAttribute = (attribute: string): number =>
         Number(new RegExp(`\\s${attribute}\\s*=\\s*["']([^"']{1,40})["']`).exec(tag)?.[1] ?? Number.NaN);
-      const time = Date.parse(/<time>([^<]{1,40})<\/time>/.exec(point)?.[1] ?? "");
+      const time = parseUtcTime(/<time>([^<]{1,40})<\/time>/.exec(point)?.[1] ?? "");
       yield {
         name: "",
         latitude: readAttribute("lat"),
         longitude: readAttribute("lon"),
         offset,
-        time: Number.isNaN(time) ? undefined : time,
+        time,
         beginsLine,
       };
       // §trksegType: a new segment begins where reception was lost, or the receiver was off.

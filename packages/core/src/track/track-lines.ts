@@ -1,28 +1,11 @@
 /** Splits a track into the lines that may be drawn. A line across a gap would show a route that nobody recorded. */
-import type { RecordingReport } from "../verify/describe-recording.ts";
 import type { GeoPosition } from "./track-types.ts";
 
 /** Offsets in the file that follow a gap or a cut; `unknown` if the file has cuts whose offsets are not known. */
 export type TrackBreaks = readonly number[] | "unknown";
 
-/** The longest time between the end of one segment and the start of the next that is not a gap, in seconds. */
-const maxBreakSeconds = 0.002;
 /** A pause of up to this many milliseconds does not break the line, unless the file has cuts at unknown offsets. */
 const shortPauseMs = 3000;
-
-export function breaksOf(
-  recording: Pick<RecordingReport, "isIntact" | "segmentLocations" | "gaps" | "parts">,
-): TrackBreaks {
-  const { isIntact, segmentLocations, gaps, parts = [] } = recording;
-  if (!isIntact || (segmentLocations.length < 2 && parts.length > 1)) return "unknown";
-  // In a recording that is measured in bytes, a gap has no length, so it must be looked up in the list of gaps.
-  const afterGaps = new Set(gaps.map(({ at: gapPosition }) => gapPosition));
-  return segmentLocations
-    .filter(
-      ({ from }, index) => from > (segmentLocations[index - 1]?.to ?? from) + maxBreakSeconds || afterGaps.has(from),
-    )
-    .map(({ fileOffset }) => fileOffset);
-}
 
 /** @returns lines of at least one position each */
 export function linesOf(positions: readonly GeoPosition[], breaks: TrackBreaks): GeoPosition[][] {

@@ -85,3 +85,38 @@ function checksum(bytes: Uint8Array): number {
   }
   return sum;
 }
+
+export interface FleetVehicle {
+  readonly id: string;
+  readonly label?: string;
+  readonly latitude: number;
+  readonly longitude: number;
+}
+
+/** A GTFS-realtime feed message. @param time milliseconds of Unix time */
+export function fleetMessage(time: number, vehicles: readonly FleetVehicle[]): Uint8Array {
+  const varint = (value: number): number[] =>
+    value < 128 ? [value] : [128 + (value % 128), ...varint(Math.floor(value / 128))];
+  const field = (number: number, content: Iterable<number>): number[] => {
+    const bytes = [...content];
+    return [number * 8 + 2, ...varint(bytes.length), ...bytes];
+  };
+  const float = (number: number, value: number): number[] => [
+    number * 8 + 5,
+    ...new Uint8Array(Float32Array.of(value).buffer),
+  ];
+  const entities = vehicles.flatMap(({ id, label, latitude, longitude }, index) => {
+    const descriptor = [...field(1, Buffer.from(id)), ...(label ? field(2, Buffer.from(label)) : [])];
+    const vehicle = [...field(2, [...float(1, latitude), ...float(2, longitude)]), ...field(8, descriptor)];
+    return field(2, [...field(1, Buffer.from(String(index))), ...field(4, vehicle)]);
+  });
+  return Uint8Array.from([...field(1, [...field(1, Buffer.from("2.0")), 24, ...varint(time / 1000)]), ...entities]);
+}
+
+/** A cue of DJI's subtitles that lasts one second, in which the drone flies north-east on a curve. */
+export function droneCue(second: number): string {
+  const timeOf = (seconds: number): string => `${new Date(seconds * 1000).toISOString().slice(11, 19)},000`;
+  const [latitude, longitude] = [40.4 + second / 10_000, -3.7 + (second * second) / 100_000];
+  const position = `[latitude: ${latitude.toFixed(6)}] [longitude: ${longitude.toFixed(6)}]`;
+  return `${second + 1}\n${timeOf(second)} --> ${timeOf(second + 1)}\n[iso: 100] ${position} [rel_alt: 30.1]\n\n`;
+}

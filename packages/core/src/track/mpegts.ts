@@ -1,5 +1,5 @@
 /** Reads positions from the KLV metadata (MISB ST 1402) in a drone's MPEG-TS video (ISO 13818-1). */
-import { packetsIn, parsePes } from "@attestry/core/internal/media";
+import { packetsIn, parsePes } from "../media/index.ts";
 import { readKlv } from "./klv.ts";
 import type { TrackPoint } from "./track-types.ts";
 

@@ -22,12 +22,16 @@ const messageStart = /\x0a.\x0a\x03[12]\.0/s;
 
 /** Messages are found by their first bytes, so that none is lost after an HTML error page or a cut in the recording. */
 export function* readGtfs(content: Uint8Array): Generator<TrackPoint> {
-  const text = new TextDecoder("latin1").decode(content);
-  const starts = Array.from(text.matchAll(new RegExp(messageStart, "gs")), ({ index }) => index);
+  const starts = findMessageStarts(content);
   // Some feeds have no version or a different one, which the pattern misses. So always read from the start too.
   if (starts[0] !== 0) starts.unshift(0);
   for (const [index, start] of starts.entries())
     yield* readFeedMessage(content.subarray(start, starts[index + 1]), start);
+}
+
+export function findMessageStarts(content: Uint8Array): number[] {
+  const text = new TextDecoder("latin1").decode(content);
+  return Array.from(text.matchAll(new RegExp(messageStart, "gs")), ({ index }) => index);
 }
 
 function* readFeedMessage(content: Uint8Array, start: number): Generator<TrackPoint> {
@@ -43,11 +47,19 @@ function* readFeedMessage(content: Uint8Array, start: number): Generator<TrackPo
     const position = vehicle && messageIn(vehicle, 2);
     if (vehicle === undefined || position === undefined) continue;
     const descriptor = messageIn(vehicle, 8);
-    const name = (descriptor && (textIn(descriptor, 2) ?? textIn(descriptor, 1))) ?? textIn(field.bytes, 1) ?? "";
+    const label = descriptor && textIn(descriptor, 2);
+    const name = (descriptor && textIn(descriptor, 1)) ?? label ?? textIn(field.bytes, 1) ?? "";
     const time = numberIn(vehicle, 5) ?? publishedAt;
     const latitude = numberIn(position, 1) ?? Number.NaN;
     const longitude = numberIn(position, 2) ?? Number.NaN;
-    yield { name, latitude, longitude, offset, time: time && time * 1000 };
+    yield {
+      name,
+      latitude,
+      longitude,
+      offset,
+      time: time && time * 1000,
+      ...(label !== undefined && label !== name && { label }),
+    };
   }
 }
 

@@ -2,7 +2,8 @@
  * Reads MQTT messages as `attestry record` stores them: a line of JSON each, with its time, topic, and payload as text.
  * Payloads that are JSON with a latitude and a longitude give a position, whatever else is in them.
  */
-import { looseObject, tryParseJson, v } from "@attestry/core/internal/schema";
+import { looseObject, tryParseJson, v } from "../json/json-schema.ts";
+import { parseUtcTime } from "./parse-utc-time.ts";
 import type { TrackPoint } from "./track-types.ts";
 
 const latitudeKeys: readonly string[] = ["lat", "latitude"];
@@ -18,13 +19,12 @@ export function* readMqttMessages(content: Uint8Array): Generator<TrackPoint> {
     const end = next < 0 ? content.length : next;
     const message = tryParseJson(decoder.decode(content.subarray(offset, end)), messageSchema);
     const position = positionIn(tryParseJson(message?.text, v.unknown()), maxDepth);
-    const receivedAt = Date.parse(String(message?.time));
     if (message !== undefined && position !== undefined)
       yield {
         name: message.topic.slice(0, 100),
         ...position,
         offset,
-        time: Number.isNaN(receivedAt) ? undefined : receivedAt,
+        time: typeof message.time === "string" ? parseUtcTime(message.time) : undefined,
       };
     offset = end + 1;
   }

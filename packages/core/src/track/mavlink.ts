@@ -1,5 +1,5 @@
 /** Reads positions from a ground station's log of MAVLink 1 or 2. */
-import { mavlinkFormat, mavlinkMessageOf, splitLoggedPackets } from "@attestry/core/internal/media";
+import { mavlinkFormat, mavlinkMessageOf, splitLoggedPackets } from "../media/index.ts";
 import type { TrackPoint } from "./track-types.ts";
 
 /** The message types that have a position, with the latitude's offset in the payload and the type's CRC_EXTRA byte. */

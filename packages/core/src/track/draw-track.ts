@@ -1,0 +1,60 @@
+/**
+ * Draws a track as SVG, with north up and a scale. It uses only arithmetic that IEEE 754 fixes to the last bit, so that
+ * every verifier draws the same bytes.
+ */
+import { linesOf } from "./track-lines.ts";
+import type { GeoPosition } from "./track-types.ts";
+
+const metresPerDegree = 111_195;
+/** So that a vehicle that stands still does not appear to have moved. */
+const minExtentMetres = 50;
+/** The track fits into a square of this side, in pixels. */
+const sidePixels = 700;
+const marginPixels = 50;
+const scaleBarLengthsMetres = [10, 100, 1000, 10_000, 100_000, 1_000_000].flatMap((unit) => [unit, 2 * unit, 5 * unit]);
+
+/** @param positions at least one; the first is marked A and the last B */
+export function drawTrack(positions: readonly GeoPosition[], header: string, captions: readonly string[]): string {
+  const [west, east] = rangeOf(positions.map(({ longitude }) => longitude));
+  const [south, north] = rangeOf(positions.map(({ latitude }) => latitude));
+  const metresPerLongitude = metresPerDegree * approximateCosine((south + north) / 2);
+  const extentMetres = Math.max(minExtentMetres, (east - west) * metresPerLongitude, (north - south) * metresPerDegree);
+  const pixelsPerMetre = sidePixels / extentMetres;
+  const centre = marginPixels + sidePixels / 2;
+  const pointOf = ({ latitude, longitude }: GeoPosition): string => {
+    const x = centre + (longitude - (west + east) / 2) * metresPerLongitude * pixelsPerMetre;
+    const y = centre - (latitude - (south + north) / 2) * metresPerDegree * pixelsPerMetre;
+    return `${x.toFixed(1)} ${y.toFixed(1)}`;
+  };
+  const mark = (letter: string, position: GeoPosition | undefined): string =>
+    `<g transform="translate(${pointOf(position as GeoPosition)})"><circle r="12"/><text y="6" fill="#fff" text-anchor="middle">${letter}</text></g>`;
+  // "h0" is a line of zero length, so that a single position shows as a dot.
+  const path = linesOf(positions, []).map((line) => `M${line.map(pointOf).join("L")}h0`);
+  const scaleBarMetres = scaleBarLengthsMetres.findLast((length) => length <= extentMetres / 3) as number;
+  const scaleLabel = scaleBarMetres < 1000 ? `${scaleBarMetres} m` : `${scaleBarMetres / 1000} km`;
+  return [
+    `<svg data-format="${header}" xmlns="http://www.w3.org/2000/svg" viewBox="0 0 800 920" font-family="sans-serif" font-size="16">`,
+    '<rect width="800" height="920" fill="#fff"/>',
+    `<path d="${path.join("")}" fill="none" stroke="#005ea2" stroke-width="4" stroke-linecap="round" stroke-linejoin="round"/>`,
+    mark("A", positions[0]),
+    mark("B", positions.at(-1)),
+    `<path d="M50 802v8h${(scaleBarMetres * pixelsPerMetre).toFixed(1)}v-8M750 810v-30l-6 10m6-10l6 10" fill="none" stroke="#000" stroke-width="2"/>`,
+    `<text x="50" y="794">${scaleLabel}</text><text x="724" y="806">N</text>`,
+    ...captions.map((caption, index) => `<text x="50" y="${845 + 24 * index}">${escapeXml(caption)}</text>`),
+    "</svg>\n",
+  ].join("\n");
+}
+
+/** Bhaskara's formula, within 0.002. `Math.cos` differs between engines in its last bits. */
+function approximateCosine(degrees: number): number {
+  return (32_400 - 4 * degrees * degrees) / (32_400 + degrees * degrees);
+}
+
+function rangeOf(values: readonly number[]): readonly [number, number] {
+  return [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
+}
+
+/** XML 1.0 §2.2 has no way to write control characters. */
+function escapeXml(text: string): string {
+  return text.replaceAll(/[\p{Cc}\ufffe\uffff]/gu, "\ufffd").replaceAll(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+}

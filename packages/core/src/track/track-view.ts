@@ -1,0 +1,81 @@
+/**
+ * A track's table and map (docs/format/track.md). Nobody signs them: a verifier writes them again from the signed bytes,
+ * and compares. So what these writers and the readers give is a part of the format, and must never change.
+ */
+import { encodeUtf8, equalBytes } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import { segmentsOf } from "../recording/recording.ts";
+import type { ProofFile } from "../statement/proof-file.ts";
+import { encodeCell } from "../text/csv-cell.ts";
+import { drawTrack } from "./draw-track.ts";
+import { readTracks } from "./read-tracks.ts";
+import type { GeoPosition, Track } from "./track-types.ts";
+import { encodeVehicle, type TrackViewKind, trackViewFormat } from "./track-view-header.ts";
+
+/**
+ * The tracks in a file or clip. Each uncut stretch is read by itself and begins a new line, so that no position is
+ * pieced together across a cut.
+ */
+export function readSourceTracks(source: Uint8Array, proof: ProofFile): Track[] {
+  const starts = [0, ...findCuts(source, proof)];
+  const pieces = starts.flatMap((start, index) => readTracks(source.subarray(start, starts[index + 1])));
+  return Array.from(
+    Map.groupBy(pieces, ({ name }) => name),
+    ([name, ownPieces]) => ({
+      name,
+      positions: ownPieces.flatMap(({ positions }) =>
+        positions.map((position, index) => (index === 0 ? { ...position, beginsLine: true } : position)),
+      ),
+    }),
+  );
+}
+
+/** The offsets in a clip at which segments of the recording were left out. */
+function findCuts(source: Uint8Array, { recording, statement }: ProofFile): number[] {
+  if (recording === undefined || equalBytes(sha256(source), statement.digest)) return [];
+  const cuts: number[] = [];
+  let clipOffset = 0;
+  let previousEnd: number | undefined;
+  for (const { offset, length } of segmentsOf(recording)) {
+    if (offset !== (previousEnd ?? offset)) cuts.push(clipOffset);
+    clipOffset += length;
+    previousEnd = offset + length;
+  }
+  return cuts;
+}
+
+/** @param track one of `readSourceTracks` */
+export function writeTrackView(kind: TrackViewKind, track: Track): Uint8Array {
+  const header = `${trackViewFormat} ${encodeVehicle(track.name)}`.trimEnd();
+  if (kind === "csv") return encodeUtf8(`${header}\r\n${tabulateTrack(track)}`.toWellFormed());
+  const [first, last] = [track.positions[0], track.positions.at(-1)] as [GeoPosition, GeoPosition];
+  const captions = [track.name, `A: ${describePosition(first)}`, `B: ${describePosition(last)}`];
+  return encodeUtf8(drawTrack(track.positions, header, captions).toWellFormed());
+}
+
+function tabulateTrack({ name, positions }: Track): string {
+  const rows = positions.map((position) => [
+    encodeCell(name),
+    encodeCell(position.label ?? ""),
+    formatTime(position),
+    formatVideoSeconds(position),
+    ...formatDegrees(position),
+  ]);
+  const columns = ["vehicle", "label", "time (UTC)", "second of the video", "latitude", "longitude"];
+  return [columns, ...rows].map((cells) => `${cells.join(",")}\r\n`).join("");
+}
+
+function describePosition(position: GeoPosition): string {
+  const seconds = formatVideoSeconds(position);
+  return [formatTime(position), seconds && `${seconds} s`, ...formatDegrees(position)].filter(Boolean).join(", ");
+}
+
+function formatTime({ time = Number.NaN }: GeoPosition): string {
+  const date = new Date(time);
+  return Number.isNaN(date.getTime()) ? "" : date.toISOString();
+}
+
+const formatVideoSeconds = ({ shownAtMs }: GeoPosition): string =>
+  shownAtMs === undefined ? "" : (shownAtMs / 1000).toFixed(3);
+
+const formatDegrees = ({ latitude, longitude }: GeoPosition): string[] => [latitude.toFixed(6), longitude.toFixed(6)];
