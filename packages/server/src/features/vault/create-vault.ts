@@ -12,6 +12,7 @@ import { readDeviceClass } from "./device-class.ts";
 import { createDisposal } from "./disposal.ts";
 import { createExhibitBinding } from "./exhibit-parts.ts";
 import { createExhibits } from "./exhibits.ts";
+import { createFeedVehicles } from "./feed-vehicles.ts";
 import { createHousekeeping } from "./housekeeping.ts";
 import { createKeyRotation } from "./key-rotation.ts";
 import { createLabelStore } from "./object-labels.ts";
@@ -73,6 +74,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
   const rotation = createKeyRotation({ ...deps, rewrap: housekeeping.rewrap });
   const labels = createLabelStore(deps);
   const contentReader = createContentReader(deps);
+  const feedVehicles = createFeedVehicles({ labels, contentReader, logger });
   const caseMembers = createCaseMembers(reader, issuer);
   const binding = createExhibitBinding({ ...deps, contentReader });
   const caseFiles = createCaseFiles({ ...deps, uploads, labels });
@@ -107,6 +109,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     async commitUpload(id, statement, actor) {
       const object = await uploads.commitUpload(id, statement, actor);
       await finishFiling(id);
+      feedVehicles.prepare(object);
       return object;
     },
     ...contentReader,
@@ -137,11 +140,12 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     rotateKeys: rotation.rotate,
     readKeyState: rotation.readKeyState,
     readObject: lookup.readObject,
-    find: createObjectSearch(caseDeps),
+    find: createObjectSearch({ ...caseDeps, feedVehicles }),
     readCustodyEvents: lookup.readCustodyEvents,
     readCustodyByCase: (ref) => readCustodyByCase(caseDeps, ref),
     async close(): Promise<void> {
       await rotation.stop();
+      await feedVehicles.stop();
       wipe();
       await Promise.all([catalogue.close(), objects.close()]);
     },

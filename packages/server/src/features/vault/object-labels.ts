@@ -55,6 +55,9 @@ export interface WorkRecord<T> {
 export interface LabelSearch {
   /** What the object may be found by; `dates` in ISO 8601. */
   readSearchTerms(object: ProvedObject): Promise<Pick<ObjectLabel, "file" | "notes"> & { readonly dates: string[] }>;
+  /** The vehicles in a fleet's feed; undefined until they were listed. @throws NOT_FOUND, POLICY_ERASED */
+  readVehicles(id: string): Promise<readonly string[] | undefined>;
+  addVehicles(id: string, vehicles: readonly string[]): Promise<void>;
   /** The decrypted parts of a label, by their names. @throws NOT_FOUND, POLICY_ERASED */
   readParts(id: string): Promise<object>;
   /** Notes in the label of an upload or object that it is still to be filed with its source. */
@@ -171,6 +174,8 @@ export function createLabelStore({ catalogue, reader, uploadReader, keys }: Labe
       const notes = notesOf(label);
       return { dates: datesOf(label), ...(label.file && { file: label.file }), ...(notes && { notes }) };
     },
+    readVehicles: async (id) => (await readStoredLabel(await findDataKey(id))).vehicles,
+    addVehicles: async (id, vehicles) => addPart(await findDataKey(id), "vehicles", vehicles),
     readParts: (id) => findDataKey(id).then(readStoredLabel),
     addFiling: async (id, filing) => addPart(await findDataKey(id), "filing", filing),
     removeFiling: (id) => catalogue.removeLabel(id, "filing"),
@@ -202,6 +207,7 @@ function notesOf(label: StoredLabel): Notes | undefined {
 type StoredLabel = Pick<ObjectLabel, "preview"> & {
   readonly file?: NonNullable<ObjectLabel["file"]> | null;
   readonly filing?: PendingFiling;
+  readonly vehicles?: readonly string[];
 };
 
 function decryptParts(dataKey: Uint8Array, id: string, parts: readonly Uint8Array[]): StoredLabel | "damaged" {

@@ -11,6 +11,7 @@ import { normalizeCaseNumber } from "../../access/case-number.ts";
 import type { ObjectQuery } from "./catalogue/catalogue.ts";
 import type { CustodyOperations } from "./custody-actions.ts";
 import { type Exhibits, includesCase, isUnerased } from "./exhibits.ts";
+import type { FeedVehicles } from "./feed-vehicles.ts";
 import { dayPartNameOf, notesPartPrefix } from "./label-parts.ts";
 import type { LabelSearch } from "./object-labels.ts";
 import { toVaultObject } from "./object-lookup.ts";
@@ -23,6 +24,7 @@ export interface ObjectSearchDeps extends VaultDeps {
   readonly exhibits: Exhibits;
   readonly custody: Pick<CustodyOperations, "findRetentionError">;
   readonly labels: Pick<LabelSearch, "readSearchTerms">;
+  readonly feedVehicles: Pick<FeedVehicles, "read">;
 }
 
 const maxPageSize = 1000;
@@ -35,7 +37,8 @@ const maxMisses = 2000;
 const maxListedDays = 62;
 const hourMs = 3_600_000;
 
-export function createObjectSearch({ reader, exhibits, custody, labels, now }: ObjectSearchDeps): Vault["find"] {
+export function createObjectSearch(deps: ObjectSearchDeps): Vault["find"] {
+  const { reader, exhibits, custody, labels, feedVehicles, now } = deps;
   return async (request) => {
     const {
       day,
@@ -65,13 +68,12 @@ export function createObjectSearch({ reader, exhibits, custody, labels, now }: O
       if ((dayRange ?? text ?? officer) === undefined) return true;
       const { dates, file, notes } = await labels.readSearchTerms(object);
       if (!hasWords(officer, [notes?.officer])) return false;
-      if (!hasWords(text, [object.subject, file?.name, ...Object.values(notes ?? {})])) return false;
       const startedAt = parseRecordingName(object.subject)?.began ?? Number.NaN;
       const recordedTimes = [startedAt, ...dates.map(Date.parse)].filter(Number.isFinite);
-      return (
-        dayRange === undefined ||
-        (recordedTimes.length > 0 ? recordedTimes : [object.storedAt * 1000]).some(dayRange.includes)
-      );
+      if (dayRange && !(recordedTimes.length > 0 ? recordedTimes : [object.storedAt * 1000]).some(dayRange.includes))
+        return false;
+      const texts = [object.subject, file?.name, ...Object.values(notes ?? {})];
+      return hasWords(text, texts) || hasWords(text, [...texts, ...(await feedVehicles.read(object))]);
     }
 
     async function matchesExhibit(object: ProvedObject): Promise<boolean> {

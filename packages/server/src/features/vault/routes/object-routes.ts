@@ -57,7 +57,7 @@ const objectQuery = Type.Object(
     to: daySchema("The last of them"),
     text: Type.Optional({
       ...textSchema,
-      description: "Words of the record number, file name, title, officer or notes",
+      description: "Words of the record number, file name, title, officer or notes, or a vehicle in a fleet's feed",
     }),
     officer: Type.Optional(textSchema),
     disposal: Type.Optional(
