@@ -99,6 +99,7 @@ export type ErrorCode =
   | "POLICY_TIME_STAMP"
   | "POLICY_RETAINED"
   | "POLICY_ERASED"
+  | "POLICY_QUESTION"
   | "CONFLICT_SIZE"
   | "CONFLICT_LOCKED"
   | "CONFLICT_EXISTS"
@@ -254,6 +255,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     403,
     "A legal hold, or a period of retention that is not over, forbids this; the data says which.",
   ),
+  POLICY_QUESTION: usage(409, "An official must answer a question about the dates to approve; the data has its text."),
   POLICY_ERASED: usage(410, "The content was erased by a lawful order. Its thumbprint still proves what it was."),
 
   CONFLICT_SIZE: inconclusive(409, true, "The log has grown since it was read; read its size again."),

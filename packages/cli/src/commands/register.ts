@@ -54,6 +54,8 @@ const importNotes: readonly string[] = [
     "earlier version is not drawn, set its outline again.",
 ];
 
+const answerDescription = "as an official: your answer to a question about the dates";
+
 export function configure(command: Command): void {
   command.description(
     "A register keeps records, such as a title's holders and charges. Each step is applied for, signed by everyone whom the register's " +
@@ -244,6 +246,7 @@ function addApplications(command: Command): void {
     "after",
     "What each step may change, and who must approve: attestry register steps <register>\n",
   );
+  applyCommand.option("--answer <text>", answerDescription);
   addSignerOptions(applyCommand);
   setAction<ApplyOptions & Options>(applyCommand, ({ output }, options, register, number, step) =>
     runApply([register as string, number as string, step as string], options, output),
@@ -254,6 +257,7 @@ function addApplications(command: Command): void {
   addSignerOptions(approveCommand);
   approveCommand.option("--token-file <file>", "a registrar's token, to see every name and value before you sign");
   approveCommand.option("--lift <entry...>", "as a court: entries that would block the step, to be overridden");
+  approveCommand.option("--answer <text>", answerDescription);
   approveCommand.addOption(new Option("--dry-run", "only show it; sign nothing").conflicts("all"));
   approveCommand.addOption(
     new Option("--all", "also the applications that were lodged with it to identify the same person").conflicts("lift"),

@@ -86,12 +86,12 @@ export async function approveStep(application: Application, options: ApproveOpti
   if (typeof application?.step !== "string")
     throw new AttestryError("USAGE", "approveStep takes the result of applyForStep or readApplication.");
   const key = requireKey(options);
-  checkOptions(options, { ...readOptionKinds, lift: "string[]" });
+  checkOptions(options, { ...readOptionKinds, lift: "string[]", answer: "string" });
   // An application that was refused on submission loses its number, which another application may have by now.
   if (application.state === "refused") return application;
   checkNotWithheld(application);
   const { register, changes } = application;
-  const state = await signAndApprove(await connect(register, options), register, application, key, options.lift);
+  const state = await signAndApprove(await connect(register, options), register, application, key, options);
   return { ...state, register, changes };
 }
 

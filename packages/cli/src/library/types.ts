@@ -263,6 +263,8 @@ export interface ApproveOptions extends ReadOptions {
   readonly key: Signer;
   /** As a court: the ids of entries that would block the step, to override them. */
   readonly lift?: readonly string[] | undefined;
+  /** An official's answer to the question of POLICY_QUESTION. */
+  readonly answer?: string | undefined;
 }
 
 /** An application for a step. It also has the other members of `ApplicationState`, such as `missing` and `reason`. */

@@ -18,7 +18,7 @@ import {
 import type { ExitCode } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
-import { signAndApprove } from "./approve.ts";
+import { signAndApprove, withAnswerHint } from "./approve.ts";
 import { buildChange, type ChangeOptions, type CurrentRecord } from "./build-change.ts";
 import { withDeclarantEntitled } from "./declarant.ts";
 import { describeRemarks, findBarredOffices, findRecord, isFullRecord } from "./describe-application.ts";
@@ -33,6 +33,7 @@ export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
   readonly store?: boolean;
   readonly assign?: boolean;
+  readonly answer?: string;
   readonly notified?: boolean;
 }
 
@@ -77,7 +78,9 @@ export async function submitApplication(
   [register, number, name]: ApplicationTarget,
   client: RegisterClient,
   options: ChangeOptions &
-    Pick<ApplyOptions, "instrument" | "store" | "assign" | "notified"> & { readonly entitlesApplicant?: boolean },
+    Pick<ApplyOptions, "instrument" | "store" | "assign" | "notified" | "answer"> & {
+      readonly entitlesApplicant?: boolean;
+    },
   loadSigner: () => Promise<Signer>,
 ): Promise<{ readonly state: ApplicationState; readonly description?: ApplicationDescription }> {
   const rules = parseRules((await client.rules(register)).text);
@@ -129,14 +132,16 @@ export async function submitApplication(
   if (application.state === "refused") return { state: application };
   const step = parseStep(decodeBase64Url(application.step));
   const description = formatApplication(step.change, values, record, rule.needs, findBarredOffices(rules, step));
-  const state = await signAndApprove(client, register, application, signer).catch((error: unknown) => {
-    throw withResumeHint(error, application.application, [
-      `attestry register approve ${register} ${application.application} --key KEY.pem`,
-      ...(options.store === true && instruments.length > 0
-        ? [formatAddDocumentsCommand(register, application.application)]
-        : []),
-    ]);
-  });
+  const state = await signAndApprove(client, register, application, signer, { answer: options.answer })
+    .catch(withAnswerHint(register))
+    .catch((error: unknown) => {
+      throw withResumeHint(error, application.application, [
+        `attestry register approve ${register} ${application.application} --key KEY.pem`,
+        ...(options.store === true && instruments.length > 0
+          ? [formatAddDocumentsCommand(register, application.application)]
+          : []),
+      ]);
+    });
   return { state, description: { ...description, ...describeRemarks(rules, profile, step) } };
 }
 

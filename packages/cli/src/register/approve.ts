@@ -1,6 +1,6 @@
 /** Approvals from the command line: each party signs exactly the step that it is shown. */
 
-import { AttestryError, decodeBase64Url, encodeHex, type Signer, sha256 } from "@attestry/core";
+import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer, sha256 } from "@attestry/core";
 import type { ApplicationState, RegisterClient } from "@attestry/core/client";
 import { signApproval } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
@@ -12,6 +12,7 @@ import { printApplication, printWarnings } from "./print-application.ts";
 
 export interface ApproveCommandOptions extends SigningOptions {
   readonly lift?: readonly string[];
+  readonly answer?: string;
   readonly dryRun?: boolean;
 }
 
@@ -28,7 +29,9 @@ export async function approveApplication(
   if (options.dryRun)
     return printApplication(describedApplication.application, output, describedApplication.description);
   return printApplication(
-    await signAndApprove(client, register, describedApplication.application, signer, options.lift),
+    await signAndApprove(client, register, describedApplication.application, signer, options).catch(
+      withAnswerHint(register),
+    ),
     output,
     describedApplication.description,
   );
@@ -70,8 +73,20 @@ export async function signAndApprove(
   register: string,
   { application, step }: ApplicationState,
   signer: Signer,
-  lifts?: readonly string[],
+  { lift, answer }: { readonly lift?: readonly string[] | undefined; readonly answer?: string | undefined } = {},
 ): Promise<ApplicationState> {
   const hash = encodeHex(sha256(decodeBase64Url(step)));
-  return client.approve(register, application, await signApproval(hash, signer, lifts));
+  return client.approve(register, application, await signApproval(hash, signer, lift), answer);
+}
+
+/** Adds the command that answers a question. */
+export function withAnswerHint(register: string): (error: unknown) => never {
+  return (error) => {
+    if (!isAttestryError(error) || error.code !== "POLICY_QUESTION") throw error;
+    const command = `attestry register approve ${register} ${Number(error.data["application"])} --answer TEXT --key KEY.pem`;
+    throw new AttestryError(error.code, `${error.message} Give it with: ${command}`, {
+      data: error.data,
+      cause: error,
+    });
+  };
 }

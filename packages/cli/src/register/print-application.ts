@@ -20,6 +20,7 @@ export function printApplication(
   output.line(
     `Application ${application} on ${sanitize(record)}: ${output.style(colour, status)}. ${reason === "APPROVALS" ? "" : sanitize(message)}`.trimEnd(),
   );
+  for (const { question, text } of state.answers ?? []) output.line(sanitize(`  ${question} Answer: ${text}`));
   // Leave out blocking entries that no approval can override. Only another step can end those, and the application's
   // message names that step.
   const missingApprovals = missing.filter(

@@ -11,6 +11,7 @@ import {
   parseProfile,
   privacyOf,
   profileLabelOf,
+  renameRules,
 } from "@attestry/core/internal/register";
 import { parseRules, type Rules } from "@attestry/core/register";
 import { type Command, Option } from "commander";
@@ -155,10 +156,9 @@ async function loadTemplate(register: string, options: Options): Promise<Registe
     const names = templates.map(({ name }) => name).join(", ");
     throw new AttestryError("USAGE", `There is no template "${template}". Give --template with one of ${names}.`);
   }
-  // Only the name is replaced, so that the files keep their layout.
-  const withRegisterName = (text: string): string =>
-    text.replace(/"register":\s*"[^"]*"/, () => `"register": ${JSON.stringify(register)}`);
-  return { rules: withRegisterName(match.rules), profile: withRegisterName(match.profile) };
+  // Only the name is replaced, so that the file keeps its layout.
+  const profile = match.profile.replace(/"register":\s*"[^"]*"/, () => `"register": ${JSON.stringify(register)}`);
+  return { rules: renameRules(match.rules, register), profile };
 }
 
 function writeFolder(folder: string, texts: RegisterFiles, output: Output): void {

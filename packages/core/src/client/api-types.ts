@@ -193,6 +193,15 @@ export interface ApplicationState {
   readonly warnings?: readonly ApplicationWarning[];
   /** Why the notary may lack entries of its log; the answer may then be out of date */
   readonly behind?: string;
+  /** Officials' answers to questions about its dates; for the parties and the officers */
+  readonly answers?: readonly {
+    readonly question: string;
+    readonly text: string;
+    /** 32 bytes, lower-case hexadecimal */
+    readonly party: string;
+    /** ISO 8601 */
+    readonly answeredAt: string;
+  }[];
   /** The step's bytes, base64url; approvers sign their SHA-256 */
   readonly step: string;
   /** The names in its records; for its parties, once an owner has signed it */

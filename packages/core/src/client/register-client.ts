@@ -64,7 +64,8 @@ export interface RegisterClient extends CaseworkClient {
   ): Promise<ApplicationState>;
   application(register: string, application: number): Promise<ApplicationState>;
   applications(register: string, query?: ApplicationQuery): Promise<ApplicationPage>;
-  approve(register: string, application: number, approval: Approval): Promise<ApplicationState>;
+  /** @param answer an official's answer to the question of POLICY_QUESTION */
+  approve(register: string, application: number, approval: Approval, answer?: string): Promise<ApplicationState>;
   /**
    * @param approval a signature of the "refusal" by somebody whose approval the step needs; without it the role
    * registrar is required
@@ -220,8 +221,8 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       getJson(send, registerPath(register, `/applications/${application}`), ["application", "state"]),
     applications: (register, query = {}) =>
       getJson(send, registerPath(register, `/applications?${toSearchParams(query)}`), ["applications"]),
-    approve: (register, application, approval) =>
-      postJson(send, applicationPath(register, application, "/approvals"), writeApproval(approval)),
+    approve: (register, application, approval, answer) =>
+      postJson(send, applicationPath(register, application, "/approvals"), { ...writeApproval(approval), answer }),
     refuse: (register, application, reason, approval) =>
       postJson(send, applicationPath(register, application, "/refusal"), {
         reason,

@@ -25,10 +25,11 @@ export {
   feeTableOn,
   listApplicableFees,
 } from "./profile/calculate-fees.ts";
+export { isComparisonMet, isDateOperand, stateOfOperand } from "./profile/date-comparisons.ts";
 export { describeBill, parseBill } from "./profile/describe-bill.ts";
 export { accessOf, isRestrictedFieldPublic } from "./profile/document-access.ts";
 export { pruneFees } from "./profile/parse-fees.ts";
-export { checkCounterTerms, checkProfile, parseProfile } from "./profile/parse-profile.ts";
+export { checkCounterTerms, checkProfile, parseComparisons, parseProfile } from "./profile/parse-profile.ts";
 export {
   choiceLabel,
   humanizeName,
@@ -44,4 +45,5 @@ export { formatStampLines } from "./profile/stamp-lines.ts";
 export { normalizeRecordNumber } from "./record-numbers.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
+export { renameRules } from "./rules/rename-rules.ts";
 export { findSoleHolderWarning, isRequiredForAmendment } from "./sole-holders.ts";

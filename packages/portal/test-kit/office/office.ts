@@ -91,6 +91,13 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
     const offices = Object.keys(parseRules(rules).officials).filter((office) => office !== "keeper");
     if (!shippedRules.has(name)) await appoint(name, Object.fromEntries(offices.map((one) => [one, [holderOf(one)]])));
   }
+  // A walk's wedding has a fixed day, long before its license.
+  const marriages = JSON.parse(loadTemplates().get("marriages")?.profile ?? "");
+  const term = { earlier: "state licensed", later: "date-of-marriage", otherwise: "allow", text: "Any day will do." };
+  await administrator.proposeProfile(
+    "marriages",
+    JSON.stringify({ ...marriages, comparisons: { "license-term": term } }),
+  );
 
   const settled: Office["settled"] = (register, application) =>
     eventually(

@@ -1,6 +1,7 @@
 /** Reads a profile's JSON, and checks it against a rule file. Each error names the place and the fix. */
 import { exactObject, parseJson, type Schema, v, wholeNumber } from "../../json/json-schema.ts";
 import { isFieldOf } from "../certificate-rules.ts";
+import { hasCounter } from "../counter-fields.ts";
 import { expiredState } from "../record-validity.ts";
 import { allows, type Rules } from "../register-rules.ts";
 import {
@@ -11,6 +12,7 @@ import {
   nameSchema,
 } from "../rule-schemas.ts";
 import { isGranted } from "../visibility.ts";
+import { comparisonsSchema, isDateOperand } from "./date-comparisons.ts";
 import { checkFees, feeScheduleSchema } from "./parse-fees.ts";
 import { checkNames, localizedTextSchema, profileError, shortTextSchema } from "./profile-schemas.ts";
 import {
@@ -50,7 +52,13 @@ const profileSchema: Schema<Profile> = exactObject({
   offices: namedMembersSchema(exactObject({ ...termSchemas, post: labelSchema })),
   // An imported field may have its column's name, such as "BOOK".
   fields: namedMembersSchema(
-    exactObject({ ...termSchemas, choices: namedMembersSchema(shortTextSchema), search: flagSchema, long: flagSchema }),
+    exactObject({
+      ...termSchemas,
+      choices: namedMembersSchema(shortTextSchema),
+      search: flagSchema,
+      long: flagSchema,
+      proposed: v.optional(v.boolean()),
+    }),
     fieldName,
   ),
   certificates: namedMembersSchema(
@@ -81,12 +89,18 @@ const profileSchema: Schema<Profile> = exactObject({
   ),
   fees: v.optional(feeScheduleSchema),
   access: v.optional(namedMembersSchema(v.picklist(accessLevels))),
+  comparisons: v.optional(comparisonsSchema),
 });
 
 /** @throws MALFORMED_RULES */
 export function parseProfile(text: string): Profile {
   if (text.length > maxProfileLength) throw profileError("", `it is longer than ${maxProfileLength} characters`);
   return parseJson(text, profileSchema, profileError);
+}
+
+/** A template's comparisons: a file with the value of a profile's member. @throws MALFORMED_RULES */
+export function parseComparisons(text: string): NonNullable<Profile["comparisons"]> {
+  return parseJson(text, comparisonsSchema, profileError);
 }
 
 /**
@@ -147,6 +161,17 @@ export function checkProfile(profile: Profile, rules: Rules): void {
   checkNames("papers", usedFacts, isCertifiedFact, `one of ${certificationPlaceholders.join(", ")}`);
   checkStamp(profile, rules);
   checkCounterTerms(profile, rules);
+  checkComparisons(profile, rules);
+}
+
+function checkComparisons(profile: Profile, rules: Rules): void {
+  for (const [name, { earlier, later, otherwise }] of Object.entries(profile.comparisons ?? {})) {
+    const path = `comparisons.${name}`;
+    const expectation = `a field of the type date, or "state" and a state of the rules`;
+    checkNames(path, [earlier, later], (operand) => isDateOperand(rules, operand), expectation);
+    if (otherwise === "ask" && hasCounter(profile))
+      throw profileError(path, `at a counter no official approves, so nobody could be asked; write "refuse"`);
+  }
 }
 
 function placeholdersIn(texts: readonly (LocalizedText | undefined)[]): string[] {

@@ -75,7 +75,8 @@ export function choiceLabel(profile: Profile | undefined, field: string, value: 
 /** The register's fields in the profile's order, or those that the form of one step asks for. */
 export function listProfileFields(rules: Rules, profile: Profile | undefined, step?: string): string[] {
   const allFields = [...new Set([...Object.keys(profile?.fields ?? {}), ...Object.keys(rules.fields)])];
-  if (step === undefined) return allFields.filter((field) => isFieldOf(rules, field));
+  const isInForce = (field: string): boolean => field in rules.fields || !getOwn(profile?.fields, field)?.proposed;
+  if (step === undefined) return allFields.filter((field) => isInForce(field) && isFieldOf(rules, field));
   const rule = rules.steps[step];
   if (rule === undefined) return [];
   const explicitFields = rule.change.flatMap(
@@ -83,7 +84,9 @@ export function listProfileFields(rules: Rules, profile: Profile | undefined, st
   );
   const { fields: formFields = new Set([...allFields, ...explicitFields]), omits = [] } =
     getOwn(profile?.steps, step) ?? {};
-  return [...formFields].filter((field) => allows(rule, "set", field) && !omits.some((omitted) => omitted === field));
+  return [...formFields].filter(
+    (field) => isInForce(field) && allows(rule, "set", field) && !omits.some((omitted) => omitted === field),
+  );
 }
 
 /** The fields whose words find a record. */

@@ -1,6 +1,7 @@
 /**
- * A register's profile: how its rules are presented (docs/format/register.md). No decision depends on a profile, so
- * it cannot change what is valid. It can show less than the rules do, by `access`, and never more.
+ * A register's profile: how its rules are presented (docs/format/register.md). No verdict depends on a profile, so
+ * it cannot change what is valid. It can show less than the rules do, by `access`, and admit less, by `comparisons`,
+ * but never more.
  */
 
 /** A text in each language that has one. */
@@ -75,6 +76,8 @@ export interface Profile {
     readonly search: boolean;
     /** Whether a form gives it several lines. */
     readonly long: boolean;
+    /** It came with a proposal of rules, so it is left out until the rules in force declare it. */
+    readonly proposed?: boolean | undefined;
   }>;
   /** By the kinds in the rule file. */
   readonly certificates: Readonly<Record<string, CertificateLayout>>;
@@ -85,6 +88,26 @@ export interface Profile {
   readonly fees?: FeeSchedule | undefined;
   /** What the public gets of a counter's documents, by their kinds. For a kind that it leaves out, see `accessOf`. */
   readonly access?: Readonly<Record<string, Access>> | undefined;
+  /** Besides those of the register's template. One with the same name replaces the template's. */
+  readonly comparisons?: Readonly<Record<string, Comparison>> | undefined;
+}
+
+/** How two dates of a record must lie. Each is a field of type `date`, or like "state licensed". */
+export interface Comparison {
+  readonly earlier: string;
+  readonly later: string;
+  /** Default: the same day. */
+  readonly atLeast?: Period | undefined;
+  readonly atMost?: Period | undefined;
+  /** `ask`: each official who approves must answer. `allow` switches a template's comparison off. */
+  readonly otherwise: "refuse" | "ask" | "allow";
+  /** The reason for the refusal, or the question. */
+  readonly text: LocalizedText;
+}
+
+export interface Period {
+  readonly years: number;
+  readonly days: number;
 }
 
 /** The agency's own certifying sentences, by the kind of paper. They may name `certificationPlaceholders` in braces. */

@@ -1,5 +1,6 @@
 /** Words for the names in rule files. They come from each register's profile; a name that it lacks is shown as it is. */
 
+import type { AttestryError } from "@attestry/core";
 import { type LocalizedText, localize, type Profile, type ProfileTerm } from "@attestry/core/internal/register";
 import { currentLanguage } from "../../language.ts";
 import type { Route } from "../../page-props.ts";
@@ -26,6 +27,11 @@ export function describeRefusal(
 
 /** A profile's text in the reader's language. */
 export const localizeText = (text: LocalizedText | undefined): string | undefined => localize(text, currentLanguage());
+
+/** The register's own words for why it has refused the dates, or for its question about them. */
+export function comparisonTextOf(error: AttestryError | undefined): string | undefined {
+  return error?.data["comparisons"] === undefined ? undefined : localizeText(error.data["text"] as LocalizedText);
+}
 
 /** A register's name: as its profile has it, or else its rule file. */
 export function registerTitleOf({ name, title }: { readonly name: string; readonly title: string }): string {

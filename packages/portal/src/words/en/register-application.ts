@@ -127,6 +127,14 @@ export const words = {
     approve: "Approve with your passkey",
     approveAsOther: "Somebody else approves on this device",
   },
+  question: {
+    heading: "A question before you approve",
+    label: "Your answer",
+    hint: "It is recorded with the application, and its parties can read it. If a date is wrong, refuse the application instead.",
+    missing: "Write an answer.",
+    submit: "Answer and approve",
+    answered: "Questions about the dates",
+  },
   reason: {
     label: "Reason",
     hint: "Only the parties and the registrars can read it.",

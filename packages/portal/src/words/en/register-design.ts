@@ -1,11 +1,12 @@
-/** English words of the page on which an administrator makes a register, or changes its words. */
+/** English words of the page on which an administrator makes a register, or changes one. */
+import { additions } from "./register-additions.ts";
 import { words as application } from "./register-application.ts";
 
 const text = "Each text needs English, and may have 128 characters; a hint may have 512.";
 
 export const words = {
   title: "Registers and their forms",
-  intro: "Start a register from a template, or change the words of one that this office keeps.",
+  intro: "Start a register from a template, or change one that this office keeps.",
   manual: "How to make a register",
   backToAdmin: "Administration",
   loading: "Loading…",
@@ -18,29 +19,41 @@ export const words = {
   templates: "A new register",
   startFrom: (title: string): string => `Start from “${title}”`,
   existingRegisters: "This office’s registers",
-  changeWords: (title: string): string => `Change the words of “${title}”`,
+  changeWords: (title: string): string => `Change “${title}”`,
   making: {
     heading: "A new register",
     intro: "The template says which steps there are, and who approves them. Adapt its fields and words.",
     permanenceNote:
-      "A register cannot be removed again. You can change its words at any time; its fields, and who sees them, change only with its rules.",
+      "A register cannot be removed again. You can later change its words, and add fields and options, but not remove them.",
     submit: "Make the register",
     done: "The register is made",
     next: "It takes applications once you have appointed the people who decide them.",
   },
   changing: {
-    heading: "Change a register’s words",
+    heading: "Change a register",
     intro:
-      "Words, order and fees change at once. Which fields there are, and who sees them, is up to the register’s rules.",
+      "Words and order change at once. A new field or option is a change of rules, which the register’s officers approve.",
     permanenceNote: "The change is recorded in the audit trail. Pending applications go on.",
     submit: "Save the changes",
     done: "The changes are saved",
     next: "Forms and new certificates have them from now on.",
   },
+  proposing: {
+    permanenceNote:
+      "This changes the register’s rules, and cannot be undone here. Applications that are pending when it takes effect must be made again.",
+    submit: "Propose the change",
+  },
+  proposed: {
+    done: "The change awaits approval",
+    next: "The officers who approve changes of rules find it on their home page. Forms get the new fields and options once they have approved.",
+  },
+  includesPending: "A change of this register’s rules awaits approval. What you see here includes it.",
   counter: {
+    checkNewKinds: "Once a new kind of document is in force, check its fees, and whether it is withheld.",
     next: "Give its clerks the role Registrar. They find its counter under Registers.",
     invite: "Invite its clerks",
   },
+  additions: additions as typeof additions,
   appoint: "Appoint its officers",
   open: "Open its forms",
   names: {

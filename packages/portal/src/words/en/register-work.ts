@@ -1,4 +1,5 @@
 /** English words of the registrars' work queue. */
+import { additions } from "./register-additions.ts";
 import { terms } from "./register-terms.ts";
 
 export const words = {
@@ -38,6 +39,7 @@ export const words = {
     displayName: "Name on certificates",
     joins: "this person is appointed",
     leaves: "this person leaves office",
+    additions: additions as typeof additions,
     changeKinds: { new: "new", "taken out": "no longer possible", changed: "changed rules" },
     members: {
       fields: "Types and checks of particulars",

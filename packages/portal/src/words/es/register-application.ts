@@ -133,6 +133,14 @@ export const words: typeof en = {
     approve: "Aprobar con su llave de acceso",
     approveAsOther: "Otra persona aprueba en este dispositivo",
   },
+  question: {
+    heading: "Una pregunta antes de aprobar",
+    label: "Su respuesta",
+    hint: "Queda asentada con la solicitud, y sus partes pueden leerla. Si una fecha está mal, rechace la solicitud.",
+    missing: "Escriba una respuesta.",
+    submit: "Responder y aprobar",
+    answered: "Preguntas sobre las fechas",
+  },
   reason: {
     label: "Motivo",
     hint: "Solo pueden leerlo las partes y los registradores.",

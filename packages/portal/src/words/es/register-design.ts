@@ -1,12 +1,13 @@
 /** Spanish words of the page on which an administrator makes a register, or changes its words. */
 import type { words as en } from "../en/register-design.ts";
+import { additions } from "./register-additions.ts";
 import { words as application } from "./register-application.ts";
 
 const text = "Cada texto necesita su versión en inglés y admite 128 caracteres; una ayuda admite 512.";
 
 export const words: typeof en = {
   title: "Los registros y sus formularios",
-  intro: "Cree un registro a partir de una plantilla, o cambie los textos de uno que lleve esta oficina.",
+  intro: "Cree un registro a partir de una plantilla, o cambie uno que lleve esta oficina.",
   manual: "Cómo crear un registro",
   backToAdmin: "Administración",
   loading: "Cargando…",
@@ -19,29 +20,41 @@ export const words: typeof en = {
   templates: "Un registro nuevo",
   startFrom: (title) => `Partir de «${title}»`,
   existingRegisters: "Los registros de esta oficina",
-  changeWords: (title) => `Cambiar los textos de «${title}»`,
+  changeWords: (title) => `Cambiar «${title}»`,
   making: {
     heading: "Un registro nuevo",
     intro: "La plantilla dice qué pasos hay y quién los aprueba. Adapte sus campos y sus textos.",
     permanenceNote:
-      "Un registro no se puede eliminar. Sus textos se pueden cambiar siempre; sus campos, y quién los ve, solo cambian con sus reglas.",
+      "Un registro no se puede eliminar. Después podrá cambiar sus textos y añadir campos y opciones, pero no quitarlos.",
     submit: "Crear el registro",
     done: "El registro está creado",
     next: "Admitirá solicitudes cuando usted haya nombrado a quienes las deciden.",
   },
   changing: {
-    heading: "Cambiar los textos de un registro",
+    heading: "Cambiar un registro",
     intro:
-      "Los textos, el orden y las tasas cambian enseguida. Qué campos hay, y quién los ve, depende de las reglas del registro.",
+      "Los textos y el orden cambian enseguida. Un campo o una opción nuevos son un cambio de reglas, que aprueban los funcionarios del registro.",
     permanenceNote: "El cambio queda asentado. Las solicitudes pendientes siguen su curso.",
     submit: "Guardar los cambios",
     done: "Los cambios están guardados",
     next: "Los formularios y los nuevos certificados los tienen desde ahora.",
   },
+  proposing: {
+    permanenceNote:
+      "Esto cambia las reglas del registro, y no se puede deshacer aquí. Las solicitudes pendientes cuando entre en vigor deberán hacerse de nuevo.",
+    submit: "Proponer el cambio",
+  },
+  proposed: {
+    done: "El cambio espera aprobación",
+    next: "Quienes aprueban los cambios de reglas lo encontrarán en su página de inicio. Los formularios tendrán los campos y opciones nuevos cuando lo aprueben.",
+  },
+  includesPending: "Un cambio de las reglas de este registro espera aprobación. Lo que ve aquí lo incluye.",
   counter: {
+    checkNewKinds: "Cuando un tipo de documento nuevo esté en vigor, revise sus tasas y si se reserva.",
     next: "Dé a su personal el rol Registrador. Encontrarán la ventanilla en Registros.",
     invite: "Invitar a su personal",
   },
+  additions,
   appoint: "Nombrar a sus funcionarios",
   open: "Abrir sus formularios",
   names: {

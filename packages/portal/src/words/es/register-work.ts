@@ -1,5 +1,7 @@
 /** Spanish words of the registrars' work list. */
+
 import type { words as en } from "../en/register-work.ts";
+import { additions } from "./register-additions.ts";
 import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
@@ -41,6 +43,7 @@ export const words: typeof en = {
     displayName: "Nombre en los certificados",
     joins: "esta persona entra en el cargo",
     leaves: "esta persona deja el cargo",
+    additions,
     changeKinds: { new: "nuevo", "taken out": "ya no es posible", changed: "otras reglas" },
     members: {
       fields: "Tipos y comprobaciones de los datos",

@@ -193,9 +193,9 @@ export function createRegisters(
       );
     },
     listApplications: async (register, query, viewer) => listApplications(context, viewOf(register, viewer), query),
-    approve: (register, number, approval, viewer = anonymousViewer) =>
+    approve: (register, number, approval, viewer = anonymousViewer, answer) =>
       runOperation({ register, number, viewer, approval }, () =>
-        approveApplication(context, register, number, approval),
+        approveApplication(context, register, number, approval, answer),
       ),
     fileObjection: createResponseHandler("objection", fileObjection),
     refuseAsParty: createResponseHandler("refusal", refuseAsParty),

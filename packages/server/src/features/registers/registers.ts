@@ -134,7 +134,13 @@ export interface Registers extends OwnRecordService {
   getApplication(register: string, number: number, viewer: Viewer): ApplicationResult;
   listApplications(register: string, query: ApplicationQuery, viewer: Viewer): Promise<ApplicationPage>;
   /** @throws VERIFY_SIGNATURE, MALFORMED_KEY, CONFLICT_EXISTS when it is already decided */
-  approve(register: string, number: number, approval: WrittenApproval, viewer?: Viewer): ApplicationResult;
+  approve(
+    register: string,
+    number: number,
+    approval: WrittenApproval,
+    viewer?: Viewer,
+    answer?: string,
+  ): ApplicationResult;
   /**
    * Objects to an application.
    * @throws the errors of `approve`; POLICY_FORBIDDEN when the signer may not object

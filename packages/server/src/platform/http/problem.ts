@@ -101,6 +101,8 @@ function fromAttestryError(error: AttestryError): Problem {
   const status = typeof requiredStatus === "number" ? requiredStatus : undefined; // where a protocol requires a specific status
   const publicReason = typeof reason === "string" ? reason : undefined; // the part of the message that is public
   const problem = createProblem(error.code, isHidden ? publicReason : error.message, status);
+  // A comparison of dates has only the register's own words, and none of the dates.
+  if (error.data["comparisons"] !== undefined) return { ...problem, data: error.data };
   if (error.code === "POLICY_RETAINED") return { ...problem, data: retentionDetails(error.data) };
   // What is wrong with the request, as a code, and the names and records that it concerns.
   if (typeof fault === "string")

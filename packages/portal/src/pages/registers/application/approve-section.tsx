@@ -1,7 +1,10 @@
 /** The approval: one button, and the passkey that signs the step on this page. */
 
+import { isAttestryError } from "@attestry/core";
 import { type RegisterParty, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Alert } from "../../../parts/alert.tsx";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { canSignAt, signWithPasskey } from "../../../passkeys.ts";
@@ -9,8 +12,10 @@ import { useAction } from "../../../use-action.ts";
 import type { ApplicationWords } from "../display-context.ts";
 import { signPass } from "../pass.ts";
 import { registers } from "../register-client.ts";
+import { comparisonTextOf } from "../terms.ts";
 import { WrongOriginNotice } from "../wrong-origin-notice.tsx";
 import type { ApplicationData } from "./load-application.ts";
+import { ReasonForm } from "./reason-form.tsx";
 
 export interface ApproveSectionProps {
   readonly words: ApplicationWords;
@@ -37,18 +42,40 @@ export function ApproveSection({
   onSigned,
 }: ApproveSectionProps): VNode {
   const { busy, error, run } = useAction();
+  const [question, setQuestion] = useState<string>();
   const { application, step, rules } = applicationData;
   const { sign } = words;
   if (!canSignAt(rules.page)) return <WrongOriginNotice words={words.terms.elsewhere} passkeyOrigin={rules.page} />;
-  const approve = (): Promise<boolean> =>
+  const approve = (answer?: string): Promise<boolean> =>
     run(async () => {
       const approval = await signWithPasskey(stepHash(step), involvedParties);
-      await registers.approve(step.register, application.application, approval);
+      try {
+        await registers.approve(step.register, application.application, approval, answer);
+      } catch (refusal) {
+        if (!isAttestryError(refusal) || refusal.code !== "POLICY_QUESTION") throw refusal;
+        return setQuestion(comparisonTextOf(refusal));
+      }
+      setQuestion(undefined);
       await onSigned();
     });
   const presentPass = (): Promise<boolean> => run(() => signPass().then(onSigned));
   const { heading, text } = sign[needsPass && viewerStatus === "yours" ? "unseen" : viewerStatus];
   const approveLabel = viewerStatus === "yours" ? sign.approve : sign.approveAsOther;
+  if (question !== undefined)
+    return (
+      <section class="sign" aria-labelledby="sign">
+        <h2 id="sign">{words.question.heading}</h2>
+        <Alert tone="warning" isSlim text={question} />
+        {error && <FailureAlert words={words} error={error} />}
+        <ReasonForm
+          id="answer"
+          words={words.question}
+          submitLabel={words.question.submit}
+          busy={busy}
+          onReason={approve}
+        />
+      </section>
+    );
   return (
     <section class="sign" aria-labelledby="sign">
       <h2 id="sign">{heading}</h2>
@@ -57,7 +84,7 @@ export function ApproveSection({
       <Button
         variant={viewerStatus === "yours" ? "big" : "outline"}
         disabled={busy}
-        onClick={needsPass ? presentPass : approve}
+        onClick={needsPass ? presentPass : () => approve()}
         label={needsPass ? words.terms.identify.showPasskey : approveLabel}
       />
     </section>

@@ -31,6 +31,7 @@ import { recordTitleOf } from "../record-title.ts";
 import { readLinkValues, readRoute, recordHref, searchHref } from "../register-hrefs.ts";
 import { SharePanel } from "../share-panel.tsx";
 import { formatTerm, localizeText, nextStepOf, registerTitleOf } from "../terms.ts";
+import { Answers } from "./answers.tsx";
 import { ApplicationDocuments } from "./application-documents.tsx";
 import { ApplicationProgress } from "./application-progress.tsx";
 import { approvalStateOf } from "./approval-state.ts";
@@ -220,6 +221,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
         deadline={application.until}
         applicantCode={shortCode(step.applicant)}
       />
+      <Answers words={words.question} answers={application.answers} names={rules.names} />
       <InformationRequests words={words.requests} requests={application.requests ?? []} />
       <Objections
         {...displayContext}

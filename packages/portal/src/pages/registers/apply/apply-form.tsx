@@ -31,7 +31,7 @@ import { readCurrentPass, signPass } from "../pass.ts";
 import { createPeople } from "../people.ts";
 import { registers, submitApplication } from "../register-client.ts";
 import { applicationHref } from "../register-hrefs.ts";
-import { describeRefusal } from "../terms.ts";
+import { comparisonTextOf, describeRefusal } from "../terms.ts";
 import { type ApplicationDraft, emptyDraft } from "./application-draft.ts";
 import { guessCurrency, rememberCurrency } from "./currency.ts";
 import { DeclarantPart, findOwnEntryKind, isDeclarant } from "./declarant.tsx";
@@ -148,6 +148,7 @@ export function ApplyForm(initialProps: ApplyFormProps): VNode {
       navigate(applicationHref(step.register, submitted.application, requestedChange.values));
     });
   };
+  const dateRefusal = comparisonTextOf(error);
   const partProps: FormPartProps = {
     ...props,
     draft,
@@ -186,7 +187,12 @@ export function ApplyForm(initialProps: ApplyFormProps): VNode {
       </section>
     ) : (
       <>
-        {error && <FailureAlert words={{ errors: apply.errors }} error={error} />}
+        {error && (
+          <FailureAlert
+            words={{ errors: { ...apply.errors, ...(dateRefusal && { MALFORMED_STEP: dateRefusal }) } }}
+            error={error}
+          />
+        )}
         {refusalMessage !== undefined && <Alert tone="error" isSlim text={refusalMessage} />}
         <div class="buttons">
           <SubmitButton variant="big" label={apply.send} disabled={busy || pendingReads > 0} />

@@ -1,6 +1,7 @@
 /** The controls that the parts of the page share. */
 
 import type { LocalizedText } from "@attestry/core/internal/register";
+import type { Rules } from "@attestry/core/register";
 import type { ComponentChildren, VNode } from "preact";
 import { useId, useRef, useState } from "preact/hooks";
 import { SubmitButton } from "../../../parts/button.tsx";
@@ -14,8 +15,10 @@ export type DesignWords = typeof en;
 export interface DesignEditorProps {
   readonly words: DesignWords;
   readonly design: Design;
-  /** Whether the register is yet to be made. Otherwise only its profile can change. */
+  /** Whether the register is yet to be made. */
   readonly isNew: boolean;
+  /** Records may have their fields and options, so those can be neither removed nor redefined. */
+  readonly rulesInForce: Rules | undefined;
   /** @param change gets a copy to change */
   editDesign(change: (design: Design) => unknown): void;
 }

@@ -5,12 +5,14 @@ import { hasCounter, needsNewVerifier } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Alert } from "../../../parts/alert.tsx";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { setProfile } from "../../../profiles.ts";
 import type { Session } from "../../../session.ts";
 import { useAction } from "../../../use-action.ts";
+import { AddedFields } from "../added-fields.tsx";
 import { createRegistersClient, registers } from "../register-client.ts";
 import { applyHref } from "../register-hrefs.ts";
 import { toUniqueName } from "../unique-name.ts";
@@ -22,14 +24,17 @@ import { CertificateEditors, WordingEditors } from "./wording-editors.tsx";
 
 export interface DesignEditorInput extends Pick<DesignEditorProps, "words" | "isNew"> {
   readonly session: Session;
-  readonly texts: CheckedDesign["texts"];
+  /** The design builds on `pendingRules`, since of two proposals only one could take effect. */
+  readonly texts: CheckedDesign["texts"] & { readonly pendingRules?: string | undefined };
 }
 
 /** Pages below /registers/ have these addresses. */
 const reservedPageNames = ["passkey", "card", "invitation", "alerts", "mine"];
 
 export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput): VNode {
-  const [design, setDesign] = useState(() => createDesign(texts.rules, texts.profile));
+  const [design, setDesign] = useState(() => createDesign(texts.pendingRules ?? texts.rules, texts.profile));
+  const [rulesInForce] = useState(() => (isNew ? undefined : parseRules(texts.rules)));
+  const [isProposed, setProposed] = useState(false);
   const [checkedDesign, setCheckedDesign] = useState<CheckedDesign>();
   const [isDone, setDone] = useState(false);
   const { busy, error, run } = useAction();
@@ -46,21 +51,33 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
     const takenNames = isNew ? [...reservedPageNames, ...(await registers.registers()).map(({ name }) => name)] : [];
     if (takenNames.includes(design.rules.register)) throw new AttestryError("CONFLICT_EXISTS");
   };
+  /** Both files are sent whole, which would undo an appointment or a fee from since they were loaded. */
+  const checkUnchanged = async (register: string): Promise<void> => {
+    const [rules, profile] = await Promise.all([registers.rules(register), registers.profile(register)]);
+    if (rules.text !== texts.rules || profile.text !== texts.profile) throw new AttestryError("CONFLICT_EXISTS");
+  };
+  const knownTexts = isNew ? [] : [texts.rules, texts.pendingRules ?? texts.rules];
+  const changesRules = !isNew && checkedDesign !== undefined && checkedDesign.texts.rules !== texts.rules;
   const check = (): Promise<boolean> => {
     setLastCheckedDesign(design);
-    return run(() => checkName().then(() => setCheckedDesign(checkDesign(design, isNew ? undefined : texts.rules))));
+    return run(() => checkName().then(() => setCheckedDesign(checkDesign(design, knownTexts))));
   };
   const send = ({ rules: { register }, profile, texts: files }: CheckedDesign): Promise<boolean> =>
     run(async () => {
-      await checkName();
+      await (isNew ? checkName() : checkUnchanged(register));
       const client = createRegistersClient(session);
-      await (isNew
-        ? client.proposeRules(register, files.rules, files.profile)
-        : client.proposeProfile(register, files.profile));
+      if (isNew || changesRules) {
+        const { proposal } = await client.proposeRules(register, files.rules, files.profile);
+        setProposed(proposal !== undefined);
+      } else await client.proposeProfile(register, files.profile);
       setProfile(profile);
       setDone(true);
     });
-  const labels = words[isNew ? "making" : "changing"];
+  const labels = {
+    ...words[isNew ? "making" : "changing"],
+    ...(changesRules && words.proposing),
+    ...(isProposed && words.proposed),
+  };
   const { steps, states, officials, entries } = parseRules(texts.rules);
   const names = {
     steps: Object.keys(steps).filter((step) => step !== "take-over"),
@@ -70,7 +87,7 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
   };
   const isCounter = hasCounter(design.profile);
   const nextSteps = isNew && isCounter ? words.counter.next : labels.next;
-  const props = { words, design, isNew, editDesign };
+  const props = { words, design, isNew, rulesInForce, editDesign };
   const editingHeading = checkedDesign ? words.preview.heading : labels.heading;
   const editingIntro = checkedDesign ? labels.permanenceNote : labels.intro;
   return (
@@ -79,7 +96,17 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
         {isDone ? labels.done : editingHeading}
       </h1>
       <p class="intro">{isDone ? nextSteps : editingIntro}</p>
+      {changesRules && !isDone && rulesInForce && (
+        <AddedFields
+          words={words.additions}
+          currentRules={rulesInForce}
+          proposedRules={checkedDesign.rules}
+          profile={checkedDesign.profile}
+        />
+      )}
+      {changesRules && isDone && isCounter && <p>{words.counter.checkNewKinds}</p>}
       <div hidden={checkedDesign !== undefined}>
+        {texts.pendingRules !== undefined && <Alert tone="info" isSlim text={words.includesPending} />}
         <NameFields {...props} />
         <FieldEditors {...props} />
         <CertificateEditors {...props} />

@@ -15,7 +15,7 @@ const skip = spawnSync("pdftotext", ["-v"]).error ? "pdftotext is not installed:
 const write = (within: Page | Locator, label: string, text: string): Promise<void> =>
   within.getByLabel(label, { exact: true }).fill(text);
 
-test("an administrator makes a register of dog licenses from a template, and later changes its words", {
+test("an administrator makes a register of dog licenses from a template, and later changes it", {
   skip,
 }, async (t) => {
   if ((await openBrowser(t)) === undefined) return;
@@ -58,7 +58,7 @@ test("an administrator makes a register of dog licenses from a template, and lat
   }
   await write(desk, "Title of the certificate", "Dog license");
   await look(desk, "register-design");
-  assert.doesNotMatch((await desk.locator("main").textContent()) ?? "", /[[{]|":/, "the page shows no JSON");
+  assert.doesNotMatch((await desk.locator("main").textContent()) ?? "", /\[|\{"|":/, "the page shows no JSON");
   await press(desk, "See the form and the certificate");
   await desk.getByRole("region", { name: "The form" }).getByLabel("Size").waitFor();
   await desk.getByRole("region", { name: "Dog license" }).getByRole("link", { name: "Open the file" }).waitFor();
@@ -84,7 +84,7 @@ test("an administrator makes a register of dog licenses from a template, and lat
 
   // New words end no pending application.
   await goTo(desk, "/admin/registers");
-  await follow(desk, "Change the words of “Dog licenses”");
+  await follow(desk, "Change “Dog licenses”");
   await write(await opened("Size"), "Label", "Size of the dog");
   assert.ok(await panel("Size of the dog").getByLabel("Anybody can read it").isDisabled());
   await press(desk, "See the form and the certificate");
@@ -115,4 +115,42 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await look(phone, "dog-certificate");
   const { stdout } = spawnSync("pdftotext", ["-layout", "-", "-"], { input: certificate.buffer, encoding: "utf8" });
   assert.match(stdout, /Dog license.*Rex.*Size of the dog.*Very large/is);
+
+  // A register with records gets a field and an option, once its officer has approved.
+  await goTo(desk, "/admin/registers");
+  await follow(desk, "Change “Dog licenses”");
+  await write(await opened("Size of the dog"), "A new option", "Medium");
+  await press(desk, "Add the option");
+  assert.equal(await desk.getByRole("button", { name: /^Remove option/ }).count(), 1);
+  await write(desk, "Label of a new field", "Breed");
+  await press(desk, "Add the field");
+  await panel("Breed").getByLabel("Anybody can read it").check();
+  await press(desk, "See the form and the certificate");
+  await sees(desk, "New field “Breed”, which anybody can read");
+  await look(desk, "register-change");
+  await press(desk, "Propose the change");
+  await heading(desk, "The change awaits approval");
+  assert.doesNotMatch((await anybody.rules("dog-licenses")).text, /breed/);
+  await goTo(desk, "/registers/dog-licenses/work");
+  await sees(desk, "New option “Medium” for “Size of the dog”");
+  await look(desk, "register-change-proposed");
+  await desk.getByRole("region", { name: "Changes to rules" }).getByRole("button").click();
+  await desk.getByRole("region", { name: "Changes to rules" }).waitFor({ state: "detached" });
+
+  // A day that makes no sense stops the officer with a question.
+  const [{ number = "" } = {}] = await anybody.search("dog-licenses", "Rex");
+  await goTo(desk, `/registers/dog-licenses/${number}`);
+  await follow(desk, "Apply for a change");
+  await follow(desk, "Correction");
+  await write(desk, "Breed", "Collie");
+  await desk.getByLabel("Size of the dog").selectOption("Medium");
+  await write(desk, "Valid until", "2001-01-31");
+  await press(desk, "Apply");
+  await desk.locator(".sign").getByRole("button").click();
+  await sees(desk, "The license ends before it takes effect. Why?");
+  await write(desk, "Your answer", "It was issued on paper in 2000.");
+  await look(desk, "date-question");
+  await press(desk, "Answer and approve");
+  await desk.getByRole("region", { name: "Questions about the dates" }).getByText("issued on paper").waitFor();
+  await look(desk, "date-answered");
 });

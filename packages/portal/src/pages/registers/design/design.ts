@@ -9,7 +9,7 @@ import {
   parseProfile,
   pruneFees,
 } from "@attestry/core/internal/register";
-import { isGranted, parseRules, type Rules } from "@attestry/core/register";
+import { compareRules, isGranted, parseRules, type Rules } from "@attestry/core/register";
 import { toUniqueName } from "../unique-name.ts";
 
 type Editable<T> = { -readonly [K in keyof T]: Editable<T[K]> };
@@ -20,6 +20,7 @@ interface RuleFile {
   title: string;
   numbers?: string;
   expires?: string;
+  approvals?: unknown;
   fields: Record<string, { type?: string; of?: string[]; required?: string[] }>;
   steps: Record<string, { from: string[]; to?: string; change: string[] }>;
   visibility: Editable<Rules["visibility"]>;
@@ -40,6 +41,9 @@ export function createDesign(rules: string, profile: string): Design {
   const copy: Design = JSON.parse(JSON.stringify(design));
   pruneProfile(copy.profile, parseRules(rules));
   for (const field of Object.keys(copy.rules.fields)) copy.profile.fields[field] ??= createBlankField();
+  // Up to 0.3.0, a field that was added to a counter was left out of its correction.
+  for (const field of hasCounter(copy.profile) ? (copy.profile.steps["record"]?.fields ?? []) : [])
+    if (!counterFields.includes(field)) askFor(copy, "correct-index", field);
   return copy;
 }
 
@@ -82,12 +86,20 @@ export interface CheckedDesign {
 }
 
 /**
- * @param rulesInForce the rule file of a register that exists, which stays as it is
+ * @param knownTexts the register's rule file in force, and a pending one. If the design says the same as one of them,
+ * that text stays, and with it its approvals and pending applications.
  * @throws MALFORMED_RULES
  */
-export function checkDesign(design: Design, rulesInForce?: string): CheckedDesign {
+export function checkDesign(design: Design, knownTexts: readonly string[] = []): CheckedDesign {
   const serialize = (file: object): string => `${JSON.stringify(file, undefined, 2)}\n`;
-  const texts = { rules: rulesInForce ?? serialize(design.rules), profile: serialize(design.profile) };
+  const { approvals: _, ...file } = design.rules;
+  const [currentText] = knownTexts;
+  // The default may name a step or an office that an older file lacks, so it is not written out without need.
+  const hasSameVisibility =
+    currentText !== undefined && JSON.stringify(parseRules(currentText).visibility) === JSON.stringify(file.visibility);
+  const ownText = serialize(hasSameVisibility ? { ...file, visibility: JSON.parse(currentText).visibility } : file);
+  const knownText = knownTexts.find((text) => compareRules(parseRules(text), parseRules(ownText)).length === 0);
+  const texts = { rules: knownText ?? ownText, profile: serialize(design.profile) };
   const rules = parseRules(texts.rules);
   const profile = parseProfile(texts.profile);
   checkProfile(profile, rules);
@@ -103,19 +115,32 @@ function setListed(list: string[], item: string, isListed: boolean): void {
 /** These have a meaning of their own in steps and records. */
 const reservedFieldNames = ["name", "names", "ranks", "outline", "geometry"];
 
-/** A new field is not public. The steps that open a record ask for it, and so do those that set several fields, and a counter's correction. */
-export function addField({ rules, profile }: Design, label: string): string {
-  const field = toUniqueName(label, [...reservedFieldNames, ...Object.keys(profile.fields)]);
+/** Lets the step set the field, and its form ask for it. */
+function askFor({ rules, profile }: Design, step: string, field: string): void {
+  const { change = [] } = rules.steps[step] ?? {};
+  if (!change.includes("set")) setListed(change, `set ${field}`, true);
+  setListed(profile.steps[step]?.fields ?? [], field, true);
+}
+
+/**
+ * A new field is not public. The steps that open or correct a record ask for it, and so do those that set several fields.
+ * @param isProposed whether the register exists, so that the field must wait for the approval of its rules
+ */
+export function addField({ rules, profile }: Design, label: string, isProposed = false): string {
+  const field = toUniqueName(label, [
+    ...reservedFieldNames,
+    ...(hasCounter(profile) ? counterFields : []),
+    ...Object.keys(profile.fields),
+  ]);
   expandFieldGrant({ rules, profile });
   rules.fields[field] = {};
-  profile.fields[field] = { ...createBlankField(), label: { en: label } };
+  profile.fields[field] = { ...createBlankField(), label: { en: label }, ...(isProposed && { proposed: true }) };
   for (const [step, { from, change }] of Object.entries(rules.steps)) {
     const stepFields = profile.steps[step]?.fields;
     const count = stepFields?.length ?? change.filter((allowed) => allowed.startsWith("set ")).length;
-    const isCorrection = hasCounter(profile) && step === "correct-index";
-    if (!from.includes("none") && count < 2 && !isCorrection) continue;
-    if (!change.includes("set")) change.push(`set ${field}`);
-    stepFields?.push(field);
+    const isUntyped = hasCounter(profile) && ["reject", "shield"].includes(step);
+    if (!isUntyped && (from.includes("none") || step.startsWith("correct") || count > 1))
+      askFor({ rules, profile }, step, field);
   }
   return field;
 }
@@ -151,9 +176,8 @@ export function setRequired({ rules, profile }: Design, field: string, isRequire
   const openingSteps = Object.entries(rules.steps).filter(
     ([step, { from }]) => from.includes("none") && !(hasCounter(profile) && step === "reject"),
   );
-  for (const [step, { change }] of isRequired ? openingSteps : []) {
-    if (!change.includes("set")) setListed(change, `set ${field}`, true);
-    setListed(profile.steps[step]?.fields ?? [], field, true);
+  for (const [step] of isRequired ? openingSteps : []) {
+    askFor({ rules, profile }, step, field);
     setListed(profile.steps[step]?.omits ?? [], field, false);
   }
   const required = isRequired ? [...new Set(openingSteps.flatMap(([, { to }]) => to ?? []))] : [];

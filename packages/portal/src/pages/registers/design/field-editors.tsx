@@ -1,4 +1,4 @@
-/** A register's fields: their words and order, and for a new register also their kinds and who sees them. */
+/** A register's fields: their words and order, and for new fields also their kinds and who sees them. */
 
 import { profileLabelOf } from "@attestry/core/internal/register";
 import { isGranted } from "@attestry/core/register";
@@ -28,12 +28,10 @@ export function FieldEditors(props: DesignEditorProps): VNode {
           <FieldEditor {...props} field={field} isFirst={index === 0} />
         </Panel>
       ))}
-      {isNew && (
-        <AddItemForm
-          {...words.fields.add}
-          onAdd={(label) => editDesign((next) => setAddedField(change.addField(next, label)))}
-        />
-      )}
+      <AddItemForm
+        {...words.fields.add}
+        onAdd={(label) => editDesign((next) => setAddedField(change.addField(next, label, !isNew)))}
+      />
     </section>
   );
 }
@@ -41,7 +39,7 @@ export function FieldEditors(props: DesignEditorProps): VNode {
 type FieldEditorProps = DesignEditorProps & { readonly field: string };
 
 function FieldEditor({ isFirst, ...props }: FieldEditorProps & { readonly isFirst: boolean }): VNode {
-  const { words, design, isNew, editDesign, field } = props;
+  const { words, design, isNew, rulesInForce, editDesign, field } = props;
   const { rules, profile } = design;
   const { fields: labels } = words;
   const term = profile.fields[field];
@@ -50,7 +48,8 @@ function FieldEditor({ isFirst, ...props }: FieldEditorProps & { readonly isFirs
     editDesign((next) => Object.assign(next.profile.fields[field] ?? {}, patch));
   const { public: grants, confidentialBy } = rules.visibility;
   const isPublic = isGranted(grants, "field", field);
-  const isLocked = !isNew || change.isCounterField(design, field);
+  const isNewField = isNew || (term?.proposed === true && rulesInForce?.fields[field] === undefined);
+  const isLocked = !isNewField || change.isCounterField(design, field);
   const isDefinitionLocked = isLocked || field === rules.expires || field === confidentialBy;
   return (
     <>
@@ -70,7 +69,7 @@ function FieldEditor({ isFirst, ...props }: FieldEditorProps & { readonly isFirs
         <Checkbox
           label={labels.required}
           isChecked={(rule?.required?.length ?? 0) > 0}
-          isDisabled={isDefinitionLocked}
+          isDisabled={isDefinitionLocked || !isNew} // the records that exist lack it
           onChange={(isOn) => editDesign((next) => change.setRequired(next, field, isOn))}
         />
         {isGranted(grants, "record") && (
@@ -89,7 +88,7 @@ function FieldEditor({ isFirst, ...props }: FieldEditorProps & { readonly isFirs
               certificate.for === "anybody",
             )}
             isChecked={certificate.fields.includes(field)}
-            isDisabled={!isNew || (certificate.for === "anybody" && !isPublic)}
+            isDisabled={!isNewField || (certificate.for === "anybody" && !isPublic)}
             onChange={(isOn) => editDesign((next) => change.setCertified(next, kind, field, isOn))}
           />
         ))}
@@ -112,8 +111,9 @@ function FieldEditor({ isFirst, ...props }: FieldEditorProps & { readonly isFirs
 }
 
 function ChoiceEditors(props: FieldEditorProps): VNode {
-  const { words, design, isNew, editDesign, field } = props;
+  const { words, design, rulesInForce, editDesign, field } = props;
   const { fields: labels } = words;
+  const isEditable = !change.isCounterField(design, field);
   return (
     <>
       {design.rules.fields[field]?.of?.map((choice, index) => (
@@ -126,7 +126,7 @@ function ChoiceEditors(props: FieldEditorProps): VNode {
               editDesign((next) => Object.assign(next.profile.fields[field]?.choices ?? {}, { [choice]: text }))
             }
           />
-          {isNew && (
+          {isEditable && !rulesInForce?.fields[field]?.of.includes(choice) && (
             <Button
               variant="unstyled"
               label={labels.removeChoice(index + 1)}
@@ -135,7 +135,7 @@ function ChoiceEditors(props: FieldEditorProps): VNode {
           )}
         </div>
       ))}
-      {isNew && (
+      {isEditable && (
         <AddItemForm
           {...labels.addChoice}
           onAdd={(label) => editDesign((next) => change.addChoice(next, field, label))}

@@ -1,4 +1,4 @@
-/** An administrator starts a register from a template, or changes the words of one that the office keeps. */
+/** An administrator starts a register from a template, or changes one that the office keeps. */
 
 import { AttestryError } from "@attestry/core";
 import { parseProfile } from "@attestry/core/internal/register";
@@ -44,7 +44,16 @@ export function Page({ words, route }: PageProps<DesignWords>): VNode {
 }
 
 async function loadDesignFiles(name: string, isNew: boolean): Promise<DesignEditorInput["texts"]> {
-  if (!isNew) return { rules: (await registers.rules(name)).text, profile: (await registers.profile(name)).text };
+  if (!isNew) {
+    const [rules, profile, proposals] = await Promise.all([
+      registers.rules(name),
+      registers.profile(name),
+      registers.proposals(name),
+    ]);
+    const { terms } = parseRules(rules.text);
+    const pendingRules = proposals.findLast(({ text }) => parseRules(text).terms !== terms)?.text;
+    return { rules: rules.text, profile: profile.text, pendingRules };
+  }
   const template = (await registers.templates()).find((candidate) => candidate.name === name);
   if (template === undefined) throw new AttestryError("NOT_FOUND");
   return template;

@@ -14,9 +14,11 @@ import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { HashText } from "../../../parts/hash-text.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { canSignAt, signWithPasskey } from "../../../passkeys.ts";
+import { profileOf } from "../../../profiles.ts";
 import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
+import { AddedFields } from "../added-fields.tsx";
 import { fetchRules, registers } from "../register-client.ts";
 import { formatTerm, withRegisterTerms } from "../terms.ts";
 
@@ -70,6 +72,12 @@ export function ProposalList({ words: baseWords, rules, proposals, party, onChan
         {proposals.map((proposal) => (
           <li key={proposal.id} class="found__one">
             <h3>{proposalTexts.version(proposal.version)}</h3>
+            <AddedFields
+              words={proposalTexts.additions}
+              currentRules={rules}
+              proposedRules={parseRules(proposal.text)}
+              profile={profileOf(rules.register)}
+            />
             <Differences words={words} currentRules={rules} proposedRules={parseRules(proposal.text)} />
             <p>
               {words.stillToApprove}: {proposal.missing.map(({ as }) => formatTerm(terms.officeLabels, as)).join(", ")}.{" "}

@@ -15,6 +15,7 @@ import {
   type WrittenApproval,
   writeApproval,
 } from "@attestry/core/register";
+import { describeComparisons, findBrokenComparisons } from "../fields/compare-dates.ts";
 import type { AcceptedStep, LedgerStepRequest } from "../ledger/register-ledgers.ts";
 import type { EncryptedSecret } from "../store/register-store.ts";
 import {
@@ -130,6 +131,11 @@ export async function advanceInIsolation(tx: WriteLock, application: RegisterApp
       return { application: heldApplication, ...(isDecided(heldApplication) && { decision }) };
     if (decision.decision === "wait") tx.ledgers.announceNotice(rules, step);
     return { application: await tx.putApplication(application, statusOf(decision)), decision };
+  }
+  const { refusals } = await findBrokenComparisons(tx, rules, { step });
+  if (refusals.length > 0) {
+    const message = describeComparisons(refusals).en;
+    return { application: await tx.putApplication(application, { state: "refused", code: "DATES", message }) };
   }
   const approved = { ...application, approvals };
   if (step.ledger === undefined)

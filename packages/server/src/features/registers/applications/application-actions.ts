@@ -9,6 +9,7 @@ import {
   type Approval,
   checkApprovals,
   encodeStep,
+  fieldDigest,
   type Hash,
   hashesIn,
   parseStep,
@@ -20,6 +21,7 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { checkDates } from "../fields/compare-dates.ts";
 import { findFieldFault, findStorageFault, newNumbersOf, newParcelsOf } from "../fields/field-faults.ts";
 import { readRecordsForAccessCheck } from "../records/audience/hide-damage.ts";
 import { placeholderStepHash } from "../records/audience/placeholder-step.ts";
@@ -54,6 +56,7 @@ import {
 import { assignNumbers } from "./assign-numbers.ts";
 import { checkFreezable } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
+import { withAnswer } from "./questions.ts";
 import { evictUnlisted, withSignature } from "./stranger-applications.ts";
 
 /** How long the last signer waits for the ledger; after that the application is reported as in progress. */
@@ -128,6 +131,14 @@ async function receiveApplication(
     findFieldFault(rules, draft, values, tx.now(), tx.timeZone);
   if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The application is refused: ${fault}.`);
   const secrets = await encryptValues(tx, draft, values);
+  const suppliedValues = new Map(
+    values.map(({ salt, field, value }) => [fieldDigest(decodeBase64Url(salt), field, value), value]),
+  );
+  await checkDates(tx, rules, {
+    step: draft,
+    suppliedValues,
+    isRecordHidden: !sender.parties.includes(tx.notaryParty),
+  });
   const evaluator = createEvaluator(tx, rules);
   const accessRecords = await readRecordsForAccessCheck(tx, rules, draft);
   const canSeeRecords = mayCheckAgainstRecords(rules, sender, draft, accessRecords);
@@ -174,12 +185,13 @@ async function encryptValues(
   return [...new Map(encrypted).values()]; // without duplicates
 }
 
-/** @throws VERIFY_SIGNATURE, MALFORMED_KEY, NOT_FOUND, CONFLICT_EXISTS when it is already decided */
+/** @throws VERIFY_SIGNATURE, MALFORMED_KEY, POLICY_QUESTION, NOT_FOUND, CONFLICT_EXISTS when it is already decided */
 export async function approveApplication(
   context: RegisterContext,
   register: string,
   number: number,
   writtenApproval: WrittenApproval,
+  answer?: string,
 ): Promise<ApplicationOutcome> {
   const pendingApplication = await requireUndecided(context, register, number);
   const { step, bytes } = pendingApplication;
@@ -198,7 +210,12 @@ export async function approveApplication(
   await checkNoLedgerMismatch(context, step);
   await evictUnlisted(context);
   const outcome = await context.transact(async (tx) => {
-    const application = await requireUndecided(tx, register, number);
+    const application = await withAnswer(
+      tx,
+      await requireUndecided(tx, register, number),
+      partyOf(approval.key),
+      answer,
+    );
     return advanceInIsolation(tx, await withSignature(tx, application, writtenApproval));
   }, step);
   if (outcome.application.state === "submitted") {

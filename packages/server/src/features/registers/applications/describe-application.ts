@@ -13,6 +13,7 @@ import { findApplicationWarnings, findDuplicates, type WarningCode } from "./app
 import { signersOf, toApprovalInput } from "./approvals.ts";
 import { awaitingClockStatus, decideOnConfirmedTime } from "./confirmed-time.ts";
 import { createEvaluator } from "./evaluator.ts";
+import { answersOf } from "./questions.ts";
 
 /** The fields of an application's status that do not depend on the current time. */
 function toApplicationState({
@@ -38,7 +39,7 @@ function toApplicationState({
 }
 
 export function describeOutcome({ application, decision }: ApplicationOutcome): ApplicationState {
-  return { ...toApplicationState(application), ...(decision && describeDecision(decision)) };
+  return { ...toApplicationState(application), ...answersOf(application), ...(decision && describeDecision(decision)) };
 }
 
 /** The rules' decision: a stable code, a message for people, the missing approvals, and the deadline. */
@@ -62,7 +63,7 @@ export type DescribeApplication = (
 export function createDescriber(context: ReadContext, rules: Rules): DescribeApplication {
   const evaluator = createEvaluator(context, rules);
   return async (application, warningCodes = []) => {
-    const state = toApplicationState(application);
+    const state = { ...toApplicationState(application), ...answersOf(application) };
     if (isDecided(application))
       return warningCodes.includes("DUPLICATE")
         ? { ...state, ...(await findDeclarationWarnings(context, application)) }
@@ -138,7 +139,7 @@ export function canApprove(party: RegisterParty, missing: readonly Missing[], { 
 }
 
 export function hasPendingRequest(application: RegisterApplication): boolean {
-  return isPending(application) && application.notes?.at(-1)?.kind === "request";
+  return isPending(application) && application.notes?.findLast(({ kind }) => kind !== "answer")?.kind === "request";
 }
 
 /** Whether every request for more is answered, and an official has yet to approve. */

@@ -90,7 +90,7 @@ test("changes at the counter", async (t) => {
   await t.test("a correction that the rules do not allow is refused", () =>
     assertNothingLogged(async () => {
       const notAllowed = { code: "MALFORMED_REQUEST", message: /rules do not allow/ };
-      await assert.rejects(correct(deed, 2, { values: { book: "7" } }), notAllowed);
+      await assert.rejects(correct(deed, 2, { values: { "old-kind": "7" } }), notAllowed);
       await assert.rejects(correct(rejected, 1, { values: { kind: "deed" } }), notAllowed);
     }),
   );
@@ -150,7 +150,11 @@ test("changes at the counter", async (t) => {
   await t.test("shielding erases each of its names in every version, also from lines that have ended", async () => {
     const number = await addInstrument();
     const wrong = (await recordOf(number)).entries.slice(1).map(({ id }) => id);
-    await correct(number, 1, { ended: wrong, lines: [grantee("ZORNE, AL"), { role: "grantor", name: "ZORNE, AL" }], publicNames: ["ZORNE, AL"] });
+    await correct(number, 1, {
+      ended: wrong,
+      lines: [grantee("ZORNE, AL"), { role: "grantor", name: "ZORNE, AL" }],
+      publicNames: ["ZORNE, AL"],
+    });
     assert.match(await publicText(number), /ZORN, AL/);
     await shield(number, { version: 2, names: ["ZORN, AL", "ZORNE, AL"] });
     assert.doesNotMatch(await publicText(number), /ZORN/);

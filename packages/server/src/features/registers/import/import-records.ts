@@ -8,6 +8,7 @@ import { AttestryError } from "@attestry/core";
 import type { OldRecord } from "@attestry/core/client";
 import { type Hash, type RecordState, withoutExpiredEntries } from "@attestry/core/register";
 import { createEvaluator, type Evaluator } from "../applications/evaluator.ts";
+import { readComparisons } from "../fields/compare-dates.ts";
 import { decryptNames } from "../records/describe-record.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
 import { importStepName } from "../store/state/imported-step.ts";
@@ -74,6 +75,7 @@ export async function importRecords(
       evaluator,
       secrets,
       sourceFileHash: options.source,
+      comparisons: await readComparisons(tx, rules),
       lastApplicationNumber,
     });
     const chunks = await prepareChunks(evaluator, secrets, records);

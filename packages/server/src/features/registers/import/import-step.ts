@@ -1,6 +1,7 @@
 /** Makes the step that opens an imported record, and asks the rules about it. It writes nothing. */
 import { isAttestryError, tidyText } from "@attestry/core";
 import type { OldHolder, OldRecord } from "@attestry/core/client";
+import type { Comparison } from "@attestry/core/internal/register";
 import { referenceLinkKind } from "@attestry/core/internal/register";
 import {
   type Change,
@@ -15,6 +16,7 @@ import {
   type Step,
 } from "@attestry/core/register";
 import type { Evaluator } from "../applications/evaluator.ts";
+import { isBroken } from "../fields/compare-dates.ts";
 import { findImportedFault, findStorageFault } from "../fields/field-faults.ts";
 import type { EncryptedSecret } from "../store/register-store.ts";
 import type { CheckedSecrets } from "../store/state/checked-secrets.ts";
@@ -45,6 +47,7 @@ interface ImportStepDeps {
   readonly evaluator: Evaluator;
   readonly secrets: CheckedSecrets;
   readonly sourceFileHash: Hash | undefined;
+  readonly comparisons: readonly Comparison[];
   /** The highest application number. */
   readonly lastApplicationNumber: number;
 }
@@ -52,7 +55,7 @@ interface ImportStepDeps {
 /** Each record is decided on the results of the earlier ones, and gets the next application number. */
 export function createImportStepBuilder(
   { notaryParty, now, timeZone }: ReadContext,
-  { rules, evaluator, secrets, sourceFileHash, lastApplicationNumber }: ImportStepDeps,
+  { rules, evaluator, secrets, sourceFileHash, comparisons, lastApplicationNumber }: ImportStepDeps,
 ): (record: OldRecord, encryptValue: EncryptValue) => Promise<ImportedStep | ImportRefusal> {
   const { register } = rules;
   const initialState = rules.steps[importStepName]?.to;
@@ -71,6 +74,10 @@ export function createImportStepBuilder(
     if (fault !== undefined) return { reason: "CHANGE", why: fault };
     const fieldFault = findImportedFault(rules, fields, now(), timeZone);
     if (fieldFault !== undefined) return { reason: "CHANGE", ...fieldFault };
+    // Nobody examines an imported record, so there is nobody to ask.
+    const dates = new Map(Object.entries(fields).map(([field, value]) => [field, value.trim()]));
+    const refusal = comparisons.find((one) => one.otherwise === "refuse" && isBroken(one, dates, timeZone));
+    if (refusal !== undefined) return { reason: "CHANGE", why: refusal.text.en.replace(/\.$/, "") };
     const encryptedValues: EncryptedSecret[] = [];
     const change: Change[] = [];
     const addValue = (field: string, value: string): Hash => {

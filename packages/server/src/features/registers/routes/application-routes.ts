@@ -12,11 +12,11 @@ import {
   applicationParams,
   applicationSchema,
   applicationsQuery,
-  approvalBody,
   type LodgeBody,
   lodgeBody,
   type SignedResponseBody,
   signedResponseBody,
+  stepApprovalBody,
 } from "./application-schemas.ts";
 import { describeQuotas } from "./describe-quotas.ts";
 import { viewerOf } from "./request-viewer.ts";
@@ -69,19 +69,20 @@ export function addApplicationRoutes(app: FastifyInstance, registers: Registers)
       registers.getApplication(request.params.register, request.params.application, await viewerOf(registers, request)),
   });
 
-  app.post<{ Params: ApplicationParams; Body: StoredApproval }>(
+  app.post<{ Params: ApplicationParams; Body: StoredApproval & { readonly answer?: string } }>(
     "/v1/registers/:register/applications/:application/approvals",
     {
       schema: {
         summary: "Approve an application",
         description: "Takes a signature over the step. The last required approval registers the step.",
         params: applicationParams,
-        body: approvalBody,
+        body: stepApprovalBody,
         response: { 200: applicationSchema },
       },
       async handler(request) {
-        const { params, body } = request;
-        return registers.approve(params.register, params.application, body, await viewerOf(registers, request));
+        const { register, application } = request.params;
+        const { answer, ...approval } = request.body;
+        return registers.approve(register, application, approval, await viewerOf(registers, request), answer);
       },
     },
   );

@@ -57,6 +57,14 @@ const approvalProperties = {
 } satisfies Record<keyof StoredApproval, TSchema>;
 export const approvalBody: TSchema = Type.Object(approvalProperties, strict);
 
+export const stepApprovalBody: TSchema = Type.Object(
+  {
+    ...approvalProperties,
+    answer: Type.Optional({ ...textSchema, description: "An official's answer to the question of `POLICY_QUESTION`" }),
+  },
+  strict,
+);
+
 export interface SignedResponseBody extends StoredApproval {
   readonly reason: string;
 }
@@ -198,6 +206,14 @@ export const applicationSummarySchema: TSchema = defineResource(
 export const applicationSchema: TSchema = defineResource("ApplicationState", "An application with its step", {
   ...summaryProperties,
   behind: behindSchema,
+  answers: Type.Optional(
+    Type.Array(
+      Type.Object({ question: Type.String(), text: Type.String(), party: hashSchema, answeredAt: timeSchema }),
+      {
+        description: "Officials' answers to questions about its dates; for the parties and the officers",
+      },
+    ),
+  ),
   step: Type.String({ description: "The step's bytes, base64url; approvers sign their SHA-256" }),
   names: Type.Optional(
     Type.Array(Type.Object({ party: hashSchema, name: Type.String() }), {

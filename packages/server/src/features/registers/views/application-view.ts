@@ -145,6 +145,7 @@ const genericReasons: Partial<Record<ReasonCode, string>> = {
   REFUSED_BY_OFFICER: "A registrar has refused it.",
   REFUSED_BY_PARTY: "A required approver has refused it.",
   WITHDRAWN: "The applicant has withdrawn it.",
+  DATES: "Its dates do not fit together.",
   ORDER_ENDED: "The order has ended.",
   UNKNOWN: "It was refused or withdrawn.",
 };
@@ -174,6 +175,7 @@ export function toVisibleApplication(
     until,
     objections,
     requests,
+    answers,
     officesTurn,
     warnings,
     signedByApplicant,
@@ -209,6 +211,7 @@ export function toVisibleApplication(
       ),
     }),
     ...(requests && { requests: requests.map((request) => (readsFreeText ? request : { ...request, text: "" })) }),
+    ...(answers && readsFreeText && { answers }),
     // It tells no more than `requests` and the offices in `missing`, which every viewer gets.
     ...(officesTurn && { officesTurn }),
     // Staff get even an empty list of warnings, which tells them that there is nothing to check.

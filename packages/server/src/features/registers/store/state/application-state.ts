@@ -41,6 +41,8 @@ type NotaryReason =
   | "CLOCK_UNCONFIRMED"
   /** The court's order that asked for the step has ended. */
   | "ORDER_ENDED"
+  /** The record's dates would break a comparison. */
+  | "DATES"
   | "REFUSED_BY_OFFICER"
   | "REFUSED_BY_PARTY"
   | "WITHDRAWN"

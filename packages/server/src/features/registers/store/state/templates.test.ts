@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checkProfile, needsNewVerifier, parseProfile } from "@attestry/core/internal/register";
+import { checkProfile, needsNewVerifier, parseProfile, renameRules } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
-import { loadTemplates } from "./templates.ts";
+import { loadTemplates, templateComparisonsFor } from "./templates.ts";
 
 test("each template's profile fits its rules, and names every step and state in both languages", () => {
   assert.ok(loadTemplates().size >= 6);
@@ -18,6 +18,17 @@ test("each template's profile fits its rules, and names every step and state in 
       ...rules.states.filter((state) => profile.states[state]?.label?.es === undefined),
     ];
     assert.deepEqual(unnamed, [], name);
+  }
+});
+
+test("each template means the same under another name", () => {
+  for (const { name, ...texts } of loadTemplates().values()) {
+    const [original, renamed] = [parseRules(texts.rules), parseRules(renameRules(texts.rules, "vital"))];
+    const comparisons = templateComparisonsFor(renamed);
+    checkProfile({ ...parseProfile(texts.profile), register: "vital", comparisons }, renamed);
+    const { register, hash, draft, terms, ownRules } = original;
+    assert.deepEqual({ ...renamed, register, hash, draft, terms, ownRules }, original, name);
+    assert.equal(Object.keys(comparisons).length > 0, ["births", "deaths", "marriages", "licences"].includes(name));
   }
 });
 

@@ -1,7 +1,8 @@
 /** The registers that come with Attestry: each folder of `templates/` has a profile, and a rule file unless `core` has it. */
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import type { RegisterTemplate } from "@attestry/core/client";
-import { shippedRules } from "@attestry/core/register";
+import { type Profile, parseComparisons } from "@attestry/core/internal/register";
+import { parseRules, type Rules, shippedRules } from "@attestry/core/register";
 
 const templatesFolder = new URL("../../../../../templates/", import.meta.url);
 let cachedTemplates: ReadonlyMap<string, RegisterTemplate> | undefined;
@@ -18,4 +19,24 @@ export function loadTemplates(): ReadonlyMap<string, RegisterTemplate> {
   };
   cachedTemplates = new Map([...shippedRules.keys(), ...folderNames.sort()].map((name) => [name, read(name)]));
   return cachedTemplates;
+}
+
+type Comparisons = NonNullable<Profile["comparisons"]>;
+
+let cachedComparisons: readonly { readonly states: readonly string[]; readonly comparisons: Comparisons }[] | undefined;
+
+/**
+ * The comparisons of each template whose states the rules have. They are not copied into profiles, so that
+ * registers of any name and age have them, and so that clients up to 0.3.0 can still read those profiles.
+ */
+export function templateComparisonsFor(rules: Rules): Comparisons {
+  cachedComparisons ??= [...loadTemplates().values()].flatMap(({ name, rules: text }) => {
+    const file = new URL(`${name}/comparisons.json`, templatesFolder);
+    if (!existsSync(file)) return [];
+    return { states: parseRules(text).states, comparisons: parseComparisons(readFileSync(file, "utf8")) };
+  });
+  const entries = cachedComparisons
+    .filter(({ states }) => states.every((state) => rules.states.includes(state)))
+    .flatMap(({ comparisons }) => Object.entries(comparisons));
+  return Object.fromEntries(entries);
 }

@@ -66,6 +66,14 @@ export type ApplicationNote =
   | { readonly kind: "request"; readonly text: string; readonly time: number }
   /** The pseudo record numbers under which somebody follows a name in the step (`alerts/name-alerts.ts`). */
   | { readonly kind: "names"; readonly followed: readonly string[]; readonly time: number }
+  /** An official's answer to a question about the dates (`applications/questions.ts`). */
+  | {
+      readonly kind: "answer";
+      readonly question: string;
+      readonly text: string;
+      readonly party: RegisterParty;
+      readonly time: number;
+    }
   | DocumentNote;
 
 export interface DocumentNote {
