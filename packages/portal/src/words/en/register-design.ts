@@ -45,7 +45,7 @@ export const words = {
   },
   proposed: {
     done: "The change awaits approval",
-    next: "The officers who approve changes of rules find it on their home page. Forms get the new fields and options once they have approved.",
+    next: "Forms get the new fields and options once the officers who decide on changes of rules have approved them.",
   },
   includesPending: "A change of this register’s rules awaits approval. What you see here includes it.",
   counter: {
@@ -54,6 +54,7 @@ export const words = {
     invite: "Invite its clerks",
   },
   additions: additions as typeof additions,
+  openApprovals: "See what awaits approval",
   appoint: "Appoint its officers",
   open: "Open its forms",
   names: {

@@ -46,7 +46,7 @@ export const words: typeof en = {
   },
   proposed: {
     done: "El cambio espera aprobación",
-    next: "Quienes aprueban los cambios de reglas lo encontrarán en su página de inicio. Los formularios tendrán los campos y opciones nuevos cuando lo aprueben.",
+    next: "Los formularios tendrán los campos y opciones nuevos cuando los aprueben quienes deciden los cambios de reglas.",
   },
   includesPending: "Un cambio de las reglas de este registro espera aprobación. Lo que ve aquí lo incluye.",
   counter: {
@@ -55,6 +55,7 @@ export const words: typeof en = {
     invite: "Invitar a su personal",
   },
   additions,
+  openApprovals: "Ver lo que espera aprobación",
   appoint: "Nombrar a sus funcionarios",
   open: "Abrir sus formularios",
   names: {

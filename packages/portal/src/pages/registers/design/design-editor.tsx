@@ -97,12 +97,15 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
       </h1>
       <p class="intro">{isDone ? nextSteps : editingIntro}</p>
       {changesRules && !isDone && rulesInForce && (
-        <AddedFields
-          words={words.additions}
-          currentRules={rulesInForce}
-          proposedRules={checkedDesign.rules}
-          profile={checkedDesign.profile}
-        />
+        <div class="registers__additions">
+          {" "}
+          <AddedFields
+            words={words.additions}
+            currentRules={rulesInForce}
+            proposedRules={checkedDesign.rules}
+            profile={checkedDesign.profile}
+          />
+        </div>
       )}
       {changesRules && isDone && isCounter && <p>{words.counter.checkNewKinds}</p>}
       <div hidden={checkedDesign !== undefined}>
@@ -123,6 +126,11 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
             {isNew && (
               <a class="usa-button" href="/admin/people">
                 {isCounter ? words.counter.invite : words.appoint}
+              </a>
+            )}
+            {isProposed && (
+              <a class="usa-button" href="/staff/approvals">
+                {words.openApprovals}
               </a>
             )}
             {isCounter && (

@@ -9,6 +9,7 @@ import { look, openBrowser, startPortal } from "../../../../test-kit/browser.ts"
 import { approve, follow, heading, press, save, sees } from "../../../../test-kit/office/day.ts";
 import { openPhone } from "../../../../test-kit/passkeys.ts";
 import { acceptInvitation, appoint, goTo } from "../../../../test-kit/people.ts";
+import { recordHref } from "../register-hrefs.ts";
 
 const skip = spawnSync("pdftotext", ["-v"]).error ? "pdftotext is not installed: apt-get install poppler-utils" : false;
 
@@ -131,22 +132,22 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await press(desk, "Propose the change");
   await heading(desk, "The change awaits approval");
   assert.doesNotMatch((await anybody.rules("dog-licenses")).text, /breed/);
-  await goTo(desk, "/registers/dog-licenses/work");
+  await follow(desk, "See what awaits approval");
   await sees(desk, "New option “Medium” for “Size of the dog”");
   await look(desk, "register-change-proposed");
-  await desk.getByRole("region", { name: "Changes to rules" }).getByRole("button").click();
-  await desk.getByRole("region", { name: "Changes to rules" }).waitFor({ state: "detached" });
+  await press(desk, "Approve with your passkey");
+  await sees(desk, "No change awaits approval");
 
   // A day that makes no sense stops the officer with a question.
   const [{ number = "" } = {}] = await anybody.search("dog-licenses", "Rex");
-  await goTo(desk, `/registers/dog-licenses/${number}`);
+  await goTo(desk, recordHref("dog-licenses", number));
   await follow(desk, "Apply for a change");
   await follow(desk, "Correction");
   await write(desk, "Breed", "Collie");
   await desk.getByLabel("Size of the dog").selectOption("Medium");
   await write(desk, "Valid until", "2001-01-31");
   await press(desk, "Apply");
-  await desk.locator(".sign").getByRole("button").click();
+  await press(desk, "Approve with your passkey");
   await sees(desk, "The license ends before it takes effect. Why?");
   await write(desk, "Your answer", "It was issued on paper in 2000.");
   await look(desk, "date-question");
