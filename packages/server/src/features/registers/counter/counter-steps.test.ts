@@ -27,6 +27,8 @@ test("a protected name is not compared with subscriptions, since the stored matc
     const tx = {
       beginRegister: async () => ({ rules: {} }),
       reader: { listFollowers: async (_: string, target: unknown) => void targets.push(target) },
+      loadSecrets: async () => ({ decoyHashOf: () => "0000" }),
+      followedNames: { findTargets: async (_: unknown, __: string, names: string[]) => names },
       ruleBook: { current: () => assert.fail("the step is lodged") },
     };
     const indexLines = [{ role: "grantee", name: "ZORN", isProtected }];
@@ -36,7 +38,7 @@ test("a protected name is not compared with subscriptions, since the stored matc
     );
     return targets.length;
   }
-  assert.deepEqual([await countLookUps(false), await countLookUps(true)], [1, 0]);
+  assert.deepEqual([await countLookUps(false), await countLookUps(true)], [3, 0]);
 });
 
 const requests: Record<string, [(desk: CounterContext) => Promise<unknown>, calls: string[]]> = {

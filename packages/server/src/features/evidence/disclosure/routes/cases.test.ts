@@ -166,7 +166,10 @@ test("an exhibit of two cases", async (t) => {
     const caseId = (await vault.listCases()).find(({ number }) => number === "200")?.id;
     await vault.fileWithSource(forJuvenile, video, { who: "Ana", purpose: "Juvenile release", caseId });
     await vault.fileWithSource(forEither, video, { who: "Ana", purpose: "Juvenile, perhaps" });
-    assert.doesNotMatch((await pack(adult, { exhibits: [forJuvenile, forEither] })).text, secret);
+    const exhibits = [forJuvenile, forEither];
+    assert.match((await send(adult, "packages", requestOf({ exhibits }))).body, /Play or show it first/);
+    for (const id of exhibits) await vault.read(id, { who: "Ana", purpose: "review" }, { start: 0, end: 0 });
+    assert.doesNotMatch((await pack(adult, { exhibits })).text, secret);
     assert.match((await pack(juvenile, { exhibits: [forJuvenile] })).text, /Juvenile release/);
   });
 
