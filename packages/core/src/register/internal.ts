@@ -44,6 +44,6 @@ export * from "./profile/register-profile.ts";
 export { formatStampLines } from "./profile/stamp-lines.ts";
 export { normalizeRecordNumber } from "./record-numbers.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
+export { renameRules } from "./rename-rules.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
-export { renameRules } from "./rules/rename-rules.ts";
 export { findSoleHolderWarning, isRequiredForAmendment } from "./sole-holders.ts";

@@ -1,7 +1,6 @@
 /** Reads a profile's JSON, and checks it against a rule file. Each error names the place and the fix. */
 import { exactObject, parseJson, type Schema, v, wholeNumber } from "../../json/json-schema.ts";
 import { isFieldOf } from "../certificate-rules.ts";
-import { hasCounter } from "../counter-fields.ts";
 import { expiredState } from "../record-validity.ts";
 import { allows, type Rules } from "../register-rules.ts";
 import {
@@ -169,7 +168,7 @@ function checkComparisons(profile: Profile, rules: Rules): void {
     const path = `comparisons.${name}`;
     const expectation = `a field of the type date, or "state" and a state of the rules`;
     checkNames(path, [earlier, later], (operand) => isDateOperand(rules, operand), expectation);
-    if (otherwise === "ask" && hasCounter(profile))
+    if (otherwise === "ask" && profile.stamp !== undefined && profile.fees !== undefined)
       throw profileError(path, `at a counter no official approves, so nobody could be asked; write "refuse"`);
   }
 }

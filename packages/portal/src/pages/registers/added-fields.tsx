@@ -25,7 +25,7 @@ export function AddedFields({ words, currentRules, proposedRules, profile }: Add
   });
   if (lines.length === 0) return null;
   return (
-    <ul class="changes">
+    <ul class="changes changes--added">
       {lines.map((line) => (
         <li key={line} class="changes__one">
           {line}

@@ -97,15 +97,12 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
       </h1>
       <p class="intro">{isDone ? nextSteps : editingIntro}</p>
       {changesRules && !isDone && rulesInForce && (
-        <div class="registers__additions">
-          {" "}
-          <AddedFields
-            words={words.additions}
-            currentRules={rulesInForce}
-            proposedRules={checkedDesign.rules}
-            profile={checkedDesign.profile}
-          />
-        </div>
+        <AddedFields
+          words={words.additions}
+          currentRules={rulesInForce}
+          proposedRules={checkedDesign.rules}
+          profile={checkedDesign.profile}
+        />
       )}
       {changesRules && isDone && isCounter && <p>{words.counter.checkNewKinds}</p>}
       <div hidden={checkedDesign !== undefined}>

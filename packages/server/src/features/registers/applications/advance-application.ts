@@ -15,7 +15,6 @@ import {
   type WrittenApproval,
   writeApproval,
 } from "@attestry/core/register";
-import { describeComparisons, findBrokenComparisons } from "../fields/compare-dates.ts";
 import type { AcceptedStep, LedgerStepRequest } from "../ledger/register-ledgers.ts";
 import type { EncryptedSecret } from "../store/register-store.ts";
 import {
@@ -29,6 +28,7 @@ import {
 import { lockKeysOf, type ReadContext, type RegisterContext, type WriteLock } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { toApprovalInput } from "./approvals.ts";
+import { describeComparisons, findBrokenComparisons } from "./compare-dates.ts";
 import { awaitingClockStatus, decideOnConfirmedTime } from "./confirmed-time.ts";
 import { applyCourtStep } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";

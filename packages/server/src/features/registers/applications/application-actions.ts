@@ -21,7 +21,6 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
-import { checkDates } from "../fields/compare-dates.ts";
 import { findFieldFault, findStorageFault, newNumbersOf, newParcelsOf } from "../fields/field-faults.ts";
 import { readRecordsForAccessCheck } from "../records/audience/hide-damage.ts";
 import { placeholderStepHash } from "../records/audience/placeholder-step.ts";
@@ -54,6 +53,7 @@ import {
   reevaluateWaiting,
 } from "./advance-application.ts";
 import { assignNumbers } from "./assign-numbers.ts";
+import { checkDates } from "./compare-dates.ts";
 import { checkFreezable } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { withAnswer } from "./questions.ts";

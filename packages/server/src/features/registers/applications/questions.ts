@@ -3,9 +3,9 @@ import { AttestryError, tidyText } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
 import type { RegisterParty } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
-import { describeComparisons, findBrokenComparisons } from "../fields/compare-dates.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
+import { describeComparisons, findBrokenComparisons } from "./compare-dates.ts";
 
 /**
  * Adds the signer's answer, if there is a question for them. Each official answers once.

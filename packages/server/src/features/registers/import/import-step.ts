@@ -15,8 +15,8 @@ import {
   type Rules,
   type Step,
 } from "@attestry/core/register";
+import { isBroken } from "../applications/compare-dates.ts";
 import type { Evaluator } from "../applications/evaluator.ts";
-import { isBroken } from "../fields/compare-dates.ts";
 import { findImportedFault, findStorageFault } from "../fields/field-faults.ts";
 import type { EncryptedSecret } from "../store/register-store.ts";
 import type { CheckedSecrets } from "../store/state/checked-secrets.ts";

@@ -1,7 +1,7 @@
-import { parseRules } from "../rule-file.ts";
+import { parseRules } from "./rule-file.ts";
 
 /**
- * The rule file for a register of another name. Some defaults depend on the name (`defaults.json`), so the copy states
+ * The rule file for a register of another name. Some defaults depend on the name (`rules/defaults.json`), so the copy states
  * those that it would lose.
  * @throws MALFORMED_RULES
  */
