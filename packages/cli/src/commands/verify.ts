@@ -28,7 +28,12 @@ import { createFailFastFetch } from "../verify/fail-fast-fetch.ts";
 import { exitCodeByVerdict, type FileReport, type VerifyContext } from "../verify/judge-exhibit.ts";
 import { createManifestTracker } from "../verify/manifest-tracker.ts";
 import { createMissingFileTracker } from "../verify/missing-files.ts";
-import { type DetailLevel, formatDetailLines, formatDifferenceLines, formatVerdictLine } from "../verify/report-text.ts";
+import {
+  type DetailLevel,
+  formatDetailLines,
+  formatDifferenceLines,
+  formatVerdictLine,
+} from "../verify/report-text.ts";
 import { saveRevision } from "../verify/save-revision.ts";
 import { readStandardInput } from "../verify/standard-input.ts";
 import { createVerifySummary } from "../verify/verify-summary.ts";
@@ -260,7 +265,8 @@ async function verifyFiles(
     }
   }
   progress.finish();
-  for (const { file, report } of inventory.listMissing()) summary.add(printReport(file, report, output, levelOf(false)));
+  for (const { file, report } of inventory.listMissing())
+    summary.add(printReport(file, report, output, levelOf(false)));
   for (const [path, report] of await manifests.finish())
     if (isAttestryError(report)) fail(path, report);
     else summary.add(printReport(path, report, output, levelOf(false)), report);

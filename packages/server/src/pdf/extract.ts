@@ -9,7 +9,9 @@ import {
   localize,
   type Profile,
   profileLabelOf,
-  type TermGroup, findVoidingOrder } from "@attestry/core/internal/register";
+  type TermGroup,
+  findVoidingOrder,
+} from "@attestry/core/internal/register";
 import { voidNoticesOf } from "./void-notice.ts";
 import { isByName, type Money } from "@attestry/core/register";
 import { buildExtractLink, geometryOf, sortPrintedFields } from "./extract-code.ts";

@@ -39,11 +39,7 @@ export interface Charge {
 }
 
 /** What was typed for another kind of document does not count. */
-export function chargeOf(
-  profile: Profile,
-  instrument: Parameters<typeof billFor>[1],
-  input: ChargeInput,
-): Charge {
+export function chargeOf(profile: Profile, instrument: Parameters<typeof billFor>[1], input: ChargeInput): Charge {
   const fees = profile.fees as FeeSchedule;
   const items = listApplicableFees(fees, { ...instrument, serviceName: "record" });
   const offered = Object.entries(feeTableOn(fees, instrument.day).exemptions ?? {}).filter(([name]) =>

@@ -45,13 +45,19 @@ test("a scan's pages", { skip: noPdfText }, async (t) => {
     const copy = await counter.renderPaper(clerk, number, "certified", "en");
     assert.deepEqual(rotationsOf(copy), [0, 0, 270]);
     assert.match(textOf(copy), /VOID by the court order recorded as 77.*LIEN, continued/s);
-    const extract = await registers.issueExtract(clerk.register, number, { baseUrl: "https://example.org", language: "en" }, registrarViewer);
+    const extract = await registers.issueExtract(
+      clerk.register,
+      number,
+      { baseUrl: "https://example.org", language: "en" },
+      registrarViewer,
+    );
     assert.match(textOf(extract.pdf), /VOID by the court order recorded as 77/);
   });
 
   await t.test("a page is shown as it is turned", async () => {
     const { scan } = await counter.uploadScan(clerk, await paper("DEED"));
-    const widthOf = async (turns: number) => Buffer.from(await counter.renderPage(clerk, scan, 1, turns)).readUInt32BE(16);
+    const widthOf = async (turns: number) =>
+      Buffer.from(await counter.renderPage(clerk, scan, 1, turns)).readUInt32BE(16);
     assert.deepEqual([await widthOf(0), await widthOf(1)], [1020, 1320]);
   });
 });
