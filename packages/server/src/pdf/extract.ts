@@ -5,14 +5,13 @@ import { formatDay, formatExactArea, formatTime } from "@attestry/core/internal/
 import { readOutline } from "@attestry/core/internal/outline";
 import {
   choiceLabel,
+  findVoidingOrder,
   type LegalForce,
   localize,
   type Profile,
   profileLabelOf,
   type TermGroup,
-  findVoidingOrder,
 } from "@attestry/core/internal/register";
-import { voidNoticesOf } from "./void-notice.ts";
 import { isByName, type Money } from "@attestry/core/register";
 import { buildExtractLink, geometryOf, sortPrintedFields } from "./extract-code.ts";
 import { type ExtractMessages, extractMessages } from "./extract-messages.ts";
@@ -21,6 +20,7 @@ import { createPaper } from "./paper.ts";
 import type { Letterhead, PaperNotice } from "./paper-heading.ts";
 import type { LabeledRow, PaperSection } from "./paper-sections.ts";
 import { certificationOf } from "./profile-certification.ts";
+import { voidNoticesOf } from "./void-notice.ts";
 
 export interface ExtractOptions extends TimeStyle {
   /** The record, with only the names that the extract's reader may see. */
