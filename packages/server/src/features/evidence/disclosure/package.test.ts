@@ -89,3 +89,18 @@ test("a package has all that a court needs, verifies by itself, and has the same
     assert.deepEqual((await server.sender.list({ exhibit: second.id })).disclosures, []);
   });
 });
+
+test("an exhibit without a title or a record number is called by its kind", async (t) => {
+  const server = await startDiscloser(t);
+  const video = await server.store(randomContent(30), { subject: "ni:///sha-256;AAAA", type: "video/mp4" });
+  const scan = await server.store(randomContent(30), { subject: `scan ${"ab".repeat(32)}` });
+  const { key, exhibits } = wishFor([video.id, scan.id]);
+  const { id } = await server.sender.export({ key, exhibits, purpose: "Trial" });
+  const files = await unpack(await (await server.ask("GET", `/v1/packages/${id}`)).bytes());
+  for (const path of ["index.html", "declaration.html", "exhibit-001/custody-report.html", "exhibits.json"])
+    assert.doesNotMatch(decodeUtf8(files.get(path) as Buffer), /ni:\/\/\/|ababab/, path);
+  assert.match(
+    decodeUtf8(files.get("index.html") as Buffer),
+    /<bdi>Video without a title \(.*<bdi>Scanned document \(/s,
+  );
+});

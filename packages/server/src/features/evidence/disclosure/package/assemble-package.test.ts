@@ -126,6 +126,20 @@ test("a package", async (t) => {
     assert.match(custody, /Exported.*By\|Ben\|For\|Appeal.*A\.gpx.*Stored.*Recipient\|J\. Roe\|Order\|Disclosure 0/s);
   });
 
+  await t.test("names the agency as the signer of what its own key signed, and of nothing else", async () => {
+    const own = await store();
+    async function entry(index: number) {
+      const found = await notary.entry(index);
+      const claims = index === own.entryIndex && { issuer: deps.access.notaryIssuer.name };
+      return { ...found, statement: Object.assign({ ...found.statement }, claims) };
+    }
+    const paper = await readPapers([report, own], { ...deps, notary: override(notary, { entry }) });
+    assert.deepEqual((await paper("index.html")).match(/(?<=Signed by\|)[^|]*/g), [
+      (await notary.entry(report.entryIndex)).statement.issuer,
+      `The records system of ${deps.agencyName}`,
+    ]);
+  });
+
   await t.test("warns of each file that is not in force, and says which is a redacted copy", async () => {
     const [revoked, redacted] = [await store(), await store()];
     const relation = {

@@ -157,7 +157,7 @@ async function listWithheldEvents(
 }
 
 async function describeExhibit(
-  { notary, vault }: DisclosureDeps,
+  { notary, vault, access }: DisclosureDeps,
   exhibit: InspectedExhibit,
   isShown: (record: AttributedRecord) => boolean,
 ): Promise<DescribedExhibit> {
@@ -181,6 +181,7 @@ async function describeExhibit(
       standing: entryStatus,
       registeredAt,
       signer: statement.issuer,
+      isSignedByNotary: statement.issuer === access.notaryIssuer.name,
       custody,
     };
   });

@@ -30,6 +30,8 @@ th { width: 11rem; font-weight: 600 }
 header { margin-bottom: 1.5rem; border-bottom: 3px double; color: #162e51; text-align: center }
 header p { margin: 0; font-size: 14pt }
 h1 { margin: 0 0 .5rem }
+code { font-size: 9.5pt }
+a { color: #005ea2 }
 li { margin-bottom: .5rem }
 .warning { color: #b50909; font-weight: bold }`;
 

@@ -10,6 +10,7 @@ import { ifValid } from "@attestry/core/internal/fallback";
 import { mergeProofs } from "@attestry/core/internal/merge-proofs";
 import type { VaultObject } from "../../../vault/vault.ts";
 import type { DisclosureDeps, Language } from "../disclosure-deps.ts";
+import { exhibitTitleOf } from "./exhibit-title.ts";
 import { nameFiles } from "./name-files.ts";
 import type { ScopeRequest } from "./package-scope.ts";
 
@@ -108,7 +109,7 @@ export async function inspectExhibits(
     return {
       id: object.id,
       number,
-      title: notes?.title || object.subject, // the name that a file had is private
+      title: exhibitTitleOf(object, notes?.title, language),
       officer: notes?.officer || undefined,
       files: await Array.fromAsync(files, async (fileObject, position) => ({
         object: fileObject,

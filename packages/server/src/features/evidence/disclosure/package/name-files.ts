@@ -2,6 +2,7 @@
 import { encodeHex } from "@attestry/core";
 import { downloadFileName } from "@attestry/core/internal/saved-name";
 import type { VaultObject } from "../../../vault/vault.ts";
+import { isRecordNumber } from "./exhibit-title.ts";
 
 type NamedObject = Pick<VaultObject, "subject" | "contentHash" | "contentType">;
 
@@ -29,7 +30,8 @@ function endingOf(sidecar: NamedObject): string {
 
 function splitName({ subject, contentHash }: NamedObject, contentType = ""): [stem: string, extension: string] {
   const essence = contentType.toLowerCase().split(";")[0]?.trim() ?? "";
+  const recordNumber = isRecordNumber(subject) ? subject : "";
   const [, stem = "", extension = ""] =
-    /^(.*)\.(\w+)$/.exec(downloadFileName(subject, encodeHex(contentHash), essence)) ?? [];
+    /^(.*)\.(\w+)$/.exec(downloadFileName(recordNumber, encodeHex(contentHash), essence)) ?? [];
   return [stem, extension];
 }

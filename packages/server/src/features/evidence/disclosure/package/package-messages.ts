@@ -13,6 +13,8 @@ type Label =
 interface PackageMessages extends Readonly<Record<Label, string>> {
   exhibit(number: number): string;
   entry(index: number): string;
+  ownKey(agency: string): string;
+  readonly untitled: Readonly<Record<"scan" | "video" | "audio" | "image" | "other", string>>;
   readonly actions: Readonly<Record<CustodyAct["action"] | NonNullable<ReturnType<typeof vaultActionOf>>, string>>;
   readonly statusWarnings: Readonly<Record<Exclude<ExhibitFile["standing"], "in_force">, string>>;
   readonly trust: Readonly<Record<"heading" | "hash" | "ownFile", string>> & { readonly paragraphs: readonly string[] };
@@ -34,12 +36,20 @@ const en: PackageMessages = {
   made: "Made",
   by: "By",
   purpose: "For",
-  log: "Log",
+  log: "Audit trail",
   officer: "Officer",
   file: "File",
   size: "Bytes",
   record: "Record number",
   signer: "Signed by",
+  ownKey: (agency) => `The records system of ${agency}`,
+  untitled: {
+    scan: "Scanned document",
+    video: "Video without a title",
+    audio: "Sound recording without a title",
+    image: "Picture without a title",
+    other: "File without a title",
+  },
   registered: "Registered",
   warning: "Warning",
   redactedFrom: "Redacted copy of",
@@ -108,6 +118,14 @@ const es: PackageMessages = {
   size: "Bytes",
   record: "Número de documento",
   signer: "Firmado por",
+  ownKey: (agency) => `El sistema de registros de ${agency}`,
+  untitled: {
+    scan: "Documento escaneado",
+    video: "Video sin título",
+    audio: "Grabación de sonido sin título",
+    image: "Imagen sin título",
+    other: "Archivo sin título",
+  },
   registered: "Inscrito",
   warning: "Advertencia",
   redactedFrom: "Copia censurada de",

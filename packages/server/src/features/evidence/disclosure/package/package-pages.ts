@@ -4,6 +4,7 @@ import { formatTime } from "@attestry/core/internal/format";
 import { vaultActionOf } from "@attestry/core/internal/orders";
 import { type ExhibitFile, packageFileNames } from "@attestry/core/internal/package";
 import type { CustodyRecord } from "../../../vault/custody-record.ts";
+import { isRecordNumber } from "./exhibit-title.ts";
 import { type Html, html, renderLabelTable, renderPage } from "./html.ts";
 import type { InspectedExhibit, InspectedFile, PackageRequest } from "./inspect-exhibits.ts";
 import { packageMessages } from "./package-messages.ts";
@@ -11,6 +12,8 @@ import { packageMessages } from "./package-messages.ts";
 interface DescribedFile extends InspectedFile, Omit<ExhibitFile, "size"> {
   readonly registeredAt: number;
   readonly signer: string;
+  /** Its name is then a thumbprint, which tells a reader nothing. */
+  readonly isSignedByNotary: boolean;
   /** For a redacted copy, as its statement says: the original's record number, and the person who made it. */
   readonly redactedFrom: string | undefined;
   readonly redactedBy: string | undefined;
@@ -48,10 +51,10 @@ export function renderFileDetails(
     [messages.file, name],
     [messages.size, file.object.size.toLocaleString("en-US")],
     ["SHA-256", html`<code>${file.hash}</code>`],
-    [messages.record, file.object.subject],
+    [messages.record, isRecordNumber(file.object.subject) && file.object.subject],
     [messages.redactedFrom, file.redactedFrom],
     [messages.redactedBy, file.redactedBy],
-    [messages.signer, file.signer],
+    [messages.signer, file.isSignedByNotary ? messages.ownKey(description.agency) : file.signer],
     [messages.registered, `${formatTime(file.registeredAt, description)} (${messages.entry(file.object.entryIndex)})`],
     [
       messages.warning,

@@ -7,6 +7,7 @@ import { defineResource } from "../../../../platform/http/resource.ts";
 import { toIsoTime } from "../../../../platform/system/iso-time.ts";
 import type { AttributedRecord } from "../../../vault/event-cases.ts";
 import type { Vault } from "../../../vault/vault.ts";
+import { exhibitTitleOf } from "../package/exhibit-title.ts";
 import { type PackageScope, readPackageScope, type ScopeRequest } from "../package/package-scope.ts";
 
 const optionalText = Type.Optional(Type.String());
@@ -76,7 +77,8 @@ export function addPreviewRoute(app: FastifyInstance, vault: Vault): void {
     const files = [object, ...parts.filter(({ role }) => role === "sidecar")];
     const records = (await Array.fromAsync(files, (file) => vault.readCustodyByCase(file.id))).flat();
     const events = records.map((record) => toEventJson(scope, record));
-    return { id: object.id, title: notes?.title || object.subject, officer: notes?.officer || undefined, events };
+    const title = exhibitTitleOf(object, notes?.title, "en");
+    return { id: object.id, title, officer: notes?.officer || undefined, events };
   }
 
   app.post<{ Body: ScopeRequest }>("/v1/packages/preview", {
