@@ -12,8 +12,6 @@ import {
   type TaggedPdfWriter,
 } from "./pdf-document.ts";
 
-const labelWidth = 124;
-
 /** One value of a row: text, with its meaning or basis in smaller print below. */
 export interface LabeledRow {
   readonly label: string;
@@ -21,6 +19,8 @@ export interface LabeledRow {
   /** For hashes and keys. */
   readonly mono?: boolean;
   readonly note?: string;
+  /** Money is set flush right, so that its digits line up, and a total in bold. */
+  readonly amountKind?: "line" | "total";
 }
 
 /** Its parts are printed in this order. */
@@ -89,25 +89,34 @@ function drawList(
   list.end();
 }
 
-const cellOptions = { width: contentWidth - labelWidth, lineGap: 1 };
-const useValueFont = (doc: PdfKitDocument, { mono }: LabeledRow): PdfKitDocument =>
-  doc.font(mono ? "mono" : "regular").fontSize(mono ? 8 : 9.5);
+function layoutOf({ amountKind }: LabeledRow) {
+  const [labelWidth, align] =
+    amountKind === undefined ? ([124, "left"] as const) : ([contentWidth - 200, "right"] as const);
+  return { labelWidth, cellOptions: { width: contentWidth - labelWidth, lineGap: 1, align } };
+}
+
+const fontOf = ({ amountKind }: LabeledRow): "bold" | "regular" => (amountKind === "total" ? "bold" : "regular");
+const useLabelFont = (doc: PdfKitDocument, row: LabeledRow): PdfKitDocument => doc.font(fontOf(row)).fontSize(9);
+const useValueFont = (doc: PdfKitDocument, row: LabeledRow): PdfKitDocument =>
+  row.mono ? doc.font("mono").fontSize(8) : doc.font(fontOf(row)).fontSize(9.5);
 const useNoteFont = (doc: PdfKitDocument): PdfKitDocument => doc.font("regular").fontSize(8.2);
 
 function measureRow(doc: PdfKitDocument, row: LabeledRow): number {
+  const { labelWidth, cellOptions } = layoutOf(row);
   const noteHeight = row.note === undefined ? 0 : useNoteFont(doc).heightOfString(row.note, cellOptions);
-  const labelHeight = doc.font("regular").fontSize(9).heightOfString(row.label, { width: labelWidth - 8 }); // biome-ignore format: one line
+  const labelHeight = useLabelFont(doc, row).heightOfString(row.label, { width: labelWidth - 8 });
   return Math.max(labelHeight, useValueFont(doc, row).heightOfString(row.value, cellOptions) + noteHeight) + 5;
 }
 
 /** A label with its value beside it: the header and the cell of one table row. */
 function drawRow(writer: TaggedPdfWriter, table: StructureElement, row: LabeledRow): void {
   const { doc, drawTagged, beginGroup, ensureSpace } = writer;
+  const { labelWidth, cellOptions } = layoutOf(row);
   const x = pageSize.left + labelWidth;
   ensureSpace(measureRow(doc, row));
   const top = doc.y;
   const tableRow = beginGroup(table, "TR");
-  drawTagged(tableRow, "TH", () => doc.font("regular").fontSize(9).fillColor(colour.muted).text(row.label, pageSize.left, top + 2, { width: labelWidth - 8 }), { scope: "Row" }); // biome-ignore format: one line
+  drawTagged(tableRow, "TH", () => useLabelFont(doc, row).fillColor(colour.muted).text(row.label, pageSize.left, top + 2, { width: labelWidth - 8 }), { scope: "Row" }); // biome-ignore format: one line
   const labelBottom = doc.y;
   drawTagged(tableRow, "TD", () => {
     useValueFont(doc, row)

@@ -57,5 +57,8 @@ export function describeReceipt(input: PaperInput): Paper {
 
 function feeRows(bill: Bill, language: CertificateLanguage): LabeledRow[] {
   const total = formatAmount({ amount: bill.total, currency: bill.currency }, language);
-  return [...describeBill(bill, language), { label: receiptMessages[language].total, value: total }];
+  return [
+    ...describeBill(bill, language).map((row): LabeledRow => ({ ...row, amountKind: "line" })),
+    { label: receiptMessages[language].total, value: total, amountKind: "total" },
+  ];
 }
