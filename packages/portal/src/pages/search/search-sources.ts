@@ -6,6 +6,7 @@ import { isHash, normalizeHash } from "../../parts/hash-input.ts";
 import { hasPermission, type Session } from "../../session.ts";
 import { registers } from "../registers/register-client.ts";
 import { findObjects } from "../vault/find-objects.ts";
+import { readLabeledNumber } from "./labeled-number.ts";
 
 export interface Found<Item> {
   readonly items: readonly Item[];
@@ -25,6 +26,8 @@ export async function findRecords(register: string, text: string): Promise<Found
     .lookUp(register, text, { most: maxItems })
     .catch(fallbackIf(hasCode("POLICY_FORBIDDEN"), undefined));
   if (answer === undefined) return nothing;
+  const number = answer.records.length === 0 && !answer.incomplete ? readLabeledNumber(text) : undefined;
+  if (number !== undefined) return findRecords(register, number);
   return { items: answer.records, hasMore: answer.more === true, isIncomplete: answer.incomplete === true };
 }
 
