@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readOutline } from "./outline.ts";
+import { fitScaleBar, readOutline } from "./outline.ts";
 
 test("an outline in degrees and one in metres are drawn in metres, north up, with a round scale", () => {
   const north = 60;
@@ -38,4 +38,12 @@ test("a geometry that is not an area is not drawn", () => {
     { type: "Polygon", coordinates: [[["a", 2], [NaN, 3], null]] },
   ])
     assert.equal(readOutline(geometry), undefined);
+});
+
+test("a scale bar is a round number of feet, or of miles where one fits", () => {
+  assert.deepEqual(fitScaleBar(20), { length: 50, unit: "ft", metres: 15.24 });
+  assert.deepEqual(
+    [1609, 1610, 10_000].map(fitScaleBar).map(({ length, unit }) => `${length} ${unit}`),
+    ["5000 ft", "1 mi", "5 mi"],
+  );
 });

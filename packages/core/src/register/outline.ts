@@ -36,6 +36,23 @@ export function roundScaleLength(maxLength: number): number {
   return ([5, 2].find((factor) => factor * power <= maxLength) ?? 1) * power;
 }
 
+export const metresPerFoot = 0.3048;
+const metresPerMile = 5280 * metresPerFoot;
+
+export interface ScaleBar {
+  readonly length: number;
+  readonly unit: "ft" | "mi";
+  readonly metres: number;
+}
+
+/** The longest bar within `maxMetres` that is a round number of feet or miles. */
+export function fitScaleBar(maxMetres: number): ScaleBar {
+  const [unit, metresPerUnit] =
+    maxMetres < metresPerMile ? (["ft", metresPerFoot] as const) : (["mi", metresPerMile] as const);
+  const length = roundScaleLength(maxMetres / metresPerUnit);
+  return { length, unit, metres: length * metresPerUnit };
+}
+
 /**
  * Undefined if the geometry is not an area, or has too many points. Coordinates are degrees or, if they are too large
  * for that, metres of a local grid.

@@ -1,6 +1,6 @@
 /** A parcel's boundary on a paper, with a scale bar in feet. */
 import { formatNumber } from "@attestry/core/internal/format";
-import { type Outline, roundScaleLength } from "@attestry/core/internal/outline";
+import { metresPerFoot, type Outline, roundScaleLength } from "@attestry/core/internal/outline";
 import type { CertificateLanguage } from "./localization.ts";
 import { paperMessages } from "./paper-messages.ts";
 import { colour, contentWidth, pageSize, type StructureElement, type TaggedPdfWriter } from "./pdf-document.ts";
@@ -8,7 +8,6 @@ import { colour, contentWidth, pageSize, type StructureElement, type TaggedPdfWr
 /** Points. */
 export const parcelDrawingHeight = 84;
 const maxDrawingWidth = 220;
-const metresPerFoot = 0.3048;
 
 export function drawParcel(
   { doc, drawTagged, ensureSpace }: TaggedPdfWriter,

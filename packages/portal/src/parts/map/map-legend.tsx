@@ -1,4 +1,5 @@
 /** The legend below every map: a scale bar on the left and a north arrow on the right. */
+import { fitScaleBar } from "@attestry/core/internal/outline";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import "../../style/map.scss";
@@ -7,7 +8,7 @@ export interface MapLegendProps {
   /** The drawing's width in metres, like all its coordinates. */
   readonly width: number;
   readonly height: number;
-  /** Length of the scale bar. */
+  /** The most that the scale bar may measure. It shows a round number of feet or miles. */
   readonly scaleBarMetres: number;
   /**
    * A hundredth of the drawing's longer side. Marks are sized in this unit, so that they look the same on every
@@ -20,10 +21,7 @@ export interface MapLegendProps {
 
 export function MapLegend({ width, height, scaleBarMetres, unit, northLabel }: MapLegendProps): VNode {
   const { language } = useShell();
-  const scaleLabel =
-    scaleBarMetres >= 1000
-      ? `${(scaleBarMetres / 1000).toLocaleString(language)} km`
-      : `${scaleBarMetres.toLocaleString(language)} m`;
+  const { metres, length, unit: lengthUnit } = fitScaleBar(scaleBarMetres);
   return (
     <>
       <g transform={`translate(${width - 2 * unit} ${height + 4 * unit}) scale(${unit})`}>
@@ -33,9 +31,9 @@ export function MapLegend({ width, height, scaleBarMetres, unit, northLabel }: M
         </text>
       </g>
       <g transform={`translate(0 ${height + 9 * unit})`}>
-        <path class="map__scale" d={`M0 ${-unit}V0H${scaleBarMetres}V${-unit}`} stroke-width={unit * 0.6} />
+        <path class="map__scale" d={`M0 ${-unit}V0H${metres}V${-unit}`} stroke-width={unit * 0.6} />
         <text class="map__text" transform={`translate(0 ${5 * unit}) scale(${unit})`}>
-          {scaleLabel}
+          {`${length.toLocaleString(language)} ${lengthUnit}`}
         </text>
       </g>
     </>
