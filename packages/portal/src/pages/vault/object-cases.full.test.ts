@@ -71,6 +71,7 @@ test("a case from filing to disposal", async (t) => {
   await screenshot(page, "vault-exhibit-desktop");
   await page.goto(`${server.url}/vault`);
   await page.getByLabel("Words").fill("sedan");
+  await page.getByText("More ways to search").click();
   await page.getByLabel("Officer").fill("munoz");
   await page.getByRole("button", { name: "Find" }).click();
   await page.getByText("1 on this page").waitFor();

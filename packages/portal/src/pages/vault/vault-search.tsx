@@ -43,6 +43,9 @@ export function VaultSearch({ context, query }: VaultSearchProps): VNode {
   );
 }
 
+/** The fields that are folded away until one of them is used. */
+const furtherFields = ["officer", "device", "state", "day", "to", "hash"] as const;
+
 interface VaultSearchFormProps {
   readonly context: VaultContext;
   readonly fields: VaultSearchFields;
@@ -65,91 +68,93 @@ function VaultSearchForm({ context, fields, mayRead }: VaultSearchFormProps): VN
     setHashError(isHashInvalid ? words.hashInvalid : undefined);
     const hasInvalidDevice = values.device.trim() !== "" && !isDeviceName(values.device.trim());
     setDeviceInvalid(hasInvalidDevice);
-    if (isBackwards) document.querySelector<HTMLElement>("#to")?.focus();
-    else if (isHashInvalid || hasInvalidDevice)
-      document.querySelector<HTMLElement>(hasInvalidDevice ? "#device" : "#hash")?.focus();
+    if (isBackwards || isHashInvalid || hasInvalidDevice) return;
     // Users who may only see custody events cannot list objects, so they go straight to the object with this hash.
-    else navigate(mayRead ? vaultHref({ ...values, hash }) : `/vault/${hash}`);
+    navigate(mayRead ? vaultHref({ ...values, hash }) : `/vault/${hash}`);
   };
   const acceptFiles = async (files: readonly File[]): Promise<void> => {
     const hash = await hashDroppedFile(files, words, setHashError);
     if (hash !== undefined) updateValues({ hash });
   };
+  const renderText = (name: "text" | "case" | "subject" | "officer"): VNode => (
+    <TextField
+      id={name}
+      label={words[name]}
+      hint={words[`${name}Hint`]}
+      value={values[name]}
+      onInput={(text) => updateValues({ [name]: text })}
+    />
+  );
+  const hashField = (
+    <div class="finder__hash">
+      <TextField
+        id="hash"
+        label={words.hash}
+        hint={words.hashHint}
+        error={hashError}
+        value={values.hash}
+        onInput={(hash) => updateValues({ hash })}
+      />
+      <FileDrop label={words.chooseFile} action={words.choose} compact onFiles={acceptFiles} />
+    </div>
+  );
   return (
     // biome-ignore lint/a11y/useSemanticElements: no browser reads out <search> yet
     <form class="finder" role="search" onSubmit={submit}>
-      {mayRead && (
-        <div class="finder__recording">
-          {(["text", "officer", "case"] as const).map((name) => (
-            <TextField
-              key={name}
-              id={name}
-              label={words[name]}
-              hint={words[`${name}Hint`]}
-              value={values[name]}
-              onInput={(text) => updateValues({ [name]: text })}
-            />
-          ))}
-          <TextField
-            id="device"
-            label={words.device}
-            hint={words.deviceHint}
-            error={isDeviceInvalid ? words.deviceInvalid : undefined}
-            value={values.device}
-            onInput={(device) => updateValues({ device })}
-          />
-          <TextField
-            id="day"
-            label={words.day}
-            hint={words.dayHint(inputTimeZone)}
-            isDate
-            value={values.day}
-            onInput={(day) => updateValues({ day })}
-          />
-          <TextField
-            id="to"
-            label={words.to}
-            hint={words.toHint}
-            error={isBackwards ? words.rangeInvalid : undefined}
-            isDate
-            value={values.to}
-            onInput={(to) => updateValues({ to })}
-          />
-        </div>
+      {mayRead ? (
+        <>
+          <div class="finder__recording">
+            {renderText("text")}
+            {renderText("case")}
+            {renderText("subject")}
+          </div>
+          <details class="finder__more" open={furtherFields.some((name) => fields[name] !== "")}>
+            <summary>{words.more}</summary>
+            <div class="finder__recording">
+              {renderText("officer")}
+              <TextField
+                id="device"
+                label={words.device}
+                hint={words.deviceHint}
+                error={isDeviceInvalid ? words.deviceInvalid : undefined}
+                value={values.device}
+                onInput={(device) => updateValues({ device })}
+              />
+              <ChoiceField
+                id="state"
+                label={words.state}
+                options={[
+                  ["", words.states.any],
+                  ["whole", words.states.whole],
+                  ["erased", words.states.erased],
+                ]}
+                value={values.state}
+                onChange={(state) => updateValues({ state })}
+              />
+              <TextField
+                id="day"
+                label={words.day}
+                hint={words.dayHint(inputTimeZone)}
+                isDate
+                value={values.day}
+                onInput={(day) => updateValues({ day })}
+              />
+              <TextField
+                id="to"
+                label={words.to}
+                hint={words.toHint}
+                error={isBackwards ? words.rangeInvalid : undefined}
+                isDate
+                value={values.to}
+                onInput={(to) => updateValues({ to })}
+              />
+            </div>
+            {hashField}
+          </details>
+        </>
+      ) : (
+        hashField
       )}
-      {mayRead && (
-        <TextField
-          id="subject"
-          label={words.subject}
-          hint={words.subjectHint}
-          value={values.subject}
-          onInput={(subject) => updateValues({ subject })}
-        />
-      )}
-      {mayRead && (
-        <ChoiceField
-          id="state"
-          label={words.state}
-          options={[
-            ["", words.states.any],
-            ["whole", words.states.whole],
-            ["erased", words.states.erased],
-          ]}
-          value={values.state}
-          onChange={(state) => updateValues({ state })}
-        />
-      )}
-      <div class="finder__hash">
-        <TextField
-          id="hash"
-          label={words.hash}
-          hint={words.hashHint}
-          error={hashError}
-          value={values.hash}
-          onInput={(hash) => updateValues({ hash })}
-        />
-        <FileDrop label={words.chooseFile} action={words.choose} compact onFiles={acceptFiles} />
-      </div>
       <div class="finder__buttons">
         <SubmitButton label={words.search} />
         <a class="usa-button usa-button--outline" href="/vault">

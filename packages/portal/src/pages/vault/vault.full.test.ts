@@ -71,10 +71,12 @@ test("a recording is found by record number, by the file itself, by state, and b
   await page.getByText("1 on this page").waitFor();
   assert.equal(new URL(page.url()).search, "?subject=Unit+3");
   await page.getByRole("link", { name: "Clear" }).click();
+  await page.getByText("More ways to search").click();
   await page.getByLabel("State").selectOption("Erased");
   await page.getByRole("button", { name: "Find" }).click();
   await page.getByText("The vault has no matching records.").waitFor();
   await page.getByRole("link", { name: "Clear" }).click();
+  await page.getByText("More ways to search").click();
   await page.getByLabel("Digital fingerprint of the file (SHA-256)").fill("12ab");
   await page.getByRole("button", { name: "Find" }).click();
   await page.locator(".field__error", { hasText: "has 64 digits" }).waitFor();

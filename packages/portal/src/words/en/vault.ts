@@ -19,6 +19,7 @@ export const words = {
   },
   tabs: { label: "Parts of the vault", records: "Records" },
   find: {
+    more: "More ways to search",
     text: "Words",
     textHint: "From its title, notes or name, or a vehicle’s number",
     officer: "Officer",

@@ -21,6 +21,7 @@ export const words: typeof en = {
   },
   tabs: { label: "Partes de la bóveda", records: "Documentos" },
   find: {
+    more: "Más formas de buscar",
     text: "Palabras",
     textHint: "De su título, notas o nombre, o el número de un vehículo",
     officer: "Agente",

@@ -124,6 +124,7 @@ test("a reader finds a drone's stream by device, day and case, and it plays abov
   const page = await openPage(t, `${server.url}/vault`, await sessionOf(server, "A. Okafor", "reader"));
   assert.ok(page);
   await page.getByText("3 on this page").waitFor(); // the proof is not listed
+  await page.getByText("More ways to search").click();
   await page.getByLabel("Device").fill("drone-2");
   await page.getByLabel("Day").fill("2026-12-18");
   await page.getByRole("button", { name: "Find" }).click();
