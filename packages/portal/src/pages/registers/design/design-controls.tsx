@@ -26,20 +26,25 @@ export interface DesignEditorProps {
 interface WordingFieldProps extends Pick<DesignEditorProps, "words" | "isNew"> {
   readonly label: string;
   readonly text: LocalizedText | undefined;
+  /** A sentence gets a field in which all of it shows. It is still one line of text. */
+  readonly isSentence?: boolean;
   onChange(text: LocalizedText | undefined): void;
 }
 
 /** A text in both languages. A template's Spanish text is cleared when its English is replaced, since they then differ. */
-export function WordingField({ words, isNew, label, text, onChange }: WordingFieldProps): VNode {
+export function WordingField({ words, isNew, label, text, isSentence = false, onChange }: WordingFieldProps): VNode {
   const id = useId();
   const isSpanishEdited = useRef(!isNew);
-  const update = (en: string, es = ""): void =>
+  const update = (english: string, spanish = ""): void => {
+    const [en, es] = [english.replaceAll("\n", " "), spanish.replaceAll("\n", " ")];
     onChange(en.trim() === "" && es.trim() === "" ? undefined : { en, ...(es.trim() !== "" && { es }) });
+  };
   return (
     <div class="wording">
       <TextField
         id={id}
         label={label}
+        isMultiline={isSentence}
         error={text?.en.trim() === "" ? words.needsEnglish : undefined}
         value={text?.en ?? ""}
         onInput={(en) => update(en, isSpanishEdited.current ? text?.es : "")}
@@ -47,6 +52,7 @@ export function WordingField({ words, isNew, label, text, onChange }: WordingFie
       <TextField
         id={`${id}-es`}
         label={words.inSpanish(label)}
+        isMultiline={isSentence}
         value={text?.es ?? ""}
         onInput={(es) => {
           isSpanishEdited.current = true;

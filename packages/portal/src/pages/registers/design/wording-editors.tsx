@@ -111,9 +111,11 @@ export function WordingEditors(
     label: string,
     wording: LocalizedText | undefined,
     apply: (profile: Design["profile"], text?: LocalizedText) => unknown,
+    { isSentence = false } = {},
   ): VNode => (
     <WordingField
       key={label}
+      isSentence={isSentence}
       {...props}
       label={label}
       text={wording}
@@ -159,6 +161,7 @@ export function WordingEditors(
               words.papers[kind],
               profile.papers && kind in profile.papers ? profile.papers[kind] : defaultCertifications[kind],
               (target, sentence) => Object.assign(target, { papers: { ...target.papers, [kind]: sentence } }),
+              { isSentence: true },
             ),
           )}
       </Panel>
