@@ -7,8 +7,8 @@ import { FailureAlert, type FailureAlertProps } from "./failure-alert.tsx";
 export interface ActionFormProps extends Pick<ButtonProps, "label" | "variant">, Pick<FailureAlertProps, "words"> {
   readonly class?: string;
   readonly isIncomplete?: boolean;
-  /** Marks the fields that are wrong, and returns the first one's id or name. It gets the focus, and nothing is sent. */
-  validate?(): string | undefined;
+  /** Marks the fields that are wrong, and returns whether none is. Otherwise nothing is sent. */
+  validate?(): boolean;
   action(): Promise<unknown>;
   onDone?(): void;
   readonly children: ComponentChildren;
@@ -26,11 +26,8 @@ export function ActionForm({
   const { busy, error, run } = useAction();
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
-    const invalidField = validate?.();
-    const form = event.currentTarget as HTMLFormElement;
-    if (invalidField !== undefined)
-      form.querySelector<HTMLElement>(`#${invalidField}, [name="${invalidField}"]`)?.focus();
-    else if (await run(action)) onDone?.();
+    if (validate?.() === false) return;
+    if (await run(action)) onDone?.();
   };
   return (
     <form class={rest.class} onSubmit={submit}>

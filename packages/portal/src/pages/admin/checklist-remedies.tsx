@@ -133,9 +133,9 @@ function PublishTrustFile({ context, item, trustFile, trustOmissions, onChange }
     saveFile(new Blob([trustFile], { type: "application/json" }), "trust.json");
   };
   const url = URL.parse(urlInput.trim());
-  const validate = (): string | undefined => {
+  const validate = (): boolean => {
     setIsInvalid(url?.protocol !== "https:");
-    return url?.protocol === "https:" ? undefined : "trust-address";
+    return url?.protocol === "https:";
   };
   const markAsPublished = () => context.access.markTrustPublished(fingerprint, String(url));
   return (

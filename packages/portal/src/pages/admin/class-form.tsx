@@ -28,10 +28,9 @@ export function ClassForm({ context, classes, onDone }: ClassFormProps): VNode {
   const [wasValidated, setWasValidated] = useState(false);
   const name = selectedClass === newClassOption ? parseName(nameInput, classes) : selectedClass;
   const retention = parseRetention(retentionKind, amount);
-  const validate = (): string | undefined => {
+  const validate = (): boolean => {
     setWasValidated(true);
-    if (name === undefined) return "class-name";
-    return retention === undefined ? "class-amount" : undefined;
+    return name !== undefined && retention !== undefined;
   };
   const saveClass = () => context.vault.setRecordClass({ name, retention } as RecordClass);
   const retentionOptions = Object.entries(words.keeps) as [RetentionKind, string][];

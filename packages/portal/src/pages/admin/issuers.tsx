@@ -146,9 +146,9 @@ function EnrollForm({ context, onDone }: { readonly context: AdminContext; onDon
   const [name, setName] = useState("");
   const [isInvalid, setInvalid] = useState(false);
   const credential = parseCredential(credentialText);
-  const validate = (): string | undefined => {
+  const validate = (): boolean => {
     setInvalid(credential === undefined);
-    return credential === undefined ? "issuer-what" : undefined;
+    return credential !== undefined;
   };
   const enroll = async () => credential && context.notary.addIssuer({ ...credential, ...toIssuerField(name) });
   const acceptFiles = async ([file]: readonly File[]): Promise<void> => {

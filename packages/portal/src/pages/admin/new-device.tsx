@@ -52,9 +52,9 @@ function CodeForm({
   const [isSubmitted, setSubmitted] = useState(false);
   const name = nameInput.trim();
   const isInvalid = !isOfForm(name, tokenName);
-  const validate = (): string | undefined => {
+  const validate = (): boolean => {
     setSubmitted(true);
-    return isInvalid ? "device-name" : undefined;
+    return !isInvalid;
   };
   const createCode = () =>
     context.devices.invite(name, recordClass === "general" ? undefined : recordClass).then(onDone);

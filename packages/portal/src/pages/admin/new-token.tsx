@@ -47,10 +47,10 @@ export function NewToken({ context, onDone }: NewTokenProps): VNode {
     setValues((previous) => ({ ...previous, ...change }));
     setErrors(Object.fromEntries(Object.entries(errors).filter(([field]) => !(field in change))));
   };
-  const validate = (): string | undefined => {
+  const validate = (): boolean => {
     const fieldErrors = validateFields(values, words);
     setErrors(fieldErrors);
-    return Object.keys(fieldErrors).map((name) => `token-${name}`)[0];
+    return Object.keys(fieldErrors).length === 0;
   };
   const createToken = async (): Promise<void> => {
     const { kind, name, roles, certificate, day } = values;

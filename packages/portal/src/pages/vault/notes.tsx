@@ -39,7 +39,7 @@ function NotesForm({ context, notes, save }: NotesProps): VNode {
   const [changes, setChanges] = useState<Notes>({});
   const values = { ...notes, ...changes };
   const isTooLong = (name: "title" | "officer"): boolean => (values[name] ?? "").length > maxLineLength;
-  const validate = () => (["title", "officer"] as const).filter(isTooLong).map((name) => `notes-${name}`)[0];
+  const validate = () => !(["title", "officer"] as const).some(isTooLong);
   return (
     <VaultPanel name="notes" title={words.change}>
       <p>{words.text}</p>

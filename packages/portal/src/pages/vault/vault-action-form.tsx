@@ -4,7 +4,7 @@ import type { AttestryError } from "@attestry/core";
 import { isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { ComponentChildren, VNode } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { SubmitButton } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
@@ -49,7 +49,6 @@ export function VaultActionForm({ context, objects, action, onDone }: VaultActio
   const [doneCount, setDoneCount] = useState(0);
   const [refusals, setRefusals] = useState<readonly (readonly [VaultObject, AttestryError])[]>([]);
   const { busy, error, run } = useAction();
-  const form = useRef<HTMLFormElement>(null);
   const options = inputField?.options;
   const input =
     options === undefined || options.some(([value]) => value === rawInput) ? rawInput : (options[0]?.[0] ?? "");
@@ -72,11 +71,11 @@ export function VaultActionForm({ context, objects, action, onDone }: VaultActio
   };
   const submit = (event: Event): void => {
     event.preventDefault();
-    const invalidPurpose = action.needsNoPurpose || isCustodyText(values.purpose) ? "" : "purpose";
-    const firstInvalid = inputField && !isCustodyText(values.input) ? "what" : invalidPurpose;
-    setShowsErrors(firstInvalid !== "");
-    if (firstInvalid !== "") form.current?.querySelector<HTMLElement>(`#${name}-${firstInvalid}`)?.focus();
-    else if (name === "erase") setConfirming(true);
+    const isValid =
+      (!inputField || isCustodyText(values.input)) && (action.needsNoPurpose || isCustodyText(values.purpose));
+    setShowsErrors(!isValid);
+    if (!isValid) return;
+    if (name === "erase") setConfirming(true);
     else execute();
   };
   const errorOf = (text: string): string | undefined =>
@@ -88,7 +87,7 @@ export function VaultActionForm({ context, objects, action, onDone }: VaultActio
       <p>{text}</p>
       {blockedReason !== undefined && <p class="act__barred">{blockedReason}</p>}
       {blockedReason === undefined && (
-        <form onSubmit={submit} ref={form}>
+        <form onSubmit={submit}>
           {inputField && options && (
             <ChoiceField id={id} {...inputField} options={options} value={input} onChange={setRawInput} />
           )}
