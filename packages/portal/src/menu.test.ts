@@ -51,4 +51,5 @@ test("a page marks the item under which it lies", () => {
     paths.map((path) => findCurrentItem(items, path)?.name),
     ["verify", "cases", "vault", "work", "find", undefined],
   );
+  assert.equal(findCurrentItem(items, "/registers/instruments/fees"), undefined, "setting fees is not a search");
 });

@@ -96,7 +96,7 @@ export function listMenuItems(session: Session | undefined, registers: MenuRegis
 const ownersByPath: readonly (readonly [RegExp, MenuItem["name"]])[] = [
   [/^\/registers\/[^/]+\/work$/, "work"],
   [/^\/registers\/(passkey|mine|[^/]+\/apply)$/, "apply"],
-  [/^\/(registers|entry)\b/, "find"],
+  [/^\/(registers(?!\/[^/]+\/(fees|import)$)|entry)\b/, "find"],
 ];
 
 /** The item under which the page at that path lies. */

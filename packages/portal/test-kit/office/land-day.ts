@@ -140,7 +140,7 @@ export async function sell(day: Day): Promise<void> {
   const cleo = await phone.created();
   await phone.open(ana, title);
   await sees(page, "Send me alerts");
-  await sees(page, "Mortgage for Present lender");
+  await sees(page, "Mortgage for Current lender");
   await look(page, "record-phone");
   await press(page, "Show with your passkey");
   await sees(page, "Mortgage for Old Savings Bank");

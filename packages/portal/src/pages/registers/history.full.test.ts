@@ -75,7 +75,7 @@ test("a deed is known, a former owner is found, and the day book is saved, by co
   await look(page, "history-names");
   await page.goto(`${server.url}/registers/land/day-book?from=2020-01-01`);
   const saving = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save the day book (CSV)" }).click();
+  await page.getByRole("button", { name: "Save the report (CSV)" }).click();
   assert.equal(readFileSync(await (await saving).path(), "utf8"), table);
   await look(page, "day-book");
   await visitor.goto(`${server.url}/registers/land/day-book?from=2020-01-01`);

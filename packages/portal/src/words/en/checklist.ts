@@ -44,9 +44,10 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "backup-behind": ({ time }) => `Keys or renewals have changed since the backup of ${time}.`,
   "backup-failed": ({ time }) => `The backup of ${time} failed.`,
   "trust-published": ({ about, time }) => `An administrator noted on ${time} that it is at ${about}`,
-  "trust-unpublished": () => "It is not published yet. Add the name, witnesses and ledgers first: the file lists them.",
+  "trust-unpublished": () =>
+    "The trust file is not published yet. Add the name, witnesses and ledgers first: it lists them.",
   "trust-outdated": () =>
-    "The keys, the name, the witnesses or a ledger’s members have changed since it was published. Publish the new one.",
+    "The keys, the name, the witnesses or a ledger’s members have changed since the trust file was published. Publish the new one.",
   "restore-tried": ({ time }) => `A backup was restored and audited on ${time}.`,
   "restore-untried": () => "No backup has been restored yet.",
   "restore-old": ({ time }) => `The last trial of a restore is over a year old: ${time}.`,

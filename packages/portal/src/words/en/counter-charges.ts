@@ -17,7 +17,8 @@ export const words = {
     withholdImage: "Withhold the image from the public",
     notices: {
       "image-withheld": "The image of this kind of document is not online. The office gives out copies.",
-      entitled: "This kind of document is for entitled persons only. The public gets neither its names nor its image.",
+      entitled:
+        "This kind of document is for entitled persons only. The public gets neither its names nor its image. Entitled persons can ask the office for a copy.",
     },
   },
   voiding: {

@@ -60,6 +60,8 @@ export const words = {
     parcels: "Parcels",
     fields: "Particulars",
     none: "There are none.",
+    /** As the paper says it. */
+    wholeShare: "In full",
     notKept: "Not kept",
     more: (left: number, all: number): string =>
       `The paper must list ${all} here. The QR code has no room for ${left} of them: check the PDF file for the rest.`,

@@ -51,9 +51,9 @@ export const history = {
     total: "Total",
     laterEntries: "Later entries",
     saveCounts: "Save the counts (CSV)",
-    saveLines: "Save the day book (CSV)",
+    saveLines: "Save the report (CSV)",
     errors: {
-      POLICY_FORBIDDEN: "The day book of this register is not public. Sign in as its registrar or auditor.",
+      POLICY_FORBIDDEN: "The daily report of this register is not public. Sign in as its registrar or auditor.",
       MALFORMED_REQUEST: "Choose a first day, and a last day that is not before it.",
       NOT_FOUND: "This office keeps no such register.",
     },

@@ -17,8 +17,8 @@ export const terms = {
   },
   /** Describes a party whose name the reader may not see, by their role in the step. */
   partyRoles: {
-    owner: "Present holder",
-    lender: "Present lender",
+    owner: "Current holder",
+    lender: "Current lender",
     entitled: "Entitled person",
     formerOwner: "Former holder",
     newOwner: "New holder",
@@ -68,7 +68,7 @@ export const terms = {
   map: {
     label: (number: string): string => `Map of parcel ${number}, north is up`,
     north: "N",
-    note: "Outline from the survey, drawn on your device.",
+    note: "Drawn from the recorded boundary; not a survey.",
     neighboursNote:
       "The parcel among its neighbors. Choose one to open its record. The map may lack some, and does not settle boundaries.",
     neighbour: (number: string): string => `Record ${number}`,

@@ -21,7 +21,7 @@ export const words = {
   yourPasskey: "Your passkey",
   nothing:
     "No applications are pending. Those that people send from a record’s page appear here; you can also start one below.",
-  dayBook: "Day book and counts",
+  dayBook: "Daily report",
   older: "Earlier ones",
   unlisted: {
     heading: "Not listed yet",

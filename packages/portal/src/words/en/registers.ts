@@ -58,6 +58,7 @@ export const words = {
     holders: "Holders",
     charges: "Mortgages, restrictions and notices",
     entries: "Entries",
+    askForExtract: "For a certified extract, or a name that is not shown here, ask the office.",
     noCharges: "No mortgage, restriction or notice is on this record.",
     parcel: "Parcel",
     notPublic: "Kept by the register, not public",

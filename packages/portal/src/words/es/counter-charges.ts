@@ -19,7 +19,8 @@ export const words: typeof en = {
     withholdImage: "No mostrar la imagen al público",
     notices: {
       "image-withheld": "La imagen de este tipo de documento no está en línea. La oficina entrega copias.",
-      entitled: "Este tipo de documento es solo para personas con derecho. El público no ve sus nombres ni su imagen.",
+      entitled:
+        "Este tipo de documento es solo para personas con derecho. El público no ve sus nombres ni su imagen. Quien tenga derecho puede pedir una copia en la oficina.",
     },
   },
   voiding: {

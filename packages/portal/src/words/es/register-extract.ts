@@ -60,6 +60,7 @@ export const words: typeof en = {
     parcels: "Parcelas",
     fields: "Datos",
     none: "No hay ninguna.",
+    wholeShare: "En su totalidad",
     notKept: "No conservado",
     more: (left, all) =>
       `El papel debe indicar aquí ${all}. En el código QR no hay sitio para ${left}: compruebe el resto con el archivo PDF.`,

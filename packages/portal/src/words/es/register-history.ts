@@ -52,9 +52,10 @@ export const history: typeof en = {
     total: "En total",
     laterEntries: "Asientos posteriores",
     saveCounts: "Guardar el recuento (CSV)",
-    saveLines: "Guardar el libro diario (CSV)",
+    saveLines: "Guardar el informe (CSV)",
     errors: {
-      POLICY_FORBIDDEN: "El libro diario de este registro no es público. Inicie sesión como su registrador o auditor.",
+      POLICY_FORBIDDEN:
+        "El informe diario de este registro no es público. Inicie sesión como su registrador o auditor.",
       MALFORMED_REQUEST: "Elija un primer día, y un último día que no sea anterior.",
       NOT_FOUND: "Esta oficina no lleva ese registro.",
     },

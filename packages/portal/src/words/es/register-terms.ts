@@ -63,7 +63,7 @@ export const terms: typeof en = {
   map: {
     label: (number) => `Mapa de la parcela ${number}, con el norte arriba`,
     north: "N",
-    note: "Contorno del catastro, dibujado en su dispositivo.",
+    note: "Dibujo de los linderos inscritos; no es un plano de agrimensura.",
     neighboursNote:
       "La parcela entre sus vecinas. Elija una para abrirla. Pueden faltar algunas, y el mapa no fija los linderos.",
     neighbour: (number) => `Inscripción ${number}`,

@@ -25,7 +25,7 @@ export const words: typeof en = {
   yourPasskey: "Su llave de acceso",
   nothing:
     "No hay solicitudes pendientes. Aquí aparecen las que se envían desde la página de una inscripción; también puede iniciar una abajo.",
-  dayBook: "Libro diario y recuentos",
+  dayBook: "Informe diario",
   older: "Anteriores",
   unlisted: {
     heading: "Aún sin publicar",

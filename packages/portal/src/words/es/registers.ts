@@ -58,6 +58,7 @@ export const words: typeof en = {
     holders: "Titulares",
     charges: "Hipotecas, restricciones y anotaciones",
     entries: "Asientos",
+    askForExtract: "Para un extracto certificado, o un nombre que no aparece aquí, consulte a la oficina.",
     noCharges: "En esta inscripción no consta ninguna hipoteca, restricción ni anotación.",
     parcel: "Parcela",
     notPublic: "Lo guarda el registro; no es público",

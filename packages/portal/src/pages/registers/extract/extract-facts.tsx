@@ -46,7 +46,7 @@ export function ExtractFacts({ words, facts }: { readonly words: Words; readonly
         words={labels}
         heading={labels.holders}
         section={holders}
-        formatRow={([share = "", name]) => [share, name || labels.notKept]}
+        formatRow={([share = "", name]) => [share === "1/1" ? labels.wholeShare : share, name || labels.notKept]}
       />
       <FactsSection
         words={labels}

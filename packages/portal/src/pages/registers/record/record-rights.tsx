@@ -34,6 +34,7 @@ export function RecordRights({ words, terms, people, record, rules, state, isSta
       {hasHolders && <h2>{heading}</h2>}
       {holders.length > 1 && <SharesBar state={state} />}
       {hasHolders && <HolderList terms={terms} people={people} state={state} />}
+      {isLand && !isStaff && <p>{labels.askForExtract}</p>}
       {unidentifiedParties.map(({ party, name }) => (
         <SharePanel
           key={party}
