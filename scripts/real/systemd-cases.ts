@@ -30,14 +30,21 @@ const enrollFile = fileURLToPath(new URL("./systemd-enroll.ts", import.meta.url)
 const twoRoundsMs = 660_000;
 const liveFolder = "/etc/letsencrypt/live/kent";
 
-export const certify = (hosts: string, cert: string, key: string, days: number): string =>
-  `openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=kent -days ${days} -out ${cert} -keyout ${key} \\
-    -addext subjectAltName=DNS:${hosts.replaceAll(" ", ",DNS:")} -CA /etc/ssl/certs/ca-certificates.crt -CAkey /root/ca.key`;
+/** A certificate for 90 days, of which `daysLeft` remain. Before OpenSSL 3.4, only `ca` can set its start. */
+export const certify = (hosts: string, cert: string, key: string, daysLeft: number): string => `
+  ca=$(mktemp -d); touch $ca/index
+  printf '%s\\n' '[ca]' database=$ca/index new_certs_dir=$ca rand_serial=yes copy_extensions=copy policy=names \\
+    '[names]' commonName=supplied > $ca/config
+  openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=kent -out $ca/request -keyout ${key} \\
+    -addext subjectAltName=DNS:${hosts.replaceAll(" ", ",DNS:")}
+  openssl ca -batch -notext -config $ca/config -name ca -md sha256 -in $ca/request -out ${cert} \\
+    -startdate $(date -ud '${90 - daysLeft} days ago' +%y%m%d%H%M%SZ) -days ${daysLeft} \\
+    -cert /etc/ssl/certs/ca-certificates.crt -keyfile /root/ca.key`;
 
 /** New files for root alone, and new links to them. */
-export const renewLikeCertbot = (days: number): string => `
+export const renewLikeCertbot = (daysLeft: number): string => `
   n=$(date +%s%N); archive=/etc/letsencrypt/archive/kent; mkdir -p $archive ${liveFolder}
-  ${certify("records.kent.test archive.kent.test localhost", "$archive/fullchain$n.pem", "$archive/privkey$n.pem", days)}
+  ${certify("records.kent.test archive.kent.test localhost", "$archive/fullchain$n.pem", "$archive/privkey$n.pem", daysLeft)}
   for name in fullchain privkey; do rm -f ${liveFolder}/$name.pem; ln -s ../../archive/kent/$name$n.pem ${liveFolder}/$name.pem; done`;
 
 const servesLiveCertificate = `test "$(openssl s_client -connect records.kent.test:443 </dev/null 2>/dev/null | openssl x509 -noout -serial)" = \\
