@@ -14,6 +14,7 @@ import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
 import { announceListening, formatStopHint, isService } from "../serve/announce-listening.ts";
 import { type AnchoringOptions, configureLedgers, describeLedger, parseRunBy } from "../serve/configure-ledgers.ts";
+import { loadPdfSettings, useFileCopies } from "../serve/missing-files.ts";
 import { createNetworkPlanner } from "../serve/network-planner.ts";
 import { reloadTlsOnChange } from "../serve/reload-tls.ts";
 import {
@@ -36,7 +37,7 @@ import {
   toBrowserUrl,
 } from "../settings/cli-settings.ts";
 import { applySettings, loadFolderSettings } from "../settings/folder-settings.ts";
-import { loadPdfCertificate, type PdfCertificateOptions } from "../settings/pdf-certificate.ts";
+import type { PdfCertificateOptions } from "../settings/pdf-certificate.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { formatNumber } from "../terminal/progress.ts";
 import { readPeers, witnessListPath } from "../witness/peer-lists.ts";
@@ -94,11 +95,13 @@ export function configure(command: Command): void {
   );
 }
 
+const hasKeys = (data: string): boolean => existsSync(join(data, "keys", "log-es256.pem"));
+
 /** The folder's settings file. A folder without one may get it from the join file. */
 async function loadSettingsFile(options: Options): Promise<SettingsFile | undefined> {
   const data = dataFolder(options.data);
   const file = await loadFolderSettings(data);
-  const isEmpty = file === undefined && !existsSync(join(data, "keys", "log-es256.pem"));
+  const isEmpty = file === undefined && !hasKeys(data);
   if (!isEmpty || !(options.join ?? process.env["ATTESTRY_JOIN"])) return file;
   process.umask(privateUmask);
   await applyJoinFile(await readServingSettings(options), {
@@ -116,10 +119,11 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
   const originOption = options.origin === undefined ? {} : { origin: options.origin };
   const url = databaseUrl(options.database);
   const databaseOption = url === undefined ? {} : { database: url };
+  const copies = useFileCopies(options, data);
   const servingSettings = {
     ...(await applyJoinFile(await readServingSettings(options), { data, database: url, file: options.join })),
     data,
-    anchoring: await configureLedgers(options, data),
+    anchoring: await configureLedgers({ ...options, ...copies.options }, data),
     ledgerRegisters: options.ledgerRegisters,
     runBy: parseRunBy(options.runBy),
   };
@@ -133,7 +137,8 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
   const settings: ServerOptions = {
     ...servingSettings,
     portal: portalFolder,
-    ...(await readWitnessSettings(options, data)),
+    ...(await readWitnessSettings({ ...options, ...copies.options }, data)),
+    missingFiles: copies.missingFiles,
     backups: parseBackupPlan(options),
     ...originOption,
     ...(await parseOfficeSettings(options)),
@@ -151,12 +156,13 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
     acceptLockOut: options.acceptLockOut,
     pingUrl: options.pingUrl,
     securityLog: options.securityLog,
-    pdfCertificate: await loadPdfCertificate(options),
+    ...(await loadPdfSettings(options, !hasKeys(data))),
   };
   const interrupted = context.untilInterrupted();
   const starting = import("@attestry/server").then(({ startServer }) => withPassphrase(settings, startServer));
   await using resources = new AsyncDisposableStack();
   const server = await reloadTlsOnChange(starting, options, servingSettings.logger, resources);
+  await copies.save().catch((err: unknown) => servingSettings.logger.warn({ err }, "a file's copy was not saved"));
   if (options.witnessPolicy === undefined)
     resources.use(
       witnessWatcher.start(async () =>

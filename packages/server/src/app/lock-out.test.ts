@@ -6,7 +6,7 @@ import { type TestContext, test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { issue, pem } from "../../../core/test-kit/certificates.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../../test-kit/notary.ts";
-import { createPerson } from "../../test-kit/register.ts";
+import { createPerson, phone, startRegister } from "../../test-kit/register.ts";
 import { localPrincipal } from "../access/roles.ts";
 import type { ServerOptions } from "./server.ts";
 
@@ -38,6 +38,30 @@ test("an address that ends passkeys is refused; once accepted, they count no mor
   assert.equal(await run({ ...next, acceptLockOut: true }), "admins-missing");
   assert.equal(await run(next), "admins-missing");
   assert.equal(await run(old), "admins-one");
+});
+
+test("after an upgrade, which left no note of the address, the registers' rules tell it", async (t) => {
+  const [old, next] = [{ publicUrl: "https://old.example.gov" }, { publicUrl: "https://new.example.gov" }];
+  const { server } = await startRegister(t, old);
+  await hire(server).finally(server.close);
+  rmSync(join(server.data, "ways-in.json"));
+  const run = createRunner(t, server.data);
+  await assert.rejects(run(next), refused(/1 member of staff.*with publicUrl https:\/\/old/));
+  assert.equal(await run(old), "admins-one");
+});
+
+test("citizens' passkeys count too, once one has signed in a register under the last host name", async (t) => {
+  const [old, next] = [{ publicUrl: "https://old.example.gov" }, { publicUrl: "https://new.example.gov" }];
+  const { server, ownTitle, apply, approve, officer } = await startRegister(t, old);
+  const [seller, buyer] = [phone(old.publicUrl), createPerson()];
+  await ownTitle("4711", seller);
+  const change = [{ verb: "move", from: { party: seller.party }, to: { party: buyer.party }, share: [1, 1] }] as const;
+  await approve(await apply({ record: "4711", name: "transfer", change }, seller, buyer), officer);
+  await server.close();
+  const run = createRunner(t, server.data);
+  await assert.rejects(run(next), refused(/those with which citizens have signed.*with publicUrl https:\/\/old/));
+  await run({ ...next, acceptLockOut: true });
+  await run({ publicUrl: "https://third.example.gov" });
 });
 
 test("the provider of the only administrators cannot be removed", async (t) => {

@@ -10,7 +10,9 @@ import type { AccessControl } from "../access/access-control.ts";
 import { passkeyAddress } from "../access/people/passkey-address.ts";
 import { isAdministrator, type Person } from "../access/people/person.ts";
 import { readSignInConfig } from "../access/sign-in-config.ts";
+import { findLastPasskeyOrigin, hasPasskeyApproval } from "../features/registers/passkey-traces.ts";
 import type { SealedRows } from "../notary/peers/sealed-rows.ts";
+import type { Storage } from "../platform/db/storage.ts";
 import type { DataFolder } from "../platform/folder/data-folder.ts";
 import { createJsonSaver, readSavedJson } from "../platform/system/saved-file.ts";
 import type { ServerOptions } from "./server-options.ts";
@@ -27,6 +29,7 @@ interface WaysIn {
 
 export interface LockOutDeps {
   readonly folder: DataFolder;
+  readonly storage: Storage;
   readonly access: Pick<AccessControl, "people" | "credentials" | "now">;
   readonly notes: SealedRows | undefined;
   readonly logger: Logger;
@@ -54,12 +57,12 @@ function passkeyHostOf(publicUrl = "http://localhost"): string {
 
 /** @throws USAGE_LOCK_OUT, unless the options accept that */
 export async function checkWaysIn(options: ServerOptions, deps: LockOutDeps): Promise<CheckedWaysIn> {
-  const { folder, access, notes, logger } = deps;
+  const { folder, storage, access, notes, logger } = deps;
   // A copy that only serves changes nothing, and people go on using the notary that it was copied from.
   if (options.serveOnly) return { strandedPasskeys: new Set(), save: async () => {} };
   const { providers } = await readSignInConfig(folder.portal);
   const ownLast = readSavedJson<WaysIn>(folder.waysIn, schema);
-  const last = (await notes?.read<WaysIn>(noteName)) ?? ownLast;
+  const last = (await notes?.read<WaysIn>(noteName)) ?? ownLast ?? (await inferWaysIn(storage));
   const [host, lastHost] = [passkeyHostOf(options.publicUrl), passkeyHostOf(last?.publicUrl)];
   const hasProviderAdministrators = providers.some(({ roles }) =>
     Object.values(roles).flat().includes("administrator"),
@@ -71,7 +74,8 @@ export async function checkWaysIn(options: ServerOptions, deps: LockOutDeps): Pr
   if (last !== undefined && host !== lastHost) {
     const people = (await access.people.list()).filter(({ party }) => party && !(party in hostByPasskey));
     for (const { party = "" } of people) hostByPasskey[party] = lastHost;
-    if (people.length > 0) problems.push(describeEndedPasskeys(people, last, lastHost));
+    if (people.length > 0 || (await hasPasskeyApproval(storage, lastHost)))
+      problems.push(describeEndedPasskeys(people, last, lastHost));
   }
   if (last?.hasProviderAdministrators && !hasProviderAdministrators) {
     const hasPasskeyHere = ({ party = "" }: Person): boolean => (hostByPasskey[party] ?? host) === host;
@@ -113,11 +117,21 @@ export async function checkWaysIn(options: ServerOptions, deps: LockOutDeps): Pr
   };
 }
 
+/** Earlier versions kept no note of their start. Their address is known only from the registers' rules. */
+async function inferWaysIn(storage: Storage): Promise<WaysIn | undefined> {
+  const origin = await findLastPasskeyOrigin(storage);
+  if (origin === undefined) return undefined;
+  const publicUrl = origin.startsWith("https:") ? origin : undefined;
+  return { publicUrl, hasClientCa: false, hasProviderAdministrators: false, strandedPasskeys: {} };
+}
+
 function describeEndedPasskeys(people: readonly Person[], { publicUrl }: WaysIn, lastHost: string): string {
   const count = people.length === 1 ? "1 member" : `${people.length} members`;
+  const ended =
+    people.length > 0 ? `those of ${count} of staff, and all citizens'` : "those with which citizens have signed";
   const oldSetting = publicUrl === undefined ? "without publicUrl" : `with publicUrl ${publicUrl}`;
   return (
-    `Passkeys work only at ${lastHost}, so this address ends those of ${count} of staff, and all citizens'. ` +
+    `Passkeys work only at ${lastHost}, so this address ends ${ended}. ` +
     `Start ${oldSetting} again. If the name must change, first give each office in the registers a holder with a key file, ` +
     "who can appoint the others anew (docs/move.md)."
   );

@@ -18,6 +18,11 @@ export interface PdfSigning {
   readonly warnings: readonly string[];
 }
 
+export function cannotSignError(): AttestryError {
+  const message = "The agency's signature cannot be added now. The notary's operator finds the reason in its output.";
+  return new AttestryError("UNAVAILABLE_KEYS", message);
+}
+
 /** @throws USAGE when key and certificates do not match */
 export async function createPdfSigning(
   certificate: PdfCertificate,
@@ -42,9 +47,7 @@ export async function createPdfSigning(
       } catch (error) {
         if (!isAttestryError(error)) throw error;
         logger.error({ err: error }, "a PDF could not be signed");
-        const message =
-          "The agency's signature cannot be added now. The notary's operator finds the reason in its output.";
-        throw new AttestryError("UNAVAILABLE_KEYS", message);
+        throw cannotSignError();
       }
     },
   };

@@ -8,6 +8,7 @@ import type { PdfCertificate } from "../pdf/pades/index.ts";
 import type { Tls } from "../platform/http/tls.ts";
 import type { AppSettings } from "./app.ts";
 import type { BackupPlan } from "./backup/backups.ts";
+import type { MissingFile } from "./checks/process-checks.ts";
 import type { CheckTimes, CheckWatch } from "./checks/watch-checks.ts";
 
 export interface ServerOptions extends Omit<NotaryOptions, "agency" | "signPdf">, AppSettings {
@@ -21,6 +22,10 @@ export interface ServerOptions extends Omit<NotaryOptions, "agency" | "signPdf">
   readonly securityLog?: string | undefined;
   /** The certificate with which extracts and sealed certificates get a PAdES signature. */
   readonly pdfCertificate?: PdfCertificate | undefined;
+  /** Why the certificate that the settings name could not be loaded. Nothing that it would sign is then issued. */
+  readonly pdfProblem?: string | undefined;
+  /** Files that the settings name, and that could not be read: the start uses their earlier copies. */
+  readonly missingFiles?: readonly MissingFile[] | undefined;
   /** Seconds between automatic audits; without it, audits run only on request. */
   readonly auditEvery?: number;
   /** Where and when the notary backs itself up. */

@@ -100,7 +100,12 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   await waysIn.save();
   const addressWarnings = options.serveOnly === true ? [] : ((await registers?.setListenUrl(url)) ?? []);
   const ledgerWarnings = options.serveOnly === true ? [] : findLedgerWarnings(registers, options.ledgerRegisters);
-  const warnings = [...addressWarnings, ...ledgerWarnings, ...access.warnings, ...(await findWarnings(baseServices))];
+  const warnings = [
+    ...addressWarnings,
+    ...ledgerWarnings,
+    ...access.warnings,
+    ...(await findWarnings(baseServices, options)),
+  ];
   for (const warning of warnings) logger.warn(warning);
   logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
   const hostingLedger = options.anchoring?.find((ledgerConfig) => ledgerConfig.registers !== undefined);

@@ -13,7 +13,7 @@ import { type Agency, readAgency } from "./agency.ts";
 import { loadAlarms } from "./alarms/alarms.ts";
 import { createBackups } from "./backup/backups.ts";
 import { parseTimeZone } from "./office.ts";
-import { createPdfSigning, type PdfSigning } from "./pdf-signing.ts";
+import { cannotSignError, createPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import type { ServerOptions } from "./server-options.ts";
 import { openNotary } from "./upgrade/open-notary.ts";
 import { upgradeAuthorityRoot } from "./upgrade/tsa-root.ts";
@@ -47,7 +47,10 @@ export async function startBaseServices(
   checkRestoreFinished(folder.folder);
   await adjustDiskReserve(folder.folder);
   let pdfSigning: PdfSigning | undefined; // set later: PDF signing needs the time stamp authority, named after the log
-  const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => pdfSigning?.sign(pdf) ?? pdf;
+  const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => {
+    if (options.pdfProblem !== undefined) throw cannotSignError();
+    return pdfSigning?.sign(pdf) ?? pdf;
+  };
   const notary = cleanup.adopt(await openNotary({ ...options, agency, timeZone, signPdf }), (resource) =>
     resource.close(),
   );
@@ -81,6 +84,7 @@ export async function startBaseServices(
     shouldRunBackups: () =>
       !options.serveOnly && readRetirementReason(folder.folder) === undefined && (peers?.hasDuty(leaderDuty) ?? true),
     onFailure: () => notary.compareSavedCheckpoint("The backup"),
+    notices,
     logger,
   });
   cleanup.defer(backups.close);

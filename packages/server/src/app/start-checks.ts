@@ -81,6 +81,8 @@ function describeProcess(options: ServerOptions, parts: CheckedParts, now: numbe
     tls: parts.getTls(),
     proxyUrl: trustProxy ? publicUrl : undefined,
     pdfSigning: parts.pdfSigning,
+    pdfProblem: options.pdfProblem,
+    missingFiles: options.missingFiles ?? [],
     ledgers: anchoring,
     backupLocations: [backups?.location, backups?.keysLocation].filter((location) => location !== undefined),
     lostSecurityLines: parts.securityLog.failedLineCount,

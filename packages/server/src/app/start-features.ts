@@ -67,7 +67,13 @@ export async function startFeatures(
   });
   cleanup.defer(access.close);
   // Before the registers open, which write a new address into their rules.
-  const waysIn = await checkWaysIn(options, { folder, access, notes: notary.peers?.notes, logger });
+  const waysIn = await checkWaysIn(options, {
+    folder,
+    storage: notary.storage,
+    access,
+    notes: notary.peers?.notes,
+    logger,
+  });
   const upgradeAccess = await findAccessUpgrade({ access, notary, movedCredentials, now, logger });
   const guards = await loadGuards({
     summariesPath: folder.guardReports,
@@ -163,6 +169,7 @@ export async function startFeatures(
       registers,
       issuer: access.notaryIssuer,
       certificate: options.pdfCertificate,
+      isCertificateMissing: options.pdfProblem !== undefined,
       issuerName: agency?.name ?? notary.origin,
       now,
     });

@@ -9,9 +9,13 @@ import type { Registers } from "../features/registers/registers.ts";
 import { findVolumeProblem } from "../features/vault/confirm-store.ts";
 import { confirmClockHint } from "../log/unconfirmed-time.ts";
 import { findSealProblem } from "./agency.ts";
+import type { ServerOptions } from "./server-options.ts";
 import type { BaseServices } from "./start-base-services.ts";
 
-export async function findWarnings({ notary, folder, pdfSigning, agency }: BaseServices): Promise<string[]> {
+export async function findWarnings(
+  { notary, folder, pdfSigning, agency }: BaseServices,
+  { missingFiles = [], pdfProblem }: ServerOptions,
+): Promise<string[]> {
   const days = Math.round(notary.unconfirmedSeconds() / 86_400);
   const clockWarning = `Nothing confirms that ${days} day${days === 1 ? " has" : "s have"} passed, so that time ends no application and no retention. ${confirmClockHint}`;
   const sealWarning = (await findSealProblem(agency))?.join(" ");
@@ -19,6 +23,8 @@ export async function findWarnings({ notary, folder, pdfSigning, agency }: BaseS
   const volumeProblem = findVolumeProblem(folder);
   if (volumeProblem !== undefined) warnings.push(volumeProblem);
   warnings.push(...(pdfSigning?.warnings ?? []));
+  if (pdfProblem !== undefined) warnings.push(`No extract is issued while PDFs cannot be signed. ${pdfProblem}`);
+  warnings.push(...missingFiles.map(({ problem }) => `${problem} Its copy from an earlier start is used.`));
   if (sealWarning !== undefined) warnings.push(sealWarning);
   const closure = notary.closure.restores.list().length > 0 ? await notary.closure.check() : undefined;
   if (closure !== undefined) warnings.push(closure.error.message);

@@ -52,6 +52,12 @@ test("a notary backs itself up when it is due, says when that fails, keeps the n
   for (const chunk of globSync("chunks/*/*", { cwd: location })) writeFileSync(join(location, chunk), "decayed");
   await ended(access.startRestoreTrial());
   assert.match(readBackupState(data).trial?.problem ?? "", /missing or damaged/);
+
+  const isLossTold = () => smtp.received.some(({ body }) => /no earlier snapshot/.test(body));
+  assert.equal(isLossTold(), false);
+  rmSync(location, { recursive: true });
+  await ended(access.startBackup());
+  await waitUntil(async () => isLossTold());
 });
 
 test("without a location nothing is started, and one in the data folder is refused", async (t) => {

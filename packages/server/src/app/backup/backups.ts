@@ -3,6 +3,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
+import type { Notices } from "../../access/notices/notices.ts";
 import {
   type BackupState,
   readBackupState,
@@ -54,6 +55,7 @@ export interface BackupDeps {
   shouldRunBackups(): boolean;
   /** Called after a failed backup, which may have saved a checkpoint that the log lacks. Never rejects. */
   onFailure(): Promise<void>;
+  readonly notices: Pick<Notices, "send" | "formatTime">;
   readonly logger: Pick<Logger, "error" | "warn" | "info">;
 }
 
@@ -65,7 +67,14 @@ const weekSeconds = 7 * 86_400;
 const now = (): number => Math.floor(Date.now() / 1000);
 
 /** @throws USAGE for a location in the data folder */
-export function createBackups({ plan, notaryOptions, shouldRunBackups, onFailure, logger }: BackupDeps): Backups {
+export function createBackups({
+  plan,
+  notaryOptions,
+  shouldRunBackups,
+  onFailure,
+  notices,
+  logger,
+}: BackupDeps): Backups {
   const { data } = notaryOptions;
   for (const location of [plan?.location, plan?.keysLocation])
     if (location !== undefined) checkOutsideDataFolder(location, data);
@@ -85,11 +94,30 @@ export function createBackups({ plan, notaryOptions, shouldRunBackups, onFailure
     if (now() >= (nextBackupTime() ?? Number.POSITIVE_INFINITY)) queuedJobs.add("backup");
     for (const job of queuedJobs) {
       if (plan === undefined || signal.aborted) return;
+      const lastBackupTime = readLastBackupTime(data);
       // Once a week, what earlier backups wrote is read again, and replaced if it has decayed.
-      const reread = Math.floor((readLastBackupTime(data) ?? now()) / weekSeconds) !== Math.floor(now() / weekSeconds);
-      const { problem } = await runInChildProcess({ job, options: { ...plan, ...notaryOptions, reread } });
+      const reread = Math.floor((lastBackupTime ?? now()) / weekSeconds) !== Math.floor(now() / weekSeconds);
+      const { problem, isFirstSnapshot } = await runInChildProcess({
+        job,
+        options: { ...plan, ...notaryOptions, reread },
+      });
       if (!signal.aborted) await saveResult(job, problem).finally(() => queuedJobs.delete(job));
+      if (isFirstSnapshot && lastBackupTime !== undefined) await reportEmptyLocation(plan.location, lastBackupTime);
     }
+  }
+
+  /** An emptied location is filled again, and every check stays green. But the older snapshots may be lost. */
+  async function reportEmptyLocation(location: string, lastBackupTime: number): Promise<void> {
+    const lastTime = notices.formatTime(toIsoTime(lastBackupTime));
+    const [place] = location.split("?"); // an address's query may be a secret
+    const line = `${place} had no earlier snapshot, although a backup was made at ${lastTime}. It has a new one now.`;
+    logger.warn(line);
+    await notices.send({
+      subject: "Attestry: the backup has begun anew",
+      line,
+      advice:
+        "If you have changed backupTo or its disk, all is well. Otherwise find out where the older snapshots went.",
+    });
   }
 
   async function saveResult(job: BackupTask["job"], problem: string | undefined): Promise<void> {

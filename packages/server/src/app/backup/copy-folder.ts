@@ -127,7 +127,7 @@ function checkSpace(data: string, paths: readonly string[], scratch: string): vo
   const neededBytes = paths.reduce((sum, path) => sum + sizeOf(path) + sizeOf(`${path}-wal`), reserveBytes);
   const { bavail, bsize } = statfsSync(scratch);
   if (bavail * bsize >= neededBytes) return;
-  const message = `The backup needs ${Math.ceil(neededBytes / 1e6)} MB of free space in ${scratch}. Choose a folder on another disk: --scratch DIR.`;
+  const message = `The backup needs ${Math.ceil(neededBytes / 1e6)} MB of free space in ${scratch}. Free some, or choose a folder on another disk: --scratch DIR, or backupScratch in settings.yaml.`;
   throw new AttestryError("UNAVAILABLE_STORAGE", message);
 }
 

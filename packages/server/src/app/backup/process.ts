@@ -15,12 +15,18 @@ export interface BackupTask {
 /** Sent once, at the end. A trial that ends notes its own result. */
 export interface BackupTaskResult {
   readonly problem?: string | undefined;
+  /** Whether the location had no snapshot before this one. */
+  readonly isFirstSnapshot?: boolean;
 }
 
 async function runTask({ job, options }: BackupTask): Promise<BackupTaskResult> {
   if (job === "trial") return tryRestore(options).then(() => ({}));
-  const [problem] = (await backUp(options)).snapshot.problems;
-  return { problem: problem && `The snapshot was written, but the notary's data is damaged. ${problem}` };
+  const { snapshot } = await backUp(options);
+  const [problem] = snapshot.problems;
+  return {
+    problem: problem && `The snapshot was written, but the notary's data is damaged. ${problem}`,
+    isFirstSnapshot: snapshot.number === 1,
+  };
 }
 
 function describeFailure({ message }: Error, { data, location, keysLocation, scratch }: BackupOptions): string {

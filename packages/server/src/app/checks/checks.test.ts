@@ -63,6 +63,12 @@ test("mail is green only once it was accepted, and only staff are told that it f
   assert.equal((await fetch("/v1/checks")).status, 401);
 });
 
+test("while the agency's certificate is missing, no paper is issued unsigned, and no credential under another root", async (t) => {
+  const { notary, fetch } = await startTestServer(t, { pdfProblem: "agency.key cannot be read." });
+  await assert.rejects(notary.signPdf(new Uint8Array()), { code: "UNAVAILABLE_KEYS" });
+  assert.match(await (await fetch("/wallet/root")).text(), /certificate is missing/);
+});
+
 test("witnesses and ledgers are green only if they were seen to work", async () => {
   const witness = { name: "w", url: "u", healthy: true, lastSize: 5, lastTime: "2030-01-10T00:00:00Z" };
   const ledger = { name: "l", kind: "ledger", finalSize: 5 };

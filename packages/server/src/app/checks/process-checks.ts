@@ -14,6 +14,11 @@ import type { Checks } from "./finding.ts";
 import { checkSpace } from "./folder-checks.ts";
 import { probe } from "./probe.ts";
 
+export interface MissingFile {
+  readonly path: string;
+  readonly problem: string;
+}
+
 export interface ProcessSubject {
   /** Seconds of Unix time. */
   readonly now: number;
@@ -23,6 +28,8 @@ export interface ProcessSubject {
   /** Its public address, if a proxy answers there. */
   readonly proxyUrl: string | undefined;
   readonly pdfSigning: Pick<PdfSigning, "expiresAt" | "check"> | undefined;
+  readonly pdfProblem: string | undefined;
+  readonly missingFiles: readonly MissingFile[];
   readonly ledgers: readonly Pick<LedgerConfig, "name" | "roots">[];
   readonly backupLocations: readonly string[];
   readonly lostSecurityLines: number;
@@ -45,7 +52,11 @@ export const processChecks: Checks<ProcessSubject> = {
   "client-ca": ({ tls, now }) =>
     tls?.clientCa === undefined ? [] : checkExpiry("client-ca", earliestExpiryOf(tls.clientCa), now),
 
-  async pdf({ pdfSigning, now }) {
+  files: ({ missingFiles }) =>
+    missingFiles.map(({ path, problem }) => ({ code: "file-missing", about: path, problem })),
+
+  async pdf({ pdfSigning, pdfProblem, now }) {
+    if (pdfProblem !== undefined) return { code: "pdf-missing", problem: pdfProblem };
     if (pdfSigning === undefined) return [];
     try {
       if (pdfSigning.expiresAt > now) await pdfSigning.check();

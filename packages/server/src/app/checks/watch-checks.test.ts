@@ -137,4 +137,8 @@ test("the outside service is pinged, unless a failure cannot be told; its secret
   findings["notices"] = { code: "notices-stuck" };
   await watch.run();
   assert.equal(pings, 2);
+
+  const overTls = start({}, { pingUrl: `https://127.0.0.1:${(service.address() as AddressInfo).port}/s3cret` });
+  await overTls.run();
+  assert.match((await overTls.list()).at(-1)?.message ?? "", /failed: it was reached, and TLS failed/);
 });

@@ -1,6 +1,7 @@
 /** Runs the list of checks by itself: for the metrics, the status, the people on duty, and an outside service. */
 import { hostname } from "node:os";
 import { runEvery } from "@attestry/core/internal/every";
+import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import type { Logger } from "pino";
 import type { Registry } from "prom-client";
 import type { Notices } from "../../access/notices/notices.ts";
@@ -54,7 +55,16 @@ interface PublishedItems {
 const defaultTimes: CheckTimes = { firstDelayMs: 60_000, intervalMs: 300_000 };
 const pingTimeoutMs = 10_000;
 /** Checks of one machine. What the others find is the same for all notaries of a database, and is told once. */
-const machineChecks = new Set(["permissions", "leftovers", "settings", "disk", "rotation", "security", "date"]);
+const machineChecks = new Set([
+  "permissions",
+  "leftovers",
+  "settings",
+  "files",
+  "disk",
+  "rotation",
+  "security",
+  "date",
+]);
 /** Only the leader makes backups, so only its folder knows of them. */
 const leaderChecks = new Set(["backup", "restore", "backup-disk"]);
 const levelByResult = { pass: 0, unknown: 1, warn: 2, fail: 3 } as const;
@@ -148,9 +158,12 @@ export function watchChecks(deps: CheckWatchDeps): CheckWatch {
 async function ping(url: string): Promise<Finding> {
   const about = new URL(url).host;
   const request = { redirect: "manual", signal: AbortSignal.timeout(pingTimeoutMs) } as const;
-  const response = await fetch(url, request).catch(() => undefined); // harmless: reported
-  await response?.body?.cancel();
-  if (response?.ok) return { code: "ping-answered", about };
-  const problem = response === undefined ? "it cannot be reached." : `it answered with status ${response.status}.`;
-  return { code: "ping-failed", about, problem };
+  try {
+    const response = await fetch(url, request);
+    await response.body?.cancel();
+    if (response.ok) return { code: "ping-answered", about };
+    return { code: "ping-failed", about, problem: `it answered with status ${response.status}.` };
+  } catch (error) {
+    return { code: "ping-failed", about, problem: `it ${describeConnectionFailure(error)}` };
+  }
 }

@@ -8,7 +8,8 @@ export type ServiceCode =
   | "repair-needed"
   | "guard-alarm"
   | "date-unconfirmed"
-  | "pdf-unusable"
+  | `pdf-${"unusable" | "missing"}`
+  | "file-missing"
   | `security-log-${"whole" | "lost"}`
   | `witness-${"cosigns" | "waiting" | "idle" | "missing" | "silent" | "forked"}`
   | `leader-${"present" | "missing"}`
@@ -49,6 +50,14 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   "pdf-unusable": fail("PDFs cannot be signed", ({ problem }) => [
     `No extract is issued while PDFs cannot be signed. ${problem}`,
     "Check that the notary can reach the certificate's issuer, and that the certificate is not revoked.",
+  ]),
+  "pdf-missing": fail("PDFs cannot be signed", ({ problem }) => [
+    `No extract is issued while PDFs cannot be signed. At the start: ${problem}`,
+    "Put the certificate and its key back, or correct the settings. Then restart the notary.",
+  ]),
+  "file-missing": warn("a file that the settings name is missing", ({ problem }) => [
+    `At the start: ${problem} Its copy from an earlier start is used.`,
+    "Put the file back, or correct the settings. Then restart the notary.",
   ]),
   "security-log-whole": pass(() => "The security log has lost no lines since the start."),
   "security-log-lost": fail("the security log has lost lines", ({ count }) => [

@@ -23,7 +23,7 @@ const describeSpace = ({ about, count = 0 }: Facts): string => `${about} has ${(
 const spaceAdvice =
   "Enlarge the disk. Delete only what docs/operate.md lists, and never a backup's files by hand. Nothing can be stored on a full disk.";
 const backupsAdvice =
-  "Set backupTo in settings.yaml, leave backupEvery on, and restart: the notary then backs itself up (docs/restore.md).";
+  "The notary backs itself up if settings.yaml has backupTo, and backupEvery is not off. Restart it after a change (docs/restore.md).";
 const trialAdvice =
   'Choose "Try a restore" at /admin, or run attestry restore --trial. The running notary is left alone.';
 const auditAdvice = "Start one at /admin/audit, and check --audit-every.";
@@ -83,7 +83,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   "backup-recent": pass(({ time }) => `The last backup is from ${time}.`),
   "backup-missing": warn(
     "there is no backup",
-    () => ["No backup of this folder is known.", backupsAdvice],
+    () => ["No backup of this folder is known.", `${backupsAdvice} The first backup begins a minute after the start.`],
     afterNextJob,
   ),
   "backup-old": warn("the last backup is old", ({ time }) => [`The last backup is from ${time}.`, backupsAdvice], {

@@ -27,7 +27,7 @@ async function stopWithSales(t: TestContext) {
   const second = await apply(sellTo(rival), seller, rival);
   await server.close();
   async function restart(options: Partial<ServerOptions>): Promise<[TestServer, RegisterClient]> {
-    const next = await startTestServer(t, { data: server.data, ...options });
+    const next = await startTestServer(t, { data: server.data, acceptLockOut: true, ...options });
     return [next, createRegisterClient({ url: next.url, token: next.token })];
   }
   return { first, second, officer, restart, data: server.data };

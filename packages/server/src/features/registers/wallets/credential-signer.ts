@@ -21,6 +21,8 @@ export interface CertifiedSignerDeps {
   readonly issuer: Pick<NotaryIssuer, "signer" | "deriveSecret">;
   /** The agency's certificate. It is used if wallets can: with a P-256 key, and below a root. */
   readonly certificate: PdfCertificate | undefined;
+  /** The agency has one that could not be loaded. Verifiers would not trust the notary's own root in its place. */
+  readonly isCertificateMissing?: boolean;
   /** The agency's name, or the log's. */
   readonly issuerName: string;
   /** Whole seconds of Unix time. */
@@ -30,11 +32,13 @@ export interface CertifiedSignerDeps {
 /** The notary's own certificates end when its key is replaced, and not on a day (RFC 5280 §4.1.2.5). */
 const validity = { notBefore: Date.UTC(2025, 0) / 1000, notAfter: Date.UTC(9999, 11, 31, 23, 59, 59) / 1000 };
 
-/** @param host of the notary's public address @throws UNAVAILABLE_KEYS when the agency's certificate has expired */
+/** @param host of the notary's public address @throws UNAVAILABLE_KEYS when the agency's certificate has expired or is missing */
 export async function createCertifiedSigner(
-  { issuer, certificate, issuerName, now }: CertifiedSignerDeps,
+  { issuer, certificate, isCertificateMissing, issuerName, now }: CertifiedSignerDeps,
   host: string,
 ): Promise<CertifiedSigner> {
+  if (isCertificateMissing)
+    throw new AttestryError("UNAVAILABLE_KEYS", "The agency's certificate is missing. Its operator must put it back.");
   if (certificate?.key.publicKey.algorithm === "ES256") {
     const chain = orderChain(certificate.certificates.map(parseCertificate), certificate.key.publicKey);
     const root = chain.pop();
