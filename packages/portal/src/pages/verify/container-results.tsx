@@ -8,6 +8,7 @@ import { useShell } from "../../shell.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { words as en } from "../../words/en/container.ts";
 import { words as es } from "../../words/es/container.ts";
+import { isClipReport } from "./clip-report.ts";
 import { describeContainer } from "./container-notes.tsx";
 import { headlineOf } from "./headline.ts";
 import type { DocumentResult } from "./verify-documents.ts";
@@ -37,7 +38,8 @@ export function containerTitle(
   const fault = own && describeContainer(own, words, language).title;
   if (fault !== undefined) return fault;
   if (documents.some(({ result }) => result?.folder && result.verdict === "altered")) return labels.folder.altered;
-  return labels.title(documents.filter((document) => outcomeOf(document) === "verified").length, documents.length);
+  const counted = documents.filter((document) => !isClipReport(document, documents));
+  return labels.title(counted.filter((document) => outcomeOf(document) === "verified").length, counted.length);
 }
 
 function outcomeOf({ result }: DocumentResult): string | undefined {
@@ -77,7 +79,7 @@ export function ContainerResults({
         {notes.skipped}
       </>
     );
-  const { documents: labels, differences } = { en, es }[language];
+  const { documents: labels, differences, clipReport } = { en, es }[language];
   const titleOf = ({ result }: DocumentResult): string => {
     if (result === undefined) return labels.missing;
     const { folder, verdict } = result;
@@ -85,6 +87,8 @@ export function ContainerResults({
     return labels.folder[verdict === "verified" || verdict === "altered" ? verdict : "incomplete"];
   };
   const hasManifest = documents.some(({ result }) => result?.folder);
+  const reports = documents.filter((document) => isClipReport(document, documents));
+  const checked = documents.filter((document) => !reports.includes(document));
   return (
     <>
       <section class="contents">
@@ -97,7 +101,7 @@ export function ContainerResults({
           {hasManifest ? labels.comparedWithManifest : labels.noManifest}
         </p>
         <ul>
-          {documents.map((document, index) => (
+          {checked.map((document, index) => (
             <li key={`${index} ${document.name}`} data-outcome={outcomeOf(document)}>
               <Icon name={outcomeOf(document) === "verified" ? "check" : "warning"} />
               <p>
@@ -122,6 +126,16 @@ export function ContainerResults({
                   <span class="usa-sr-only">({document.name})</span>
                 </Button>
               )}
+            </li>
+          ))}
+          {reports.map((report) => (
+            <li key={report.name} class="contents__summary">
+              <Icon name="info" />
+              <p>
+                <strong>{clipReport.title}</strong>
+                <bdi>{report.name}</bdi>
+                {clipReport.text}
+              </p>
             </li>
           ))}
         </ul>

@@ -7,6 +7,10 @@ export const words = {
     lacksSource: "The signed file that it follows from, or that file’s proof, is missing.",
     asSource: "It is no more reliable than the signed file of the same name.",
   },
+  clipReport: {
+    title: "Not checked: a summary for reading",
+    text: "The custody report of a clip is never signed, so it proves nothing. The signed actions are in the folder “custody”.",
+  },
   documents: {
     title: (good: number, all: number): string => `Documents verified: ${good} of ${all}`,
     text: (name: string): string => `${name} has no proof of its own, so each document in it was checked.`,

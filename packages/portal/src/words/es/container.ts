@@ -8,6 +8,10 @@ export const words: typeof en = {
     lacksSource: "Falta el archivo firmado del que se deriva, o su prueba.",
     asSource: "No es más fiable que el archivo firmado del mismo nombre.",
   },
+  clipReport: {
+    title: "Sin comprobar: un resumen para leer",
+    text: "El informe de custodia de un fragmento nunca se firma, así que no prueba nada. Los actos firmados están en la carpeta «custody».",
+  },
   documents: {
     title: (good, all) => `Documentos verificados: ${good} de ${all}`,
     text: (name) => `${name} no tiene prueba propia, así que se comprobó cada documento que contiene.`,

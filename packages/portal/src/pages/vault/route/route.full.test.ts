@@ -134,6 +134,8 @@ test("a drone's route follows its picture, and goes with a clip", { skip: withou
   await show(page, "Play here");
   await checkInStep(page, 7.5, 7);
   await checkInStep(page, 2.5, 2);
+  const [picture, map] = await Promise.all(["video", ".track-map svg"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(picture && map && map.y + map.height - picture.y < 600, "both fit on a laptop's screen");
   await page.getByText("Add the positions").click();
   await chooseRange(page, "0:05", "0:08");
   await page.getByText(/The positions from 0:04 to 0:07 go.*more than the clip shows/).waitFor();
@@ -217,6 +219,8 @@ test("a bus is found by its number, and its table and map are checked against th
   assert.deepEqual(await verifyByCommand(agency, paths), ["verified", "verified", "verified"]);
   const recipient = await openAsRecipient(t, agency);
   assert.deepEqual(await verifyInPage(recipient, zip, names), ["verified", "verified", "verified"]);
+  assert.match(await recipient.locator(".contents h2").innerText(), /^Documents verified: (\d+) of \1$/);
+  assert.match(await recipient.locator(".contents li").last().innerText(), /Not checked.*custody-report\.html/s);
   await screenshot(recipient, "verify-bus");
 
   writeFileSync(table, readFileSync(table, "utf8").replace("47.6", "47.9"));
