@@ -1252,6 +1252,10 @@ export interface RedactionJob {
   readonly progress?: number;
   /** The id of the redacted copy */
   readonly release?: string;
+  /** Sound before the first picture, which the copy lacks */
+  readonly droppedSeconds?: number;
+  /** Left out, since they cannot be decoded */
+  readonly skippedChannels?: readonly number[];
   readonly error?: MediaFailure;
 }
 

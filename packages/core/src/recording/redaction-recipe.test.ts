@@ -5,12 +5,13 @@ import { encodingToCbor, recipeFromCbor, recipeToCbor } from "./redaction-recipe
 
 const plain = recipeFromCbor(recipeToCbor({ boxes: [], mutes: [], channels: [1, 2] }));
 
-test("what was encoded anew is signed beside the recipe, which keeps its released form, and the verdict says it", () => {
+test("what was encoded anew or left out is signed beside the recipe, which keeps its released form, and the verdict says it", () => {
   assert.equal(encodingToCbor(plain), undefined);
   assert.doesNotMatch(describeRecipe(plain, undefined), /anew/);
   for (const [more, text] of [
     [{ isConverted: true }, /Encoded anew as a whole: the file\./],
     [{ reencoded: [2] }, /Encoded anew as a whole: channel 2\./],
+    [{ droppedSeconds: 1.5 }, /Left out: 1\.5 seconds of sound before the first picture\./],
   ] as const) {
     const recipe = { ...plain, ...more };
     assert.deepEqual(recipeToCbor(recipe), recipeToCbor(plain));

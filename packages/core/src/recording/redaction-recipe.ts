@@ -59,6 +59,8 @@ export interface Recipe {
   readonly isConverted?: boolean | undefined;
   /** The tracks that were encoded anew as a whole, in a file that is not converted. The renderer sets it. */
   readonly reencoded?: readonly number[] | undefined;
+  /** How much sound before the first picture is left out. No time of the recipe can name it. The renderer sets it. */
+  readonly droppedSeconds?: number | undefined;
 }
 
 const code = "MALFORMED_STATEMENT";
@@ -97,13 +99,16 @@ export function recipeToCbor(recipe: Recipe): CborValue {
 }
 
 /** The members that have a header of their own, since released verifiers refuse a longer recipe. */
-export function encodingToCbor({ isConverted, reencoded = [] }: Recipe): CborValue | undefined {
-  return isConverted || reencoded.length > 0 ? [Number(isConverted === true), [...reencoded]] : undefined;
+export function encodingToCbor({ isConverted, reencoded = [], droppedSeconds = 0 }: Recipe): CborValue | undefined {
+  const fields = [Number(isConverted === true), [...reencoded]];
+  if (droppedSeconds > 0) return [...fields, Math.round(droppedSeconds * unitsPerSecond)];
+  return isConverted || reencoded.length > 0 ? fields : undefined;
 }
 
 /** @throws MALFORMED_STATEMENT */
 export function recipeFromCbor(value: CborValue, encoding: CborValue = [0, []]): Recipe {
-  const [isConverted, reencodedList] = parseFields(encoding, "A recipe's encoding", 2);
+  const encodingLength = Array.isArray(encoding) && encoding.length > 2 ? 3 : 2;
+  const [isConverted, reencodedList, droppedMs = 0] = parseFields(encoding, "A recipe's encoding", encodingLength);
   const [boxes, mutes, range, without, channels, changed, keepsEmbedded, by] = parseFields(value, "A recipe", 8);
   const parseTrackNumbers = (list: CborValue | undefined): number[] =>
     parseItems(list, "tracks").map((item) => asInteger(item, "A track's number", code, 1));
@@ -122,6 +127,7 @@ export function recipeFromCbor(value: CborValue, encoding: CborValue = [0, []]):
     ...(by !== null && { by: asText(by, "The redactor's name", code) }),
     ...(isConverted !== 0 && { isConverted: true }),
     ...(reencoded.length > 0 && { reencoded }),
+    ...(droppedMs !== 0 && { droppedSeconds: parseTime(droppedMs) }),
   };
   if (recipe.boxes.flatMap(({ moments }) => moments).length > limits.maxKeyframes)
     throw new AttestryError(code, `All boxes together have at most ${limits.maxKeyframes} positions.`);

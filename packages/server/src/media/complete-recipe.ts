@@ -40,7 +40,7 @@ export async function chooseChannels(
 export async function convertForEarlyTrack(job: RenderJob, video: FramedVideo): Promise<Recipe | undefined> {
   const { recipe } = job;
   const { channels = [] } = recipe;
-  if (job.isRepeat || job.externalEdit || recipe.keepsEmbedded) return undefined;
+  if (job.externalEdit || recipe.keepsEmbedded) return undefined;
   if (video.format !== "mov" || video.frames.layout !== undefined) return undefined;
   const { file, matches } = (await openMatchedFile(job, video)) ?? {};
   if (file === undefined || !channels.every((channel) => matches?.has(channel))) return undefined;

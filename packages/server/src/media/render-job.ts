@@ -37,8 +37,6 @@ export interface Rendering {
   readonly clip?: (Omit<Clip, "proof" | "bytes"> & { readonly frames: FrameTree }) | undefined;
   /** Whether pictures were encoded again to leave out what their stream had beside them. */
   readonly hadEmbeddedData?: boolean;
-  /** Seconds of sound before the first picture, which the file lacks although the recipe has no start. */
-  readonly droppedSeconds?: number;
   /** Channels that were left out since they cannot be decoded, although the recipe names none. */
   readonly skippedChannels?: readonly number[];
   /** The released file. Each call yields it anew, while the scratch file is open. */

@@ -69,12 +69,17 @@ export async function render(request: RenderRequest): Promise<RedactedCopy> {
   const video = await openFramedVideo(content, proof.frames);
   const { channels, skippedChannels } = await chooseChannels(job, video);
   const recipe = { ...job.recipe, channels };
-  const droppedSeconds = recipe.from === undefined ? earlySecondsOf(video, channels) : 0;
-  const converted = droppedSeconds > 0 ? await convertForEarlyTrack({ ...job, recipe }, video) : undefined;
+  // A later start says by itself that the beginning is missing.
+  const droppedSeconds = job.isRepeat || recipe.from ? 0 : Math.round(1000 * earlySecondsOf(video, channels)) / 1000;
+  const shouldKeep = droppedSeconds > 0 && recipe.from === undefined;
+  const converted = shouldKeep ? await convertForEarlyTrack({ ...job, recipe }, video) : undefined;
   if (converted !== undefined) return render({ ...request, recipe: converted });
-  const rendering = await renderVideo({ ...job, recipe }, video);
+  const rendering = await renderVideo(
+    { ...job, recipe: { ...recipe, ...(droppedSeconds > 0 && { droppedSeconds }) } },
+    video,
+  );
   const source = proofOfPart(proof, { recording, frames: proof.frames && rendering.clip?.frames });
-  return { ...rendering, droppedSeconds, skippedChannels, source };
+  return { ...rendering, skippedChannels, source };
 }
 
 /** Renders a file of which no frame is kept. */

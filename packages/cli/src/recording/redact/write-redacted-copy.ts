@@ -162,7 +162,7 @@ function warnOfDataChannels(
 }
 
 function warnOfSideEffects(
-  { clip, recipe, hadEmbeddedData, droppedSeconds = 0, extension }: RedactedCopy,
+  { clip, recipe, hadEmbeddedData, extension }: RedactedCopy,
   out: string,
   note: PrintNote,
 ): void {
@@ -170,8 +170,8 @@ function warnOfSideEffects(
     note(
       "Pictures were encoded again, since their stream may hold captions, positions or hidden pictures. To release those as they are, add --keep-embedded.",
     );
-  if (droppedSeconds > 0)
-    note(`A track begins ${droppedSeconds} seconds before the first picture. Those seconds are left out.`);
+  if (recipe.droppedSeconds !== undefined)
+    note(`A track begins ${recipe.droppedSeconds} seconds before the first picture. Those seconds are left out.`);
   if (clip === undefined) {
     if (extname(out).toLowerCase().replace(".jpeg", ".jpg") !== extension)
       note(`Some programs need the name of ${out} to end with ${extension}, which is its format.`);

@@ -108,6 +108,7 @@ export function describeRecipe(recipe: Recipe, report: SegmentsReport | undefine
   const reencoded = recipe.reencoded?.map((channel) => formatTrack(channel, report ?? {})) ?? [];
   const lists = [
     ["Released", (recipe.from ?? recipe.to) === undefined ? [] : [formatRange(recipe)]],
+    ["Left out", recipe.droppedSeconds ? [`${recipe.droppedSeconds} seconds of sound before the first picture`] : []],
     ["Cut out", recipe.without?.map(formatRange) ?? []],
     ["Covered", boxes],
     ["Muted", recipe.mutes.map((mute) => `${formatRange(mute)} (${JSON.stringify(mute.reason)})`)],

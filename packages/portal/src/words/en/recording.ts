@@ -15,6 +15,7 @@ export const recording = {
     throughout: "throughout",
     end: "the end",
     released: (when: string): string => `Only this part was released: ${when}.`,
+    dropped: (seconds: string): string => `Left out: ${seconds} seconds of sound before the first picture.`,
     cut: (when: string): string => `Cut out: ${when}.`,
     solid: (percent: string, when: string): string => `Covered in black, up to ${percent} % of the picture: ${when}.`,
     blur: (percent: string, when: string): string => `Blurred, up to ${percent} % of the picture: ${when}.`,
@@ -86,7 +87,7 @@ export const recording = {
   map: {
     gapsNote: "No line is drawn where positions are missing.",
     label: "Track of the recording, with the position selected in the strip",
-    note: "Drawn from the positions in the recording itself.",
+    note: "Drawn from the positions that the device recorded.",
     none: "There are no positions in it that this page can read. Export it to open it with another program.",
     north: "N",
     table: "Positions",

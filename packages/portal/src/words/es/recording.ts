@@ -16,6 +16,7 @@ export const recording: typeof en = {
     throughout: "todo el tiempo",
     end: "el final",
     released: (when) => `Solo se entregó esta parte: ${when}.`,
+    dropped: (seconds) => `Omitido: ${seconds} segundos de sonido antes de la primera imagen.`,
     cut: (when) => `Recortado: ${when}.`,
     solid: (percent, when) => `Tapado en negro, hasta el ${percent} % de la imagen: ${when}.`,
     blur: (percent, when) => `Difuminado, hasta el ${percent} % de la imagen: ${when}.`,
@@ -86,7 +87,7 @@ export const recording: typeof en = {
   map: {
     gapsNote: "No se traza ninguna línea donde faltan posiciones.",
     label: "Recorrido de la grabación, con el lugar elegido en la franja",
-    note: "Dibujado con las posiciones que hay en la propia grabación.",
+    note: "Dibujado con las posiciones que registró el dispositivo.",
     none: "No hay en ella posiciones que esta página sepa leer. Expórtela para abrirla con otro programa.",
     north: "N",
     table: "Posiciones",

@@ -41,8 +41,16 @@ export interface RedactedCopyRequest {
   onProgress(fraction: number): void;
 }
 
+/** The copy, and what it lacks although no range of its recipe says so. */
+export interface FiledCopy {
+  /** The id of the redacted copy. */
+  readonly release: string;
+  readonly droppedSeconds?: number;
+  readonly skippedChannels?: readonly number[];
+}
+
 /** @throws as `render`, and the vault's errors */
-export async function createRedactedCopy(deps: RedactedCopyDeps, request: RedactedCopyRequest): Promise<VaultObject> {
+export async function createRedactedCopy(deps: RedactedCopyDeps, request: RedactedCopyRequest): Promise<FiledCopy> {
   const { vault, notary, issuer } = deps;
   const { source, actor, signal } = request;
   const proof = await readSourceProof(deps, source, actor);
@@ -88,7 +96,13 @@ export async function createRedactedCopy(deps: RedactedCopyDeps, request: Redact
     ]);
     await vault.fileWithSource(fileUpload.id, source.id, actor);
     await vault.commitUpload(proofUpload.id, await sign(proofUpload, `${subject}.proof`), actor);
-    return await vault.commitUpload(fileUpload.id, { entryIndex: index }, actor);
+    const { id } = await vault.commitUpload(fileUpload.id, { entryIndex: index }, actor);
+    const { recipe, skippedChannels = [] } = redactedCopy;
+    return {
+      release: id,
+      ...(recipe.droppedSeconds !== undefined && { droppedSeconds: recipe.droppedSeconds }),
+      ...(skippedChannels.length > 0 && { skippedChannels }),
+    };
   } catch (error) {
     await Promise.allSettled(uploadIds.map((id) => vault.cancelUpload(id))); // harmless: clean-up; the sweep removes the rest
     throw error;

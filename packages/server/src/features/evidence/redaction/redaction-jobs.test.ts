@@ -6,6 +6,7 @@ import { createRedactionClient } from "@attestry/core/internal/redaction";
 import { pino } from "pino";
 import { randomContent, startVaultServer } from "../../../../test-kit/http/vault.ts";
 import { openTestVault } from "../../../../test-kit/vault/sample-vault.ts";
+import type { FiledCopy } from "./create-redacted-copy.ts";
 import { createRedactionJobs } from "./redaction-jobs.ts";
 import { createWorkQueue } from "./work-queue.ts";
 
@@ -36,7 +37,7 @@ async function startTwo(t: TestContext) {
   const [here, there] = [1, 2].map(() => createRedactionJobs(vault, logger));
   assert.ok(here && there);
   const queue = createWorkQueue(() => false, logger);
-  const rendering = Promise.withResolvers<string>();
+  const rendering = Promise.withResolvers<FiledCopy>();
   const work = queue.add((signal) => {
     signal.addEventListener("abort", () => rendering.reject(signal.reason));
     return rendering.promise;
@@ -51,7 +52,7 @@ test("another notary tells a job's state, and begins no second one", async (t) =
     there.start(id, "job", () => work),
     { code: "CONFLICT_EXISTS" },
   );
-  rendering.resolve("the copy");
+  rendering.resolve({ release: "the copy" });
   await here.idle();
   assert.deepEqual(await there.read(id, "job"), { state: "done", release: "the copy" });
 });

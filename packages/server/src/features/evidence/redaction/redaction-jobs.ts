@@ -7,14 +7,13 @@ import { runEvery } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyBaseLogger } from "fastify";
 import type { Vault } from "../../vault/vault.ts";
+import type { FiledCopy } from "./create-redacted-copy.ts";
 import type { Failure, Work } from "./work-queue.ts";
 
-export interface RedactionJob {
+export interface RedactionJob extends Partial<FiledCopy> {
   /** `interrupted`: its notary ended before it did. */
   readonly state: "none" | "running" | "done" | "failed" | "interrupted";
   readonly progress?: number | undefined;
-  /** The id of the redacted copy. */
-  readonly release?: string;
   readonly error?: Failure;
 }
 
@@ -25,7 +24,7 @@ type StoredJob = RedactionJob & { readonly updatedAt: number };
 export interface RedactionJobs {
   read(id: string, name: string): Promise<RedactionJob>;
   /** @throws CONFLICT_EXISTS while one is running; the errors of `begin` */
-  start(id: string, name: string, begin: () => Work<string>): Promise<RedactionJob>;
+  start(id: string, name: string, begin: () => Work<FiledCopy>): Promise<RedactionJob>;
   /** Cancels a running job, or forgets one that has ended. */
   clear(id: string, name: string): Promise<void>;
   /** Resolves when the outcomes of this notary's jobs are stored. */
@@ -39,7 +38,7 @@ export function createRedactionJobs(
   vault: Pick<Vault, "readWork" | "writeWork">,
   logger: FastifyBaseLogger,
 ): RedactionJobs {
-  const running = new Map<string, { readonly work: Work<string>; readonly finished: Promise<void> }>();
+  const running = new Map<string, { readonly work: Work<FiledCopy>; readonly finished: Promise<void> }>();
   const write = (id: string, name: string, revision: number, job: RedactionJob): Promise<number> =>
     vault.writeWork<StoredJob>(id, name, { revision, value: { ...job, updatedAt: Date.now() } });
 
@@ -51,7 +50,7 @@ export function createRedactionJobs(
   }
 
   /** Keeps the stored state up to date. If somebody else has changed it, the job was cancelled. */
-  async function follow(id: string, name: string, firstRevision: number, work: Work<string>): Promise<void> {
+  async function follow(id: string, name: string, firstRevision: number, work: Work<FiledCopy>): Promise<void> {
     let revision: number | undefined = firstRevision;
     async function update(job: RedactionJob): Promise<void> {
       if (revision !== undefined)
@@ -64,7 +63,7 @@ export function createRedactionJobs(
     const heartbeat = runEvery("storing the progress of a redaction", heartbeatMs, report, { logger });
     const outcome = await work.outcome;
     await heartbeat.stop();
-    if ("result" in outcome) await update({ state: "done", release: outcome.result });
+    if ("result" in outcome) await update({ state: "done", ...outcome.result });
     else
       await update(
         outcome.error.code === "UNAVAILABLE_STOPPING" ? { state: "interrupted" } : { state: "failed", ...outcome },
@@ -81,7 +80,7 @@ export function createRedactionJobs(
           "Your last copy of this is still being made. Wait for it, or cancel it.",
         );
       const firstRevision = await write(id, name, revision, { state: "running" });
-      let work: Work<string>;
+      let work: Work<FiledCopy>;
       try {
         work = begin();
       } catch (error) {

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { Recipe } from "@attestry/core";
+import { parseProofFile, type Recipe } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { createRedactionClient } from "@attestry/core/internal/redaction";
@@ -15,6 +15,7 @@ import { acceptLink } from "../../../../test-kit/access/staff.ts";
 import { eventually } from "../../../../test-kit/bare-features.ts";
 import { startDiscloser, wishFor } from "../../../../test-kit/disclosure.ts";
 import { startVaultServer } from "../../../../test-kit/http/vault.ts";
+import { writeMarkedFile } from "../../../../test-kit/marked-media.ts";
 import { listBackupFiles } from "../../../app/backup/backup-files.ts";
 
 const mute = { reason: "a name", from: 0, to: 1 };
@@ -61,6 +62,22 @@ test("a redaction that cannot be made is refused for its reason, and files nothi
   await assert.rejects(editor.describe(), { data: { problem: "no_ffmpeg" } });
   await assert.rejects(editor.openWorkingCopy(soundRequest), { data: { problem: "no_ffmpeg" } });
   assert.equal((await vault.find({})).objects.length, 2);
+});
+
+test("sound that a copy lacks, since it came before the first picture, is named in the answer and signed", {
+  skip: withoutFfmpeg,
+}, async (t) => {
+  const [server, path] = [await startVaultServer(t), join(temporaryFolder(t), "dashcam.ts")];
+  const picture = "-c:v libx264 -preset ultrafast -g 10";
+  writeMarkedFile({ name: "dashcam.ts", picture, sound: "-c:a mp2", pictureTiming: "trim=start=0.8" }, path, 1);
+  const { id } = await server.store(readFileSync(path));
+  const body = { purpose: "discovery", recipe: { boxes: [], mutes: [mute] } };
+  const lines = await (await server.ask("POST", `/v1/objects/${id}/redactions`, { body })).text();
+  const { release, droppedSeconds } = JSON.parse(lines.trim().split("\n").at(-1) ?? "");
+  assert.ok(Math.abs(droppedSeconds - 0.8) < 0.1, lines);
+  const { entryIndex } = await createVaultClient({ url: server.url, token: server.token }).object(release);
+  const { recipe } = parseProofFile(await server.notary.proofFile(entryIndex)).statement;
+  assert.equal(recipe?.droppedSeconds, droppedSeconds);
 });
 
 test("a working copy is recorded as an access, is made again when it is lost, and goes with its object", {

@@ -14,7 +14,7 @@ import { defineResource } from "../../../platform/http/resource.ts";
 import { limitToCases } from "../../vault/routes/case-scope.ts";
 import { actorOf } from "../../vault/routes/object-routes.ts";
 import { type RefParams, refParams, strict } from "../../vault/routes/vault-schemas.ts";
-import { createRedactedCopy } from "./create-redacted-copy.ts";
+import { createRedactedCopy, type FiledCopy } from "./create-redacted-copy.ts";
 import { createRedactionJobs } from "./redaction-jobs.ts";
 import { failureSchema, progressSchema, redactionBody } from "./redaction-schemas.ts";
 import { createWorkQueue, type Work } from "./work-queue.ts";
@@ -32,6 +32,8 @@ const jobSchema = defineResource("RedactionJob", "The caller's last rendering of
   state: Type.Enum(["none", "running", "done", "failed", "interrupted"]),
   progress: progressSchema,
   release: Type.Optional(Type.String({ description: "The id of the redacted copy" })),
+  droppedSeconds: Type.Optional(Type.Number({ description: "Sound before the first picture, which the copy lacks" })),
+  skippedChannels: Type.Optional(Type.Array(Type.Integer(), { description: "Left out, since they cannot be decoded" })),
   error: failureSchema,
 });
 const draftFields = {
@@ -66,16 +68,13 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
   const idOf = async ({ params }: { readonly params: RefParams }) => (await readUnerased(vault, params.ref)).id;
 
   /** Checks the request, and returns a function that queues its rendering. */
-  async function prepare(request: FastifyRequest<RedactionRoute>): Promise<() => Work<string>> {
+  async function prepare(request: FastifyRequest<RedactionRoute>): Promise<() => Work<FiledCopy>> {
     const actor = actorOf(request, request.body.purpose);
     checkCustodyText(actor.purpose, "purpose");
     const source = await readUnerased(deps.vault, request.params.ref);
     const recipe = normalizeRecipe(request.body.recipe, "MALFORMED_REQUEST");
     return () =>
-      queue.add(
-        async (signal, onProgress) =>
-          (await createRedactedCopy(deps, { source, recipe, actor, signal, onProgress })).id,
-      );
+      queue.add((signal, onProgress) => createRedactedCopy(deps, { source, recipe, actor, signal, onProgress }));
   }
 
   app.post<RedactionRoute>("/v1/objects/:ref/redactions", {
@@ -87,7 +86,8 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
       summary: "Render a redacted copy of an object, and file it beside the object",
       description:
         "Each second the answer has a line of JSON: `{progress}` from 0 to 1, or `{waiting}`. The last is `{release}` with " +
-        "the new object's id, or `{error: {code, message, problem}}`. Closing the connection cancels the rendering.",
+        "the new object's id, or `{error: {code, message, problem}}`. Closing the connection cancels the rendering. " +
+        "Beside `release`, `droppedSeconds` and `skippedChannels` say what the copy lacks, as in a `RedactionJob`.",
       params: refParams,
       body: redactionBody,
     },
@@ -102,7 +102,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
       progressTask.wake(0);
       void work.outcome.then(async (outcome) => {
         await progressTask.stop();
-        writeLine("result" in outcome ? { release: outcome.result } : outcome);
+        writeLine("result" in outcome ? outcome.result : outcome);
         lines.end();
       });
       // nginx would otherwise hold the lines back.
