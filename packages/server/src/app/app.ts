@@ -110,6 +110,8 @@ export interface AppOptions extends AppSettings {
   readonly securityLog?: SecurityLog;
   /** The encrypted store of files; without it its routes do not exist. */
   readonly vault?: Vault;
+  /** Holds the vault's working copies and scratch files. Default: the system's temporary folder. */
+  readonly dataFolder?: string;
   /** Packages for courts, and disclosures; without it their routes do not exist. */
   readonly disclosing?: DisclosureService;
   /** Registers; without them their routes do not exist. */

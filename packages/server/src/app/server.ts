@@ -86,6 +86,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   cleanup.defer(checks.close);
   const app = await createApp({
     ...commonOptions,
+    dataFolder: folder.folder,
     securityLog,
     checks,
     authority,

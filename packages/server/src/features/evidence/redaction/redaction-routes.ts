@@ -57,11 +57,11 @@ const workNameOf = (request: FastifyRequest, kind: "draft" | "job"): string =>
   `${kind}-${hashSecret(ownerKeyOf(principalOf(request))).slice(0, 16)}`;
 
 export async function redactionRoutes(app: FastifyInstance, context: RedactionRouteContext): Promise<void> {
-  const { vault, notary, access, installation, isStopping } = context;
+  const { vault, notary, access, dataFolder: scratchFolder = tmpdir(), isStopping } = context;
   if (vault === undefined || access === undefined) return;
   forbidCaching(app);
   limitToCases(app, vault);
-  const deps = { vault, notary, issuer: access.notaryIssuer, scratchFolder: installation?.folder.folder ?? tmpdir() };
+  const deps = { vault, notary, issuer: access.notaryIssuer, scratchFolder };
   const queue = createWorkQueue(isStopping, app.log);
   const jobs = createRedactionJobs(vault, app.log);
   app.addHook("onClose", () => queue.close().then(jobs.idle));

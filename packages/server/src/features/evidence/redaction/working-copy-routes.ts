@@ -22,7 +22,8 @@ import { createWorkingCopies, type StoredCopy } from "./working-copies.ts";
 import { createWorkingFiles } from "./working-files.ts";
 
 export interface RedactionRouteContext extends VaultRouteContext {
-  readonly installation?: { readonly folder: { readonly folder: string } } | undefined;
+  /** Holds the working copies and scratch files. */
+  readonly dataFolder?: string | undefined;
 }
 
 type CopyRequest = TrackChoice & { readonly purpose: string };
@@ -72,11 +73,10 @@ const indexSchema = defineResource("WorkingCopyIndex", "What an editor needs to 
 });
 
 export async function workingCopyRoutes(app: FastifyInstance, context: RedactionRouteContext): Promise<void> {
-  const { vault, installation, isStopping } = context;
+  const { vault, dataFolder: scratchFolder = tmpdir(), isStopping } = context;
   if (vault === undefined) return;
   forbidCaching(app);
   limitToCases(app, vault);
-  const scratchFolder = installation?.folder.folder ?? tmpdir();
   const files = createWorkingFiles(join(scratchFolder, "working.cache"), vault);
   const queue = createWorkQueue(isStopping, app.log);
   const copies = createWorkingCopies({ vault, files, queue, scratchFolder });
