@@ -51,11 +51,12 @@ export function MediaView(props: MediaViewProps): VNode {
   };
   const kind = media?.kind ?? props.kind;
   const isUnplayable = failedSources.includes(source) || copyState.problem !== undefined;
+  const isOutage = copyState.problem?.code.startsWith("UNAVAILABLE_") === true; // which is not the browser's fault
   const isWaiting = source === "copy" && copy === undefined && !isUnplayable;
   const workingCopy = copy && { url: copy.path, leadSeconds: copy.recipe.isConverted ? copy.earlySeconds : 0 };
   return (
     <>
-      {isUnplayable && <Alert tone="warning" isSlim text={context.words.access.playFailed} />}
+      {isUnplayable && !isOutage && <Alert tone="warning" isSlim text={context.words.access.playFailed} />}
       {problem?.data["problem"] === "no_ffmpeg" && <p class="use__note">{words.withoutFfmpeg}</p>}
       {media && choice && <TrackChooser id="view" media={media} choice={choice} onChange={setChosenTracks} />}
       {choice && <CopyStatus context={context} state={copyState} />}

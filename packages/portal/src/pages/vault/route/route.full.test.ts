@@ -175,6 +175,10 @@ test("a drone's route follows its picture, and goes with a clip", { skip: withou
   await page.getByText("The positions are a part of the video").waitFor();
   await chooseRange(page, "0:04", "0:08");
   const [clip = ""] = (await exportClip(agency, "embedded")).paths;
+  await page.route("**/working-cop*", (route) => route.abort());
+  await page.getByRole("button", { name: "Play a working copy" }).click();
+  await page.getByRole("button", { name: "Try again" }).waitFor();
+  assert.doesNotMatch(await page.locator(".viewer").innerText(), /This browser cannot/);
   await recipient.reload();
   await recipient.locator(".verify > .file-drop input").setInputFiles([clip, `${clip}.proof`]);
   await recipient.locator(".verdict[data-outcome=verified]").waitFor();
