@@ -80,7 +80,9 @@ export function VerdictBanner({
         )}
         <p>{sentence ?? defaultSentence}</p>
         {vouchedBy !== undefined && (
-          <p class="verdict__basis">{describeBasis(words.vouched, vouchedBy, report?.notAfter, keeperName)}</p>
+          <p class="verdict__basis" data-signer={vouchedBy.signer} data-time={vouchedBy.time}>
+            {describeBasis(words.vouched, vouchedBy, report?.notAfter, keeperName)}
+          </p>
         )}
         {vouchedBy !== undefined &&
           report?.confirmedBy?.map(({ organizations, since }) => (
