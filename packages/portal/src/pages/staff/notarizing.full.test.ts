@@ -21,7 +21,7 @@ test("a clerk without a role has a key enrolled, which ends when they leave, wha
     assert.equal(await ana.getByLabel(label).inputValue(), holder);
     await ana.getByLabel(label).fill("Kent County");
     await ana.getByRole("button", { name: button, exact: true }).click();
-    await ana.getByText("Only the system itself signs as the agency").waitFor();
+    await ana.getByText("signs as the agency, and this looks like its name").waitFor();
     await ana.getByLabel(label).fill(`Desk ${holder[0]}`);
     await ana.getByRole("button", { name: button, exact: true }).click();
     await ana.getByRole("button", { name: button, exact: true }).waitFor({ state: "detached" });
