@@ -165,7 +165,7 @@ test("papers", async (t) => {
     const { slip = assert.fail() } = await print("receipt", { ...instrument, recorded: undefined });
     assert.deepEqual(linesOf(slip), [
       ...["Receipt: Recorded instruments · Number 7", "Document", "Kind: Deed", "Pages: 2", "Clerk: Cleo", "Fees"],
-      ...["First page: $10.00", "Further pages: $17.00: 2 × $8.50", "Total: $27.00"],
+      ...["First page: $10.00: line", "Further pages: $17.00: 2 × $8.50: line", "Total: $27.00: total"],
     ]);
   });
 
