@@ -77,7 +77,7 @@ test("an owner and a parent get their own records and documents", { skip: noScan
       const pdf = await own.certificate("births", "B1");
       const facts = /Birth Certificate Record B1 .* Child 1 Date of birth March 4, 2020 Sex Female Mother Inés Díaz/;
       assert.match(textOf(pdf), facts);
-      assert.match(textOf(pdf), /Olga Reyes, Clerk Kent County Recorder/);
+      assert.match(textOf(pdf), /Kent County Recorder certifies .* by Olga Reyes, Clerk, on /);
       assert.doesNotMatch(textOf(pdf) + Buffer.from(pdf).toString("latin1"), /correct-identity/);
       assert.equal(await judge(pdf), "verified");
       const about = { url: server.url, register: "births", record: "B1", version: 3 };
