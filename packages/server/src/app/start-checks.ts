@@ -1,4 +1,4 @@
-/** The one list of checks, over the parts of a running notary. */
+/** The one list of checks, over the services of a running notary. */
 import type { RegisterParty } from "@attestry/core/register";
 import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "../access/published-trust.ts";
 import { describeStatus } from "../notary/routes/status-routes.ts";
@@ -15,7 +15,7 @@ import type { ServerOptions } from "./server-options.ts";
 import type { BaseServices } from "./start-base-services.ts";
 import type { Features } from "./start-features.ts";
 
-export interface CheckedParts extends BaseServices, Pick<Features, "access" | "guards" | "registers"> {
+export interface CheckDeps extends BaseServices, Pick<Features, "access" | "guards" | "registers"> {
   readonly securityLog: SecurityLog;
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   getTls(): Tls | undefined;
@@ -24,8 +24,8 @@ export interface CheckedParts extends BaseServices, Pick<Features, "access" | "g
 /** How often the databases are searched and the mail server is tried. With two runs, that tells within an hour. */
 const costlyIntervalSeconds = 2400;
 
-export function startChecks(options: ServerOptions, parts: CheckedParts): CheckWatch {
-  const { folder, notary, notices, alarms, backups, guards, logger } = parts;
+export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch {
+  const { folder, notary, notices, alarms, backups, guards, logger } = deps;
   let costly: { readonly time: number; readonly items: readonly CheckItem[] } | undefined;
   let mailTriedAt = 0;
 
@@ -33,7 +33,7 @@ export function startChecks(options: ServerOptions, parts: CheckedParts): CheckW
     notary.status.witnesses.find((witness) => witness.url === url)?.problem;
 
   async function runList(isScheduled: boolean): Promise<CheckItem[]> {
-    const now = parts.now();
+    const now = deps.now();
     const isDue = (time: number): boolean => Math.abs(now - time) >= costlyIntervalSeconds;
     if (isScheduled && isDue(mailTriedAt)) {
       mailTriedAt = now;
@@ -54,8 +54,8 @@ export function startChecks(options: ServerOptions, parts: CheckedParts): CheckW
       ...costly.items,
       ...(await runChecks(folderChecks, { folder, now, running })),
       ...(await runChecks(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
-      ...(await runChecks(processChecks, describeProcess(options, parts, now))),
-      ...(await runChecks(officeChecks, describeOffice(options, parts, now))),
+      ...(await runChecks(processChecks, describeProcess(options, deps, now))),
+      ...(await runChecks(officeChecks, describeOffice(options, deps, now))),
     ];
   }
 
@@ -68,37 +68,37 @@ export function startChecks(options: ServerOptions, parts: CheckedParts): CheckW
     pingUrl: options.serveOnly ? undefined : options.pingUrl,
     times: options.checkTimes,
     registry: notary.metrics.registry,
-    now: parts.now,
+    now: deps.now,
     logger,
   });
 }
 
-function describeProcess(options: ServerOptions, parts: CheckedParts, now: number): ProcessSubject {
+function describeProcess(options: ServerOptions, deps: CheckDeps, now: number): ProcessSubject {
   const { backups, trustProxy, publicUrl, anchoring = [] } = options;
   return {
     now,
-    notary: parts.notary,
-    tls: parts.getTls(),
+    notary: deps.notary,
+    tls: deps.getTls(),
     proxyUrl: trustProxy ? publicUrl : undefined,
-    pdfSigning: parts.pdfSigning,
+    pdfSigning: deps.pdfSigning,
     pdfProblem: options.pdfProblem,
     missingFiles: options.missingFiles ?? [],
     ledgers: anchoring,
     backupLocations: [backups?.location, backups?.keysLocation].filter((location) => location !== undefined),
-    lostSecurityLines: parts.securityLog.failedLineCount,
+    lostSecurityLines: deps.securityLog.failedLineCount,
   };
 }
 
-function describeOffice({ publicUrl }: ServerOptions, parts: CheckedParts, now: number): OfficeSubject {
-  const { notary, access, registers } = parts;
+function describeOffice({ publicUrl }: ServerOptions, deps: CheckDeps, now: number): OfficeSubject {
+  const { notary, access, registers } = deps;
   return {
     now,
-    agencyName: parts.agency?.name,
+    agencyName: deps.agency?.name,
     timeZone: notary.timeZone,
     publicUrl,
-    hasTls: parts.getTls() !== undefined,
+    hasTls: deps.getTls() !== undefined,
     providerLabels: access.signIn.providers.map(({ label }) => label),
-    strandedPasskeys: parts.strandedPasskeys,
+    strandedPasskeys: deps.strandedPasskeys,
     listPeople: () => access.people.list(),
     listRules: () => [...(registers?.allRules().values() ?? [])],
     async readTrustFingerprint() {
