@@ -7,6 +7,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterEach, type TestContext, test } from "node:test";
+import { pause } from "@attestry/core/retry";
 import { mailPassword, startMailServer } from "../../../test-kit/mail.ts";
 import { refusal, temporaryFolder } from "../../../test-kit/notary.ts";
 import { dataFolder } from "../../platform/folder/data-folder.ts";
@@ -210,4 +211,28 @@ test("every mail names the agency and its contact; at the limit the public waits
     assert.match(body, /\n\n-- \nKent County\n.*\n.*:\n\(616\) 555-0100\n$/);
   }
   assert.match((await smtp.mail(1)).body, /Si tiene dudas/);
+});
+
+test("somebody who was taken off duty gets no notice that was waiting for them", async (t) => {
+  const data = temporaryFolder(t);
+  const secondRefusal = Promise.withResolvers<void>();
+  let attempts = 0;
+  const smtp = await startMailServer(t, {
+    onRcptTo({ address }, _session, done) {
+      if (address !== "left@example.gov") return done();
+      if (++attempts === 2) secondRefusal.resolve();
+      done(reply(550, "5.7.54 Unable to relay"));
+    },
+  });
+  smtp.configure(data, { to: ["day@example.gov", "left@example.gov"] });
+  const first = await open(data);
+  await first.send({ subject: "Alarm", line: "a row", advice: "Look." });
+  await secondRefusal.promise;
+  await first.close();
+
+  smtp.configure(data, { to: ["day@example.gov"] });
+  const notices = await open(data);
+  assert.notDeepEqual(notices.listPending(), []);
+  while (notices.listPending().length > 0 && failureOf(notices) === "") await pause(5);
+  assert.deepEqual([failureOf(notices), notices.listPending()], ["", []]);
 });

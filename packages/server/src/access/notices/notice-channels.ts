@@ -22,6 +22,8 @@ export interface NoticeMessage {
   readonly advice: string;
   /** A mail address to send to instead of the people on duty. */
   readonly to?: string | undefined;
+  /** Whether `to` is one of the people on duty, and so gets the message only while they are. */
+  readonly isForDuty?: boolean;
 }
 
 /** A mail to one member of the public. */

@@ -65,6 +65,7 @@ const outboxFileSchema = v.array(
     more: v.number(),
     advice: textSchema,
     to: v.exactOptional(textSchema),
+    isForDuty: v.exactOptional(v.boolean()),
     since: v.number(),
     problem: v.exactOptional(textSchema),
   }),

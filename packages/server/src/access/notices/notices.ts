@@ -118,12 +118,13 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
 
   async function deliverQueued(channel: NoticeChannel, message: NoticeMessage): Promise<void> {
     if (config[channel] === undefined) return; // the operator has removed the channel
+    if (message.isForDuty && !config.mail?.to.includes(message.to ?? "")) return;
     const results = await sender.deliver(channel, message);
     const refusals = results.filter(({ isAccepted }) => !isAccepted);
     if (refusals.length > 0 && refusals.length === results.length)
       throw new AttestryError("UNAVAILABLE_SERVER", refusals.map(describeRefusal).join(" "));
     // Those who have the mail must not get it again.
-    for (const { address } of refusals) await outbox.add(channel, { ...message, to: address });
+    for (const { address } of refusals) await outbox.add(channel, { ...message, to: address, isForDuty: true });
   }
 
   async function testChannel(channel: NoticeChannel, message: NoticeMessage): Promise<NoticeTestResult> {
