@@ -123,7 +123,7 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
   const servingSettings = {
     ...(await applyJoinFile(await readServingSettings(options), { data, database: url, file: options.join })),
     data,
-    anchoring: await configureLedgers({ ...options, ...copies.options }, data),
+    anchoring: await configureLedgers({ ...options, ...copies.options }, data, copies.loadLedger),
     ledgerRegisters: options.ledgerRegisters,
     runBy: parseRunBy(options.runBy),
   };

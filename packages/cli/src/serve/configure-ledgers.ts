@@ -9,6 +9,7 @@ import type { LedgerConfig } from "@attestry/server";
 import { nodeUrl, parseWholeNumber } from "../settings/cli-settings.ts";
 import { readTimeStampAuthority } from "../settings/time-stamp-authority.ts";
 import { readChannelFile } from "./fabric-channel-file.ts";
+import type { FileCopies } from "./missing-files.ts";
 import { createNetworkLedger, loadNetwork } from "./network-ledger.ts";
 
 export interface AnchoringOptions {
@@ -30,7 +31,11 @@ export interface AnchoringOptions {
 /**
  * @throws USAGE, USAGE_FILE, NOT_FOUND, MALFORMED_*: errors in options and files are reported before anything starts
  */
-export async function configureLedgers(options: AnchoringOptions, dataDir: string): Promise<LedgerConfig[]> {
+export async function configureLedgers(
+  options: AnchoringOptions,
+  dataDir: string,
+  loadLedger: FileCopies["loadLedger"] = (_setting, load) => load(),
+): Promise<LedgerConfig[]> {
   const nodes = Array.isArray(options.ledger) ? (options.ledger as readonly string[]).map(nodeUrl) : [];
   const contracts = options.contract ?? [];
   if (nodes.length !== contracts.length) {
@@ -44,16 +49,26 @@ export async function configureLedgers(options: AnchoringOptions, dataDir: strin
   const finality =
     options.finality === undefined ? {} : { finality: parseWholeNumber(options.finality, "--finality", 0, 1_000_000) };
   const authorities = (options.tsa ?? []).map((text) => readTimeStampAuthority(text));
-  const channels = await Promise.all((options.fabric ?? []).map(readChannelFile));
-  const bridges = await Promise.all((options.corda ?? []).map(readCordaBridgeOptions));
   const server = await import("@attestry/server");
   const { cordaLedger, evmLedger, fabricLedger, localLedger, timeStampAuthority } = server;
-  if (options.member !== undefined && options.network === undefined) {
+  const { network, member, fabric = [], corda = [] } = options;
+  if (member !== undefined && network === undefined) {
     throw new AttestryError("USAGE", "--member names a member of a network: give --network as well.");
   }
-  const network = options.network === undefined ? undefined : await loadNetwork(options.network, options.member);
-  const hasExternalLedger = [nodes, channels, bridges].some((list) => list.length > 0) || network !== undefined;
-  const isLocal = options.ledger !== false && !hasExternalLedger;
+  const ledgersFromFiles = await Promise.all([
+    ...(network === undefined ? [] : [network]).map((folder) =>
+      loadLedger(`network ${folder} ${member}`, async () =>
+        createNetworkLedger(server, await loadNetwork(folder, member), { ...finality, ...schedule }),
+      ),
+    ),
+    ...fabric.map((file) =>
+      loadLedger(`fabric ${file}`, async () => fabricLedger({ ...(await readChannelFile(file)), ...schedule })),
+    ),
+    ...corda.map((text) =>
+      loadLedger(`corda ${text}`, async () => cordaLedger({ ...(await readCordaBridgeOptions(text)), ...schedule })),
+    ),
+  ]);
+  const isLocal = options.ledger !== false && nodes.length + ledgersFromFiles.length === 0;
   const { ledgerKey } = options; // a key file that the user named is never created: the name may be mistyped
   const account =
     nodes.length === 0 ? undefined : await loadAccount(accountKeyPath(ledgerKey, dataDir), ledgerKey === undefined);
@@ -64,9 +79,7 @@ export async function configureLedgers(options: AnchoringOptions, dataDir: strin
       : nodes.map((url, index) =>
           evmLedger({ url, contract: contracts[index] ?? "", account, ...finality, ...schedule }),
         )),
-    ...(network === undefined ? [] : [createNetworkLedger(server, network, { ...finality, ...schedule })]),
-    ...channels.map((channel) => fabricLedger({ ...channel, ...schedule })),
-    ...bridges.map((bridge) => cordaLedger({ ...bridge, ...schedule })),
+    ...ledgersFromFiles,
     ...authorities.map((authority) => timeStampAuthority({ ...authority, ...schedule })),
   ];
 }
