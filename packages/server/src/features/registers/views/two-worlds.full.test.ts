@@ -145,7 +145,9 @@ test("adoptions, confidential orders, names and reasons affect no response to a 
         (word) => bytes.includes(word) && !decodeURIComponent(path.replaceAll("+", " ")).includes(word),
       );
       if (leaked.length > 0) differences.push(`${name} reads ${leaked} at ${method} ${path}`);
-      const said = comparable(response);
+      const said = comparable(
+        path.startsWith("/v1/check") ? { ...response, body: withoutDisk(bytes, to.data) } : response,
+      );
       if (method !== "POST" || !path.endsWith("/applications") || response.status !== 200) return said;
       const lodged = JSON.parse(bytes.toString()) as ApplicationState;
       const approval = JSON.stringify(writeApproval(await who.sign(hashOf(lodged))));
@@ -195,6 +197,9 @@ test("adoptions, confidential orders, names and reasons affect no response to a 
 /** Routes that report durations, memory and disk space, or whose length depends on random hashes. */
 const measures = /^GET \/(metrics|v1\/history)|status$|\.pdf$/;
 const withoutNumbers = (text: string): string => text.replace(/[\d.]+(e-?\d+)?/g, "0");
+/** Each world has a folder of its own, and the disk's free space changes between two requests. */
+const withoutDisk = (body: Buffer, data: string): Buffer =>
+  Buffer.from(String(body).replaceAll(data, "DATA").replace(/[\d.]+ GB free[^}]*/g, "SPACE")); // biome-ignore format: one line
 /** The length of a newly issued document depends on random hashes too. */
 const withoutPdfLength = (text: string): string => text.replace(/content-length: \d+(?=.*\{"pdf":)/s, "");
 
