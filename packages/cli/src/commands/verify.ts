@@ -70,10 +70,8 @@ const notes: readonly string[] = [
     "wrongly reports a copy with data tracks as different.",
   "A file that was registered over 1,024 times needs its proof. Of a PDF without a proof, the last eight revisions " +
     "are looked up too.",
-  "Encrypted archives, ZIP64, and archives that programs could unpack in different ways are not opened. Up to 64 " +
-    "files inside a PDF, or inside a mail or archive with a proof, get verdicts that do not change the outer file's.",
-  'With --json, the first line for a mail or archive has "container": the skipped members, the signatures of ASiC-E ' +
-    "containers, or the refusal (docs/format/archives.md).",
+  "Encrypted or ambiguous archives are not opened. Files inside a PDF, or inside a mail or archive with a proof, " +
+    "get verdicts that do not change the outer file's (docs/format/archives.md).",
   'With --json, a recording has "segments": what is missing, altered, moved, repeated or added, the gaps, and their ' +
     "unit; it may have isRemux and playback (docs/format/recording.md). A PDF with something appended has " +
     "revisionLength, the length of the registered part. A deed that was filed in a register has behindSteps and " +
