@@ -1,10 +1,13 @@
 /** Puts the demo together: its folder, the notary with a witness and a chain, the county, and the tour's server. */
+import { join } from "node:path";
 import { chapters } from "./chapters/chapters.ts";
 import { fillCounty } from "./county/fill-county.ts";
 import { chainPath, startFrontServer } from "./http/front-server.ts";
 import { createTourApi } from "./http/tour-api.ts";
 import { createDemoContext } from "./stage/demo-context.ts";
 import { lockDemoFolder } from "./stage/demo-folder.ts";
+import { startMailCatcher } from "./stage/mail-catcher.ts";
+import { createOfficeFilling } from "./stage/office-filling.ts";
 import { enterFolder, writeScripts } from "./stage/shell-scripts.ts";
 import type { CommandResult } from "./stage/tour-protocol.ts";
 
@@ -23,6 +26,8 @@ export interface DemoOptions {
   hasGeth(): Promise<boolean>;
   /** Called before a county is made, which takes some seconds. */
   onFilling(): void;
+  /** Called if the office cannot be filled, which is done after the tour is ready. */
+  onFailure(error: Error): void;
 }
 
 export interface RunningDemo {
@@ -38,7 +43,7 @@ export interface RunningDemo {
  */
 export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   await using resources = new AsyncDisposableStack();
-  const names = [...chapters.map(({ name }) => name), "recorder"]; // the counter has data, but no chapter
+  const names = [...chapters.map(({ name }) => name), "office"]; // the office has data, but no chapter
   const folder = resources.use(lockDemoFolder(options.data, names));
   const frontServer = resources.use(await startFrontServer(options.port));
   const shell = { folder: folder.path, serverUrl: `http://127.0.0.1:${frontServer.port}`, program: options.program };
@@ -49,11 +54,17 @@ export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   if (!folder.isSeeded) options.onFilling();
   // The server takes seconds to load, so the folder and the port are checked first.
   const { startDemoNotary } = await import("./stage/demo-notary.ts");
-  const notary = resources.use(await startDemoNotary({ folder, publicUrl: url, portal: options.portal }));
+  const mails = resources.use(await startMailCatcher(join(folder.path, "mails.jsonl")));
+  const notaryOptions = { folder, publicUrl: url, portal: options.portal, mailUrl: mails.url };
+  const notary = resources.use(await startDemoNotary(notaryOptions));
+  const office = resources.use(createOfficeFilling());
   frontServer.forwardTo(notary);
   const context = createDemoContext({
     folder,
     notary,
+    office,
+    publicUrl: url,
+    listMails: mails.list,
     chainUrl: shell.serverUrl + chainPath,
     run: options.run,
     hasGeth: options.hasGeth,
@@ -61,8 +72,11 @@ export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   if (!folder.isSeeded) {
     await fillCounty(context);
     for (const chapter of chapters) await chapter.prepare?.(context);
-    folder.markAsSeeded();
   }
+  office.start(async () => {
+    const { listOfficeTasks } = await import("./county/fill-office.ts");
+    return [...listOfficeTasks(context, !folder.isSeeded), folder.markAsSeeded];
+  }, options.onFailure);
   frontServer.setApiHandler(resources.use(createTourApi(context, chapters)).handle);
   const ownedResources = resources.move();
   return { url, tour: `${url}/tour`, close: () => ownedResources.disposeAsync() };

@@ -64,6 +64,8 @@ async function runDemo(
     run: (args) => runCaptured(commands, args),
     hasGeth: async () => (await import("@attestry/network/internal/geth")).hasGeth(),
     onFilling: () => output.note("Making Larkspur County: parcels, deeds, births, court orders and recordings …"),
+    onFailure: ({ message }) =>
+      output.note(`The county's office could not be filled, so its doors stay shut: ${sanitize(message)}`),
   });
   const runningDemo = await Promise.race([starting, interrupted]);
   if (runningDemo === undefined) {

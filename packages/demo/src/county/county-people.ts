@@ -4,6 +4,7 @@ import type { Signer } from "@attestry/core";
 import { partyOf, type RegisterParty } from "@attestry/core/register";
 import { createThreadSigner, openOrCreateSigner } from "@attestry/server/keys";
 import type { DemoContext } from "../stage/demo-context.ts";
+import type { DoorName } from "../stage/office-protocol.ts";
 
 export interface Person {
   readonly name: string;
@@ -21,6 +22,9 @@ export const characterNames = {
   senior: "Walter Boyd",
   judge: "Amara Singh",
   clerk: "Leo Fontaine",
+  custodian: "Denise Harmon",
+  auditor: "Priya Raman",
+  administrator: "Tom Becker",
   bank: "Larkspur Savings Bank",
   recorder: "Larkspur County Recorder",
   camera: "Body camera 12",
@@ -28,6 +32,25 @@ export const characterNames = {
 } as const;
 
 export type CharacterRole = keyof typeof characterNames;
+
+/** The staff, with their roles at the notary. Each one's key file is also their passkey. */
+export const staffRoles: Readonly<Partial<Record<CharacterRole, readonly string[]>>> = {
+  registrar: ["registrar"],
+  senior: ["registrar", "administrator"],
+  judge: ["registrar:court-orders"],
+  clerk: ["registrar:court-orders", "registrar:births"],
+  custodian: ["custodian"],
+  auditor: ["auditor"],
+  administrator: ["administrator"],
+};
+
+/** Whom a visitor plays behind each door. The citizen has a passkey too, but no account. */
+export const doorCharacters: Readonly<Record<DoorName, CharacterRole>> = {
+  citizen: "maria",
+  clerk: "registrar",
+  custodian: "custodian",
+  auditor: "auditor",
+};
 
 export function keyFileOf(role: CharacterRole): string {
   return `people/${role}.pem`;

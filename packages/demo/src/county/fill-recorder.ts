@@ -1,4 +1,5 @@
 /** The county's recorder: a register started from its template, with an old index and a morning at the counter. */
+import { randomInt } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { createCounterClient, createRegisterClient, type NewInstrument, type OldRecord } from "@attestry/core/client";
@@ -33,6 +34,26 @@ function renderPdf({ kind, grantor, grantee, parcel }: Instrument): Promise<Uint
   doc.text("The grantor's account: 0000-1234-5678", 72, 240).text(`Signed: ${grantor}`, 72, 300);
   doc.end();
   return buffer(doc);
+}
+
+export interface SampleScan {
+  /** A PDF. */
+  readonly bytes: Uint8Array;
+  readonly grantor: string;
+  readonly grantee: string;
+  readonly parcel: string;
+}
+
+/** A deed for the counter. Each is another file, since the counter records no file twice. */
+export async function createSampleScan(): Promise<SampleScan> {
+  const parcel = parcels[randomInt(parcels.length)] as Parcel;
+  const [grantor, grantee] = [toIndexName(parcels.indexOf(parcel)), toIndexName(parcels.length + randomInt(400))];
+  return {
+    bytes: await renderPdf({ kind: "deed", grantor, grantee, parcel }),
+    grantor,
+    grantee,
+    parcel: parcel.number,
+  };
 }
 
 export async function fillRecorder(context: DemoContext): Promise<void> {

@@ -6,6 +6,9 @@ import type { HttpOptions } from "@attestry/core/client";
 import { dataFolder } from "@attestry/server/folder";
 import type { DemoFolder } from "./demo-folder.ts";
 import type { DemoNotary } from "./demo-notary.ts";
+import { findMissingTools } from "./find-missing-tools.ts";
+import type { Office } from "./office-filling.ts";
+import type { OptionalTool, SentMail } from "./office-protocol.ts";
 import { formatCommandLine, formatScriptCall } from "./shell-scripts.ts";
 import type { CommandResult } from "./tour-protocol.ts";
 import { type ToolName, tools } from "./tour-tools.ts";
@@ -18,12 +21,18 @@ export interface CommandLine {
 
 export interface DemoContext {
   readonly notary: DemoNotary;
+  readonly office: Office;
+  /** The portal's address, at which passkeys sign: `http://localhost:8090`. */
+  readonly publicUrl: string;
   /** The name of the county's log. */
   readonly origin: string;
   /** The chain's address for commands. It stays the same when the chain is restarted on another port. */
   readonly chainUrl: string;
   /** Whether this machine has the program of a trial network's nodes. */
   hasGeth(): Promise<boolean>;
+  listMissingTools(): Promise<readonly OptionalTool[]>;
+  /** The mails that the county has sent, the oldest first. */
+  listMails(): readonly SentMail[];
   /** The absolute path of a file of the demo's folder. */
   resolvePath(name: string): string;
   /** How a client reaches the notary as its administrator. @throws UNAVAILABLE_SERVER while it is stopped */
@@ -48,24 +57,19 @@ export function toolCommand(name: ToolName, ...args: string[]): CommandLine {
   return createCommandLine(formatScriptCall(name, ...args), () => tools[name].run(...args));
 }
 
-export interface DemoContextDeps extends Pick<DemoContext, "notary" | "chainUrl" | "hasGeth"> {
+export interface DemoContextDeps
+  extends Pick<DemoContext, "notary" | "office" | "publicUrl" | "chainUrl" | "hasGeth" | "listMails"> {
   readonly folder: DemoFolder;
   run(args: readonly string[]): Promise<CommandResult>;
 }
 
-export function createDemoContext({
-  folder: { path: folder, origin },
-  notary,
-  chainUrl,
-  hasGeth,
-  run,
-}: DemoContextDeps): DemoContext {
+export function createDemoContext({ folder: { path: folder, origin }, run, ...parts }: DemoContextDeps): DemoContext {
+  const { notary, office, hasGeth } = parts;
   const token = readFileSync(dataFolder(folder).adminToken, "utf8").trim();
   return {
-    notary,
+    ...parts,
     origin,
-    chainUrl,
-    hasGeth,
+    listMissingTools: () => findMissingTools(hasGeth),
     resolvePath: (name) => join(folder, name),
     getAdminConnection() {
       const url = notary.getRunningServer()?.url;
@@ -78,9 +82,11 @@ export function createDemoContext({
       if (code !== 0)
         throw new Error(`The county cannot be made: attestry ${formatCommandLine(args)} says: ${printed}`);
     },
-    stopCommand: createCommandLine(formatScriptCall("notary", "stop"), () =>
-      notary.stop().then(() => "Notary, witness and chain are stopped."),
-    ),
+    stopCommand: createCommandLine(formatScriptCall("notary", "stop"), async () => {
+      await office.waitUntilIdle();
+      await notary.stop();
+      return "Notary, witness and chain are stopped.";
+    }),
     startCommand: createCommandLine(formatScriptCall("notary", "start"), () =>
       notary.start().then(notary.getChainUrl).then(describeStart),
     ),

@@ -1,7 +1,9 @@
 /** The county's notary, with a witness and the local chain. The tour stops and starts it. */
 import { join } from "node:path";
+import { writeAtomicallySync } from "@attestry/files";
 import {
   createNotary,
+  dataFolder,
   type LedgerConfig,
   localLedger,
   type RunningServer,
@@ -24,12 +26,22 @@ export interface DemoNotaryOptions {
   readonly folder: DemoFolder;
   readonly publicUrl: string;
   readonly portal: string;
+  /** The address of the mail server. */
+  readonly mailUrl: string;
 }
 
 /** Milliseconds between anchors: short, so that a visitor need not wait for a block. */
 const anchorIntervalMs = 3000;
 
-export async function startDemoNotary({ folder, publicUrl, portal }: DemoNotaryOptions): Promise<DemoNotary> {
+export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: DemoNotaryOptions): Promise<DemoNotary> {
+  const mail = {
+    server: mailUrl,
+    tls: false,
+    from: "records@larkspur.example.gov",
+    to: ["duty@larkspur.example.gov"],
+    alerts: true,
+  };
+  writeAtomicallySync(dataFolder(folder.path).notices, JSON.stringify({ mail }));
   const logOptions = { data: folder.path, origin: folder.origin };
   // The witness and the notary each need the other's keys to start, so the notary is first opened just to get its keys.
   const temporaryNotary = await createNotary(logOptions);
