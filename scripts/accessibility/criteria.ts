@@ -38,7 +38,7 @@ export const wcagCriteria: readonly (readonly [number: string, name: string, kno
     "Pause, Stop, Hide (A)",
     [
       "Partially Supports",
-      "The status page can be paused. The staff list and the work list update themselves, and cannot be paused.",
+      "The status page can be paused. The staff list and the work queue update themselves, and cannot be paused.",
     ],
   ],
   ["2.3.1", "Three Flashes or Below Threshold (A)", ["Not Evaluated", "Stored video is not screened for flashes."]],
