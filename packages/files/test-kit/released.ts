@@ -7,11 +7,13 @@
  *    pending application 7.
  * 3. 0.2.0, at http://localhost:18738: also the map of current state, an application with a document, a certified birth
  *    and the guard `county`.
+ * 4. 0.3.0, at http://localhost:18738: land, and a recorder's counter with two imported and two recorded instruments, a
+ *    protected name, and an alert by mail for Jane Alexandra Doe.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 
-export const releasedFormats = [1, 2, 3] as const;
+export const releasedFormats = [1, 2, 3, 4] as const;
 export type ReleasedFormat = (typeof releasedFormats)[number];
 
 /** @returns the data folder, `notary` in the given folder */

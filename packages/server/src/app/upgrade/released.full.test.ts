@@ -6,8 +6,11 @@ import { test } from "node:test";
 import { encodeHex, sha256, verify, withStatusProof } from "@attestry/core";
 import { createNotaryClient, createRegisterClient, createVaultClient } from "@attestry/core/client";
 import { type ReleasedFormat, releasedFormats, unpackReleased } from "../../../../files/test-kit/released.ts";
+import { eventually } from "../../../../ledger/test-kit/chain.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
+import { startMailServer } from "../../../test-kit/mail.ts";
 import { startTestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
+import { officeAt, paper } from "../../../test-kit/registers/counter.ts";
 
 interface Content {
   readonly verdicts: Readonly<Record<string, string>>;
@@ -25,6 +28,11 @@ const contents: Readonly<Record<ReleasedFormat, Content>> = {
     publicUrl: "http://localhost:18737",
   },
   3: {
+    verdicts: { "deed-1.txt": "verified", "deed-2.txt": "revoked" },
+    held: "held.txt",
+    publicUrl: "http://localhost:18738",
+  },
+  4: {
     verdicts: { "deed-1.txt": "verified", "deed-2.txt": "revoked" },
     held: "held.txt",
     publicUrl: "http://localhost:18738",
@@ -66,3 +74,30 @@ for (const format of releasedFormats)
     await server.close();
     assert.deepEqual(await findingsOf({ data }), [], "after the upgrade");
   });
+
+test("the counter of 0.3.0 compares names as today, withholds a military discharge, and keeps its alerts", async (t) => {
+  const data = unpackReleased(4, temporaryFolder(t));
+  const smtp = await startMailServer(t);
+  smtp.configure(data, { alerts: true });
+  const server = await startTestServer(t, { data, publicUrl: "http://localhost:18738" });
+  const { anybody, staff, stranger, record } = officeAt(server.url, server.token);
+  const find = async (text: string, client = anybody): Promise<string[]> => {
+    const { records } = await eventually(
+      () => client.lookUp("instruments", text),
+      ({ incomplete }) => !incomplete,
+    );
+    return records.map(({ number }) => number);
+  };
+  assert.deepEqual(await find("Rona McDonald"), ["2026-000001"]);
+  assert.deepEqual(await find("Acme Holdings LLC"), ["1999-3"]);
+  assert.deepEqual([await find("1-55-2"), await find("2-55-1")], [["1999-3"], []]);
+  assert.deepEqual([await find("Zabriskie"), await find("Zabriskie", staff)], [[], ["2026-000002"]]);
+  assert.deepEqual([await find("Quill"), await find("Quill", staff)], [[], ["1968-17"]]);
+  assert.doesNotMatch(JSON.stringify(await anybody.record("instruments", "1968-17")), /QUILL/);
+  assert.ok((await stranger.paper("2026-000002", "certified-copy")).length > 0);
+
+  const { number } = await record(await paper("Deed"), "deed", "DOE, JANE A", "FIRST BANK");
+  await smtp.mailTo("jane@example.org", new RegExp(number));
+  await server.close();
+  assert.deepEqual(await findingsOf({ data }), []);
+});
