@@ -46,6 +46,15 @@ test("Azure Blob: account settings that agencies use", { skip: missing ?? false 
   t.after(() => proxy.close().closeAllConnections());
   const fixture = () => blobFixture((proxy.address() as AddressInfo).port);
 
+  await t.test("an account that lacks the newest versions of the API, as in Azure Government, works", async () => {
+    intercept = ({ headers }) =>
+      String(headers["x-ms-version"]) > "2024" ? refusal(400, "InvalidHeaderValue") : undefined;
+    const { connectionString, container } = fixture();
+    const [, key, endpoint = ""] = /AccountKey=(.*);BlobEndpoint=(.*);/.exec(connectionString) ?? [];
+    for (const account of [{ connectionString }, { endpoint, key }])
+      await storeObject(await openBlobStore({ ...account, container }), newObjectId(), [randomSegment(10)]);
+  });
+
   await t.test("a listing takes as long as it needs, and continues after an empty page", async (t) => {
     const store = await openBlobStore(fixture());
     const timeouts: AbortController[] = [];

@@ -123,19 +123,41 @@ function accountOf({ hostname, pathname }: URL): string {
   return pathname.split("/")[1] || (hostname.split(".")[0] ?? "");
 }
 
+/** The library asks for its newest version of the API, which Azure Government gets late. It has no option for another. */
+const pinApiVersion: Blobs.RequestPolicyFactory = {
+  create: (next) => ({
+    sendRequest(request) {
+      request.headers.set("x-ms-version", "2023-11-03");
+      return next.sendRequest(request);
+    },
+  }),
+};
+
 export function createContainerClient(options: BlobStoreOptions): Blobs.ContainerClient {
+  const { BlobServiceClient, newPipeline } = loadSdk<typeof Blobs>("@azure/storage-blob");
+  const { url, credential } = readAccount(options);
+  const pipeline = newPipeline(credential, {
+    retryOptions: { maxTries: 3, retryDelayInMs: 200, maxRetryDelayInMs: 5000 },
+  });
+  pipeline.factories.push(pinApiVersion);
+  return new BlobServiceClient(url, pipeline).getContainerClient(options.container);
+}
+
+function readAccount({
+  connectionString,
+  endpoint = "",
+  key,
+}: BlobStoreOptions): Pick<Blobs.BlobServiceClient, "url" | "credential"> {
   const { BlobServiceClient, StorageSharedKeyCredential } = loadSdk<typeof Blobs>("@azure/storage-blob");
-  const retryOptions = { maxTries: 3, retryDelayInMs: 200, maxRetryDelayInMs: 5000 };
-  const { connectionString, endpoint = "", key, container } = options;
   if (connectionString !== undefined) {
-    const service = BlobServiceClient.fromConnectionString(connectionString, { retryOptions });
+    const service = BlobServiceClient.fromConnectionString(connectionString);
     checkAddress(service.url);
-    return service.getContainerClient(container);
+    return service;
   }
   const address = checkAddress(endpoint);
   const credential =
     key === undefined ? createEntraCredential() : new StorageSharedKeyCredential(accountOf(address), key);
-  return new BlobServiceClient(endpoint, credential, { retryOptions }).getContainerClient(container);
+  return { url: endpoint, credential };
 }
 
 /**

@@ -29,6 +29,17 @@ testObjectStore(
   { hasProxy: true, bigSegments: 24, histories: 8, skip: missing },
 );
 
+test("Cosmos DB: a container with another partition key is refused", { skip: missing ?? false }, async (t) => {
+  const options = cosmosFixture(emulator.port);
+  const { CosmosClient } = loadSdk<typeof Cosmos>("@azure/cosmos");
+  const { endpoint, key } = options;
+  const client = new CosmosClient({ endpoint, key, connectionPolicy: { enableEndpointDiscovery: false } });
+  t.after(() => client.dispose());
+  const { database } = await client.databases.createIfNotExists({ id: options.database });
+  await database.containers.create({ id: options.container, partitionKey: { paths: ["/id"] } });
+  await assert.rejects(openCosmosStore(options), { code: "USAGE", message: /partition key \/id\b.*\/object/ });
+});
+
 test("Cosmos DB: the check finds missing and changed segments, and foreign items", async (t) => {
   if (missing !== undefined) return t.skip(missing);
   const options = cosmosFixture(emulator.port);

@@ -5,7 +5,7 @@
  * one partition. Every step writes one item, which is atomic, so no transaction is needed. Items are limited to 2 MB
  * and partitions to 20 GB (Azure Cosmos DB service quotas): an object has at most about 14 GB.
  */
-import { encodeBase64 } from "@attestry/core";
+import { AttestryError, encodeBase64 } from "@attestry/core";
 import {
   checkIndex,
   checkObjectId,
@@ -43,10 +43,11 @@ interface HeadItem {
 }
 
 const headId = "head";
+const partitionKeyPath = "/object";
 const service = "Azure Cosmos DB";
 const segmentId = (index: number): string => index.toString(16).padStart(8, "0");
 
-/** @throws USAGE when the library is not installed, UNAVAILABLE_STORAGE */
+/** @throws USAGE when the library is not installed or the container does not fit, UNAVAILABLE_STORAGE */
 export async function openCosmosStore(options: CosmosStoreOptions): Promise<ObjectStore> {
   const guard = createCallGuard(service, options.patience);
   const client = connect(options);
@@ -180,7 +181,11 @@ async function ensureContainer(
 ): Promise<Cosmos.Container> {
   const container = client.database(databaseId).container(containerId);
   try {
-    await container.read({ abortSignal });
+    const paths = (await container.read({ abortSignal })).resource?.partitionKey?.paths?.join(", ");
+    if (paths !== partitionKeyPath) {
+      const message = `The container ${containerId} of ${service} has the partition key ${paths ?? "(none)"}. Create one with the partition key ${partitionKeyPath}.`;
+      throw new AttestryError("USAGE", message);
+    }
   } catch (error) {
     if (failureOf(error).status !== 404) throw error;
     const { database } = await client.databases.createIfNotExists({ id: databaseId }, { abortSignal });
@@ -189,7 +194,7 @@ async function ensureContainer(
       includedPaths: [{ path: "/object/?" }, { path: "/index/?" }, { path: "/segments/?" }],
       excludedPaths: [{ path: "/*" }],
     };
-    const definition = { id: containerId, partitionKey: { paths: ["/object"] }, indexingPolicy };
+    const definition = { id: containerId, partitionKey: { paths: [partitionKeyPath] }, indexingPolicy };
     await database.containers.createIfNotExists(definition, { abortSignal });
   }
   return container;

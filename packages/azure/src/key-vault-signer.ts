@@ -4,7 +4,7 @@ import { AttestryError, concatBytes, isAttestryError } from "@attestry/core";
 import { type PublicKey, publicKey, rsaPublicKey, type Signer } from "@attestry/core/signing";
 import type * as Keys from "@azure/keyvault-keys";
 import { checkAddress, createEntraCredential, describeFailure, failureOf } from "./account.ts";
-import type { KeyVaultOptions } from "./key-vault.ts";
+import { clientOptionsOf, type KeyVaultOptions } from "./key-vault.ts";
 import { loadSdk } from "./sdk.ts";
 
 export interface KeyVaultSignerOptions extends Pick<KeyVaultOptions, "credential" | "client"> {
@@ -28,7 +28,8 @@ export async function openKeyVaultSigner(options: KeyVaultSignerOptions): Promis
   if (name === undefined)
     throw new AttestryError("USAGE", "A key's address in Key Vault looks like https://NAME.vault.azure.net/keys/KEY.");
   const { CryptographyClient, KeyClient } = loadSdk<typeof Keys>("@azure/keyvault-keys");
-  const { credential = createEntraCredential(), client: clientOptions = {} } = options;
+  const { credential = createEntraCredential() } = options;
+  const clientOptions = clientOptionsOf(options);
   const vaultKey = await callKeyVault(() =>
     new KeyClient(origin, credential, clientOptions).getKey(name, version ? { version } : {}),
   );

@@ -74,6 +74,7 @@ test("Azure Key Vault: the data key itself is never sent", async (t) => {
   for (const encoding of ["base64url", "base64", "hex"] as const)
     assert.ok(!JSON.stringify(fake.requests).includes(Buffer.from(dataKey).toString(encoding)), encoding);
   assert.ok(fake.requests.every(({ url }) => url.startsWith(options.vault)));
+  assert.deepEqual([...new Set(fake.requests.map(({ url }) => /api.*version=(.*)/.exec(url)?.[1]))], ["7.4"]);
   await assert.rejects(openKeyVault({ ...options, key: "another" }), { code: "UNAVAILABLE_KEYS" });
 });
 

@@ -36,6 +36,11 @@ export interface KeyVaultOptions {
   readonly client?: Keys.KeyClientOptions & Keys.CryptographyClientOptions;
 }
 
+/** The library asks for its newest version of the API, which Azure Government gets late. */
+export function clientOptionsOf({ client }: Pick<KeyVaultOptions, "client">): NonNullable<KeyVaultOptions["client"]> {
+  return { serviceVersion: "7.4", ...client };
+}
+
 const idPrefix = "azure:";
 const nonceLength = 12;
 const tagLength = 16;
@@ -48,7 +53,8 @@ const aesWrappedLength = 40;
  */
 export async function openKeyVault(options: KeyVaultOptions): Promise<KeyWrapper> {
   const { CryptographyClient, KeyClient } = loadSdk<typeof Keys>("@azure/keyvault-keys");
-  const { key: name, credential = createEntraCredential(), client: clientOptions = {} } = options;
+  const { key: name, credential = createEntraCredential() } = options;
+  const clientOptions = clientOptionsOf(options);
   const vaultUrl = checkAddress(options.vault);
   const prefix = `${idPrefix}${vaultUrl.host}/${name}/`;
   const clients = new Map<string, Keys.CryptographyClient>();
