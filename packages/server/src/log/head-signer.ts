@@ -79,9 +79,10 @@ export async function readLogPublicKeys(folder: string): Promise<LogPublicKeys> 
   return { ...keys, keyChanges: await readKeyChanges(folder, keys) };
 }
 
-/** The default origin of a log: unique by its key, and clearly not a public host name. */
-export function defaultOrigin(keys: LogKeys): string {
-  return `attestry.localhost/${encodeHex(sha256(keys.ed25519.publicKey.bytes).subarray(0, 4))}`;
+/** The default origin of a log: unique by its key. Without an HTTPS address, it is clearly not a public host name. */
+export function defaultOrigin(keys: LogKeys, publicUrl = ""): string {
+  const host = /^https:\/\/([a-z\d.-]+)(?:[:/]|$)/.exec(publicUrl)?.[1] ?? "attestry.localhost";
+  return `${host}/${encodeHex(sha256(keys.ed25519.publicKey.bytes).subarray(0, 4))}`;
 }
 
 /** The public halves of `LogKeys`. */

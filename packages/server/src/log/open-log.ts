@@ -22,6 +22,8 @@ import { hasLog, openLogStore } from "./store/open-log-store.ts";
 
 export interface OpenLogOptions {
   readonly origin?: string;
+  /** The notary's address, whose host begins the default origin of a new log. */
+  readonly publicUrl?: string | undefined;
   readonly passphrase?: string;
   /** Address of a database on PostgreSQL or SQL Server; default: files in the data folder. */
   readonly database?: string;
@@ -57,7 +59,7 @@ export async function openLog(folder: DataFolder, options: OpenLogOptions): Prom
 async function openStore(
   storage: Storage,
   folder: DataFolder,
-  { origin, passphrase, serveOnly = false }: OpenLogOptions,
+  { origin, publicUrl, passphrase, serveOnly = false }: OpenLogOptions,
   cleanup: AsyncDisposableStack,
 ): Promise<Pick<OpenedLog, "store" | "signer">> {
   const open = async (logOrigin: string | undefined): Promise<LogStore> =>
@@ -79,7 +81,7 @@ async function openStore(
   const keys = await openLogKeys(folder.keys, { passphrase, create: head === undefined }).catch((error) => {
     throw storage.isShared && isAttestryError(error) && error.code === "NOT_FOUND" ? missingKeysError(error) : error;
   });
-  const store = existingStore ?? (await open(defaultOrigin(keys)));
+  const store = existingStore ?? (await open(defaultOrigin(keys, publicUrl)));
   const signer = createHeadSigner(store.origin, keys);
   if (head !== undefined)
     await signer.checkCurrent(head).catch((error) => {

@@ -63,6 +63,14 @@ test("status names the log, its keys and its size", async (t) => {
   assert.deepEqual([status["witnesses"], status["queue"]], [[], { entries: 0, bytes: 0 }]);
 });
 
+test("a new log at an HTTPS address is named for that host, and keeps its name at another address", async (t) => {
+  const first = await startTestServer(t, { publicUrl: "https://records.example.gov" });
+  assert.match(first.notary.origin, /^records\.example\.gov\/[0-9a-f]{8}$/);
+  await first.close();
+  const second = await startTestServer(t, { data: first.data, publicUrl: "https://deeds.example.gov" });
+  assert.equal(second.notary.origin, first.notary.origin);
+});
+
 test("the origin of a new log comes from its key and does not change", async (t) => {
   const first = await startTestServer(t);
   assert.match(first.notary.origin, /^attestry\.localhost\/[0-9a-f]{8}$/);

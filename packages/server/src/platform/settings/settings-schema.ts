@@ -43,7 +43,8 @@ const officeSettings: SettingGroup = {
     },
     origin: {
       flags: "--origin <name>",
-      description: "the log's name, which cannot change after the first start (default: derived from its key)",
+      description:
+        "the log's name, which cannot change after the first start (default: from its HTTPS address and key)",
       example: "notary.example.gov/log",
     },
   },
