@@ -1,7 +1,7 @@
 /** The interface between the program and its commands. */
 import type { Command } from "commander";
 import { untilInterrupted } from "./interrupt.ts";
-import { applyFolderDefaults } from "./settings/folder-settings.ts";
+import { applyFolderDefaults, applyServerCertificate } from "./settings/folder-settings.ts";
 import type { Output } from "./terminal/output.ts";
 import { program } from "./terminal/program-output.ts";
 
@@ -51,6 +51,7 @@ export function setAction<Options extends object, Args extends Positional[] = Po
     const positional = actionArgs.slice(0, -2) as Args;
     const { context = { output: program.output, untilInterrupted }, onExit } = contextOverrides.get(command) ?? {};
     if (takesSettings) await applyFolderDefaults(command);
+    await applyServerCertificate(command);
     const code = await body(context, command.opts<Options>(), ...positional);
     if (onExit === undefined) process.exitCode = code;
     else onExit(code);

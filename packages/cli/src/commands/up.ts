@@ -16,6 +16,7 @@ import { announceListening, formatStopHint, isService } from "../serve/announce-
 import { type AnchoringOptions, configureLedgers, describeLedger, parseRunBy } from "../serve/configure-ledgers.ts";
 import { loadPdfSettings, useFileCopies } from "../serve/missing-files.ts";
 import { createNetworkPlanner } from "../serve/network-planner.ts";
+import { readTls } from "../serve/read-tls.ts";
 import { reloadTlsOnChange } from "../serve/reload-tls.ts";
 import {
   addServingOptions,
@@ -43,6 +44,7 @@ import { formatNumber } from "../terminal/progress.ts";
 import { readPeers, witnessListPath } from "../witness/peer-lists.ts";
 
 interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOptions, BackupSettings {
+  readonly check?: boolean;
   readonly database?: string;
   readonly join?: string;
   readonly origin?: string;
@@ -72,7 +74,10 @@ export function configure(command: Command): void {
       "continues. On a loopback address your own key is enrolled automatically; elsewhere enroll issuers with attestry issuer add. " +
       "Each option can be set in settings.yaml in the data folder instead (docs/settings.md); options take precedence.",
   );
-  addServingOptions(command, Object.values(settingGroups));
+  addServingOptions(command, Object.values(settingGroups)).option(
+    "--check",
+    "start nothing: only check the form of the settings, and the TLS certificate",
+  );
   addExamplesHelp(command, {
     "attestry up": "a notary for this machine, at http://127.0.0.1:8080",
     "attestry up --data /srv/notary --port 9000": "another folder, another port",
@@ -89,7 +94,8 @@ export function configure(command: Command): void {
     async (context, cliOptions) => {
       const { warnings, rethrowWithLocation } = applySettings(command, await loadSettingsFile(cliOptions));
       for (const warning of warnings) context.output.note(sanitize(warning));
-      return runNotary(context, command.opts<Options>()).catch(rethrowWithLocation);
+      const action = cliOptions.check === true ? checkSettings : runNotary;
+      return action(context, command.opts<Options>()).catch(rethrowWithLocation);
     },
     false,
   );
@@ -102,7 +108,7 @@ async function loadSettingsFile(options: Options): Promise<SettingsFile | undefi
   const data = dataFolder(options.data);
   const file = await loadFolderSettings(data);
   const isEmpty = file === undefined && !hasKeys(data);
-  if (!isEmpty || !(options.join ?? process.env["ATTESTRY_JOIN"])) return file;
+  if (!isEmpty || options.check === true || !(options.join ?? process.env["ATTESTRY_JOIN"])) return file;
   process.umask(privateUmask);
   await applyJoinFile(await readServingSettings(options), {
     data,
@@ -110,6 +116,17 @@ async function loadSettingsFile(options: Options): Promise<SettingsFile | undefi
     file: options.join,
   });
   return loadFolderSettings(data);
+}
+
+async function checkSettings({ output }: CommandContext, options: Options): Promise<ExitCode> {
+  const tls = readTls(options);
+  const publicUrl = options.publicUrl === undefined ? undefined : serverUrl(options.publicUrl);
+  if (tls !== undefined) (await import("../serve/check-tls.ts")).checkTls(tls, publicUrl);
+  await parseOfficeSettings(options);
+  parseBackupPlan(options);
+  output.printJson({ ok: true });
+  output.line("✓ No fault was found.");
+  return 0;
 }
 
 async function runNotary(context: CommandContext, options: Options): Promise<ExitCode> {

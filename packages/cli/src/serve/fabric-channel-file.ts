@@ -3,6 +3,7 @@
 import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";
+import { normalizePem } from "@attestry/core/internal/pem";
 import {
   exactObject,
   fileErrorFactory,
@@ -48,7 +49,7 @@ export async function readChannelFile(path: string): Promise<FabricLedgerSetting
   for (const member of ["certificate", "key", "tlsRoots", "tlsCertificate", "tlsKey"] as const) {
     const file = settings[member];
     const hint = `Correct "${member}" in ${path}; a relative path starts at that file's folder.`;
-    if (file !== undefined) settings[member] = await readText(resolve(dirname(path), file), hint);
+    if (file !== undefined) settings[member] = normalizePem(await readText(resolve(dirname(path), file), hint));
   }
   return settings;
 }

@@ -12,6 +12,7 @@ import {
   parseCertificateFile,
 } from "@attestry/core";
 import type { NameFormat } from "@attestry/core/client";
+import { normalizePem } from "@attestry/core/internal/pem";
 import { preserveFolderOwner } from "@attestry/files/internal/owner";
 import { withFileErrors } from "../file-errors.ts";
 import { homeFolder } from "./home-folder.ts";
@@ -153,9 +154,9 @@ export function readText(path: string, decode: (bytes: Uint8Array) => string = d
   }
 }
 
-/** As `readText`, for PEM: comments in it may have any encoding. @throws USAGE_FILE */
+/** As `readText`, for PEM: its lines may be joined or indented, and its comments in any encoding. @throws USAGE_FILE */
 export function readPem(path: string): string {
-  return decodeSavedText(readBytes(path), "replace");
+  return normalizePem(decodeSavedText(readBytes(path), "replace"));
 }
 
 /** The certificates of a file, DER, as `parseCertificateFile` reads them. @throws MALFORMED_CERTIFICATE, USAGE_FILE */

@@ -5,7 +5,7 @@ import { AttestryError, isAttestryError } from "@attestry/core/errors";
 import { type Setting, type SettingGroup, settingsByName, settingsFileName } from "@attestry/server/internal/settings";
 import type { SettingsFile } from "@attestry/server/internal/settings-file";
 import { type Command, Option } from "commander";
-import { dataFolder, defaultDataFolder } from "./cli-settings.ts";
+import { dataFolder, defaultDataFolder, serverUrl } from "./cli-settings.ts";
 
 /** Adds the options of these settings to a command. @param defaults defaults that differ from the notary's */
 export function addSettings(
@@ -103,11 +103,35 @@ export async function applyFolderDefaults(command: Command): Promise<void> {
     set("server", localAddressOf(file));
     set("publicUrl", file.readValue("publicUrl"));
     set("data", dataDir);
+    await trustFolderCertificate(file);
   }
   // The passphrase is that of the folder's keys. A card or a module locks itself after a few wrong PINs.
   const usesFolderKey = options["key"] === undefined && options["passphrase"] !== false;
   if (unsetOptions.includes("passphraseFile") && usesFolderKey) set("passphraseFile", file.readValue("passphraseFile"));
   if (unsetOptions.includes("database")) set("database", file.readValue("database"));
+}
+
+async function trustFolderCertificate(file: SettingsFile): Promise<void> {
+  const [pem, pfx, passwordFile] = ["tlsCert", "tlsPfx", "tlsPasswordFile"].map((name) =>
+    file.readValue(name)?.toString(),
+  );
+  if ((pem ?? pfx) === undefined) return;
+  const { trustOwnCertificate } = await import("./own-certificate.ts");
+  try {
+    trustOwnCertificate(localAddressOf(file), pfx === undefined ? { pem: String(pem) } : { pfx, passwordFile });
+  } catch (error) {
+    // Often only root may read the file. The system's authorities then decide alone.
+    if (!isAttestryError(error) || !error.code.startsWith("USAGE")) throw error;
+  }
+}
+
+/** Lets a command that takes `--server` trust the certificate in $ATTESTRY_SERVER_CERT. @throws USAGE, USAGE_FILE */
+export async function applyServerCertificate(command: Command): Promise<void> {
+  const pem = process.env["ATTESTRY_SERVER_CERT"];
+  if (!pem || !command.options.some(({ long }) => long === "--server")) return;
+  const { server } = command.opts();
+  const { trustOwnCertificate } = await import("./own-certificate.ts");
+  trustOwnCertificate(serverUrl(typeof server === "string" ? server : undefined), { pem });
 }
 
 /** The notary's address from its own machine. It bypasses a proxy, but a certificate is only valid for the public name. */

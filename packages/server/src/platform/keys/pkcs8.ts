@@ -13,6 +13,7 @@ import {
   randomBytes,
 } from "node:crypto";
 import { promisify } from "node:util";
+import { normalizePem } from "@attestry/core/internal/pem";
 import {
   type Algorithm,
   AttestryError,
@@ -71,7 +72,8 @@ export async function encodeKeyPem(key: KeyObject, passphrase?: string): Promise
  * @throws USAGE_PASSPHRASE when it is encrypted and the passphrase is missing or wrong, MALFORMED_KEY when there is no
  *   key
  */
-export function parseKeyPem(text: string, passphrase?: string): KeyObject {
+export function parseKeyPem(pem: string, passphrase?: string): KeyObject {
+  const text = normalizePem(pem);
   const isEncrypted = /^-----BEGIN ENCRYPTED PRIVATE KEY-----|^Proc-Type: 4,ENCRYPTED/m.test(text);
   if (usesScrypt(text)) checkScryptAllowed(); // otherwise it would look like a wrong passphrase
   if (isEncrypted && passphrase === undefined) {
