@@ -14,18 +14,19 @@ const read = (pattern: string, cwd: string): [string, Buffer][] =>
 const write = (name: string, content: string | Uint8Array): void =>
   writeAtomicallySync(join(here, "dist", name), content);
 
-const { output } = await build({
-  input: join(here, "src/page/main.tsx"),
-  output: { minify: true },
-  write: false,
-});
+const scripts = { "tour.js": "src/page/main.tsx", "portal.js": "src/page/portal/main.tsx" };
+const modules = new Set<string>();
 mkdirSync(join(here, "dist"), { recursive: true });
-write("tour.js", output[0].code);
+for (const [name, input] of Object.entries(scripts)) {
+  const { output } = await build({ input: join(here, input), output: { minify: true, format: "iife" }, write: false });
+  write(name, output[0].code);
+  for (const id of output[0].moduleIds.filter(isAbsolute)) modules.add(id);
+}
 const sheets = ["style", "chapters"].flatMap((folder) => read(`src/page/${folder}/*.css`, here));
 write("tour.css", Buffer.concat(sheets.map(([, bytes]) => bytes)));
 const fontNames = ["PublicSans-Regular.woff2", "PublicSans-Bold.woff2"];
 for (const [name, bytes] of [...read("public/*", here), ...fontNames.flatMap((name) => read(name, fonts))])
   write(name, bytes);
 // For the package's lists of components and licenses, as in packages/portal/bundle-inputs.ts.
-const inputs = [...output[0].moduleIds.filter(isAbsolute), ...fontNames.map((name) => join(fonts, name))];
+const inputs = [...modules, ...fontNames.map((name) => join(fonts, name))];
 write(".inputs.json", JSON.stringify(inputs.map((path) => relative(join(here, "../.."), path))));

@@ -77,7 +77,7 @@ export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
     const { listOfficeTasks } = await import("./county/fill-office.ts");
     return [...listOfficeTasks(context, !folder.isSeeded), folder.markAsSeeded];
   }, options.onFailure);
-  frontServer.setApiHandler(resources.use(createTourApi(context, chapters)).handle);
+  frontServer.setApi(resources.use(createTourApi(context, chapters)));
   const ownedResources = resources.move();
   return { url, tour: `${url}/tour`, close: () => ownedResources.disposeAsync() };
 }

@@ -12,7 +12,11 @@ const changedFile = "files/changed.txt";
 
 export const deedChapter: Chapter<DeedView> = {
   name: "deed",
-  servedFiles: { [originalFile]: "text/plain; charset=utf-8", [`${originalFile}.proof`]: "application/octet-stream" },
+  servedFiles: {
+    [originalFile]: "text/plain; charset=utf-8",
+    [changedFile]: "text/plain; charset=utf-8",
+    [`${originalFile}.proof`]: "application/octet-stream",
+  },
   async readContent({ attestryCommand, resolvePath }, input) {
     const text = readFileSync(resolvePath(originalFile), "utf8");
     const editCommand = toolCommand(

@@ -29,7 +29,9 @@ export const insiderChapter: Chapter<InsiderView> = {
     const owner = await loadCharacter(context, "eleanor");
     const thief = await loadCharacter(context, "insider");
     const updateSql = `UPDATE records SET state = json_set(state, ${ownerPath}, '${thief.party}') ${whereClause}`;
-    const editCommand = toolCommand("sql", databaseFile, updateSql);
+    const sqlCommand = toolCommand("sql", databaseFile, updateSql);
+    // Otherwise the audit that is part of filling the office would find the edit first.
+    const editCommand = { ...sqlCommand, run: () => context.office.waitUntilIdle().then(sqlCommand.run) };
     using db = new DatabaseSync(resolvePath(databaseFile), { readOnly: true, timeout: 5000 });
     const party = String(
       db.prepare(`SELECT state ->> ${ownerPath} AS party FROM records ${whereClause}`).get()?.["party"],

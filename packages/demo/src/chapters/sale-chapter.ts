@@ -11,6 +11,8 @@ export interface SaleView {
   readonly record: string;
   readonly address: string;
   readonly version: number;
+  /** The sale that waits for signatures. */
+  readonly application: number | undefined;
   readonly owners: readonly string[];
   readonly seller: string;
   readonly buyer: string;
@@ -80,6 +82,7 @@ export const saleChapter: Chapter<SaleView> = {
       buyer: characterNames[buyer],
       registrar: characterNames.registrar,
     };
-    return { view: { record: number, address, version, owners, ...people }, steps };
+    const application = pendingApplication?.application;
+    return { view: { record: number, address, version, application, owners, ...people }, steps };
   },
 };

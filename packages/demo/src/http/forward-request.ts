@@ -1,4 +1,7 @@
-/** Passes a request on to the notary or the chain. Pages come back with the demo's banner; nothing else is changed. */
+/**
+ * Passes a request on to the notary or the chain. Pages come back with the demo's banner and script, and may be
+ * framed by the tour; nothing else is changed.
+ */
 import { Agent, type IncomingMessage, request as requestOf, type ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
@@ -7,10 +10,11 @@ import { notaryStoppedError } from "../stage/demo-context.ts";
 
 /** The style sheet shows only the paragraph in the page's language. */
 const banner = `<aside class="demo-banner" aria-label="Demo">
-<p lang="en"><strong>Demo</strong> An invented county, on this computer alone. <a href="/tour">Back to the tour</a></p>
-<p lang="es"><strong>Demo</strong> Un condado inventado, solo en este equipo. <a href="/tour">Volver al recorrido</a></p>
+<p lang="en"><strong>Demo</strong> An invented county, on this computer alone. <a href="/tour/mail">Sent mail</a> <a href="/tour">Back to the tour</a></p>
+<p lang="es"><strong>Demo</strong> Un condado inventado, solo en este equipo. <a href="/tour/mail">Correo</a> <a href="/tour">Volver al recorrido</a></p>
 </aside>`;
 const styleSheet = '<link rel="stylesheet" href="/tour/banner.css">';
+const script = '<script src="/tour/portal.js"></script>';
 /** A separate agent, because the global one may use a proxy. */
 const agent = new Agent({ keepAlive: true });
 
@@ -39,11 +43,14 @@ export async function forwardRequest(
   let page: Buffer = bytes;
   if (contentEncoding === "br") page = brotliDecompressSync(bytes);
   else if (contentEncoding === "gzip") page = gunzipSync(bytes);
-  const policy = String(rest["content-security-policy"] ?? "").replace(/style-src (?!'self')/, "$&'self' ");
+  const policy = String(rest["content-security-policy"] ?? "")
+    .replace(/style-src (?!'self')/, "$&'self' ")
+    .replace("frame-ancestors 'none'", "frame-ancestors 'self'");
   response.writeHead(upstreamResponse.statusCode ?? 502, { ...rest, "content-security-policy": policy });
-  response.end(withBanner(page.toString()));
+  response.end(withBanner(page.toString(), policy.includes("script-src 'self'")));
 }
 
-function withBanner(page: string): string {
-  return page.replace("</head>", `${styleSheet}$&`).replace(/<body[^>]*>/, `$&${banner}`);
+function withBanner(page: string, allowsScripts: boolean): string {
+  const head = allowsScripts ? styleSheet + script : styleSheet;
+  return page.replace("</head>", `${head}$&`).replace(/<body[^>]*>/, `$&${banner}`);
 }

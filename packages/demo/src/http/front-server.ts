@@ -10,6 +10,7 @@ import { extname } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { notaryStoppedError } from "../stage/demo-context.ts";
 import type { DemoNotary } from "../stage/demo-notary.ts";
+import { staffScreenHeader } from "../stage/tour-protocol.ts";
 import { type DemoResponse, problemResponse, sendResponse } from "./demo-response.ts";
 import { forwardRequest } from "./forward-request.ts";
 import type { TourApi } from "./tour-api.ts";
@@ -17,8 +18,8 @@ import type { TourApi } from "./tour-api.ts";
 export interface FrontServer extends Disposable {
   readonly port: number;
   forwardTo(notary: DemoNotary): void;
-  /** Sets the handler of the tour's API. Requests wait until this is called. */
-  setApiHandler(handler: TourApi["handle"]): void;
+  /** Requests to the tour's API wait until this is called. */
+  setApi(api: TourApi): void;
 }
 
 /** Where the chain's node answers JSON-RPC. */
@@ -39,7 +40,7 @@ const mediaTypes: Readonly<Record<string, string>> = {
 /** @throws USAGE when the port cannot be listened on */
 export async function startFrontServer(port: number | undefined): Promise<FrontServer> {
   let notary: DemoNotary | undefined;
-  const api = Promise.withResolvers<TourApi["handle"]>();
+  const api = Promise.withResolvers<TourApi>();
 
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     checkHost(request);
@@ -47,7 +48,7 @@ export async function startFrontServer(port: number | undefined): Promise<FrontS
     if (pathname.startsWith("/tour/api/")) {
       checkSameOrigin(request);
       const route = `${request.method} ${pathname.slice("/tour/api/".length)}`;
-      return sendResponse(response, await (await api.promise)(route, Object.fromEntries(searchParams)));
+      return sendResponse(response, await (await api.promise).handle(route, Object.fromEntries(searchParams)));
     }
     if (pathname === chainPath) {
       checkSameOrigin(request);
@@ -57,6 +58,10 @@ export async function startFrontServer(port: number | undefined): Promise<FrontS
     }
     if (/^\/tour(\/|$)/.test(pathname))
       return sendResponse(response, await readPageFile(pathname.slice("/tour/".length)));
+    // A browser waits for a step that restarts the notary. A command must not, since it may be part of that step.
+    if (notary?.getRunningServer() === undefined && request.headers["sec-fetch-site"] !== undefined)
+      await (await api.promise).whenIdle();
+    if (request.headers[staffScreenHeader] !== undefined) authorizeStaffScreen(request, await api.promise);
     const url = notary?.getRunningServer()?.url;
     if (url !== undefined) return forwardRequest(request, response, url);
     if (!request.headers.accept?.includes("text/html")) throw notaryStoppedError();
@@ -78,7 +83,7 @@ export async function startFrontServer(port: number | undefined): Promise<FrontS
     forwardTo(nextNotary) {
       notary = nextNotary;
     },
-    setApiHandler: api.resolve,
+    setApi: api.resolve,
     [Symbol.dispose]: () => server.close().closeAllConnections(),
   };
 }
@@ -114,8 +119,14 @@ function checkSameOrigin({ method, headers }: IncomingMessage): void {
   throw new AttestryError("POLICY_FORBIDDEN", "Only the tour's own page and scripts may use its shortcuts.");
 }
 
+/** Lets a page in one of the tour's frames read what staff may read. It can change nothing. */
+function authorizeStaffScreen(request: IncomingMessage, api: TourApi): void {
+  checkSameOrigin(request);
+  if (request.method === "GET") request.headers.authorization = `Bearer ${api.getAdminToken()}`;
+}
+
 async function readPageFile(requestedName: string): Promise<DemoResponse> {
-  const name = requestedName || "index.html";
+  const name = ["", "mail"].includes(requestedName) ? "index.html" : requestedName;
   const type = /^[\w-]+\.\w+$/.test(name) ? mediaTypes[extname(name)] : undefined;
   const body = type && (await readFile(new URL(name, pageFolder)).catch(() => undefined)); // harmless: reported
   if (type && body) return { type, body };

@@ -1,8 +1,9 @@
 /**
  * The routes that the tour's page calls, below `/tour/api/`. Only the demo's server has them, not a real notary.
  *
- *     GET  demo, map, parcels/NUMBER, chapters/NAME?INPUT, files/NAME
- *     POST chapters/NAME/STEP?INPUT, notary/stop, notary/start, sign-in
+ *     GET  demo, map, mail, missing-tools, parcels/NUMBER, chapters/NAME?INPUT, files/NAME
+ *     POST chapters/NAME/STEP?INPUT, notary/stop, notary/start, sign-in,
+ *          doors/DOOR, sign-in/DOOR?challenge, passkey/DOOR?challenge, sample-scan
  */
 import { readFile } from "node:fs/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
@@ -10,10 +11,12 @@ import { createRegisterClient } from "@attestry/core/client";
 import { createLock } from "@attestry/core/lock";
 import type { Chapter, ChapterContent } from "../chapters/chapter.ts";
 import { readCountyMap } from "../county/county-map.ts";
+import { characterNames, doorCharacters } from "../county/county-people.ts";
 import { type DemoContext, notaryStoppedError } from "../stage/demo-context.ts";
 import { formatEnterCommand } from "../stage/shell-scripts.ts";
 import type { ChapterInput, ChapterState, CommandLineResult, DemoState } from "../stage/tour-protocol.ts";
 import { type DemoResponse, jsonResponse } from "./demo-response.ts";
+import { listDoorRoutes } from "./door-routes.ts";
 
 export interface TourApi extends AsyncDisposable {
   /**
@@ -21,6 +24,10 @@ export interface TourApi extends AsyncDisposable {
    * @throws NOT_FOUND, USAGE, UNAVAILABLE_*
    */
   handle(route: string, input: ChapterInput): Promise<DemoResponse>;
+  /** Resolves when the requests that came before are answered. */
+  whenIdle(): Promise<void>;
+  /** @throws UNAVAILABLE_SERVER */
+  getAdminToken(): string | undefined;
 }
 
 export function createTourApi(context: DemoContext, chapters: readonly Chapter[]): TourApi {
@@ -28,14 +35,21 @@ export function createTourApi(context: DemoContext, chapters: readonly Chapter[]
   const addRoute = (name: string, read: (input: ChapterInput, lastSegment: string) => unknown): void =>
     void routes.set(name, async (input, lastSegment) => jsonResponse(await read(input, lastSegment)));
   const enterCommand = formatEnterCommand(context.resolvePath("."));
+  const people = Object.fromEntries(
+    Object.entries(doorCharacters).map(([door, role]) => [door, characterNames[role]]),
+  ) as DemoState["people"];
   addRoute(
     "GET demo",
     (): DemoState => ({
       county: context.origin,
       enter: enterCommand,
       isRunning: context.notary.getRunningServer() !== undefined,
+      people,
     }),
   );
+  addRoute("GET missing-tools", context.listMissingTools);
+  addRoute("GET mail", context.listMails);
+  for (const [name, answer] of listDoorRoutes(context)) addRoute(name, answer);
   addRoute("GET map", () => readCountyMap(context));
   addRoute("GET parcels/*", (_, number) => createRegisterClient(context.getAdminConnection()).record("land", number));
   addRoute("POST notary/stop", context.stopCommand.run);
@@ -60,11 +74,15 @@ export function createTourApi(context: DemoContext, chapters: readonly Chapter[]
   // notary at once.
   const lock = createLock();
   return {
-    handle(name, input) {
+    async handle(name, input) {
+      // Not within the lock, so that the tour goes on meanwhile.
+      if (name.startsWith("POST doors/")) await context.office.waitUntilIdle();
       const [, prefix, lastSegment = ""] = /^(.*)\/([\w-]+)$/.exec(name) ?? [];
       const handler = routes.get(name) ?? routes.get(`${prefix}/*`) ?? throwNotFound;
       return lock.run(() => handler(input, lastSegment));
     },
+    whenIdle: () => lock.run(() => undefined),
+    getAdminToken: () => context.getAdminConnection().token,
     [Symbol.asyncDispose]: () => lock.run(() => routes.clear()),
   };
 }

@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { CountyMap, ParcelBadge } from "../county/county-map.ts";
 import type { Point } from "../county/county-survey.ts";
 import { useTexts } from "./parts/language.ts";
-import { RecordLink } from "./parts/portal-links.tsx";
+import { StaffLink } from "./parts/portal-links.tsx";
 import { ApiError, useRemote, useTour } from "./parts/tour-client.ts";
 
 const en = {
@@ -19,7 +19,7 @@ const en = {
     mortgaged: "Mortgaged",
     pending: "Sale pending",
     frozen: "Frozen by a court",
-    refused: "Differs from the log",
+    refused: "Needs repair",
   },
   owner: "Owner",
   mortgage: (amount: string, lender: string) => `Mortgage of ${amount}, for ${lender}`,
@@ -31,10 +31,10 @@ const en = {
     discharge: "Mortgage paid off",
     freeze: "Frozen by a court",
   },
-  entry: (index: number) => `entry ${index} of the log`,
+  entry: (index: number) => `registration ${index}`,
   waiting: "waits for signatures",
-  mismatch: "Refused: this record differs from the log. Repair it in chapter 3.",
-  stopped: "The register does not answer while the notary is stopped.",
+  mismatch: "Refused: this record differs from the audit trail. Repair it in chapter 3.",
+  stopped: "The register does not answer while the server is stopped.",
   noColorsNote: "The colors come from the register, which does not answer now.",
   portalLink: "Open it in the portal",
 };
@@ -49,7 +49,7 @@ const es: typeof en = {
     mortgaged: "Hipotecada",
     pending: "Venta pendiente",
     frozen: "Bloqueo judicial",
-    refused: "Difiere de la bitácora",
+    refused: "Necesita reparación",
   },
   owner: "Titular",
   mortgage: (amount, lender) => `Hipoteca de ${amount}, a favor de ${lender}`,
@@ -61,10 +61,10 @@ const es: typeof en = {
     discharge: "Hipoteca cancelada",
     freeze: "Bloqueo judicial",
   },
-  entry: (index) => `asiento ${index} de la bitácora`,
+  entry: (index) => `asiento ${index}`,
   waiting: "espera firmas",
-  mismatch: "Rechazado: esta inscripción difiere de la bitácora. Repárela en el capítulo 3.",
-  stopped: "El registro no responde mientras el servicio está detenido.",
+  mismatch: "Rechazado: esta inscripción no concuerda con el historial de auditoría. Repárela en el capítulo 3.",
+  stopped: "El registro no responde mientras el servidor está detenido.",
   noColorsNote: "Los colores vienen del registro, que ahora no responde.",
   portalLink: "Abrirla en el portal",
 };
@@ -234,7 +234,7 @@ function ParcelHistory({
             </li>
           ))}
       </ol>
-      <RecordLink record={record.number}>{texts.portalLink}</RecordLink>
+      <StaffLink href={`/registers/land/records/${record.number}`}>{texts.portalLink}</StaffLink>
     </div>
   );
 }

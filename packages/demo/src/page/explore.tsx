@@ -1,57 +1,51 @@
 /** After the chapters: the rest of the county in the portal, and how to start your own notary. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { signInAsAdministrator } from "./doors/visit.ts";
 import { useTexts } from "./parts/language.ts";
-import { signIn } from "./parts/portal-links.tsx";
 import { useTour } from "./parts/tour-client.ts";
 
 const en = {
   title: "Look around",
-  intro:
-    "This is the portal that citizens and staff use. Some pages need staff, so these buttons sign you in as the demo’s administrator.",
+  intro: "There is more to the county. These buttons sign you in as its administrator, who may open every page.",
   destinations: {
-    "/registers/land/work": ["The registrar’s work list", "Sales that wait for approval."],
-    "/registers/instruments/counter": [
-      "The recorder’s counter",
-      "Record files/deed-to-record.pdf from the demo’s folder, or a scan of your own.",
-    ],
+    "/staff/work": ["The work queue", "Applications that wait for the office."],
+    "/registers/instruments/day-book": ["The daily report", "What was recorded today, and the fees taken."],
     "/registers?in=instruments&q=Larkspur+Savings": [
       "The grantor–grantee index",
       "A mortgage and its release, with certified copies.",
     ],
     "/registers/births/records/B-101": ["A birth", "Closed to the public, open to staff."],
     "/registers/court-orders/records/CV-17": ["A court order", "It freezes a title until the heirs are known."],
-    "/vault": ["The vault", "Stored deeds, the video and a bus’s track."],
-    "/notarize": ["Notarize a file", "One of your own. It stays on your computer."],
-    "/status": ["The notary’s status", "Its log, its witness and its anchors."],
+    "/vault": ["Evidence", "Videos, a bus’s track and stored deeds."],
+    "/notarize": ["Seal a file", "One of your own. It stays on your computer."],
+    "/admin/people": ["The staff", "Who works here, and what each may do."],
+    "/status": ["System status", "Its audit trail, and who vouches for it."],
   },
-  failed: "The notary does not answer.",
-  ownNotaryIntro: "For a notary of your own, without demo data and shortcuts:",
+  failed: "The county’s server does not answer.",
+  ownNotaryIntro: "For a system of your own, without demo data and shortcuts:",
   orInClone: "or, in a clone,",
   manual: "Read the manual",
 };
 const es: typeof en = {
   title: "Eche un vistazo",
-  intro:
-    "Este es el portal que usan la ciudadanía y el personal. Algunas páginas son solo para el personal, así que estos botones inician la sesión de administración de la demo.",
+  intro: "El condado tiene más. Estos botones inician la sesión de administración, que puede abrir todas las páginas.",
   destinations: {
-    "/registers/land/work": ["La lista de trabajo del registro", "Ventas que esperan aprobación."],
-    "/registers/instruments/counter": [
-      "La ventanilla de inscripción",
-      "Inscriba files/deed-to-record.pdf, de la carpeta de la demo, o un archivo suyo.",
-    ],
+    "/staff/work": ["Los pendientes", "Solicitudes que esperan a la oficina."],
+    "/registers/instruments/day-book": ["El informe diario", "Lo inscrito hoy y las tasas cobradas."],
     "/registers?in=instruments&q=Larkspur+Savings": [
       "El índice de otorgantes y beneficiarios",
       "Una hipoteca y su cancelación, con copias certificadas.",
     ],
     "/registers/births/records/B-101": ["Un nacimiento", "Cerrado al público, abierto al personal."],
     "/registers/court-orders/records/CV-17": ["Una orden judicial", "Bloquea un título hasta conocer a los herederos."],
-    "/vault": ["La custodia", "Escrituras guardadas, el vídeo y el trayecto de un autobús."],
-    "/notarize": ["Certificar un archivo", "Uno suyo. No sale de su equipo."],
-    "/status": ["El estado del servicio", "Su bitácora, su testigo y sus anclajes."],
+    "/vault": ["La evidencia", "Vídeos, el trayecto de un autobús y escrituras guardadas."],
+    "/notarize": ["Sellar un archivo", "Uno suyo. No sale de su equipo."],
+    "/admin/people": ["El personal", "Quién trabaja aquí y qué puede hacer."],
+    "/status": ["El estado del sistema", "Su historial de auditoría y quién responde de él."],
   },
-  failed: "El servicio no responde.",
-  ownNotaryIntro: "Para un servicio propio, sin datos de demo ni atajos:",
+  failed: "El servidor del condado no responde.",
+  ownNotaryIntro: "Para un sistema propio, sin datos de demo ni atajos:",
   orInClone: "o, en un clon,",
   manual: "Leer el manual",
 };
@@ -63,7 +57,7 @@ export function Explore(): VNode {
 
   async function openAsStaff(path: string): Promise<void> {
     try {
-      await signIn();
+      await signInAsAdministrator();
       location.assign(path);
     } catch {
       setFailed(true); // harmless: reported

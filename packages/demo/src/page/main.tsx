@@ -1,13 +1,22 @@
-/** The tour's page: the county's map, the chapters, and where to go next. */
+/** The tour's page: the doors, the county's map, the chapters, and where to go next. It also shows the county's mail. */
 import { render, type VNode } from "preact";
-import { useCallback, useEffect, useState } from "preact/hooks";
+import { useCallback, useContext, useEffect, useState } from "preact/hooks";
 import type { DemoState } from "../stage/tour-protocol.ts";
 import { chapterPages } from "./chapters/chapter-pages.ts";
 import { CountyView } from "./county-view.tsx";
+import { DoorList } from "./doors/door-list.tsx";
 import { Explore } from "./explore.tsx";
+import { MailList } from "./mail-list.tsx";
 import { ChapterSection, expandChapter, NumberedTitle } from "./parts/chapter-section.tsx";
 import { Icon } from "./parts/icon.tsx";
-import { initialLanguage, type Language, LanguageContext, languageNames, saveLanguage } from "./parts/language.ts";
+import {
+  initialLanguage,
+  type Language,
+  LanguageContext,
+  languageNames,
+  saveLanguage,
+  useTexts,
+} from "./parts/language.ts";
 import { callApi, TourContext, useRemote } from "./parts/tour-client.ts";
 import { useSessionStateFor } from "./parts/use-session-state.ts";
 
@@ -15,12 +24,14 @@ const en = {
   documentTitle: "Tour of the demo | Attestry",
   banner: "An invented county, on this computer alone.",
   portal: "Portal",
+  mail: "Sent mail",
+  back: "Back to the tour",
   language: "Language",
   title: "Try to cheat Larkspur County",
   intro:
-    "Attestry keeps public records so that nobody can change them unnoticed. This county is invented, but its notary is real and runs on your computer. Each button runs the commands below it.",
-  chapters: "Chapters",
-  stopped: "The notary is stopped.",
+    "Attestry keeps public records so that nobody can change them unnoticed. The county is invented, but its system is real, and runs on your computer.",
+  chapters: "Take the five-minute tour",
+  stopped: "The county’s server is stopped.",
   start: "Start it",
   demoUnreachable: "The demo does not answer. Start it again in your terminal.",
   retry: "Try again",
@@ -29,16 +40,20 @@ const es: typeof en = {
   documentTitle: "Recorrido de la demo | Attestry",
   banner: "Un condado inventado, solo en este equipo.",
   portal: "Portal",
+  mail: "Correo",
+  back: "Volver al recorrido",
   language: "Idioma",
   title: "Intente engañar al condado de Larkspur",
   intro:
-    "Attestry guarda los documentos públicos de modo que nadie pueda cambiarlos sin que se note. El condado es inventado, pero su servicio notarial es real y funciona en su equipo. Cada botón ejecuta las órdenes que tiene debajo.",
-  chapters: "Capítulos",
-  stopped: "El servicio está detenido.",
+    "Attestry guarda los documentos públicos de modo que nadie pueda cambiarlos sin que se note. El condado es inventado, pero su sistema es real y funciona en su equipo.",
+  chapters: "Haga el recorrido de cinco minutos",
+  stopped: "El servidor del condado está detenido.",
   start: "Iniciarlo",
   demoUnreachable: "La demo no responde. Iníciela de nuevo en su terminal.",
   retry: "Reintentar",
 };
+
+const isMailPage = location.pathname === "/tour/mail";
 
 function App(): VNode {
   const [language, setLanguage] = useState(initialLanguage);
@@ -74,48 +89,13 @@ function App(): VNode {
       <TourContext.Provider value={{ demoState, changeCount, notifyChange, markChapterFinished }}>
         <aside class="demo-banner" aria-label="Demo">
           <p>
-            <strong>Demo</strong> {texts.banner}
+            <strong>Demo</strong> {texts.banner}{" "}
+            {isMailPage ? <a href="/tour">{texts.back}</a> : <a href="/tour/mail">{texts.mail}</a>}
           </p>
         </aside>
         <Header language={language} onLanguageChange={changeLanguage} />
         <main>
-          <div class="hero">
-            <div class="sheet">
-              <h1>{texts.title}</h1>
-              <p class="intro">{texts.intro}</p>
-              <nav aria-label={texts.chapters}>
-                <ol class="contents">
-                  {chapterPages.map(({ name, texts: chapterTexts }, index) => (
-                    <li key={name}>
-                      <a
-                        href={`#${name}`}
-                        data-done={finishedChapters.includes(name)}
-                        onClick={() => expandChapter(name)}
-                      >
-                        <NumberedTitle
-                          number={index + 1}
-                          isFinished={finishedChapters.includes(name)}
-                          text={chapterTexts[language].shortTitle}
-                        />
-                      </a>
-                    </li>
-                  ))}
-                </ol>
-              </nav>
-            </div>
-          </div>
-          <div class="sheet">
-            <CountyView />
-          </div>
-          {chapterPages.map((page, index) => (
-            <ChapterSection
-              key={page.name}
-              page={page}
-              number={index + 1}
-              isFinished={finishedChapters.includes(page.name)}
-            />
-          ))}
-          <Explore />
+          {isMailPage ? <MailList /> : <Tour finishedChapters={finishedChapters} />}
           <div class="notice" role="status">
             {error !== undefined ? (
               <p>
@@ -138,6 +118,50 @@ function App(): VNode {
         </main>
       </TourContext.Provider>
     </LanguageContext.Provider>
+  );
+}
+
+function Tour({ finishedChapters }: { readonly finishedChapters: readonly string[] }): VNode {
+  const texts = useTexts({ en, es });
+  const language = useContext(LanguageContext);
+  return (
+    <>
+      <div class="hero">
+        <div class="sheet">
+          <h1>{texts.title}</h1>
+          <p class="intro">{texts.intro}</p>
+          <nav aria-labelledby="contents-title">
+            <h2 id="contents-title">{texts.chapters}</h2>
+            <ol class="contents">
+              {chapterPages.map(({ name, texts: chapterTexts }, index) => (
+                <li key={name}>
+                  <a href={`#${name}`} data-done={finishedChapters.includes(name)} onClick={() => expandChapter(name)}>
+                    <NumberedTitle
+                      number={index + 1}
+                      isFinished={finishedChapters.includes(name)}
+                      text={chapterTexts[language].shortTitle}
+                    />
+                  </a>
+                </li>
+              ))}
+            </ol>
+          </nav>
+          <DoorList />
+        </div>
+      </div>
+      <div class="sheet">
+        <CountyView />
+      </div>
+      {chapterPages.map((page, index) => (
+        <ChapterSection
+          key={page.name}
+          page={page}
+          number={index + 1}
+          isFinished={finishedChapters.includes(page.name)}
+        />
+      ))}
+      <Explore />
+    </>
   );
 }
 
@@ -178,4 +202,6 @@ function Header({
 }
 
 const root = document.querySelector("#app");
-if (root !== null) render(<App />, root);
+// The county's passkeys belong to the host name, and browsers have none for an IP address.
+if (location.hostname === "127.0.0.1") location.replace(location.href.replace("127.0.0.1", "localhost"));
+else if (root !== null) render(<App />, root);

@@ -1,4 +1,5 @@
-/** The messages between the tour's page and the demo's server. Types only, so that the page can import this file. */
+/** The messages between the tour's page and the demo's server. It imports only types, so that the page can import it. */
+import type { DoorName, DoorWork } from "./office-protocol.ts";
 
 /** The result of one command line. */
 export interface CommandResult {
@@ -29,4 +30,31 @@ export interface DemoState {
   /** The command that enters the demo's folder, where all other commands are run. */
   readonly enter: string;
   readonly isRunning: boolean;
+  /** The name of each door's person. */
+  readonly people: Readonly<Record<DoorName, string>>;
 }
+
+export const doorNames: readonly DoorName[] = ["citizen", "clerk", "custodian", "auditor"];
+
+/** A door's person, and the work that waits for them. */
+export interface DoorEntry extends DoorWork {
+  readonly county: string;
+  readonly name: string;
+  readonly party: string;
+  /** For somebody who is not staff, and so has no session: their pass, as the portal stores it. */
+  readonly pass?: string;
+}
+
+/** A passkey's answer (Web Authentication Level 3, §5.2.2), in base64. */
+export type SignedChallenge = Readonly<Record<"authenticatorData" | "clientDataJSON" | "signature", string>>;
+
+export interface IndexedScan {
+  /** In base64. */
+  readonly pdf: string;
+  readonly kind: string;
+  /** In the order of the counter's form. */
+  readonly names: readonly string[];
+}
+
+/** Marks a request of a portal's page that the tour shows as staff see it. */
+export const staffScreenHeader = "x-demo-staff-screen";

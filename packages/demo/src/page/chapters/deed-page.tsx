@@ -3,7 +3,8 @@ import type { VNode } from "preact";
 import type { DeedView } from "../../chapters/deed-chapter.ts";
 import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { useTexts } from "../parts/language.ts";
-import { Fingerprint, VerdictOutcome, verifyOutputOf } from "../parts/step-outcome.tsx";
+import { PortalScreen } from "../parts/portal-screen.tsx";
+import { VerdictOutcome, verifyOutputOf } from "../parts/step-outcome.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
 import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
 import { useSessionState } from "../parts/use-session-state.ts";
@@ -11,14 +12,13 @@ import { useSessionState } from "../parts/use-session-state.ts";
 const en = {
   shortTitle: "Forge a deed",
   title: "Verify a deed, then forge it",
-  intro: "The county signed this deed’s digital fingerprint. Change one digit, and anybody can tell.",
+  intro: "The county has sealed this deed. Change one digit, and anybody can tell.",
   finishedSummary: "Your forgery was caught.",
   verify: { title: "Check the deed as it is", button: "Verify the deed" },
   change: { title: "Change its price", button: "Forge and verify" },
   price: "New price in dollars",
-  verified: "This is exactly what the county’s clerk signed.",
-  altered: "This is not what the clerk signed: its fingerprint differs.",
-  fingerprints: { verify: "Fingerprint of the deed", change: "Fingerprint of your copy" },
+  verified: "This is exactly what the county’s recorder signed.",
+  altered: "This is not what the recorder signed.",
   downloadIntro: "With your own hands: download",
   deedLink: "the deed",
   and: "and",
@@ -29,14 +29,13 @@ const en = {
 const es: typeof en = {
   shortTitle: "Falsifique una escritura",
   title: "Verifique una escritura y falsifíquela",
-  intro: "El condado firmó la huella digital de esta escritura. Cambie una cifra y cualquiera lo notará.",
+  intro: "El condado ha sellado esta escritura. Cambie una cifra y cualquiera lo notará.",
   finishedSummary: "Su falsificación se detectó.",
   verify: { title: "Compruebe la escritura tal como está", button: "Verificar la escritura" },
   change: { title: "Cambie su precio", button: "Falsificar y verificar" },
   price: "Nuevo precio en dólares",
   verified: "Es exactamente lo que firmó el registro del condado.",
-  altered: "No es lo que firmó el registro: su huella es otra.",
-  fingerprints: { verify: "Huella de la escritura", change: "Huella de su copia" },
+  altered: "No es lo que firmó el registro.",
   downloadIntro: "Con sus propias manos: descargue",
   deedLink: "la escritura",
   and: "y",
@@ -55,24 +54,11 @@ function Body(): VNode {
   const renderOutcome = (lines: readonly CommandLineResult[]): VNode => (
     <VerdictOutcome commandResults={lines} verified={texts.verified} altered={texts.altered} />
   );
+  const shownResults = resultsByStep[shownPrice === undefined ? "verify" : "change"];
+  const files = shownResults ? [shownPrice === undefined ? "deed.txt" : "changed.txt", "deed.txt.proof"] : [];
   const picture = (
     <>
-      <DeedPreview
-        text={view?.text ?? ""}
-        price={shownPrice}
-        verdict={verifyOutputOf(resultsByStep[shownPrice === undefined ? "verify" : "change"])?.verdict}
-      />
-      <dl class="facts">
-        {(["verify", "change"] as const).map((step) => {
-          const hash = verifyOutputOf(resultsByStep[step])?.hash;
-          return (
-            <div key={step}>
-              <dt>{texts.fingerprints[step]}</dt>
-              <dd>{hash === undefined ? "–" : <Fingerprint hex={hash} />}</dd>
-            </div>
-          );
-        })}
-      </dl>
+      <DeedPreview text={view?.text ?? ""} price={shownPrice} verdict={verifyOutputOf(shownResults)?.verdict} />
       <p class="aside">
         {texts.downloadIntro}{" "}
         <a href="/tour/api/files/deed.txt" download>
@@ -91,7 +77,7 @@ function Body(): VNode {
     </>
   );
   return (
-    <Scene illustration={picture}>
+    <Scene screen={<PortalScreen path="/" files={files} revision={shownResults} />} illustration={picture}>
       <Step
         chapter={chapter}
         name="verify"

@@ -6,7 +6,7 @@ import type { VNode } from "preact";
 import type { GuardView } from "../../chapters/guard-chapter.ts";
 import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { useTexts } from "../parts/language.ts";
-import { StaffLink } from "../parts/portal-links.tsx";
+import { PortalScreen } from "../parts/portal-screen.tsx";
 import { Outcome, UnexpectedOutcome } from "../parts/step-outcome.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
 import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
@@ -21,13 +21,13 @@ const en = {
   acknowledge: { title: "Now be the officer on duty", button: "Acknowledge the alarm" },
   prove: { title: "Prove what the row was", button: "Prove it, without the name" },
   hint: "Scan the table first.",
-  scanned: (rows: number) => `${rows} rows, one statement`,
-  scannedDetail: "The log has one hash for the whole table, and none of its values.",
+  scanned: (rows: number) => `${rows} rows, sealed`,
+  scannedDetail: "The audit trail has one seal for the whole table, and none of its values.",
   alarm: "Alarm: the row is named",
   alarmDetail: (key: string, columns: string) =>
-    `Account ${key} changed in the column “${columns}”. The notary tells the people on duty.`,
+    `Account ${key} changed in the column “${columns}”. The people on duty are told.`,
   acknowledged: "Acknowledged",
-  acknowledgedDetail: "The log now has who looked into it, when, and the reason.",
+  acknowledgedDetail: "The audit trail now has who looked into it, when, and the reason.",
   noAlarm: "No alarm is open",
   verified: "Verified",
   verifiedDetail: (key: string, value: string) =>
@@ -35,7 +35,6 @@ const en = {
   saveProofLink: "Save the proof, and drop it on the portal’s front page",
   tableCaption: "The assessor’s own database, read as it is now",
   columns: { account: "Account", owner: "Owner", value: "Value" },
-  portalLink: "See the guard in the portal",
 };
 const es: typeof en = {
   shortTitle: "Vigile una base de datos",
@@ -48,13 +47,12 @@ const es: typeof en = {
   acknowledge: { title: "Ahora sea quien está de guardia", button: "Dar la alarma por atendida" },
   prove: { title: "Pruebe cómo era la fila", button: "Probarlo, sin el nombre" },
   hint: "Revise primero la tabla.",
-  scanned: (rows) => `${rows} filas, una declaración`,
-  scannedDetail: "La bitácora tiene una huella de toda la tabla, y ninguno de sus valores.",
+  scanned: (rows) => `${rows} filas, selladas`,
+  scannedDetail: "El historial de auditoría tiene un sello de toda la tabla, y ninguno de sus valores.",
   alarm: "Alarma: la fila queda señalada",
-  alarmDetail: (key, columns) =>
-    `La cuenta ${key} cambió en la columna «${columns}». El servicio avisa al personal de guardia.`,
+  alarmDetail: (key, columns) => `La cuenta ${key} cambió en la columna «${columns}». Se avisa al personal de guardia.`,
   acknowledged: "Atendida",
-  acknowledgedDetail: "La bitácora tiene ahora quién la examinó, cuándo, y el motivo.",
+  acknowledgedDetail: "El historial de auditoría tiene ahora quién la examinó, cuándo, y el motivo.",
   noAlarm: "No hay ninguna alarma abierta",
   verified: "Verificado",
   verifiedDetail: (key, value) =>
@@ -62,7 +60,6 @@ const es: typeof en = {
   saveProofLink: "Guarde la prueba, y suéltela en la portada del portal",
   tableCaption: "La base de datos del tasador, tal como está ahora",
   columns: { account: "Cuenta", owner: "Titular", value: "Valor" },
-  portalLink: "Ver el vigilante en el portal",
 };
 
 /** What the commands of this chapter print with `--json`. */
@@ -120,48 +117,44 @@ function Body(): VNode {
   const isEdited = (row: GuardView["rows"][number]): boolean =>
     row.account === view?.account && row.value !== view.value;
   const picture = view && (
-    <>
-      <div class="card database" data-edited={view.rows.some(isEdited)}>
-        <p class="database__head">
-          <code>assessor.db</code> {texts.tableCaption}
-        </p>
-        <table class="assessments">
-          <thead>
-            <tr>
-              {Object.values(texts.columns).map((label) => (
-                <th key={label} scope="col">
-                  {label}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {view.rows.map((row) => (
-              <tr key={row.account}>
-                <td>{row.account}</td>
-                <td>{row.owner}</td>
-                <td>
-                  {isEdited(row) ? (
-                    <>
-                      <del>{formatDollars(view.value)}</del> <ins>{formatDollars(row.value)}</ins>
-                    </>
-                  ) : (
-                    formatDollars(row.value)
-                  )}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-      <p class="aside">
-        <StaffLink href="/guards">{texts.portalLink}</StaffLink>
+    <div class="card database" data-edited={view.rows.some(isEdited)}>
+      <p class="database__head">
+        <code>assessor.db</code> {texts.tableCaption}
       </p>
-    </>
+      <table class="assessments">
+        <thead>
+          <tr>
+            {Object.values(texts.columns).map((label) => (
+              <th key={label} scope="col">
+                {label}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {view.rows.map((row) => (
+            <tr key={row.account}>
+              <td>{row.account}</td>
+              <td>{row.owner}</td>
+              <td>
+                {isEdited(row) ? (
+                  <>
+                    <del>{formatDollars(view.value)}</del> <ins>{formatDollars(row.value)}</ins>
+                  </>
+                ) : (
+                  formatDollars(row.value)
+                )}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
   );
   const { hint } = texts;
+  const screen = <PortalScreen path="/guards" isForStaff revision={resultsByStep} />;
   return (
-    <Scene illustration={picture}>
+    <Scene screen={screen} illustration={picture}>
       <Step chapter={chapter} name="begin" {...texts.begin} renderOutcome={renderScanOutcome} />
       <Step
         chapter={chapter}

@@ -6,58 +6,57 @@ import type { VNode } from "preact";
 import type { InsiderView } from "../../chapters/insider-chapter.ts";
 import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { useTexts } from "../parts/language.ts";
-import { RecordLink } from "../parts/portal-links.tsx";
-import { Fingerprint, Outcome, UnexpectedOutcome } from "../parts/step-outcome.tsx";
+import { PortalScreen } from "../parts/portal-screen.tsx";
+import { Outcome, UnexpectedOutcome } from "../parts/step-outcome.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
 import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
 
 const en = {
   shortTitle: "Be the insider",
   title: "Be the insider",
-  intro: "You run the county’s database, and you want a house. But the notary checks every row against its signed log.",
+  intro:
+    "You run the county’s database, and you want a house. But every row is checked against the county’s signed audit trail.",
   finishedSummary: "Your edit was found and repaired.",
   edit: { title: "Make yourself the owner", button: "Edit the database" },
   ask: { title: "Look the house up", button: "Ask the register" },
-  repair: { title: "Now be the operator", button: "Repair from the log" },
-  slowRepairHint: "It replays and audits the whole log, which takes some seconds.",
+  repair: { title: "Now be the county’s IT staff", button: "Repair the database" },
+  slowRepairHint: "It checks the whole audit trail, which takes some seconds.",
   edited: "The database took it",
-  editedDetail: (name: string) => `One SQL statement, on the notary’s real file. The row now says ${name}.`,
+  editedDetail: (name: string) => `One SQL statement, on the county’s real database. The row now says ${name}.`,
   refused: "Refused, and named",
-  refusedDetail: "The row differs from the log, so the notary neither shows it nor acts on it. Its alarm names:",
+  refusedDetail: "The row differs from the audit trail, so it is neither shown nor acted on. The alarm names:",
   shownTitle: "Shown as usual",
   owner: (name: string) => `The owner is ${name}.`,
   repaired: "Repaired",
   intact: "Nothing needed repair",
   evidence: "Your edit is kept as evidence:",
-  tableCaption: "A row of the notary’s own database, read as it is now",
-  columns: { record: "Title", owner: "Owner", key: "Owner’s key" },
+  tableCaption: "A row of the county’s own database, read as it is now",
+  columns: { record: "Title", owner: "Owner" },
   you: "you",
-  portalLink: "Look this title up in the portal",
 };
 const es: typeof en = {
   shortTitle: "Actúe desde dentro",
   title: "Actúe desde dentro",
   intro:
-    "Usted administra la base de datos del condado y quiere una casa. Pero el servicio coteja cada fila con su bitácora firmada.",
+    "Usted administra la base de datos del condado y quiere una casa. Pero cada fila se coteja con el historial de auditoría firmado.",
   finishedSummary: "Su cambio se detectó y se reparó.",
   edit: { title: "Póngase como titular", button: "Editar la base de datos" },
   ask: { title: "Consulte la casa", button: "Preguntar al registro" },
-  repair: { title: "Ahora sea quien opera el servicio", button: "Reparar desde la bitácora" },
-  slowRepairHint: "Recorre y audita toda la bitácora, lo que lleva unos segundos.",
+  repair: { title: "Ahora sea quien opera el sistema", button: "Reparar la base de datos" },
+  slowRepairHint: "Comprueba todo el historial de auditoría, lo que lleva unos segundos.",
   edited: "La base de datos lo aceptó",
-  editedDetail: (name) => `Una sentencia SQL, sobre el archivo real del servicio. La fila dice ahora ${name}.`,
+  editedDetail: (name) => `Una sentencia SQL, sobre la base de datos real del condado. La fila dice ahora ${name}.`,
   refused: "Rechazado y señalado",
   refusedDetail:
-    "La fila difiere de la bitácora, así que el servicio ni la muestra ni actúa sobre ella. Su alarma señala:",
+    "La fila no concuerda con el historial de auditoría, así que no se muestra ni se tramita. La alarma señala:",
   shownTitle: "Se muestra con normalidad",
   owner: (name) => `La titularidad es de ${name}.`,
   repaired: "Reparado",
   intact: "No había nada que reparar",
   evidence: "Su cambio se guarda como prueba:",
-  tableCaption: "Una fila de la base de datos del servicio, tal como está ahora",
-  columns: { record: "Título", owner: "Titular", key: "Su clave" },
+  tableCaption: "Una fila de la base de datos del condado, tal como está ahora",
+  columns: { record: "Título", owner: "Titular" },
   you: "usted",
-  portalLink: "Consultar este título en el portal",
 };
 
 /** What the commands of this chapter print with `--json`. */
@@ -114,42 +113,35 @@ function Body(): VNode {
   }
 
   const picture = view && (
-    <>
-      <div class="card database" data-edited={view.isEdited}>
-        <p class="database__head">
-          <code>registers.db</code> {texts.tableCaption}
-        </p>
-        <dl>
-          <dt>{texts.columns.record}</dt>
-          <dd>
-            {view.record}, {view.address}
-          </dd>
-          <dt>{texts.columns.owner}</dt>
-          <dd class="database__owner">
-            {view.isEdited ? (
-              <>
-                <del>{view.owner}</del>{" "}
-                <ins>
-                  {view.insider} ({texts.you})
-                </ins>
-              </>
-            ) : (
-              (view.stored.name ?? "?")
-            )}
-          </dd>
-          <dt>{texts.columns.key}</dt>
-          <dd>
-            <Fingerprint hex={view.stored.party} />
-          </dd>
-        </dl>
-      </div>
-      <p class="aside">
-        <RecordLink record={view.record}>{texts.portalLink}</RecordLink>
+    <div class="card database" data-edited={view.isEdited}>
+      <p class="database__head">
+        <code>registers.db</code> {texts.tableCaption}
       </p>
-    </>
+      <dl>
+        <dt>{texts.columns.record}</dt>
+        <dd>
+          {view.record}, {view.address}
+        </dd>
+        <dt>{texts.columns.owner}</dt>
+        <dd class="database__owner">
+          {view.isEdited ? (
+            <>
+              <del>{view.owner}</del>{" "}
+              <ins>
+                {view.insider} ({texts.you})
+              </ins>
+            </>
+          ) : (
+            (view.stored.name ?? "?")
+          )}
+        </dd>
+      </dl>
+    </div>
   );
+  const lookup = resultsByStep["repair"] ?? resultsByStep["ask"];
+  const screen = view && <PortalScreen path={`/registers/land/records/${view.record}`} isForStaff revision={lookup} />;
   return (
-    <Scene illustration={picture}>
+    <Scene screen={screen} illustration={picture}>
       <Step
         chapter={chapter}
         name="edit"
@@ -157,7 +149,13 @@ function Body(): VNode {
         renderOutcome={renderEditOutcome}
         onRun={() => chapter.clearResults("ask", "repair")}
       />
-      <Step chapter={chapter} name="ask" {...texts.ask} renderOutcome={renderLookupOutcome} />
+      <Step
+        chapter={chapter}
+        name="ask"
+        {...texts.ask}
+        renderOutcome={renderLookupOutcome}
+        onRun={() => chapter.clearResults("repair")}
+      />
       <Step chapter={chapter} name="repair" {...texts.repair} renderOutcome={renderRepairOutcome}>
         <p class="step__hint step__hint--above">{texts.slowRepairHint}</p>
       </Step>

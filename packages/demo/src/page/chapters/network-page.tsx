@@ -7,6 +7,7 @@ import type { VNode } from "preact";
 import type { NetworkView } from "../../chapters/network-chapter.ts";
 import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { useTexts } from "../parts/language.ts";
+import { PortalScreen } from "../parts/portal-screen.tsx";
 import { Outcome, UnexpectedOutcome } from "../parts/step-outcome.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
 import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
@@ -15,7 +16,8 @@ import { useSessionState } from "../parts/use-session-state.ts";
 const en = {
   shortTitle: "Share a ledger",
   title: "Make a ledger with other agencies",
-  intro: "No agency can rewrite a chain that several run together. Plan one, and see what it would survive.",
+  intro:
+    "The county anchors its audit trail on a chain that it runs alone. No agency can rewrite one that several run together. Plan it, and see what it would survive.",
   finishedSummary: "You planned a shared ledger.",
   plan: { title: "Choose agencies and regions", button: "Make plan and keys" },
   files: { title: "Write what runs it in Azure Government", button: "Write the files" },
@@ -32,14 +34,15 @@ const en = {
     "Each agency has its own folder in azure/. These templates run Besu, and are a preview. Nothing was deployed.",
   nodesRan: (count: number) => `${count} ${count === 1 ? "node" : "nodes"} made blocks`,
   stopped: "They were real geth nodes, with the contract for anchors. They are stopped again.",
-  install: "Optional. This step needs geth, which the demo does not download. To get it, run",
+  install: "With geth, this step runs real nodes. The demo does not download it. To get it, run",
   blockReached: (height: number) => `reached block ${height}`,
   caveat: "All keys are in the demo’s folder. In real use, each agency makes its own.",
 };
 const es: typeof en = {
   shortTitle: "Comparta una cadena",
   title: "Cree una cadena con otros organismos",
-  intro: "Ningún organismo puede reescribir una cadena que operan varios. Planifique una y vea qué resistiría.",
+  intro:
+    "El condado ancla su historial en una cadena que opera él solo. Ningún organismo puede reescribir una que operan varios. Planifíquela y vea qué resistiría.",
   finishedSummary: "Usted planificó una cadena común.",
   plan: { title: "Elija organismos y regiones", button: "Crear plan y claves" },
   files: { title: "Escriba lo que la ejecuta en Azure Government", button: "Escribir los archivos" },
@@ -59,7 +62,7 @@ const es: typeof en = {
     "Cada organismo tiene su carpeta en azure/. Estas plantillas ejecutan Besu y son preliminares. No se desplegó nada.",
   nodesRan: (count) => `${count} ${count === 1 ? "nodo creó" : "nodos crearon"} bloques`,
   stopped: "Eran nodos reales de geth, con el contrato de los anclajes. Ya están detenidos.",
-  install: "Opcional. Este paso necesita geth, que la demo no descarga. Para obtenerlo, ejecute",
+  install: "Con geth, este paso ejecuta nodos reales. La demo no lo descarga. Para obtenerlo, ejecute",
   blockReached: (height) => `llegó al bloque ${height}`,
   caveat: "Todas las claves están en la carpeta de la demo. En un uso real, cada organismo crea las suyas.",
 };
@@ -144,7 +147,7 @@ function Body(): VNode {
     </>
   );
   return (
-    <Scene illustration={picture}>
+    <Scene screen={<PortalScreen path="/status" scrollTo="#ledgers" />} illustration={picture}>
       <Step
         chapter={chapter}
         name="plan"

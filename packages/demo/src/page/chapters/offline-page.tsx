@@ -4,8 +4,8 @@ import type { ComponentChildren, VNode } from "preact";
 import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { Icon } from "../parts/icon.tsx";
 import { useTexts } from "../parts/language.ts";
+import { PortalScreen } from "../parts/portal-screen.tsx";
 import {
-  Fingerprint,
   Outcome,
   UnexpectedOutcome,
   VerdictOutcome,
@@ -17,64 +17,64 @@ import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
 import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
 
 const en = {
-  shortTitle: "Stop the notary",
-  title: "Follow a proof, then stop the notary",
+  shortTitle: "Stop the server",
+  title: "Follow a proof, then stop the server",
   intro: "A proof file carries its own evidence. It still verifies when the office that made it is gone.",
-  finishedSummary: "The proof held without the notary.",
+  finishedSummary: "The proof held without the server.",
   follow: { title: "Follow the deed’s proof", button: "Follow the proof" },
-  stop: { title: "Do without the notary", button: "Stop it and verify" },
-  start: { title: "Open the office again", button: "Start the notary" },
+  stop: { title: "Do without the server", button: "Stop it and verify" },
+  start: { title: "Open the office again", button: "Start the server" },
   isRunning: "It is running.",
   followed: "Each link that passed was computed just now, starting from the deed’s own bytes.",
-  offline: "The notary did not answer. The deed, its proof and the county’s published keys were enough.",
+  offline: "The server did not answer. The deed, its proof and the county’s published keys were enough.",
   altered: "The file files/deed.txt was changed.",
-  running: "The notary is running again",
-  notary: { running: "Notary running", stopped: "Notary stopped" },
+  running: "The server is running again",
+  server: { running: "The county’s server is running", stopped: "The county’s server is stopped" },
   links: {
     content: "The deed",
     signature: "Its signature",
-    inclusion: "The county’s log",
+    inclusion: "The county’s audit trail",
     witnesses: "The witness",
-    anchors: "The block",
+    anchors: "The ledger",
   },
-  content: "Fingerprint",
-  signature: "By",
-  entry: (index: number, size: number) => `Entry ${index}, in a tree of ${size} that can only grow`,
-  witness: "The state archive cosigned that tree, so the county cannot show anybody another.",
-  block: (block: unknown) => `The tree’s root is in block ${block} of the local Ethereum chain.`,
-  chainNotQueried: "It fits the proof; the chain was not asked to confirm it.",
+  content: "Nothing in it has changed.",
+  signature: "The county’s recorder signed it.",
+  entry: (index: number) => `It is registration ${index}, and none can be removed.`,
+  witness: "The state archive signed the same audit trail.",
+  block: (block: unknown) => `It is anchored in block ${block} of an Ethereum chain.`,
+  chainNotQueried: "The chain itself was not asked.",
   noBlock: "The proof has no block yet. Follow it while the chain runs.",
   status: { pass: "Passed", fail: "Failed", unknown: "Not checked" },
-  portalLink: "See this entry in the portal",
+  portalLink: "See this registration in the portal",
   caveat: "Here witness and chain run on your computer. In real use, others run them.",
 };
 const es: typeof en = {
-  shortTitle: "Detenga el servicio",
-  title: "Siga una prueba y detenga el servicio",
+  shortTitle: "Detenga el servidor",
+  title: "Siga una prueba y detenga el servidor",
   intro: "Un archivo de prueba lleva su propia evidencia. Se verifica aunque la oficina que lo emitió ya no exista.",
-  finishedSummary: "La prueba valió sin el servicio.",
+  finishedSummary: "La prueba valió sin el servidor.",
   follow: { title: "Siga la prueba de la escritura", button: "Seguir la prueba" },
-  stop: { title: "Prescinda del servicio", button: "Detenerlo y verificar" },
-  start: { title: "Vuelva a abrir la oficina", button: "Iniciar el servicio" },
+  stop: { title: "Prescinda del servidor", button: "Detenerlo y verificar" },
+  start: { title: "Vuelva a abrir la oficina", button: "Iniciar el servidor" },
   isRunning: "Está en marcha.",
   followed: "Cada eslabón superado se acaba de calcular, empezando por los bytes de la escritura.",
-  offline: "El servicio no respondió. Bastaron la escritura, su prueba y las claves que publica el condado.",
+  offline: "El servidor no respondió. Bastaron la escritura, su prueba y las claves que publica el condado.",
   altered: "El archivo files/deed.txt se ha cambiado.",
-  running: "El servicio vuelve a estar en marcha",
-  notary: { running: "Servicio en marcha", stopped: "Servicio detenido" },
+  running: "El servidor vuelve a estar en marcha",
+  server: { running: "El servidor del condado está en marcha", stopped: "El servidor del condado está detenido" },
   links: {
     content: "La escritura",
     signature: "Su firma",
-    inclusion: "La bitácora del condado",
+    inclusion: "El historial de auditoría",
     witnesses: "El testigo",
-    anchors: "El bloque",
+    anchors: "La cadena de bloques",
   },
-  content: "Huella",
-  signature: "De",
-  entry: (index, size) => `Asiento ${index}, en un árbol de ${size} que solo puede crecer`,
-  witness: "El archivo estatal firmó también ese árbol, así que el condado no puede mostrar otro a nadie.",
-  block: (block) => `La raíz del árbol está en el bloque ${block} de la cadena Ethereum local.`,
-  chainNotQueried: "Concuerda con la prueba; no se pidió a la cadena que lo confirmara.",
+  content: "Nada en ella ha cambiado.",
+  signature: "La firmó el registro del condado.",
+  entry: (index) => `Es el asiento ${index}, y no se puede quitar ninguno.`,
+  witness: "El archivo estatal firmó el mismo historial.",
+  block: (block) => `Está anclada en el bloque ${block} de una cadena Ethereum.`,
+  chainNotQueried: "No se consultó a la propia cadena.",
   noBlock: "La prueba aún no tiene bloque. Sígala con la cadena en marcha.",
   status: { pass: "Superada", fail: "Fallida", unknown: "Sin comprobar" },
   portalLink: "Ver este asiento en el portal",
@@ -102,8 +102,8 @@ function Body(): VNode {
   const picture = (
     <>
       <div class="card chain">
-        <p class="chain__notary" data-stopped={isStopped}>
-          {isStopped ? texts.notary.stopped : texts.notary.running}
+        <p class="chain__server" data-stopped={isStopped}>
+          {isStopped ? texts.server.stopped : texts.server.running}
         </p>
         <ProofChain report={report} />
       </div>
@@ -117,8 +117,11 @@ function Body(): VNode {
       </p>
     </>
   );
+  // The page was loaded before the server stopped, and checks the proof in the browser.
+  const shownResults = resultsByStep["stop"] ?? resultsByStep["follow"];
+  const files = shownResults ? ["deed.txt", "deed.txt.proof"] : [];
   return (
-    <Scene illustration={picture}>
+    <Scene screen={<PortalScreen path="/" files={files} revision={shownResults} />} illustration={picture}>
       <Step
         chapter={chapter}
         name="follow"
@@ -152,17 +155,9 @@ function ProofChain({ report }: { readonly report: VerifyOutput | undefined }): 
   const anchor = checkOf("anchors");
   const block = anchor?.facts?.["block"];
   const details: Readonly<Record<keyof typeof en.links, ComponentChildren>> = {
-    content: report && (
-      <>
-        {texts.content} <Fingerprint hex={report.hash} />
-      </>
-    ),
-    signature: report?.statement && (
-      <>
-        {texts.signature} <code>{report.statement.issuer.replace("https://", "")}</code>
-      </>
-    ),
-    inclusion: report?.entry && texts.entry(report.entry.index, report.entry.treeSize),
+    content: checkOf("content")?.status === "pass" && texts.content,
+    signature: checkOf("signature")?.status === "pass" && texts.signature,
+    inclusion: report?.entry && texts.entry(report.entry.index),
     witnesses: checkOf("witnesses")?.status === "pass" && texts.witness,
     anchors:
       report &&

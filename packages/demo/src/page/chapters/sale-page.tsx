@@ -5,14 +5,14 @@ import type { SaleView } from "../../chapters/sale-chapter.ts";
 import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { Icon } from "../parts/icon.tsx";
 import { useTexts } from "../parts/language.ts";
-import { RecordLink } from "../parts/portal-links.tsx";
+import { PortalScreen } from "../parts/portal-screen.tsx";
 import { Outcome, UnexpectedOutcome } from "../parts/step-outcome.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
 import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
 import { useSessionState } from "../parts/use-session-state.ts";
 
 const en = {
-  loading: "Waiting for the notary…",
+  loading: "One moment…",
   shortTitle: "Sell a house",
   title: "Sell a house",
   intro: "A title moves only when seller, buyer and registrar have each signed with their own key. Be all three.",
@@ -24,18 +24,17 @@ const en = {
   waiting: (application: number) => `Application ${application} is waiting`,
   missing: (names: string) => `Still to sign: ${names}.`,
   registered: "Registered",
-  sold: (name: string) => `The house now belongs to ${name}. The sale is in the log for good.`,
+  sold: (name: string) => `The house now belongs to ${name}. The sale is in the audit trail for good.`,
   version: (record: string, version: number) => `Title ${record}, version ${version}`,
   owner: "Owner",
   roles: { apply: "Seller", accept: "Buyer", register: "Registrar" },
   signed: "Signed",
   unsigned: "Not signed",
   sellBack: "Sell it back",
-  alreadyRunNote: "The commands above have run, and a house is sold only once. For new ones:",
-  portalLink: "See its history in the portal",
+  alreadyRunNote: "To try it again:",
 };
 const es: typeof en = {
-  loading: "Esperando al servicio notarial…",
+  loading: "Un momento…",
   shortTitle: "Venda una casa",
   title: "Venda una casa",
   intro:
@@ -48,15 +47,14 @@ const es: typeof en = {
   waiting: (application) => `La solicitud ${application} está en espera`,
   missing: (names) => `Falta la firma de: ${names}.`,
   registered: "Inscrita",
-  sold: (name) => `La casa es ahora de ${name}. La venta queda en la bitácora para siempre.`,
+  sold: (name) => `La casa es ahora de ${name}. La venta queda en el historial de auditoría para siempre.`,
   version: (record, version) => `Título ${record}, versión ${version}`,
   owner: "Titular",
   roles: { apply: "Vende", accept: "Compra", register: "Registra" },
   signed: "Firmado",
   unsigned: "Sin firmar",
   sellBack: "Venderla de vuelta",
-  alreadyRunNote: "Estas órdenes ya se ejecutaron, y una casa solo se vende una vez. Para obtener otras:",
-  portalLink: "Ver su historial en el portal",
+  alreadyRunNote: "Para probarlo de nuevo:",
 };
 
 const steps = ["apply", "accept", "register"] as const;
@@ -90,38 +88,36 @@ function Body(): VNode {
   }
 
   const picture = view && (
-    <>
-      <div class="card title">
-        <House />
-        <div class="title__words">
-          <p class="label">{texts.version(view.record, view.version)}</p>
-          <p class="title__address">{view.address}</p>
-          <p class="label">{texts.owner}</p>
-          <p class="title__owner" key={view.version}>
-            {view.owners.join(", ")}
-          </p>
-        </div>
-        <ul class="signatures">
-          {steps.map((step) => (
-            <li key={step} data-signed={hasSigned(step)}>
-              <span class="label">{texts.roles[step]}</span>
-              <span class="signatures__name">{names[step]}</span>
-              <span class="signatures__state">
-                {hasSigned(step) && <Icon name="check" size={16} />} {hasSigned(step) ? texts.signed : texts.unsigned}
-              </span>
-            </li>
-          ))}
-        </ul>
+    <div class="card title">
+      <House />
+      <div class="title__words">
+        <p class="label">{texts.version(view.record, view.version)}</p>
+        <p class="title__address">{view.address}</p>
+        <p class="label">{texts.owner}</p>
+        <p class="title__owner" key={view.version}>
+          {view.owners.join(", ")}
+        </p>
       </div>
-      <p class="aside">
-        <RecordLink record={view.record}>{texts.portalLink}</RecordLink>
-      </p>
-    </>
+      <ul class="signatures">
+        {steps.map((step) => (
+          <li key={step} data-signed={hasSigned(step)}>
+            <span class="label">{texts.roles[step]}</span>
+            <span class="signatures__name">{names[step]}</span>
+            <span class="signatures__state">
+              {hasSigned(step) && <Icon name="check" size={16} />} {hasSigned(step) ? texts.signed : texts.unsigned}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </div>
   );
+  const application = isSold ? undefined : view?.application;
+  const path = application === undefined ? `records/${view?.record}` : `applications/${application}`;
+  const screen = <PortalScreen path={`/registers/land/${path}`} isForStaff revision={resultsByStep} />;
   if (saleView === undefined) return <p class="aside">{texts.loading}</p>;
   return (
     <>
-      <Scene illustration={picture}>
+      <Scene screen={screen} illustration={picture}>
         {steps.map((step) => (
           <Step
             key={step}

@@ -3,9 +3,12 @@ import type { RecordingSpan } from "@attestry/core";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { VideoView } from "../../chapters/video-chapter.ts";
+import type { OptionalTool } from "../../stage/office-protocol.ts";
 import type { CommandLineResult } from "../../stage/tour-protocol.ts";
 import { useTexts } from "../parts/language.ts";
+import { PortalScreen } from "../parts/portal-screen.tsx";
 import { VerdictOutcome, verifyOutputOf } from "../parts/step-outcome.tsx";
+import { useRemote } from "../parts/tour-client.ts";
 import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
 import { useChapter, useMarkFinished } from "../parts/use-chapter.ts";
 import { useSessionState } from "../parts/use-session-state.ts";
@@ -26,6 +29,7 @@ const en = {
   copy: "Your cut copy",
   originalCaption: "A drawn street, without sound. At 0:10 a red car knocks a mailbox over.",
   cutCaption: "Seconds that the file lacks are marked on the strip.",
+  withFfmpeg: "With ffmpeg installed, the evidence custodian can also blur faces in a video.",
 };
 const es: typeof en = {
   shortTitle: "Corte un vídeo",
@@ -43,6 +47,7 @@ const es: typeof en = {
   copy: "Su copia cortada",
   originalCaption: "Una calle dibujada, sin sonido. En 0:10 un coche rojo derriba un buzón.",
   cutCaption: "Los segundos que faltan en el archivo están marcados en la tira.",
+  withFfmpeg: "Con ffmpeg instalado, quien custodia la evidencia puede además difuminar caras en un vídeo.",
 };
 
 const formatClock = (seconds: number): string => `0:${String(Math.round(seconds)).padStart(2, "0")}`;
@@ -75,8 +80,10 @@ function Body(): VNode {
       describeSpan={describeSpan}
     />
   );
+  const shownResults = chapter.resultsByStep[shownStep];
+  const files = shownResults ? [shownStep === "cut" ? "cut.mp4" : "body-camera.mp4", "body-camera.mp4.proof"] : [];
   return (
-    <Scene illustration={picture}>
+    <Scene screen={<PortalScreen path="/" files={files} revision={shownResults} />} illustration={picture}>
       <Step
         chapter={chapter}
         name="verify"
@@ -118,6 +125,7 @@ interface PlayerProps {
 
 function Player({ cutResults, missingSpans, selectedSpan, durationSeconds, describeSpan }: PlayerProps): VNode {
   const texts = useTexts({ en, es });
+  const lacksFfmpeg = useRemote<readonly OptionalTool[]>("missing-tools", 0).value?.includes("ffmpeg");
   const player = useRef<HTMLVideoElement>(null);
   const [time, setTime] = useState(0);
   const videoUrl = useBlobUrl(cutResults === undefined ? "body-camera.mp4" : "cut.mp4", cutResults);
@@ -155,7 +163,7 @@ function Player({ cutResults, missingSpans, selectedSpan, durationSeconds, descr
       />
       <figcaption class="aside">
         <strong>{cutResults === undefined ? texts.original : texts.copy}.</strong>{" "}
-        {cutResults === undefined ? texts.originalCaption : texts.cutCaption}
+        {cutResults === undefined ? texts.originalCaption : texts.cutCaption} {lacksFfmpeg && texts.withFfmpeg}
       </figcaption>
     </figure>
   );

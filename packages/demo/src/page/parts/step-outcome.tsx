@@ -8,12 +8,10 @@ import { useTexts } from "./language.ts";
 /** The members of `attestry verify --json` that the tour shows. */
 export interface VerifyOutput {
   readonly verdict: string;
-  readonly hash: string;
   readonly checks: readonly Check[];
   readonly segments?: SegmentsReport;
   readonly currentAsOf?: string;
   readonly entry?: { readonly index: number; readonly treeSize: number };
-  readonly statement?: { readonly issuer: string };
 }
 
 /**
@@ -82,9 +80,4 @@ export function VerdictOutcome({ commandResults, ...sentences }: VerdictProps): 
   const verdict = verifyOutputOf(commandResults)?.verdict;
   if (verdict !== "verified" && verdict !== "altered") return <UnexpectedOutcome commandResults={commandResults} />;
   return <Outcome tone={verdict === "verified" ? "good" : "bad"} title={texts[verdict]} text={sentences[verdict]} />;
-}
-
-/** The start of a hash or a key, in groups of four. */
-export function Fingerprint({ hex }: { readonly hex: string }): VNode {
-  return <code>{hex.slice(0, 16).replace(/.{4}(?!$)/g, "$& ")}…</code>;
 }

@@ -25,15 +25,18 @@ export interface ChapterPage {
 }
 
 export interface SceneProps {
-  /** The illustration beside the steps, which changes as they are done. */
+  /** The portal's page, which shows what each step has done. */
+  readonly screen: ComponentChildren;
+  /** What the visitor works on, such as the deed or the database. */
   readonly illustration: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
-export function Scene({ illustration, children }: SceneProps): VNode {
+export function Scene({ screen, illustration, children }: SceneProps): VNode {
   return (
     <div class="scene">
       <div class="scene__picture">{illustration}</div>
+      <div class="scene__screen">{screen}</div>
       <ol class="scene__steps">{children}</ol>
     </div>
   );
@@ -43,13 +46,13 @@ const en = {
   working: "Working…",
   failed: "That did not work",
   demoUnreachable: "The demo does not answer. Start it again in your terminal.",
-  stopped: "Start the notary first.",
+  stopped: "Start the server first.",
 };
 const es: typeof en = {
   working: "Un momento…",
   failed: "No ha funcionado",
   demoUnreachable: "La demo no responde. Iníciela de nuevo en su terminal.",
-  stopped: "Inicie primero el servicio.",
+  stopped: "Inicie primero el servidor.",
 };
 
 export interface StepProps {

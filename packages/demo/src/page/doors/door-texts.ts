@@ -1,0 +1,57 @@
+/** What the doors say, on the tour's first screen and above the portal's pages. */
+import type { DoorName } from "../../stage/office-protocol.ts";
+import type { Dictionary } from "../parts/language.ts";
+
+export interface DoorTexts {
+  readonly title: string;
+  readonly role: string;
+  /** What to try, in one sentence. */
+  readonly task: string;
+}
+
+export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
+  en: {
+    citizen: {
+      title: "Be the citizen",
+      role: "citizen",
+      task: "Approve the purchase of your new house, and see the title become yours.",
+    },
+    clerk: {
+      title: "Be the clerk",
+      role: "clerk",
+      task: "Approve the sale that waits for you, then record a scanned deed.",
+    },
+    custodian: {
+      title: "Be the evidence custodian",
+      role: "evidence custodian",
+      task: "Select a video, disclose it to the defense, and read the sent mail.",
+    },
+    auditor: {
+      title: "Be the auditor",
+      role: "auditor",
+      task: "Run an audit, and see whether anybody has tampered with a record.",
+    },
+  },
+  es: {
+    citizen: {
+      title: "Sea quien compra",
+      role: "particular",
+      task: "Apruebe la compra de su nueva casa y vea cómo el título pasa a ser suyo.",
+    },
+    clerk: {
+      title: "Atienda la ventanilla",
+      role: "ventanilla",
+      task: "Apruebe la venta que le espera y luego inscriba una escritura escaneada.",
+    },
+    custodian: {
+      title: "Custodie la evidencia",
+      role: "custodia de evidencia",
+      task: "Seleccione un vídeo, entréguelo a la defensa y lea el correo enviado.",
+    },
+    auditor: {
+      title: "Audite el condado",
+      role: "auditoría",
+      task: "Ejecute una auditoría y vea si alguien ha manipulado un documento.",
+    },
+  },
+};
