@@ -32,6 +32,7 @@ import {
   verifySignature,
 } from "@attestry/core";
 import { createFileSigner, openOrCreateSigner, type Passphrase, readPublicKey } from "../platform/keys/file-signer.ts";
+import { createBoundedCache } from "../platform/system/bounded-cache.ts";
 import { readKeyChanges } from "./key-change-files.ts";
 import type { CurrentHead, Head, SignedHead } from "./store/log-store.ts";
 
@@ -233,9 +234,16 @@ export interface HeadSigner extends HeadVerifier {
 
   /**
    * Rebuilds an older head's checkpoint. Its ML-DSA-44 signature is not stored, so it is made again with the head's
-   * time.
+   * time, unless this signer has made it recently. It has no cosignatures.
    */
   noteOf(head: SignedHead): Promise<Uint8Array>;
+}
+
+const maxCachedNotes = 1024;
+
+/** All that a note is made of, except the keys, which belong to the signer. A restored log can repeat a size. */
+function noteIdOf({ size, rootHash, time }: Head, noteSignature: Uint8Array): string {
+  return `${size} ${encodeHex(rootHash)} ${time} ${encodeHex(noteSignature)}`;
 }
 
 /** @throws USAGE when the origin is not allowed in a checkpoint */
@@ -243,6 +251,7 @@ export function createHeadSigner(origin: string, keys: LogKeys): HeadSigner {
   const verifier = createHeadVerifier(origin, toPublicKeys(keys));
   const { checkpointTextOf, receiptHeader, verifierKeys } = verifier;
   const [ed25519, mlDsa44] = verifierKeys;
+  const notes = createBoundedCache<Promise<Uint8Array>>(maxCachedNotes);
 
   async function buildNote(head: Head, noteSignature: Uint8Array | Promise<Uint8Array>): Promise<Uint8Array> {
     const signers: NoteSigner[] = [
@@ -262,9 +271,18 @@ export function createHeadSigner(origin: string, keys: LogKeys): HeadSigner {
         signing,
         keys.es256.sign(receiptToBeSigned(receiptHeader(head), head.rootHash)),
       ]);
+      notes.set(noteIdOf(head, noteSignature), Promise.resolve(note));
       return { note, noteSignature, receiptSignature };
     },
-    noteOf: (head) => buildNote(head, head.noteSignature),
+    noteOf(head) {
+      const id = noteIdOf(head, head.noteSignature);
+      const cached = notes.get(id);
+      if (cached !== undefined) return cached;
+      const note = buildNote(head, head.noteSignature);
+      notes.set(id, note);
+      note.catch(() => notes.delete(id)); // harmless: awaited elsewhere
+      return note;
+    },
   };
 }
 

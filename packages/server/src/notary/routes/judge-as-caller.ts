@@ -2,7 +2,7 @@
  * The notary's own verdict. `judgeContent` calls this server's public routes from the caller's address. So it learns
  * nothing that the caller could not, and the caller's rate limits bound its work.
  */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, createVerifyCache } from "@attestry/core";
 import {
   type ConnectResult,
   type Exhibit,
@@ -29,11 +29,34 @@ export async function judgeAsCaller(
   { app, request, notary, base, viewer = {} }: Caller,
 ): Promise<{ judgment: JudgeResult; connection: ConnectResult }> {
   const { fetch, throwIfFailed } = createSelfFetch(app, request.ip);
-  const connection = await reachNotary({ url: base, fetch, viewer: async () => viewer });
+  const connection = withCachedProofs(await reachNotary({ url: base, fetch, viewer: async () => viewer }));
   const context = { trust: await notary.ownTrust(), pins: { list: () => [], add() {} }, reach: async () => connection };
-  const judgment = await judgeContent(exhibit, context);
+  const judgment = await judgeContent(exhibit, { ...context, cache: createVerifyCache() });
   throwIfFailed();
   return { judgment, connection };
+}
+
+/**
+ * A connection for one verdict, which asks for an entry's proof once to find it, and again for its later statements. It
+ * must not outlive the verdict, since it would miss a revocation.
+ */
+function withCachedProofs(connection: ConnectResult): ConnectResult {
+  if ("error" in connection) return connection;
+  const { notary } = connection;
+  const proofs = new Map<number, Promise<Uint8Array>>();
+  return {
+    ...connection,
+    notary: {
+      ...notary,
+      proofFile(index) {
+        const proof = proofs.get(index) ?? notary.proofFile(index);
+        proofs.set(index, proof);
+        return proof;
+      },
+      // A checkpoint can show the notary that it lacks entries, which its proofs then say.
+      compareCheckpoint: (note) => notary.compareCheckpoint(note).finally(() => proofs.clear()),
+    },
+  };
 }
 
 /** A `fetch` that this server answers itself. `throwIfFailed` throws if it could not answer a request. */
