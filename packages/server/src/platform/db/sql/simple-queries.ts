@@ -1,6 +1,7 @@
 /** The plain statements on any table, by the values of its columns, so that a feature writes only its real queries. */
-import type { ExpressionBuilder, Kysely } from "kysely";
+import type { Compilable, ExpressionBuilder, Kysely } from "kysely";
 import { limitRows } from "./dialect.ts";
+import { runPrepared } from "./prepared-query.ts";
 import type { AnyTables, Sql } from "./schema-types.ts";
 
 type TableName<DB> = keyof DB & string;
@@ -16,13 +17,28 @@ function selectMatching<DB>(tables: Sql<DB>, table: string, values: object | und
   return values === undefined ? query : query.where(matchValues(values));
 }
 
+/** @param name of the statement, without its conditions */
+function runMatching<DB, Row>(
+  tables: Sql<DB>,
+  name: string,
+  values: object | undefined,
+  build: (values: object | undefined) => Compilable<Row>,
+): Promise<Row[]> {
+  const columns = Object.keys(values ?? {});
+  return runPrepared(tables, `${name} ${columns}`, Object.values(values ?? {}), (parameters) =>
+    build(values && Object.fromEntries(columns.map((column, index) => [column, parameters[index]]))),
+  );
+}
+
 /** The rows with these values, or all, in any order. */
 export function selectRows<DB, T extends TableName<DB>>(
   tables: Sql<DB>,
   table: T,
   values?: RowValues<DB, T>,
 ): Promise<DB[T][]> {
-  return selectMatching(tables, table, values).selectAll().execute() as Promise<DB[T][]>;
+  return runMatching(tables, `select ${table}`, values, (values) =>
+    selectMatching(tables, table, values).selectAll(),
+  ) as Promise<DB[T][]>;
 }
 
 export async function hasRows<DB>(tables: Sql<DB>, table: TableName<DB>): Promise<boolean> {
@@ -47,10 +63,10 @@ export async function selectMax<DB, T extends TableName<DB>>(
   column: keyof DB[T] & string,
   values?: RowValues<DB, T>,
 ): Promise<number> {
-  const query = selectMatching(tables, table, values).select(({ fn }) =>
-    fn.max<number | null>(column as string).as("last"),
+  const [row] = await runMatching(tables, `max ${table} ${column}`, values, (values) =>
+    selectMatching(tables, table, values).select(({ fn }) => fn.max<number | null>(column as string).as("last")),
   );
-  return (await query.executeTakeFirst())?.last ?? 0;
+  return row?.last ?? 0;
 }
 
 /** Sets columns of the rows with these values. Returns how many rows there were. */

@@ -1,7 +1,8 @@
 /** Writes many rows with few statements, in forms that all three databases accept. Call them within a transaction. */
-import type { ExpressionBuilder, Kysely, OnConflictBuilder } from "kysely";
+import type { ExpressionBuilder, Kysely } from "kysely";
 import type { Dialect } from "./dialect.ts";
 import { ManyRows } from "./many-rows.ts";
+import { compileOnce } from "./prepared-query.ts";
 import type { AnyTables, Sql } from "./schema-types.ts";
 
 type Row = Record<string, unknown>;
@@ -20,9 +21,9 @@ export function splitIntoBatches<T>(
   parametersPerItem = 1,
 ): T[][] {
   const batchSize = Math.min(maxRowsPerStatement[name], Math.floor((maxParameters - 10) / parametersPerItem));
-  return Array.from({ length: Math.ceil(items.length / batchSize) }, (_, index) =>
-    items.slice(index * batchSize, (index + 1) * batchSize),
-  );
+  const batches: T[][] = [];
+  for (let start = 0; start < items.length; start += batchSize) batches.push(items.slice(start, start + batchSize));
+  return batches;
 }
 
 /** @throws CONFLICT_EXISTS when a key exists */
@@ -56,12 +57,7 @@ export async function putRows<DB, T extends keyof DB & string>(
         .execute();
     return insert(tx, table, rows);
   }
-  const valueColumns = Object.keys(rows[0] ?? {}).filter((column) => !(key as readonly string[]).includes(column));
-  return insert(tx, table, rows, (conflict) =>
-    conflict
-      .columns(key)
-      .doUpdateSet(({ ref }) => Object.fromEntries(valueColumns.map((column) => [column, ref(`excluded.${column}`)]))),
-  );
+  return insert(tx, table, rows, { replaceBy: key });
 }
 
 /**
@@ -75,7 +71,7 @@ export async function addMissingRows<DB, T extends keyof DB & string>(
   inputRows: readonly DB[T][],
 ): Promise<void> {
   const rows = inputRows as readonly Row[];
-  if (tx.dialect.name !== "sqlserver") return insert(tx, table, rows, (conflict) => conflict.doNothing());
+  if (tx.dialect.name !== "sqlserver") return insert(tx, table, rows, "ignore");
   const missingRows = indexByKey(key, rows);
   for (const batch of splitIntoBatches(tx.dialect, rows, keyWeight(key))) {
     const existingRows = await untypedDb(tx)
@@ -88,20 +84,37 @@ export async function addMissingRows<DB, T extends keyof DB & string>(
   return insert(tx, table, [...missingRows.values()]);
 }
 
-type OnConflict = (
-  conflict: OnConflictBuilder<AnyTables, string>,
-) => ReturnType<OnConflictBuilder<AnyTables, string>["doNothing" | "doUpdateSet"]>;
+type OnConflict = "fail" | "ignore" | { readonly replaceBy: readonly string[] };
 
-async function insert<DB>(tx: Sql<DB>, table: string, rows: readonly Row[], onConflict?: OnConflict): Promise<void> {
-  const columns = Object.keys(rows[0] ?? {});
+async function insert<DB>(
+  tx: Sql<DB>,
+  table: string,
+  rows: readonly Row[],
+  onConflict: OnConflict = "fail",
+): Promise<void> {
+  const [firstRow] = rows;
+  if (firstRow === undefined) return;
+  const columns = Object.keys(firstRow);
   const queryOf = (batch: readonly Row[]) => {
     const query = untypedDb(tx).insertInto(table).values(batch);
-    return onConflict === undefined ? query : query.onConflict(onConflict);
+    if (onConflict === "fail") return query;
+    if (onConflict === "ignore") return query.onConflict((conflict) => conflict.doNothing());
+    const valueColumns = columns.filter((column) => !onConflict.replaceBy.includes(column));
+    return query.onConflict((conflict) =>
+      conflict
+        .columns(onConflict.replaceBy)
+        .doUpdateSet(({ ref }) =>
+          Object.fromEntries(valueColumns.map((column) => [column, ref(`excluded.${column}`)])),
+        ),
+    );
   };
-  if (tx.dialect.name === "sqlite" && tx.db.isTransaction && rows.length > 1) {
+  const leavesDefaults = rows.length === 1 && Object.values(firstRow).includes(undefined);
+  if (tx.dialect.name === "sqlite" && tx.db.isTransaction && !leavesDefaults) {
     // SQLite is faster with one statement per row. For a statement of several rows it copies each page that changes, so
     // that it can undo the statement.
-    const singleRowQuery = queryOf([Object.fromEntries(columns.map((column) => [column, 0]))]).compile();
+    const singleRowQuery = compileOnce(`insert ${table} ${columns} ${JSON.stringify(onConflict)}`, () =>
+      queryOf([Object.fromEntries(columns.map((column) => [column, 0]))]),
+    );
     const values = new ManyRows(rows.map((row) => columns.map((column) => row[column] ?? null)));
     await tx.db.executeQuery({ ...singleRowQuery, parameters: [values] });
   } else for (const batch of splitIntoBatches(tx.dialect, rows, columns.length)) await queryOf(batch).execute();

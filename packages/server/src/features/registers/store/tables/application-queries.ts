@@ -1,6 +1,7 @@
 /** Applications, with the values that came with them. */
 import { limitRows } from "../../../../platform/db/sql/dialect.ts";
-import { deleteRows } from "../../../../platform/db/sql/simple-queries.ts";
+import { runPrepared } from "../../../../platform/db/sql/prepared-query.ts";
+import { deleteRows, selectRows } from "../../../../platform/db/sql/simple-queries.ts";
 import { splitIntoBatches } from "../../../../platform/db/sql/write-rows.ts";
 import { fromApplicationRow as fromRow } from "./application-rows.ts";
 import type { RegisterSql, RegisterStore } from "./store-types.ts";
@@ -11,12 +12,11 @@ const pendingStates = ["waiting", "submitted"];
 
 /** An application that is not in the log, with its seal. */
 export async function readUnsignedApplication(
-  { db }: RegisterSql,
+  sql: RegisterSql,
   register: string,
   number: number,
 ): Promise<{ readonly application: StoredApplication; readonly seal: string } | undefined> {
-  const query = db.selectFrom("applications").selectAll().where("register", "=", register).where("number", "=", number);
-  const row = await query.where("seal", "<>", "").executeTakeFirst();
+  const row = (await selectRows(sql, "applications", { register, number })).find(({ seal }) => seal !== "");
   return row && { application: fromRow(row), seal: row.seal };
 }
 
@@ -49,32 +49,37 @@ export async function listApplications(
 
 /** Pending applications, oldest first: those that touch any of these records, or all of the register. */
 export async function listWaiting(
-  { db, dialect }: RegisterSql,
+  sql: RegisterSql,
   register: string,
   records?: readonly string[],
 ): Promise<StoredApplication[]> {
-  const byOwnRecord = db
-    .selectFrom("applications")
-    .selectAll()
-    .where("state", "in", pendingStates)
-    .where("register", "=", register);
-  const byOtherRecord = db
+  const pages =
+    records === undefined
+      ? [selectWaiting(sql, register).execute()]
+      : splitIntoBatches(sql.dialect, records, 2).map((chunk) =>
+          runPrepared(sql, "waiting on records", [register, ...chunk], ([register, ...records]) =>
+            selectWaitingOn(sql, register, records),
+          ),
+        );
+  const rows = (await Promise.all(pages)).flat();
+  // Sorted here: with ORDER BY, SQLite would scan all applications in the order of their numbers.
+  return [...new Map(rows.map((row) => [row.number, row])).values()].sort((a, b) => a.number - b.number).map(fromRow);
+}
+
+const selectWaiting = ({ db }: RegisterSql, register: string) =>
+  db.selectFrom("applications").selectAll().where("state", "in", pendingStates).where("register", "=", register);
+
+function selectWaitingOn(sql: RegisterSql, register: string, records: readonly string[]) {
+  const byOtherRecord = sql.db
     .selectFrom("also_about")
     .crossJoin("applications") // makes SQLite read the tables in this order
     .selectAll("applications")
     .whereRef("applications.register", "=", "also_about.register")
     .whereRef("applications.number", "=", "also_about.number")
     .where("also_about.register", "=", register)
-    .where("state", "in", pendingStates);
-  const queries =
-    records === undefined
-      ? [byOwnRecord]
-      : splitIntoBatches(dialect, records, 2).map((chunk) =>
-          byOwnRecord.where("record", "in", chunk).unionAll(byOtherRecord.where("also_about.record", "in", chunk)),
-        );
-  const rows = (await Promise.all(queries.map((query) => query.execute()))).flat();
-  // Sorted here: with ORDER BY, SQLite would scan all applications in the order of their numbers.
-  return [...new Map(rows.map((row) => [row.number, row])).values()].sort((a, b) => a.number - b.number).map(fromRow);
+    .where("state", "in", pendingStates)
+    .where("also_about.record", "in", records);
+  return selectWaiting(sql, register).where("record", "in", records).unionAll(byOtherRecord);
 }
 
 /** Deletes unsigned applications from before that time, with their secrets. */

@@ -1,7 +1,7 @@
 /** An application's row, and what is written with it. */
 import { isAttestryError } from "@attestry/core";
 import { parseStep, type Step } from "@attestry/core/register";
-import { deleteRows } from "../../../../platform/db/sql/simple-queries.ts";
+import { deleteRows, selectRows } from "../../../../platform/db/sql/simple-queries.ts";
 import { requestEventsOf } from "./application-events.ts";
 import { addNews } from "./news-rows.ts";
 import type { RegisterTables } from "./register-schema.ts";
@@ -39,9 +39,13 @@ export async function writeApplicationEffects(sql: RegisterSql, application: Sto
   for (const event of requestEventsOf(application).keys()) await addNews(sql, event, application);
   if (state !== "registered" && state !== "refused") return;
   await addNews(sql, state, application);
-  const appliedSecrets = sql.db.selectFrom("applied_secrets").select(["digest", "sealed", "look_up"]);
+  const appliedSecrets = await selectRows(sql, "applied_secrets", { register, number });
+  if (appliedSecrets.length === 0) return;
   if (state === "registered")
-    await putSecrets(sql, await appliedSecrets.where("register", "=", register).where("number", "=", number).execute());
+    await putSecrets(
+      sql,
+      appliedSecrets.map(({ digest, sealed, look_up }) => ({ digest, sealed, look_up })),
+    );
   await deleteRows(sql, "applied_secrets", { register, number });
 }
 

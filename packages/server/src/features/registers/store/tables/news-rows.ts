@@ -1,6 +1,7 @@
 /** Writes an application's event in the same transaction as its state, so that a crash loses none. */
 import { parseStep } from "@attestry/core/register";
 import { limitRows } from "../../../../platform/db/sql/dialect.ts";
+import { runPrepared } from "../../../../platform/db/sql/prepared-query.ts";
 import { selectMax } from "../../../../platform/db/sql/simple-queries.ts";
 import { insertRows, splitIntoBatches } from "../../../../platform/db/sql/write-rows.ts";
 import { timeOfEvent } from "./application-events.ts";
@@ -19,16 +20,21 @@ export async function addNews(
 ): Promise<void> {
   const { register, record, number, step, reason } = application;
   const { db } = sql;
-  const stateQuery = db.selectFrom("news").select("state").where("register", "=", register);
-  const earlierEvents = await stateQuery.where("application", "=", number).execute();
+  const earlierEvents = await runPrepared(sql, "states in news", [register, number], ([register, number]) =>
+    db.selectFrom("news").select("state").where("register", "=", register).where("application", "=", number),
+  );
   if (earlierEvents.some((row) => row.state === state) || (state === "refused" && earlierEvents.length === 0)) return;
   const id = await nextId(sql, "news");
   const time = timeOfEvent(state, application) ?? 0;
   const newsRow = { id, register, record, application: number, state, reason: state === "refused" ? reason : "", time };
   await insertRows(sql, "news", [newsRow]);
 
-  const followerQuery = db.selectFrom("followed").select("follow").where("register", "=", register);
-  if ((await limitRows(sql.dialect, followerQuery.orderBy("record"), 1).execute()).length === 0) return;
+  const selectFollowers = (register: string) =>
+    db.selectFrom("followed").select("follow").where("register", "=", register);
+  const [anyFollower] = await runPrepared(sql, "any follower", [register], ([register]) =>
+    limitRows(sql.dialect, selectFollowers(register).orderBy("record"), 1),
+  );
+  if (anyFollower === undefined) return;
   const otherRecordQuery = db.selectFrom("also_about").select("record").where("register", "=", register);
   const records = [
     "",
@@ -38,7 +44,8 @@ export async function addNews(
   const subscriptionIds = new Set<string>();
   const targets = [...records, ...partyTargetsOf(parseStep(step), application.notes)];
   for (const chunk of splitIntoBatches(sql.dialect, targets))
-    for (const { follow } of await followerQuery.where("record", "in", chunk).execute()) subscriptionIds.add(follow);
+    for (const { follow } of await selectFollowers(register).where("record", "in", chunk).execute())
+      subscriptionIds.add(follow);
   await addDeliveries(sql, [...subscriptionIds].map((follow) => ({ follow, news: id }))); // biome-ignore format: one line
 }
 
