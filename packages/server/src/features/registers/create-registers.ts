@@ -70,10 +70,14 @@ export function createRegisters(
     for (const party of parties) await context.checkKeyMayAct(party);
   }
 
-  async function runOperation(request: SignedRequest, operation: () => Promise<ApplicationOutcome>): ApplicationResult {
+  async function runOperation(
+    request: SignedRequest,
+    operation: (context: RegisterContext) => Promise<ApplicationOutcome>,
+  ): ApplicationResult {
     if (request.approval !== undefined) await checkKeysMayAct(signersOf([request.approval]));
-    const [outcome, viewer] = await runIfVisible(context, request, operation);
-    return viewOf(request.register, viewer).showOutcome(
+    const requestContext = context.startRequest();
+    const [outcome, viewer] = await runIfVisible(requestContext, request, () => operation(requestContext));
+    return createRegisterView(requestContext, request.register, viewer).showOutcome(
       outcome,
       request.signedHashOf === undefined ? "step" : "answer",
     );
@@ -82,7 +86,7 @@ export function createRegisters(
   function createResponseHandler(kind: AnswerKind, operation: typeof fileObjection): ApplicationResponder {
     return (register, number, response, viewer) => {
       const signedHashOf = (stepHash: string): string => answerHash({ kind, about: stepHash, reason: response.reason });
-      return runOperation({ register, number, viewer, approval: response.signed, signedHashOf }, () =>
+      return runOperation({ register, number, viewer, approval: response.signed, signedHashOf }, (context) =>
         operation(context, register, number, response),
       );
     };
@@ -181,8 +185,17 @@ export function createRegisters(
 
     createCasework: (vault) => createCasework(context, vault),
     async lodge(register, draft, values, viewer = anonymousViewer, clientIp, shouldAssignNumbers) {
-      const outcome = await lodgeApplication(context, register, draft, values, viewer, clientIp, shouldAssignNumbers);
-      return viewOf(register, viewer).showOutcome(outcome, "step");
+      const requestContext = context.startRequest();
+      const outcome = await lodgeApplication(
+        requestContext,
+        register,
+        draft,
+        values,
+        viewer,
+        clientIp,
+        shouldAssignNumbers,
+      );
+      return createRegisterView(requestContext, register, viewer).showOutcome(outcome, "step");
     },
     async getApplication(register, number, viewer) {
       const viewerView = viewOf(register, viewer);
@@ -194,16 +207,18 @@ export function createRegisters(
     },
     listApplications: async (register, query, viewer) => listApplications(context, viewOf(register, viewer), query),
     approve: (register, number, approval, viewer = anonymousViewer, answer) =>
-      runOperation({ register, number, viewer, approval }, () =>
+      runOperation({ register, number, viewer, approval }, (context) =>
         approveApplication(context, register, number, approval, answer),
       ),
     fileObjection: createResponseHandler("objection", fileObjection),
     refuseAsParty: createResponseHandler("refusal", refuseAsParty),
     withdraw: createResponseHandler("withdrawal", withdrawAsParty),
     refuse: (register, number, reason, logAction, viewer) =>
-      runOperation({ register, number, viewer }, () => refuseApplication(context, register, number, reason, logAction)),
+      runOperation({ register, number, viewer }, (context) =>
+        refuseApplication(context, register, number, reason, logAction),
+      ),
     dismissObjection: (register, number, dismissal, viewer) =>
-      runOperation({ register, number, viewer }, () => dismissObjection(context, register, number, dismissal)),
+      runOperation({ register, number, viewer }, (context) => dismissObjection(context, register, number, dismissal)),
 
     async acceptOrder(register, newOrder) {
       await checkKeysMayAct(signersOf(newOrder.approvals));

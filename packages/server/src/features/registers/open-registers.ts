@@ -31,7 +31,7 @@ import { isDecided, isPending } from "./store/state/application-state.ts";
 import { createDuplicateIndex } from "./store/state/duplicate-index.ts";
 import { createProfileStore } from "./store/state/profile-store.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "./store/state/register-context.ts";
-import { loadRegisterState } from "./store/state/register-state.ts";
+import { loadRegisterState, type StateAccess } from "./store/state/register-state.ts";
 import { checkNewestApplications, type RegistersUpgrade, startRegisters } from "./store/state/start-registers.ts";
 import { createStrangerQuota, type StrangerLimits } from "./store/state/stranger-quota.ts";
 import { readWrappedKey } from "./store/tables/secret-queries.ts";
@@ -172,13 +172,17 @@ export async function openRegisters({
     unconfirmedSeconds: notary.unconfirmedSeconds,
     loadSecrets,
   };
-  const context: RegisterContext = {
+  const createContext = ({ reader, loadSecrets, transact }: StateAccess): RegisterContext => ({
     ...readContext,
+    reader,
+    loadSecrets,
     renewRules: (register) => renewals.renew(register),
     waitForReaders: store.awaitReaders,
     transact: (change, step) =>
-      state.transact((handle) => change({ ...readContext, ...handle }), step).finally(() => alerts.wake()),
-  };
+      transact((handle) => change({ ...readContext, ...handle }), step).finally(() => alerts.wake()),
+    startRequest: () => createContext(state.startRequest()),
+  });
+  const context = createContext(state);
   const renewals = createRuleRenewals(context, logger);
   let baseUrl = publicUrl ?? "";
   const mailAlerts = createMailAlerts({ context, store, mail, baseUrl: () => baseUrl, logger });

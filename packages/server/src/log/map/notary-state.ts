@@ -11,34 +11,19 @@
  * entry in the log whenever a signed application to a register is changed.
  */
 
-import { hash, randomBytes } from "node:crypto";
-import { encodeHex, equalBytes, handOverKind, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
+import { randomBytes } from "node:crypto";
+import { equalBytes, handOverKind, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
-import {
-  eventsKey,
-  factKey,
-  type MapReader,
-  parseEntryList,
-  parseLoggedFact,
-  type StatedFact,
-} from "@attestry/core/map";
+import { eventsKey, type MapReader, parseEntryList, type StatedFact } from "@attestry/core/map";
+import { createFactReader, type Fact, findFact, type NotaryKey, nextFactVersion } from "./fact-versions.ts";
 import type { EventLog, ProvedEntry } from "./log-state.ts";
+
+export { type Fact, nextFactVersion };
 
 declare const provedBrand: unique symbol;
 
 /** A stored value that the log vouches for as current. Only a check against `NotaryState` may make one. */
 export type Proved<T> = T & { readonly [provedBrand]: true };
-
-/** The newest version of a fact. */
-export interface Fact {
-  readonly name: string;
-  /** How many values the fact has had; 0 for a fact that was never stated. */
-  readonly version: number;
-  /** The fact's value: 32 bytes. */
-  readonly value: Uint8Array | undefined;
-  /** The entry that stated the value. */
-  readonly index: number | undefined;
-}
 
 export interface FactStore {
   /** Reads these facts, and returns them in the order of the names. @throws as `LogState.read` */
@@ -76,15 +61,10 @@ export interface NotaryState {
    */
   compareFacts(facts: readonly StatedFact[]): Promise<"all" | "none" | "others">;
   /**
+   * A store that is kept reads faster, since it remembers where its searches ended.
    * @param secret hides the facts from readers of the log; empty if names and values cannot be guessed or are public
    */
   factStore(secret: Uint8Array): FactStore;
-}
-
-/** One of the notary's keys. Its events are valid only before index `replacedAt`, the entry that replaced the key. */
-interface NotaryKey {
-  readonly thumbprint: Uint8Array;
-  readonly replacedAt: number;
 }
 
 /**
@@ -192,21 +172,14 @@ export function createNotaryState(
           ? "all"
           : "others";
       }),
-    factStore: (secret) => ({
-      read: (names) => read((map, notaryKeys) => names.map((name) => readFact(map, notaryKeys, secret, name))),
-      nextVersion: (fact, value) => nextFactVersion(secret, fact, value),
-    }),
+    factStore(secret) {
+      const readFact = createFactReader(secret);
+      return {
+        read: (names) => read((map, notaryKeys) => names.map((name) => readFact(map, notaryKeys, name))),
+        nextVersion: (fact, value) => nextFactVersion(secret, fact, value),
+      };
+    },
   };
-}
-
-/** Computes the fact's next version, with its one-time name and masked value. Unlike `FactStore`, it needs no map. */
-export function nextFactVersion(
-  secret: Uint8Array,
-  fact: Pick<Fact, "name" | "version">,
-  value: Uint8Array,
-): StatedFact {
-  const { oneTimeName, mask } = blind(secret, fact.name, fact.version + 1);
-  return { name: oneTimeName, value: applyMask(value, mask) };
 }
 
 /** Adds random facts until their number is a multiple of `count` other than 0, and sorts all by name. */
@@ -226,56 +199,4 @@ function listNotaryEvents(map: MapReader, notaryKeys: readonly NotaryKey[], kind
     parseEntryList(map.get(eventsKey(thumbprint, kind, subject))).filter((index) => index < replacedAt),
   );
   return lists.flat().sort((a, b) => a - b);
-}
-
-function findFact(
-  map: MapReader,
-  notaryKeys: readonly NotaryKey[],
-  name: Uint8Array,
-): { index: number; value: Uint8Array } | undefined {
-  let earliest: { index: number; value: Uint8Array } | undefined;
-  for (const { thumbprint, replacedAt } of notaryKeys) {
-    const bytes = map.get(factKey(thumbprint, name));
-    const fact = bytes && parseLoggedFact(bytes);
-    if (fact !== undefined && fact.index < Math.min(replacedAt, earliest?.index ?? replacedAt)) earliest = fact;
-  }
-  return earliest;
-}
-
-/** Versions have no gaps, so the newest is found by doubling, then halving. */
-function readFact(map: MapReader, notaryKeys: readonly NotaryKey[], secret: Uint8Array, name: string): Fact {
-  let newestFact: Fact = { name, version: 0, value: undefined, index: undefined };
-  const exists = (version: number): boolean => {
-    const blinded = blind(secret, name, version);
-    const found = findFact(map, notaryKeys, blinded.oneTimeName);
-    if (found !== undefined)
-      newestFact = { name, version, value: applyMask(found.value, blinded.mask), index: found.index };
-    return found !== undefined;
-  };
-  let absentVersion = 1;
-  while (exists(absentVersion)) absentVersion *= 2;
-  while (absentVersion - newestFact.version > 1) {
-    const middle = Math.floor((absentVersion + newestFact.version) / 2);
-    if (!exists(middle)) absentVersion = middle;
-  }
-  return newestFact;
-}
-
-function blind(secret: Uint8Array, name: string, version: number): { oneTimeName: Uint8Array; mask: Uint8Array } {
-  // The hash is computed in one call and returned as text. An HMAC object or a Buffer for each of millions of facts
-  // would cost several times as much.
-  const digest = hash("sha512", `${encodeHex(secret)} ${version} ${name}`, "latin1");
-  const oneTimeName = new Uint8Array(32);
-  const mask = new Uint8Array(32);
-  for (let i = 0; i < 32; i++) {
-    oneTimeName[i] = digest.charCodeAt(i);
-    mask[i] = digest.charCodeAt(32 + i);
-  }
-  return { oneTimeName, mask };
-}
-
-function applyMask(value: Uint8Array, mask: Uint8Array): Uint8Array {
-  const bytes = new Uint8Array(mask.length);
-  for (let i = 0; i < bytes.length; i++) bytes[i] = (mask[i] as number) ^ (value[i] as number);
-  return bytes;
 }

@@ -81,10 +81,24 @@ export interface ItemProverDeps<Values> {
 export type ReadSet = Map<string, ProvedItem>;
 
 /**
- * @param readSet The read set of a transaction, during which no other notary writes. Without it, each read fetches the
- * newest head.
+ * The values that one request or transaction has proved, by the facts' names. One is used again, in place of its rows,
+ * only while the log's newest fact vouches for it. It must not outlive the request, or edited rows would raise no alarm.
  */
-export function createItemProver<Values>(deps: ItemProverDeps<Values>, readSet?: ReadSet): ItemProver<Values> {
+export type ProvedValues = Map<string, ProvedItem>;
+
+export interface ReadScope {
+  /**
+   * The read set of a transaction, during which no other notary writes. Without it, each read fetches the newest head.
+   */
+  readonly readSet?: ReadSet;
+  /** Without it, each read proves its rows. */
+  readonly provedValues?: ProvedValues;
+}
+
+export function createItemProver<Values>(
+  deps: ItemProverDeps<Values>,
+  { readSet, provedValues }: ReadScope = {},
+): ItemProver<Values> {
   const { notaryState, waitForWrites, readStoredValues, toStoredItem } = deps;
   const { mismatches, refresh } = notaryState.log;
 
@@ -102,7 +116,16 @@ export function createItemProver<Values>(deps: ItemProverDeps<Values>, readSet?:
   ): ProvedItem<Values[K]> {
     const proved = { fact, value: isEmptyFact(fact) ? undefined : (stored as Proved<Values[K]>) };
     readSet?.set(fact.name, proved as ProvedItem);
+    if (proved.value !== undefined) provedValues?.set(fact.name, proved as ProvedItem);
     if (fact.version > 0) mismatches.clear(toStoredItem(item));
+    return proved;
+  }
+
+  /** Unlike `accept`, it clears no mismatch: the rows were not read, and may have been edited since. */
+  function findProved(fact: Fact): ProvedItem | undefined {
+    const proved = provedValues?.get(fact.name);
+    if (proved === undefined || proved.fact.index !== fact.index) return undefined;
+    readSet?.set(fact.name, proved);
     return proved;
   }
 
@@ -125,7 +148,7 @@ export function createItemProver<Values>(deps: ItemProverDeps<Values>, readSet?:
     }
   }
 
-  /** Rows that have no fact in the log are not read. */
+  /** Rows that have no fact in the log, or whose value is proved already, are not read. */
   async function checkItems<K extends ItemKind<Values>>(
     kind: K,
     register: string,
@@ -133,13 +156,16 @@ export function createItemProver<Values>(deps: ItemProverDeps<Values>, readSet?:
   ): Promise<(ProvedItem<Values[K]> | AttestryError)[]> {
     const items = ids.map((id) => ({ kind, register, id }));
     const statedFacts = await readFacts(items.map(factNameOf));
-    const existingIds = ids.filter((_, index) => !isEmptyFact(statedFacts[index] as Fact));
-    const rows = await readStoredValues(kind, register, existingIds);
+    const provedItems = statedFacts.map(findProved) as (ProvedItem<Values[K]> | undefined)[];
+    const unprovedIds = ids.filter((_, index) => !provedItems[index] && !isEmptyFact(statedFacts[index] as Fact));
+    const rows = unprovedIds.length === 0 ? undefined : await readStoredValues(kind, register, unprovedIds);
     const results: (ProvedItem<Values[K]> | AttestryError)[] = [];
     for (const [index, item] of items.entries()) {
       const fact = statedFacts[index] as Fact;
-      const stored = rows.get(item.id);
-      results.push(matchesFact(fact, stored) ? accept(item, fact, stored) : await checkAgain(item, fact));
+      const stored = rows?.get(item.id);
+      results.push(
+        provedItems[index] ?? (matchesFact(fact, stored) ? accept(item, fact, stored) : await checkAgain(item, fact)),
+      );
     }
     return results;
   }

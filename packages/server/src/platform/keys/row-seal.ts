@@ -7,11 +7,14 @@ import {
   decodeBase64Url,
   encodeBase64Url,
   encodeCbor,
+  encodeHex,
   isAttestryError,
   type PublicKey,
   type Signer,
+  sha256,
   verifySignature,
 } from "@attestry/core";
+import { createBoundedCache } from "../system/bounded-cache.ts";
 
 /** The kind of row, then its fields. */
 export type SealedContent = readonly [kind: string, ...fields: (CborValue | undefined)[]];
@@ -22,13 +25,22 @@ export async function createSeal(signer: Signer, content: SealedContent): Promis
   return encodeBase64Url(await signer.sign(encodeContent(content)));
 }
 
+const maxCachedSeals = 1024;
+
 /** @param keys the notary's own, including earlier ones */
 export function createSealCheck(keys: readonly PublicKey[]): SealCheck {
+  const validSeals = createBoundedCache<true>(maxCachedSeals);
   return async (content, seal) => {
     if (!seal) return false;
     try {
-      for (const key of keys.toReversed())
-        if (await verifySignature(key, encodeContent(content), decodeBase64Url(seal))) return true;
+      const encodedContent = encodeContent(content);
+      const cacheKey = `${encodeHex(sha256(encodedContent))} ${seal}`;
+      if (validSeals.get(cacheKey)) return true;
+      for (const key of keys.toReversed()) {
+        if (!(await verifySignature(key, encodedContent, decodeBase64Url(seal)))) continue;
+        validSeals.set(cacheKey, true);
+        return true;
+      }
     } catch (error) {
       if (!isAttestryError(error)) throw error;
     }

@@ -1,4 +1,6 @@
+import { decodeBase64Url, parseCoseKey } from "@attestry/core";
 import { liftsOf, partyOf, type RegisterParty, readApproval, type WrittenApproval } from "@attestry/core/register";
+import { createBoundedCache } from "../../../platform/system/bounded-cache.ts";
 
 /** Approvals as input to the engine: who signed, and which blocking entries they waive for the step. */
 export interface ApprovalInput {
@@ -11,6 +13,14 @@ export function toApprovalInput(approvals: readonly WrittenApproval[]): Approval
   return { approvals: signersOf(approvals), ...(isLifting && { lifts: liftsOf(approvals.map(readApproval)) }) };
 }
 
+const maxCachedKeys = 1024;
+/** By the encoded key. One decision asks for an application's signers several times. */
+const partiesByKey = createBoundedCache<RegisterParty>(maxCachedKeys);
+
 export function signersOf(approvals: readonly WrittenApproval[]): RegisterParty[] {
-  return approvals.map((approval) => partyOf(readApproval(approval).key));
+  return approvals.map(({ key }) => {
+    const party = partiesByKey.get(key) ?? partyOf(parseCoseKey(decodeBase64Url(key)));
+    partiesByKey.set(key, party);
+    return party;
+  });
 }

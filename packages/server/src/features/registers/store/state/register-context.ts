@@ -61,6 +61,11 @@ export interface RegisterContext extends ReadContext {
    * @throws the errors of `change`, and as `RegisterLogWriter.flushPending`
    */
   transact<T>(change: (writeLock: WriteLock) => Promise<T>, step?: Step): Promise<T>;
+  /**
+   * A context for one request, whose reads and transactions prove each version of an item once. Drop it when the request
+   * ends: it does not notice that a row was edited after it was proved, and goes on with the logged value.
+   */
+  startRequest(): RegisterContext;
   /** As `Tables.awaitReaders`. Call it without the write lock, so that other changes do not wait too. */
   waitForReaders(timeoutMs: number): Promise<void>;
   /**

@@ -1,7 +1,7 @@
 /** The check of the registers' rows against the log. No row is used without passing through it. */
 import type { NotaryState } from "../../../../log/map/notary-state.ts";
 import type { ItemDraft } from "../../../../log/state/item-draft.ts";
-import { createItemProver, type ItemProver, type ReadSet } from "../../../../log/state/item-prover.ts";
+import { createItemProver, type ItemProver, type ReadScope } from "../../../../log/state/item-prover.ts";
 import type { ItemValues, RegisterStore } from "../register-store.ts";
 import { readItems } from "../tables/item-kinds.ts";
 import type { BlindingSecret } from "./blinding.ts";
@@ -18,8 +18,8 @@ interface ProverDeps extends Pick<RegisterProver, "waitForWrites"> {
 
 export function createProver(
   { store, notaryState, blinding, waitForWrites }: ProverDeps,
-  readSet?: ReadSet,
+  scope?: ReadScope,
 ): RegisterProver {
   const deps = { notaryState, waitForWrites, findFactStore: blinding.findFactStore, toStoredItem };
-  return createItemProver<ItemValues>({ ...deps, readStoredValues: (...query) => readItems(store, ...query) }, readSet);
+  return createItemProver<ItemValues>({ ...deps, readStoredValues: (...query) => readItems(store, ...query) }, scope);
 }

@@ -7,7 +7,7 @@ import type { RecordState } from "@attestry/core/register";
 import type { Incomplete, PossiblyIncomplete } from "../../../../log/map/incomplete.ts";
 import type { Fact, Proved } from "../../../../log/map/notary-state.ts";
 import { countRows } from "../../../../platform/db/sql/simple-queries.ts";
-import { createSealCheck } from "../../../../platform/keys/row-seal.ts";
+import type { SealCheck } from "../../../../platform/keys/row-seal.ts";
 import type { ItemKind, ItemValues, Objection, RegisterStore, StoredOrder, StoredProposal } from "../register-store.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import {
@@ -101,11 +101,15 @@ export interface RecordPage {
 export interface RegisterReaderDeps {
   readonly store: RegisterStore;
   readonly loadSecrets: () => Promise<Secrets>;
+  readonly checkSeal: SealCheck;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
 
-export function createReader({ store, loadSecrets, now }: RegisterReaderDeps, prover: RegisterProver): RegisterReader {
+export function createReader(
+  { store, loadSecrets, checkSeal, now }: RegisterReaderDeps,
+  prover: RegisterProver,
+): RegisterReader {
   async function readMany<K extends ItemKind>(kind: K, register: string, ids: readonly (string | number)[]) {
     const items = await prover.readItems(kind, register, [...new Set(ids.map(String))]);
     return items.flatMap(({ value }): Proved<ItemValues[K]>[] => (value === undefined ? [] : [value]));
@@ -113,23 +117,27 @@ export function createReader({ store, loadSecrets, now }: RegisterReaderDeps, pr
 
   const readOne = async <K extends ItemKind>(kind: K, register: string, id: string | number) =>
     (await readMany(kind, register, [id]))[0];
-  const parseApplications = (rows: readonly Proved<ItemValues["application"]>[]) =>
-    rows.map(parseApplication) as Proved<RegisterApplication>[];
+  const parseApplications = (rows: readonly Proved<ItemValues["application"]>[]) => rows.map(parseProved);
   const readIntactApplications = async (register: string, numbers: readonly number[]) =>
     parseApplications(await prover.readMatchingValues("application", register, [...new Set(numbers)].map(String)));
 
   const isSealed = (row: ItemValues["application"], seal: string): Promise<boolean> =>
-    createSealCheck(prover.notaryState.keys)(unsignedSealContentOf(row), String(seal));
+    checkSeal(unsignedSealContentOf(row), String(seal));
 
   async function readTally(register: string): Promise<RegisterTally> {
     return parseTally((await prover.readFacts([tallyFactName(register)]))[0] as Fact);
   }
 
-  /** Reads the unsigned row before the logged one, so an application that is signed in between is still found. */
+  async function readLogged(register: string, number: number): Promise<Proved<RegisterApplication> | undefined> {
+    const row = await readOne("application", register, number);
+    return row && parseProved(row);
+  }
+
   async function readApplication(register: string, number: number): Promise<Proved<RegisterApplication> | undefined> {
+    const logged = await readLogged(register, number);
+    if (logged !== undefined) return logged;
     const unsignedRow = await readUnsignedApplication(store, register, number);
-    const loggedRow = await readOne("application", register, number);
-    if (loggedRow !== undefined || unsignedRow === undefined) return parseApplications(loggedRow ? [loggedRow] : [])[0];
+    if (unsignedRow === undefined) return readLogged(register, number); // it may have been signed in between
     const { application, seal } = unsignedRow;
     if (!(await isSealed(application, seal)))
       throw prover.reportMismatch({ kind: "application", register, id: String(number) });
@@ -245,6 +253,15 @@ export function createReader({ store, loadSecrets, now }: RegisterReaderDeps, pr
 
     ...createSearches({ store, loadSecrets }, prover),
   };
+}
+
+/** A request gets the same proved value for each read of an application, and so parses its step once. */
+const parsedApplications = new WeakMap<ItemValues["application"], Proved<RegisterApplication>>();
+
+function parseProved(row: Proved<ItemValues["application"]>): Proved<RegisterApplication> {
+  const application = parsedApplications.get(row) ?? (parseApplication(row) as Proved<RegisterApplication>);
+  parsedApplications.set(row, application);
+  return application;
 }
 
 /** How many items a pass over a whole register checks at once. */

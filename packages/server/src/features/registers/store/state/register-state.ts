@@ -3,7 +3,8 @@ import type { AttestryError } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { Step } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
-import type { ReadSet } from "../../../../log/state/item-prover.ts";
+import type { ProvedValues, ReadScope, ReadSet } from "../../../../log/state/item-prover.ts";
+import { createSealCheck } from "../../../../platform/keys/row-seal.ts";
 import type { RegisterStore } from "../register-store.ts";
 import type { SecretsKey } from "../secrets/secrets-key.ts";
 import { listRules } from "../tables/step-queries.ts";
@@ -41,18 +42,22 @@ export interface RegisterStateDeps {
 }
 
 type ReadAccess = Pick<ReadContext, "reader" | "loadSecrets">;
+type TransactionHandle = ReadAccess & RegisterWriter & Pick<WriteLock, "locksAllRegisters">;
 
-export interface RegisterState extends ReadAccess {
+/** Reads and changes the registers. */
+export interface StateAccess extends ReadAccess {
+  /** Runs `change` after earlier changes that touch the same records. See `RegisterContext.transact`. */
+  transact<T>(change: (handle: TransactionHandle) => Promise<T>, step?: Step): Promise<T>;
+}
+
+export interface RegisterState extends StateAccess {
   readonly ruleBook: RuleBook;
   /** The rule files that the log had when this state was opened. */
   readonly ruleFiles: RuleFiles;
   readonly blinding: BlindingSecret;
   readonly logWriter: RegisterLogWriter;
-  /** Runs `change` after earlier changes that touch the same records. See `RegisterContext.transact`. */
-  transact<T>(
-    change: (handle: ReadAccess & RegisterWriter & Pick<WriteLock, "locksAllRegisters">) => Promise<T>,
-    step?: Step,
-  ): Promise<T>;
+  /** See `RegisterContext.startRequest`. */
+  startRequest(): StateAccess;
   /** Resolves once all changes so far have ended. */
   waitUntilIdle(): Promise<void>;
 }
@@ -106,11 +111,13 @@ export async function loadRegisterState(deps: RegisterStateDeps): Promise<Regist
     now,
   };
 
-  function startReading(readSet?: ReadSet): ReadAccess & Pick<WriteLockReads, "prover"> {
-    const prover = createProver({ store, notaryState, blinding, waitForWrites: logWriter.waitForWrites }, readSet);
+  const checkSeal = createSealCheck(notaryState.keys);
+
+  function startReading(scope?: ReadScope): ReadAccess & Pick<WriteLockReads, "prover"> {
+    const prover = createProver({ store, notaryState, blinding, waitForWrites: logWriter.waitForWrites }, scope);
     const loadSecrets = async (): Promise<CheckedSecrets> =>
       createCheckedSecrets(await secretsKey.loadSecrets(), prover, reader);
-    const reader = createReader({ store, loadSecrets, now }, prover);
+    const reader = createReader({ store, loadSecrets, checkSeal, now }, prover);
     return { prover, reader, loadSecrets };
   }
 
@@ -121,12 +128,16 @@ export async function loadRegisterState(deps: RegisterStateDeps): Promise<Regist
     await Promise.all([ruleBook.refresh(), secretsKey.checkCurrent()]);
   }
 
-  const transact: RegisterState["transact"] = (change, step) => {
+  function transact<T>(
+    change: (handle: TransactionHandle) => Promise<T>,
+    step?: Step,
+    provedValues: ProvedValues = new Map(),
+  ): Promise<T> {
     const lockKeys = step && lockKeysOf(step);
-    const run = async (): ReturnType<typeof change> => {
+    const run = async (): Promise<T> => {
       await logWriter.flushPending();
       const readSet: ReadSet = new Map();
-      const { prover, reader, loadSecrets } = startReading(readSet);
+      const { prover, reader, loadSecrets } = startReading({ readSet, provedValues });
       return change({
         reader,
         loadSecrets,
@@ -134,9 +145,15 @@ export async function loadRegisterState(deps: RegisterStateDeps): Promise<Regist
         ...createRegisterWriter(writerDeps, { prover, readSet, reader }),
       });
     };
-    const runLocked = (): ReturnType<typeof change> => store.withWriteLock(run, catchUp);
+    const runLocked = (): Promise<T> => store.withWriteLock(run, catchUp);
     return store.durably(() => (lockKeys === undefined ? locks.runAlone(runLocked) : locks.run(lockKeys, runLocked)));
-  };
+  }
+
+  function startRequest(): StateAccess {
+    const provedValues: ProvedValues = new Map();
+    const { reader, loadSecrets } = startReading({ provedValues });
+    return { reader, loadSecrets, transact: (change, step) => transact(change, step, provedValues) };
+  }
 
   const { reader, loadSecrets } = startReading();
   return {
@@ -147,6 +164,7 @@ export async function loadRegisterState(deps: RegisterStateDeps): Promise<Regist
     blinding,
     logWriter,
     transact,
+    startRequest,
     waitUntilIdle: () => locks.runAlone(() => {}),
   };
 }
