@@ -1,5 +1,5 @@
 /**
- * Draws the body camera's video and its strip of small pictures: `node packages/demo/samples/make-video.ts`. It needs
+ * Draws the body cameras' videos and their small pictures: `node packages/demo/samples/make-video.ts`. It needs
  * ffmpeg with librsvg and libx264. The results are committed, so the demo needs neither.
  */
 import { execFileSync } from "node:child_process";
@@ -33,11 +33,14 @@ function car(x: number, y: number, colour: string, direction = 1): string {
     <path d="m-48-32 13-18h22v18zm41 0v-18h22l19 18z" fill="#d9eefc"/>${wheel(-46)}${wheel(46)}</g>`;
 }
 
-function frame(time: number): string {
+/** The second camera stands nearer to the mailbox, and starts after the crash. */
+const secondCamera = { from: 12, seconds: 6, zoom: "scale(2.2) translate(-270 -160)" };
+
+function frame(time: number, camera = 12, zoom = ""): string {
   const swerve = Math.exp(-(((time - crash) / 0.7) ** 2));
   const sway = `translate(${3 * Math.sin(time * 1.3)} ${2 * Math.sin(time * 2.1)})`;
   const clock = `14:32:${String(Math.floor(time)).padStart(2, "0")}`;
-  return `<svg xmlns="http://www.w3.org/2000/svg" width="640" height="360"><g transform="${sway}">
+  return `<svg xmlns="http://www.w3.org/2000/svg" width="640" height="360"><g transform="${sway} ${zoom}">
     <path d="M-9-9h660v230H-9z" fill="#a9d6f5"/>
     <g fill="#fff" transform="translate(${time * 2})"><ellipse cx="150" cy="72" rx="52" ry="13"/><ellipse cx="440" cy="60" rx="64" ry="14"/></g>
     <path d="M-9 200h660v50H-9z" fill="#7fb069"/>${tree(205)}${tree(440)}
@@ -49,7 +52,7 @@ function frame(time: number): string {
     ${car(-110 + 880 * between(8.2, 11.6, time), 296 - 44 * swerve, "#d83933")}
     ${car(760 - 880 * between(1, 6, time), 346, "#f0f0f0", -1)}${car(760 - 880 * between(14, 19, time), 346, "#ffbe2e", -1)}
     </g><path d="M0 0h640v34H0z" fill="#000" opacity=".6"/><circle cx="20" cy="17" r="7" fill="#ff5a4f"/>
-    <g font-family="DejaVu Sans Mono" font-weight="bold" font-size="18" fill="#fff"><text x="36" y="24">CAMERA 12 · DEMO</text>
+    <g font-family="DejaVu Sans Mono" font-weight="bold" font-size="18" fill="#fff"><text x="36" y="24">CAMERA ${camera} · DEMO</text>
     <text x="626" y="24" text-anchor="end">${clock}</text></g></svg>`;
 }
 
@@ -63,6 +66,15 @@ try {
   ffmpeg(["-framerate", String(rate), "-i", join(folder, "%d.svg")], `${codec} ${fragments}`, "body-camera.mp4");
   const strip = `-vf select=eq(mod(n\\,${2 * rate})\\,${1.5 * rate}),crop=360:270:200:90,scale=128:96,tile=${seconds / 2}x1 -frames:v 1 -q:v 4`;
   ffmpeg(["-i", join(import.meta.dirname, "body-camera.mp4")], strip, "../public/strip.jpg");
+  for (let at = 0; at < secondCamera.seconds * rate; at++)
+    writeFileSync(join(folder, `second-${at}.svg`), frame(secondCamera.from + at / rate, 14, secondCamera.zoom));
+  ffmpeg(
+    ["-framerate", String(rate), "-i", join(folder, "second-%d.svg")],
+    `${codec} ${fragments}`,
+    "second-camera.mp4",
+  );
+  for (const name of ["body-camera", "second-camera"])
+    ffmpeg(["-i", join(import.meta.dirname, `${name}.mp4`)], "-vf scale=240:-2 -frames:v 1 -q:v 6", `${name}.jpg`);
 } finally {
   rmSync(folder, { recursive: true });
 }

@@ -8,6 +8,7 @@ import { createDemoContext } from "./stage/demo-context.ts";
 import { lockDemoFolder } from "./stage/demo-folder.ts";
 import { startMailCatcher } from "./stage/mail-catcher.ts";
 import { createOfficeFilling } from "./stage/office-filling.ts";
+import type { OptionalTool } from "./stage/office-protocol.ts";
 import { enterFolder, writeScripts } from "./stage/shell-scripts.ts";
 import type { CommandResult } from "./stage/tour-protocol.ts";
 
@@ -34,6 +35,7 @@ export interface RunningDemo {
   /** The address of the portal and the API. */
   readonly url: string;
   readonly tour: string;
+  listMissingTools(): Promise<readonly OptionalTool[]>;
   close(): Promise<void>;
 }
 
@@ -74,10 +76,16 @@ export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
     for (const chapter of chapters) await chapter.prepare?.(context);
   }
   office.start(async () => {
+    if (folder.isSeeded) return [];
     const { listOfficeTasks } = await import("./county/fill-office.ts");
-    return [...listOfficeTasks(context, !folder.isSeeded), folder.markAsSeeded];
+    return [...listOfficeTasks(context), folder.markAsSeeded];
   }, options.onFailure);
   frontServer.setApi(resources.use(createTourApi(context, chapters)));
   const ownedResources = resources.move();
-  return { url, tour: `${url}/tour`, close: () => ownedResources.disposeAsync() };
+  return {
+    url,
+    tour: `${url}/tour`,
+    listMissingTools: context.listMissingTools,
+    close: () => ownedResources.disposeAsync(),
+  };
 }

@@ -24,6 +24,11 @@ const notes: readonly string[] = [
   "Starting it on another port cancels the pending applications in its registers.",
 ];
 
+const missingToolHints = {
+  ffmpeg: "With ffmpeg installed, a new county's redacted video covers the driver, and you can redact videos yourself.",
+  geth: "With geth (attestry install geth), the tour also runs a ledger network of several agencies.",
+};
+
 /** @param commands the program's commands, which the demo runs to create the county and on the visitor's behalf */
 export function createDemoCommand(commands: CommandList): CommandModule {
   return {
@@ -63,7 +68,7 @@ async function runDemo(
     program: [process.execPath, ...process.argv.slice(1, 2)],
     run: (args) => runCaptured(commands, args),
     hasGeth: async () => (await import("@attestry/network/internal/geth")).hasGeth(),
-    onFilling: () => output.note("Making Larkspur County: parcels, deeds, births, court orders and recordings …"),
+    onFilling: () => output.note("Making Larkspur County: parcels, deeds, court orders and recordings …"),
     onFailure: ({ message }) =>
       output.note(`The county's office could not be filled, so its doors stay shut: ${sanitize(message)}`),
   });
@@ -80,6 +85,7 @@ async function runDemo(
 
 Its data is in ${sanitize(data)}; delete that folder for a new county.
 Ctrl-C stops it; starting it again continues.`);
+  for (const tool of await runningDemo.listMissingTools()) output.line(missingToolHints[tool]);
   flushCompileCache(); // After a first start, Node would otherwise hold 20 MB of compiled code in memory until the end
   await interrupted;
   await runningDemo.close();

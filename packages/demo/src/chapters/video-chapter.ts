@@ -1,7 +1,7 @@
 /** The chapter in which the visitor cuts four seconds out of a body camera's video, and the verdict names them. */
 import { copyFileSync, readFileSync } from "node:fs";
 import { readBoxHeader } from "@attestry/core/camera";
-import { keyFileOf } from "../county/county-people.ts";
+import { recordOnDevice } from "../county/county-devices.ts";
 import { toolCommand } from "../stage/demo-context.ts";
 import { type Chapter, parseNumberInput, trustArgs } from "./chapter.ts";
 
@@ -23,10 +23,9 @@ export const videoChapter: Chapter<VideoView> = {
     [cutFile]: "video/mp4",
     [`${originalFile}.proof`]: "application/octet-stream",
   },
-  async prepare({ runOrThrow, resolvePath }) {
-    copyFileSync(sampleUrl, resolvePath(originalFile));
-    const recordArgs = ["--name", "camera-12", "--segment", "1s", "--out", "files", "--store"];
-    await runOrThrow("record", originalFile, ...recordArgs, "--key", keyFileOf("camera"));
+  async prepare(context) {
+    copyFileSync(sampleUrl, context.resolvePath(originalFile));
+    await recordOnDevice(context, "camera", originalFile, "1s");
   },
   async readContent({ attestryCommand, resolvePath }, input) {
     const bytes = readFileSync(resolvePath(originalFile));

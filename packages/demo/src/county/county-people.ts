@@ -17,28 +17,43 @@ export const characterNames = {
   maria: "Maria Alvarez",
   sam: "Sam Okafor",
   eleanor: "Eleanor Whitfield",
+  parent: "Ingrid Lindgren",
   insider: "Victor Crane",
   registrar: "Ruth Chen",
+  deputy: "Nora Kessler",
   senior: "Walter Boyd",
+  seniorDeputy: "Hector Salas",
   judge: "Amara Singh",
+  magistrate: "Calvin Moss",
   clerk: "Leo Fontaine",
+  courtClerk: "June Abernathy",
   custodian: "Denise Harmon",
   auditor: "Priya Raman",
   administrator: "Tom Becker",
   bank: "Larkspur Savings Bank",
+  builder: "Prairie Homes LLC",
   recorder: "Larkspur County Recorder",
+  sheriff: "Larkspur County Sheriff",
   camera: "Body camera 12",
+  secondCamera: "Body camera 14",
   bus: "Bus 9",
 } as const;
 
 export type CharacterRole = keyof typeof characterNames;
 
+const recorderRoles = ["registrar:land", "registrar:births", "registrar:instruments"];
+const courtRoles = ["registrar:court-orders"];
+
 /** The staff, with their roles at the notary. Each one's key file is also their passkey. */
 export const staffRoles: Readonly<Partial<Record<CharacterRole, readonly string[]>>> = {
-  registrar: ["registrar"],
-  senior: ["registrar", "administrator"],
-  judge: ["registrar:court-orders"],
-  clerk: ["registrar:court-orders", "registrar:births"],
+  registrar: recorderRoles,
+  deputy: recorderRoles,
+  senior: [...recorderRoles, "administrator"],
+  seniorDeputy: recorderRoles,
+  judge: courtRoles,
+  magistrate: courtRoles,
+  clerk: [...courtRoles, "registrar:births"],
+  courtClerk: [...courtRoles, "registrar:births"],
   custodian: ["custodian"],
   auditor: ["auditor"],
   administrator: ["administrator"],

@@ -3,10 +3,11 @@ import { formatDollars } from "../stage/tour-tools.ts";
 import type { Parcel } from "./county-survey.ts";
 
 export function formatDeed({ number, address, area }: Parcel, seller: string, buyer: string, price: number): string {
+  const squareFeet = Math.round(area / 0.3048 ** 2).toLocaleString("en-US");
   return `WARRANTY DEED
 Larkspur County (invented for a demo)
 
-${seller} sells and conveys to ${buyer} the house and land at ${address}, title ${number}, of ${area} square meters.
+${seller} sells and conveys to ${buyer} the house and land at ${address}, title ${number}, of ${squareFeet} square feet.
 
 Price: ${formatDollars(price)}
 

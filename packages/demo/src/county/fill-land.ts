@@ -10,12 +10,15 @@ import type { DemoContext } from "../stage/demo-context.ts";
 import { characterNames, createResident, loadCharacter, type Person, residentNameOf } from "./county-people.ts";
 import { type Parcel, parcelAt, parcels, seededRandom, toCoordinates } from "./county-survey.ts";
 import { formatDeed } from "./deeds.ts";
+import { importOrThrow } from "./import-or-throw.ts";
 
 /** The parcel that Maria Alvarez bought; its deed is `files/deed.txt`. */
 export const mariasHouse: Parcel = parcelAt("303 River Street");
 export const eleanorsHouse: Parcel = parcelAt("204 Mill Lane");
 export const frozenParcels: readonly Parcel[] = [parcelAt("502 Orchard Street"), parcelAt("104 Maple Street")];
-const awaitingRegistrar = [parcelAt("404 Hill Road"), parcelAt("405 Quarry Road"), parcelAt("106 Orchard Street")];
+const awaitingRegistrar = [parcelAt("404 Hill Road"), parcelAt("405 Maple Street"), parcelAt("106 Orchard Street")];
+/** The new houses, which are for sale. */
+export const buildersLots: readonly Parcel[] = parcels.filter(({ address }) => address.endsWith("Quarry Road"));
 /** How many deeds are saved as files in `deeds/`, at most. For other sales only the deed's hash is registered. */
 const maxStoredDeeds = 5;
 
@@ -37,6 +40,7 @@ interface Title {
 
 /** The owner at the time of the import. */
 export function firstOwnerNameOf(parcel: Parcel): string {
+  if (buildersLots.includes(parcel)) return characterNames.builder;
   return parcel === eleanorsHouse ? characterNames.eleanor : residentNameOf(parcels.indexOf(parcel));
 }
 
@@ -46,18 +50,17 @@ export async function fillLand(context: DemoContext): Promise<void> {
   const registrar = await loadCharacter(context, "registrar");
   const bank = await loadCharacter(context, "bank");
   const maria = await loadCharacter(context, "maria");
-  const eleanor = await loadCharacter(context, "eleanor");
+  const builder = await loadCharacter(context, "builder");
+  const ownersWithKeys = new Map(buildersLots.map((lot) => [lot, builder]));
+  ownersWithKeys.set(eleanorsHouse, await loadCharacter(context, "eleanor"));
   const titles = parcels.map(
-    (parcel, index): Title => ({
-      parcel,
-      owner: parcel === eleanorsHouse ? eleanor : createResident(index),
-      version: 1,
-    }),
+    (parcel, index): Title => ({ parcel, owner: ownersWithKeys.get(parcel) ?? createResident(index), version: 1 }),
   );
-  const { refused } = await client.importRecords("land", {
-    records: titles.map((title, index) => toImportRecord(title, seededRandom(index, 2) > 0.8 ? bank : undefined)),
-  });
-  if (refused.length > 0) throw new Error(`A parcel was refused: ${refused[0]?.why}`);
+  await importOrThrow(
+    context,
+    "land",
+    titles.map((title, index) => toImportRecord(title, index, bank)),
+  );
   const office: LandOfficeContext = {
     context,
     client,
@@ -71,24 +74,29 @@ export async function fillLand(context: DemoContext): Promise<void> {
   const workers = Array.from({ length: 48 }, async () => {
     for (const [index, title] of queue)
       if (title.parcel === mariasHouse) await buyAndPayOff(office, title, maria);
-      else if (title.parcel !== eleanorsHouse) await makeHistory(office, title, index);
+      else if (!ownersWithKeys.has(title.parcel)) await makeHistory(office, title, index);
   });
   await Promise.all(workers);
   writeFileSync(context.resolvePath("deeds.csv"), ["file,record", ...office.deedRows, ""].join("\n"));
 }
 
-/** @param lender the holder of a mortgage from before the import, if there is one */
-function toImportRecord({ parcel, owner }: Title, lender: Person | undefined): OldRecord {
+function toImportRecord({ parcel, owner }: Title, index: number, bank: Person): OldRecord {
   const { number, address, area, corners } = parcel;
   const ring = [...corners, ...corners.slice(0, 1)].map(toCoordinates);
-  const loan = { kind: "mortgage", amount: area * 150 * 100, currency: "USD" };
-  const isMortgaged = lender !== undefined && parcel !== mariasHouse && parcel !== eleanorsHouse;
+  const mortgage = { kind: "mortgage", amount: area * 150 * 100, currency: "USD", name: bank.name, key: bank.party };
+  const lien = { kind: "lien", amount: area * 3 * 100, currency: "USD", name: "Larkspur County Treasurer" };
+  const roll = [mariasHouse, eleanorsHouse, ...buildersLots].includes(parcel) ? 0 : seededRandom(index, 2);
+  const year = 1961 + Math.floor(26 * seededRandom(index, 3));
   return {
     number,
     holders: [{ name: owner.name, key: owner.party, share: [1, 1] }],
     parcels: [{ number: `P-${number}`, area }],
-    entries: isMortgaged ? [{ ...loan, name: lender.name, key: lender.party }] : [],
-    fields: { place: address, outline: JSON.stringify({ type: "Polygon", coordinates: [ring] }) },
+    entries: [...(roll > 0.8 ? [mortgage] : []), ...(roll > 0.95 ? [lien] : [])],
+    fields: {
+      place: address,
+      outline: JSON.stringify({ type: "Polygon", coordinates: [ring] }),
+      note: `First entered in ${year}, in book ${year - 1900}, page ${index + 1}.`,
+    },
   };
 }
 
@@ -176,6 +184,8 @@ async function registerStep(
   const staysPending = awaitingRegistrar.includes(parcel);
   for (const { signer } of staysPending ? parties : [...parties, registrar])
     application = await client.approve("land", application.application, await signApproval(hash, signer));
+  if (staysPending && attachments !== undefined)
+    await client.addDocument("land", application.application, encodeUtf8(attachments.document), "Deed.txt");
   if (application.state !== (staysPending ? "waiting" : "registered"))
     throw new Error(`${name} of ${parcel.number}: ${application.message}`);
   title.version += 1;

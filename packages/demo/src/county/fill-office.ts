@@ -1,12 +1,42 @@
-/** What the tour's first screen does not need: the staff, and the work that waits for each door. */
+/** What the tour's first screen does not need: the staff, their morning's work, and the work that waits for them. */
+import { DatabaseSync } from "node:sqlite";
+import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { createAccessClient } from "@attestry/core/client";
+import { poll } from "@attestry/core/internal/every";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import type { DemoContext } from "../stage/demo-context.ts";
 import type { OfficeTask } from "../stage/office-filling.ts";
+import { reportDevices } from "./county-devices.ts";
+import { setCertifyingSentences } from "./county-offices.ts";
 import { type CharacterRole, characterNames, staffRoles } from "./county-people.ts";
+import { parcels } from "./county-survey.ts";
+import { fillBirths } from "./fill-births.ts";
+import { fileCrashCase, fileSmallCases, recordMoreEvidence } from "./fill-cases.ts";
+import { fillCourt } from "./fill-court.ts";
+import { recordMorning, sendFraudAlert, setUpRecorder, storeOldScans } from "./fill-recorder.ts";
+import { findWaitingSale } from "./lot-sales.ts";
 import { signIn } from "./passkeys.ts";
 
-export function listOfficeTasks(context: DemoContext, isNew: boolean): OfficeTask[] {
-  return isNew ? [() => hireStaff(context)] : [];
+export function listOfficeTasks(context: DemoContext): OfficeTask[] {
+  const tasks = [
+    setUpRecorder,
+    hireStaff,
+    fillBirths,
+    fillCourt,
+    setCertifyingSentences,
+    storeOldScans,
+    recordMorning,
+    sendFraudAlert,
+    lodgeSales,
+    recordMoreEvidence,
+    fileSmallCases,
+    fileCrashCase,
+    reportDevices,
+    guardTaxPayments,
+    completeChecklist,
+    runFirstAudit,
+  ];
+  return tasks.map((task) => () => task(context));
 }
 
 async function hireStaff(context: DemoContext): Promise<void> {
@@ -15,4 +45,39 @@ async function hireStaff(context: DemoContext): Promise<void> {
     const { link } = await staff.invite(characterNames[role], roles);
     await signIn(context, role, new URL(link).hash.slice(1));
   }
+}
+
+async function lodgeSales(context: DemoContext): Promise<void> {
+  await findWaitingSale(context, "registrar");
+  await findWaitingSale(context, "maria");
+}
+
+async function guardTaxPayments({ resolvePath, runOrThrow }: DemoContext): Promise<void> {
+  const file = "files/treasurer.db";
+  {
+    using db = new DatabaseSync(resolvePath(file));
+    db.exec("BEGIN; CREATE TABLE payments (parcel INTEGER PRIMARY KEY, dollars INTEGER)");
+    const insert = db.prepare("INSERT INTO payments VALUES (?, ?)");
+    for (const { number, area } of parcels) insert.run(Number(number), 3 * area);
+    db.exec("COMMIT");
+  }
+  await runOrThrow("guard", "add", "treasurer", "--source", `sqlite:${file}`, "--table", "payments");
+  await runOrThrow("guard", "scan", "treasurer");
+}
+
+/** The items that an office can complete on one computer. */
+async function completeChecklist(context: DemoContext): Promise<void> {
+  const access = createAccessClient(await signIn(context, "administrator"));
+  for (const { problem } of await access.sendTestNotice()) if (problem !== undefined) throw new Error(problem);
+  await context.notary.getChainUrl(); // the trust file names the chain
+  const fingerprint = encodeHex(sha256(encodeUtf8((await access.checklist()).trustFile)));
+  await access.markTrustPublished(fingerprint, "https://larkspur.example.gov/trust.json");
+}
+
+/** It may have findings, if a visitor has played the insider already. Its page then shows them. */
+async function runFirstAudit(context: DemoContext): Promise<void> {
+  const access = createAccessClient(await signIn(context, "auditor"));
+  await access.startAudit();
+  const { last } = await poll(access.audit, ({ running }) => running === undefined, 200);
+  if (last?.problem !== undefined) throw new Error(`The first audit has stopped: ${last.problem.message}`);
 }

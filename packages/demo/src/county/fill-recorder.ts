@@ -1,39 +1,116 @@
-/** The county's recorder: a register started from its template, with an old index and a morning at the counter. */
-import { randomInt } from "node:crypto";
+/** The county's recorder: a register started from its template, with fees, an old index and a morning at the counter. */
+import { randomInt, randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
-import { buffer } from "node:stream/consumers";
-import { createCounterClient, createRegisterClient, type NewInstrument, type OldRecord } from "@attestry/core/client";
-import PDFDocument from "pdfkit";
+import { createCounterClient, createRegisterClient, type NewInstrument } from "@attestry/core/client";
 import type { DemoContext } from "../stage/demo-context.ts";
-import { residentNameOf } from "./county-people.ts";
+import { appointOfficers } from "./county-offices.ts";
+import { accountNumberArea, renderPaper } from "./county-papers.ts";
+import { characterNames, residentNameOf } from "./county-people.ts";
 import { type Parcel, parcels } from "./county-survey.ts";
+import { eleanorsHouse, firstOwnerNameOf } from "./fill-land.ts";
+import { importOrThrow } from "./import-or-throw.ts";
+import { bankIndexName, describeInstrument, type Instrument, indexLinesOf, toIndexName } from "./instruments.ts";
+import { oldInstruments, toOldRecord } from "./old-index.ts";
+import { signIn } from "./passkeys.ts";
+import { storePaper } from "./store-paper.ts";
+import { waitForMail } from "./wait-for-mail.ts";
 
-const registerName = "instruments";
-const bankName = "LARKSPUR SAVINGS";
+const register = "instruments";
 
-/** As an index writes a name: ALVAREZ, MARIA. */
-const toIndexName = (resident: number): string =>
-  residentNameOf(resident).toUpperCase().split(" ").reverse().join(", ");
+/** Fifty cents for each $500 of the price, or part of that. */
+const transferTax = {
+  label: { en: "Transfer tax", es: "Impuesto de transmisión" },
+  for: ["record"],
+  when: { kind: ["deed"] },
+  amount: 0,
+  rate: { unit: 50_000, rounding: "up", brackets: [{ amount: 50 }] },
+  waivedBy: ["gift", "government"],
+};
+const exemptions = {
+  gift: { en: "A gift", es: "Una donación" },
+  government: { en: "To or from a government", es: "A favor o de parte de un gobierno" },
+};
 
-interface Instrument {
-  readonly kind: "deed" | "mortgage" | "release";
-  readonly grantor: string;
-  readonly grantee: string;
-  readonly parcel: Parcel;
+export async function setUpRecorder(context: DemoContext): Promise<void> {
+  const client = createRegisterClient(context.getAdminConnection());
+  const { rules = "", profile = "" } = (await client.templates()).find(({ name }) => name === register) ?? {};
+  const { fees, ...others } = JSON.parse(profile) as { readonly fees: { readonly items: readonly unknown[] } };
+  const ownFees = { ...fees, items: [...fees.items, transferTax], exemptions };
+  await client.proposeRules(register, rules, JSON.stringify({ ...others, fees: ownFees }));
+  await appointOfficers(context, register);
+  await importOrThrow(context, register, oldInstruments.map(toOldRecord));
+  writeFileSync(context.resolvePath("files/deed-to-record.pdf"), (await createSampleScan()).bytes);
 }
 
-const verbs = { deed: "conveys", mortgage: "mortgages", release: "releases" } as const;
+/** An import takes no images, so the scans of old deeds go into the vault, each under its instrument's number. */
+export async function storeOldScans(context: DemoContext): Promise<void> {
+  const connection = context.getAdminConnection();
+  for (const instrument of oldInstruments.filter(({ kind }) => kind === "deed").slice(0, 3)) {
+    const { number, day } = instrument;
+    const paper = { ...describeInstrument(instrument), date: new Date(`${day}T18:00:00Z`) };
+    const filing = { subject: number, fileName: `deed-${number}.pdf`, purpose: "Scanning the old books" };
+    await storePaper(context, connection, "recorder", paper, filing);
+  }
+}
 
-const indexLinesOf = ({ grantor, grantee, parcel }: Instrument): NewInstrument["lines"] =>
-  Object.entries({ grantor, grantee, parcel: parcel.number }).map(([role, name]) => ({ role, name }));
+/** Eleanor Whitfield asks for alerts on her name, and gets one: somebody records a deed that she never signed. */
+export async function sendFraudAlert(context: DemoContext): Promise<void> {
+  const address = "eleanor.whitfield@example.org";
+  const client = createRegisterClient({ url: context.getAdminConnection().url });
+  await client.followName(register, address, characterNames.eleanor);
+  await client.confirmMail(await waitForMail(context, address, /#confirm=(\S+)/));
+  const [grantor, grantee] = [toIndexName(characterNames.eleanor), toIndexName(characterNames.insider)];
+  const gift = { exemptions: [{ name: "gift", reason: "No money was paid." }] };
+  await (await openCounter(context)).record({ kind: "deed", grantor, grantee, parcel: eleanorsHouse }, gift);
+  await waitForMail(context, address, /(\/records\/)/);
+}
 
-function renderPdf({ kind, grantor, grantee, parcel }: Instrument): Promise<Uint8Array> {
-  const doc = new PDFDocument({ size: "LETTER" }).font("Times-Roman");
-  doc.fontSize(22).text(kind.toUpperCase(), 72, 90).fontSize(12).text("Larkspur County (invented for a demo)");
-  doc.text(`${grantor} ${verbs[kind]} to ${grantee} the land at ${parcel.address}, parcel ${parcel.number}.`, 72, 160);
-  doc.text("The grantor's account: 0000-1234-5678", 72, 240).text(`Signed: ${grantor}`, 72, 300);
-  doc.end();
-  return buffer(doc);
+interface Counter {
+  /** Returns the instrument's number. */
+  record(instrument: Instrument, details?: Partial<NewInstrument>): Promise<string>;
+  reject(reason: string): Promise<unknown>;
+}
+
+async function openCounter(context: DemoContext): Promise<Counter> {
+  const counter = createCounterClient(register, await signIn(context, "deputy"));
+  return {
+    async record(instrument, details) {
+      const { kind, dollars } = instrument;
+      const { scan } = await counter.storeScan(await renderPaper(describeInstrument(instrument)));
+      const price = kind === "deed" && dollars !== undefined && { price: 100 * dollars };
+      return (await counter.record({ scan, values: { kind }, lines: indexLinesOf(instrument), ...price, ...details }))
+        .number;
+    },
+    reject: (reason) => counter.reject({ reason, request: randomUUID() }),
+  };
+}
+
+/** What the counter has taken in by ten in the morning. */
+export async function recordMorning(context: DemoContext): Promise<void> {
+  const counter = await openCounter(context);
+  const sale = { ...createSale(), dollars: 264_500 };
+  const { grantor: seller, grantee: buyer, parcel } = sale;
+  await counter.record(sale);
+  await counter.record(
+    { kind: "mortgage", grantor: buyer, grantee: bankIndexName, parcel, dollars: 211_000 },
+    { hidden: [accountNumberArea] },
+  );
+  await counter.reject("The description of the land is missing.");
+  await counter.record({ kind: "release", grantor: bankIndexName, grantee: seller, parcel });
+  await counter.record({ ...createSale(), kind: "lien", grantee: "QUARRY ROOFING LLC", dollars: 8400 });
+  await counter.record({ ...createSale(), kind: "easement", grantee: "PRAIRIE ELECTRIC COOPERATIVE" });
+}
+
+/** The county goes on living, so a demo that is started on a later day has its morning too. */
+export async function recordMorningIfMissing(context: DemoContext): Promise<void> {
+  const { counts } = await createRegisterClient(context.getAdminConnection()).counts(register);
+  if (counts.length === 0) await recordMorning(context);
+}
+
+function createSale(): Instrument {
+  const parcel = parcels.filter(({ address }) => address.endsWith("Hill Road"))[randomInt(25)] as Parcel;
+  const grantee = toIndexName(residentNameOf(parcels.length + randomInt(400)));
+  return { kind: "deed", grantor: toIndexName(firstOwnerNameOf(parcel)), grantee, parcel };
 }
 
 export interface SampleScan {
@@ -42,57 +119,13 @@ export interface SampleScan {
   readonly grantor: string;
   readonly grantee: string;
   readonly parcel: string;
+  /** The price, which the counter asks for to work out the transfer tax. */
+  readonly dollars: number;
 }
 
 /** A deed for the counter. Each is another file, since the counter records no file twice. */
 export async function createSampleScan(): Promise<SampleScan> {
-  const parcel = parcels[randomInt(parcels.length)] as Parcel;
-  const [grantor, grantee] = [toIndexName(parcels.indexOf(parcel)), toIndexName(parcels.length + randomInt(400))];
-  return {
-    bytes: await renderPdf({ kind: "deed", grantor, grantee, parcel }),
-    grantor,
-    grantee,
-    parcel: parcel.number,
-  };
-}
-
-export async function fillRecorder(context: DemoContext): Promise<void> {
-  const client = createRegisterClient(context.getAdminConnection());
-  const counter = createCounterClient(registerName, context.getAdminConnection());
-  const { rules = "", profile } = (await client.templates()).find(({ name }) => name === registerName) ?? {};
-  await client.proposeRules(registerName, rules, profile);
-  const deedAt = (index: number): Instrument => ({
-    kind: "deed",
-    grantor: toIndexName(2 * index),
-    grantee: toIndexName(2 * index + 1),
-    parcel: parcels[index] as Parcel,
-  });
-  const records = Array.from(
-    { length: 20 },
-    (_, index): OldRecord => ({
-      number: `${2000 + index}-000${100 + 7 * index}`,
-      holders: [],
-      entries: indexLinesOf(deedAt(index)).map(({ role, name }) => ({ kind: role, name })),
-      fields: { kind: "deed", recorded: `${2000 + index}-05-1${index % 10}` },
-    }),
-  );
-  await client.importRecords(registerName, { records });
-
-  async function recordInstrument(instrument: Instrument, overrides: Partial<NewInstrument> = {}): Promise<string> {
-    const { scan } = await counter.storeScan(await renderPdf(instrument));
-    return (
-      await counter.record({ scan, values: { kind: instrument.kind }, lines: indexLinesOf(instrument), ...overrides })
-    ).number;
-  }
-
-  const { grantee: buyer, parcel } = deedAt(20);
-  await recordInstrument(deedAt(20));
-  const accountNumberArea = { page: 1, left: 0.1, top: 0.295, width: 0.5, height: 0.03 };
-  const mortgage = await recordInstrument(
-    { kind: "mortgage", grantor: buyer, grantee: bankName, parcel },
-    { hidden: [accountNumberArea] },
-  );
-  await counter.reject({ reason: "The description of the land is missing.", request: "demo" });
-  await recordInstrument({ kind: "release", grantor: bankName, grantee: buyer, parcel }, { refers: [mortgage] });
-  writeFileSync(context.resolvePath("files/deed-to-record.pdf"), await renderPdf(deedAt(21)));
+  const deed = { ...createSale(), dollars: 1000 * randomInt(180, 340) };
+  const { grantor, grantee, parcel, dollars } = deed;
+  return { bytes: await renderPaper(describeInstrument(deed)), grantor, grantee, parcel: parcel.number, dollars };
 }

@@ -35,6 +35,7 @@ export async function signIn(context: DemoContext, role: CharacterRole, invitati
     const headers = new Headers(init?.headers);
     headers.set("cookie", [...cookies.values()].join("; "));
     headers.set("x-attestry-csrf", csrf);
+    headers.set("origin", url);
     const response = await fetch(address, { ...init, headers });
     for (const [pair = ""] of response.headers.getSetCookie().map((cookie) => cookie.split(";")))
       cookies.set(pair.slice(0, pair.indexOf("=")), pair);

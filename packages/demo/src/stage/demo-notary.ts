@@ -1,4 +1,5 @@
 /** The county's notary, with a witness and the local chain. The tour stops and starts it. */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeAtomicallySync } from "@attestry/files";
 import {
@@ -33,11 +34,26 @@ export interface DemoNotaryOptions {
 /** Milliseconds between anchors: short, so that a visitor need not wait for a block. */
 const anchorIntervalMs = 3000;
 
+const agency = {
+  name: "Larkspur County",
+  phone: "(605) 555-0100",
+  email: "records@larkspur.example.gov",
+  website: "https://larkspur.example.gov",
+  // Drawn by `samples/make-seal.ts`.
+  seal: { type: "image/png", bytes: readFileSync(new URL("../../samples/seal.png", import.meta.url)) },
+};
+
+/**
+ * The scheduled checks would fill the county's mail with what no demo has: HTTPS, a backup, a passphrase. The
+ * administrator's pages still make all checks, and alarms are still mailed.
+ */
+const checkTimes = { firstDelayMs: 2 ** 31 - 1, intervalMs: 2 ** 31 - 1 };
+
 export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: DemoNotaryOptions): Promise<DemoNotary> {
   const mail = {
     server: mailUrl,
     tls: false,
-    from: "records@larkspur.example.gov",
+    from: agency.email,
     to: ["duty@larkspur.example.gov"],
     alerts: true,
   };
@@ -69,7 +85,9 @@ export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: De
       port: 0,
       publicUrl,
       portal,
-      agency: { name: "Larkspur County" },
+      agency,
+      timeZone: "America/Denver",
+      checkTimes,
       witnesses: [{ url, verifierKeys: witness.verifierKeys.map(({ text }) => text) }],
       anchoring: [ledger],
       // Allows a restart on another port, although a new address ends pending applications.

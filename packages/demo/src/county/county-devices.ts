@@ -1,0 +1,48 @@
+/** The county's cameras and its bus. Each is enrolled with a key of its own, and stores what it records. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { createDeviceClient, createVaultClient } from "@attestry/core/client";
+import type { DemoContext } from "../stage/demo-context.ts";
+import { characterNames, keyFileOf, loadCharacter } from "./county-people.ts";
+
+/** What the record numbers of their recordings begin with. */
+export const deviceNames = { camera: "camera-12", secondCamera: "camera-14", bus: "bus-9" } as const;
+export const evidenceClass = "evidence";
+
+export type DeviceRole = keyof typeof deviceNames;
+
+const deviceRoles = Object.keys(deviceNames) as DeviceRole[];
+const evidenceRetentionSeconds = 7 * 365 * 86_400;
+const tokenFileOf = (role: DeviceRole): string => `people/${role}.token`;
+
+export async function enrollDevices(context: DemoContext): Promise<void> {
+  const connection = context.getAdminConnection();
+  await createVaultClient(connection).setRecordClass({ name: evidenceClass, retention: evidenceRetentionSeconds });
+  const devices = createDeviceClient(connection);
+  for (const role of deviceRoles) {
+    const { code } = await devices.invite(characterNames[role], evidenceClass);
+    const { token } = await devices.enrol(code, (await loadCharacter(context, role)).signer.publicKey);
+    writeFileSync(context.resolvePath(tokenFileOf(role)), `${token}\n`, { mode: 0o600 });
+  }
+}
+
+/**
+ * Signs a file of `files/` as that device, writes its proof beside it, and stores both.
+ * @param segment the length of a segment, as `attestry record` takes it
+ */
+export function recordOnDevice(context: DemoContext, role: DeviceRole, file: string, segment: string): Promise<void> {
+  const deviceArgs = ["--name", deviceNames[role], "--key", keyFileOf(role), "--token-file", tokenFileOf(role)];
+  return context.runOrThrow("record", file, "--segment", segment, "--out", "files", "--store", ...deviceArgs);
+}
+
+/** Each device says that it is in its dock, with nothing left to upload. A revoked one stays silent. */
+export async function reportDevices(context: DemoContext): Promise<void> {
+  const connection = context.getAdminConnection();
+  const devices = await createDeviceClient(connection).list();
+  for (const role of deviceRoles) {
+    if (!devices.some(({ name, revokedAt }) => name === characterNames[role] && revokedAt === undefined)) continue;
+    const token = readFileSync(context.resolvePath(tokenFileOf(role)), "utf8").trim();
+    const backlog = { sources: 0, recording: 0, waiting: 0, waitedFor: 0, uploads: 0, uploadBytes: 0 };
+    const report = { ...backlog, time: new Date().toISOString(), problems: [], diskFree: 58e9, diskSize: 64e9 };
+    await createDeviceClient({ ...connection, token }).report(report);
+  }
+}
