@@ -12,7 +12,7 @@ import { createSharedTables } from "../../server/src/platform/db/shared/shared-t
 import { openDatabase } from "../../server/src/platform/db/sqlserver/sqlserver-database.ts";
 import { temporaryFolder } from "../test-kit/emulators.ts";
 import { type Asked, type Reply, startTdsServer, type TdsOptions, type TdsServer } from "../test-kit/tds.ts";
-import { hasSdk } from "./sdk.ts";
+import { hasSdk, loadSdk } from "./sdk.ts";
 import { connectSqlServer } from "./sql-server-driver.ts";
 
 const skip = hasSdk("tedious") ? {} : { skip: "the driver for SQL Server is not installed: npm run setup:azure" };
@@ -62,6 +62,24 @@ test("values are sent as bigint, nvarchar and varbinary, and returned as numbers
     "@1 bigint, @2 nvarchar(4000), @3 varbinary(max), @4 nvarchar(4000), @5 attestry.list readonly",
   );
   assert.deepEqual(server.logins, ["notary"]);
+});
+
+test("a named instance is reached at its port, with a Windows login", skip, async (t) => {
+  const server = await start(t);
+  // SQL Server Browser has a fixed UDP port, so tedious's question to it is answered here.
+  type Question = { server: string; instanceName: string };
+  const browser = loadSdk<{ instanceLookup(question: Question): Promise<number> }>("tedious/lib/instance-lookup.js");
+  t.mock.method(browser, "instanceLookup", async ({ server: host, instanceName }: Question) => {
+    if (`${host} ${instanceName}` === "127.0.0.1 RECORDS") return server.port;
+    throw new Error(`Port for ${instanceName} not found in ${host}`);
+  });
+  const addressOf = (instance: string): string => `sqlserver://COUNTY\\notary:p@127.0.0.1\\${instance}/attestry`;
+  await (await openDatabase(addressOf("RECORDS"), connectSqlServer)).close();
+  assert.deepEqual(server.logins, ["COUNTY\\notary"]);
+  await assert.rejects(openDatabase(addressOf("OTHER"), connectSqlServer), {
+    code: "UNAVAILABLE_STORAGE",
+    message: /SQL Server Browser/,
+  });
 });
 
 test("each session rolls back on errors and has a lock timeout", skip, async (t) => {

@@ -43,15 +43,12 @@ export async function connectSqlServer(options: ConnectOptions): Promise<Streami
 }
 
 function toConfiguration(options: ConnectOptions): Tedious.ConnectionConfiguration {
-  const { host, port, database, login, tls, timeouts } = options;
+  const { host, port, instance, database, login, tls, timeouts } = options;
   return {
     server: host,
-    authentication:
-      login === undefined
-        ? { type: "token-credential", options: { credential: sharedCredential() } }
-        : { type: "default", options: { userName: login.user, password: login.password } },
+    authentication: toAuthentication(login),
     options: {
-      port,
+      ...(instance === undefined ? { port } : { instanceName: instance }),
       database,
       appName: "attestry",
       encrypt: tls !== false && (tls.mode === "strict" ? "strict" : true),
@@ -63,6 +60,15 @@ function toConfiguration(options: ConnectOptions): Tedious.ConnectionConfigurati
       maxRetriesOnTransientErrors: 0, // the caller decides how long to retry
     },
   };
+}
+
+function toAuthentication(login: ConnectOptions["login"]): Tedious.ConnectionAuthentication {
+  if (login === undefined) return { type: "token-credential", options: { credential: sharedCredential() } };
+  const { user: userName, password, domain } = login;
+  // For Windows logins tedious has only NTLMv2, with a password, and without channel binding.
+  return domain === undefined
+    ? { type: "default", options: { userName, password } }
+    : { type: "ntlm", options: { userName, password, domain } };
 }
 
 let credential: ReturnType<typeof createEntraCredential> | undefined;

@@ -54,7 +54,7 @@ export interface TdsServer {
   close(): Promise<void>;
 }
 
-const packet = { batch: 1, rpc: 3, response: 4, attention: 6, login: 16, prelogin: 18 } as const;
+const packet = { batch: 1, rpc: 3, response: 4, attention: 6, login: 16, sspi: 17, prelogin: 18 } as const;
 
 export async function startTdsServer(options: TdsOptions): Promise<TdsServer> {
   const sockets = new Set<Socket>();
@@ -110,8 +110,10 @@ function serve(socket: Socket, stream: Duplex, options: TdsOptions, logins: stri
       send(Buffer.concat([errorToken(options.refusal), done(0xfd, 2)]));
     } else if (type === packet.login && options.redirect !== undefined) {
       send(Buffer.concat([loginAck, routing(options.redirect), done(0xfd, 0)]));
-    } else if (type === packet.login) {
-      logins.push(loginName(body));
+    } else if (type === packet.login && usesWindowsLogin(body)) {
+      send(token(0xed, ntlmChallenge));
+    } else if (type === packet.login || type === packet.sspi) {
+      logins.push(type === packet.sspi ? ntlmName(body) : loginName(body));
       send(Buffer.concat([...environment, loginAck, done(0xfd, 0)]));
     } else if (type === packet.attention) {
       send(done(0xfd, 0)); // ends the previous request
@@ -191,6 +193,21 @@ function prelogin(encryption: number): Buffer {
 function loginName(body: Buffer): string {
   const at = body.readUInt16LE(40);
   return body.toString("utf16le", at, at + 2 * body.readUInt16LE(42));
+}
+
+/** LOGIN7's flag fIntSecurity. */
+const usesWindowsLogin = (body: Buffer): boolean => (body.readUInt8(25) & 0x80) !== 0;
+
+/** CHALLENGE_MESSAGE ([MS-NLMP] §2.2.1.2), without a target. */
+const ntlmChallenge = Buffer.concat([Buffer.from("NTLMSSP\0"), u32(2), Buffer.alloc(44)]);
+
+/** `DOMAIN\USER` of an AUTHENTICATE_MESSAGE ([MS-NLMP] §2.2.1.3). The response to the challenge is not checked. */
+function ntlmName(message: Buffer): string {
+  const readField = (at: number): string => {
+    const offset = message.readUInt32LE(at + 4);
+    return message.toString("utf16le", offset, offset + message.readUInt16LE(at));
+  };
+  return `${readField(28)}\\${readField(36)}`;
 }
 
 function withoutHeaders(body: Buffer): Buffer {

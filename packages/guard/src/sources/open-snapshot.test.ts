@@ -13,6 +13,10 @@ const servers = {
   sqlserver: "sqlServer",
 };
 
+test("a SQL Server's instance and a Windows login are stored so that a password can be added", () => {
+  assert.equal(parseSource("sqlserver://COUNTY\\guard@db\\RECORDS/a"), "sqlserver://COUNTY%5Cguard@db%5CRECORDS/a");
+});
+
 test("a server's address is stored as it is, and a file's path made absolute", () => {
   for (const scheme of Object.keys(servers))
     assert.equal(parseSource(`${scheme}://guard@db/county`), `${scheme}://guard@db/county`);

@@ -42,7 +42,9 @@ export function dialectOf(source: string): Dialect {
  * Returns the source's address in the form that is stored, with a file's path made absolute.
  * @throws USAGE, whose message leaves out the address, since that may contain a password
  */
-export function parseSource(text: string): string {
+export function parseSource(input: string): string {
+  // A URL's host cannot have the backslash of `HOST\INSTANCE`.
+  const text = input.replace(/^sqlserver:\/\/[^/?#]*/, (authority) => authority.replaceAll("\\", "%5C"));
   const [, kind, path] = fileSourcePattern.exec(text) ?? [];
   if (path !== undefined) return `${kind}:${resolve(path)}`;
   const url =

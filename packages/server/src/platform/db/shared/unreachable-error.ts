@@ -14,13 +14,15 @@ export function createUnreachableError(cause: Error, data: AttestryError["data"]
  * Adds the system's error code and advice for the operator to the error for an unreachable database. Other errors are
  * unchanged.
  */
-export function withConnectionAdvice(error: AttestryError): AttestryError {
+export function withConnectionAdvice(
+  error: AttestryError,
+  hint = "Check that its server is running, and the host and port in the address.",
+): AttestryError {
   if (error.data["storage"] !== unreachableMarker) return error;
   const { code, cause, data } = error;
   const tlsProblem = describeTlsError(cause);
   if (tlsProblem !== undefined) return new AttestryError(code, `The database ${tlsProblem}`, { cause, data });
   const [reason] = /^E[A-Z_]{3,}\b/.exec(cause instanceof Error ? cause.message : "") ?? [];
   const problem = `The database cannot be reached, or refuses temporarily${reason === undefined ? "" : ` (${reason})`}.`;
-  const hint = "Check that its server is running, and the host and port in the address.";
   return new AttestryError(code, `${problem} ${hint}`, { cause, data });
 }

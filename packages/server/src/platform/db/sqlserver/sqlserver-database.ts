@@ -5,11 +5,12 @@
 import { AttestryError } from "@attestry/core";
 import { createDatabaseHandle } from "../shared/database-handle.ts";
 import type { Connection, Database, PositionalRow } from "../shared/shared-database.ts";
+import { withConnectionAdvice } from "../shared/unreachable-error.ts";
 import { type ConnectionPool, createConnectionPool } from "./connection-pool.ts";
 import { retryDuringFailover } from "./failover.ts";
 import { type ConnectSqlServer, loadDriver, type SqlServerConnection, type SqlValue } from "./sqlserver-driver.ts";
 import { sqlServerErrors, translateOpenError } from "./sqlserver-errors.ts";
-import { parseSqlServerUrl } from "./sqlserver-url.ts";
+import { parseSqlServerUrl, type SqlServerSettings } from "./sqlserver-url.ts";
 
 /** Maximum connections per process. It is low enough that several processes fit even the smallest cloud server. */
 const poolSize = 8;
@@ -51,7 +52,7 @@ export async function openDatabase(url: string, connect?: ConnectSqlServer): Pro
     close,
   });
   try {
-    await checkServer(pool);
+    await checkServer(pool, settings);
     return database;
   } catch (error) {
     await database.close();
@@ -84,9 +85,13 @@ export const serverInfoQuery = `
 const azureEditions = [5, 8]; // Azure's version numbers say nothing about features
 const delayedDurabilityForced = 2;
 
-async function checkServer(pool: ConnectionPool): Promise<void> {
+const instanceHint =
+  "Check the instance's name, that it has TCP/IP enabled, and that the service SQL Server Browser answers on UDP port 1434. Or write HOST:PORT in the address.";
+
+async function checkServer(pool: ConnectionPool, { instance }: SqlServerSettings): Promise<void> {
   const row = await readServerInfo(pool).catch((error) => {
-    throw translateOpenError(error);
+    const openError = translateOpenError(error);
+    throw instance === undefined ? openError : withConnectionAdvice(openError, instanceHint);
   });
   const [version, edition, durability] = row ?? [];
   if (!azureEditions.includes(Number(edition)) && Number(version) < 13) {

@@ -25,6 +25,19 @@ test("an address contains host, port, database, user and password, each decoded;
   assert.ok(isSqlServerUrl("SQLSERVER://x") && !isSqlServerUrl("postgres://x"));
 });
 
+test("a host may have an instance, unless a port is given, and a user may have a domain", () => {
+  const login = { user: "notary", password: "a\\b", domain: "COUNTY" };
+  const settings = { host: "sql1", port: 1433, instance: "RECORDS", database: "a", login, tls: { mode: "mandatory" } };
+  for (const backslash of ["\\", "%5C"]) {
+    const address = "sqlserver://COUNTY|notary:a|b@sql1|RECORDS/a".replaceAll("|", backslash);
+    assert.deepEqual(parseSqlServerUrl(address), settings);
+  }
+  const { host, port, instance } = parseSqlServerUrl("sqlserver://u:p@sql1\\RECORDS:50123/a");
+  assert.deepEqual([host, port, instance], ["sql1", 50123, undefined]);
+  for (const authority of ["u:p@h\\", "u:p@\\i", "u:p@h\\\\i", "\\u:p@h", "d\\:p@h", "d\\\\u:p@h"])
+    assert.throws(() => parseSqlServerUrl(`sqlserver://${authority}/a`), { message: /one backslash/ }, authority);
+});
+
 test("a password that the address lacks is read from the environment", (t) => {
   const before = process.env["SQLCMDPASSWORD"];
   t.after(() => {
