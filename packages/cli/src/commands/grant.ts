@@ -13,7 +13,7 @@ const flags = {
   "--to <role>": "the role of the notaries, which cannot change or delete an entry of the log",
   "--auditor <role>": "the role for audits, which can only read",
   "--dry-run": "print the SQL and change nothing; the user need not be the owner",
-  "--json": "print one JSON object with granted, revoked and sql",
+  "--json": "print one JSON object with granted, revoked, sql and perhaps advice",
 };
 
 type Options = OptionsOf<typeof flags>;
@@ -41,14 +41,18 @@ async function grant({ output }: CommandContext, options: Options): Promise<Exit
     const hint = "Set ATTESTRY_DATABASE or --database, with its owner as the user. The built-in SQLite has no roles.";
     throw new AttestryError("USAGE", `No database is named, here or in the data folder's settings. ${hint}`);
   }
-  const { describeRights, grantRights, openSharedDatabase } = await import("@attestry/server/internal/grant");
-  const database = await openSharedDatabase(url);
+  const { describeRights, grantRights, listSetUpAdvice, openSharedDatabase } = await import(
+    "@attestry/server/internal/grant"
+  );
+  await using resources = new AsyncDisposableStack();
+  const database = resources.adopt(await openSharedDatabase(url), (resource) => resource.close());
+  const advice = await listSetUpAdvice(database);
   const { script, revoked } = await grantRights(database, {
     notary: notaryRole,
     auditor: auditorRole,
     isDryRun,
-  }).finally(database.close);
-  output.printJson({ granted: !isDryRun, revoked, sql: script });
+  });
+  output.printJson({ granted: !isDryRun, revoked, sql: script, ...(advice.length > 0 && { advice }) });
   for (const [role, rights] of Map.groupBy(revoked, ({ role }) => role)) {
     const lines = [`${isDryRun ? "Takes" : "Took"} from ${role}: ${describeRights(rights)}.`];
     if (role === auditorRole && rights.some(({ right }) => right === "INSERT"))
@@ -58,11 +62,12 @@ async function grant({ output }: CommandContext, options: Options): Promise<Exit
     for (const line of lines) output.line(`${isDryRun ? "-- " : ""}${sanitize(line)}`);
   }
   if (isDryRun) {
-    output.line(script.join("\n"));
+    output.line([...script, ...advice.map((line) => line.replace(/^(?!--)/, "-- "))].join("\n")); // they end sessions
     return 0;
   }
   if (notaryRole !== undefined) output.line(`The role ${sanitize(notaryRole)} has the rights that a notary needs.`);
   if (auditorRole !== undefined) output.line(`The role ${sanitize(auditorRole)} has the rights that an audit needs.`);
+  for (const line of advice) output.line(line);
   return 0;
 }
 

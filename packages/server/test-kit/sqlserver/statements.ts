@@ -27,6 +27,7 @@ import { createSealedRows } from "../../src/notary/peers/sealed-rows.ts";
 import { createSharedTables, prepareTables } from "../../src/platform/db/shared/shared-tables.ts";
 import type { AnyTables, Sql } from "../../src/platform/db/sql/schema-types.ts";
 import { plantedQueries } from "../../src/platform/db/sqlserver/planted-queries.ts";
+import { snapshotOptionsQuery } from "../../src/platform/db/sqlserver/snapshot-options.ts";
 import { rollbackSql } from "../../src/platform/db/sqlserver/sqlserver-database.ts";
 import { nextBatch } from "../log/log-store.contract.ts";
 import { sampleEntries } from "../log/sample-log.ts";
@@ -38,7 +39,7 @@ import { recordingDatabase } from "./recorder.ts";
 import { registerStatements } from "./register-statements.ts";
 
 export async function allStatements(): Promise<NamedStatement[]> {
-  const fixed = { log: logSql, transaction: { rollback: rollbackSql }, planted: plantedQueries };
+  const fixed = { log: logSql, database: { rollbackSql, snapshotOptionsQuery }, planted: plantedQueries };
   const named = Object.entries(fixed).flatMap(([part, statements]) =>
     Object.entries(statements).flatMap(([name, text]) =>
       typeof text === "string" ? [{ name: `${part} ${name}`, text }] : [],

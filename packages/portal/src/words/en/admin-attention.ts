@@ -44,6 +44,7 @@ const codes: CodeWords = {
   "objects-unavailable": () => "Stored files cannot be reached.",
   "log-unreadable": () => "The audit trail cannot be read.",
   "indexes-missing": () => "Lists of stored files are slow.",
+  "snapshots-off": () => "The database lacks a setting, so searches and backups can fail.",
   "ffmpeg-missing": () => "Recordings cannot be redacted until ffmpeg is installed.",
   "vault-key-missing": () => "A key of the stored files is missing.",
   "registers-key-unfinished": () => "The replacement of the key for names was not finished.",

@@ -46,6 +46,8 @@ export const attention: typeof en = {
     "objects-unavailable": () => "No se puede acceder a los archivos guardados.",
     "log-unreadable": () => "No se puede leer el historial de auditoría.",
     "indexes-missing": () => "Las listas de archivos guardados son lentas.",
+    "snapshots-off": () =>
+      "A la base de datos le falta un ajuste, y las búsquedas y las copias de seguridad pueden fallar.",
     "ffmpeg-missing": () => "No se pueden censurar grabaciones hasta instalar ffmpeg.",
     "vault-key-missing": () => "Falta una clave de los archivos guardados.",
     "registers-key-unfinished": () => "No se terminó de sustituir la clave de los nombres.",

@@ -11,6 +11,7 @@ import { createMissingKeyCheck, readKeyringStatus } from "../../features/vault/k
 import { readVaultConfig } from "../../features/vault/vault-config.ts";
 import { openIssuerStore } from "../../log/issuers/sql-issuer-store.ts";
 import { getPassthroughArgs } from "../../media/ffmpeg.ts";
+import { listMissingSnapshotOptions } from "../../platform/db/sqlserver/snapshot-options.ts";
 import type { Storage } from "../../platform/db/storage.ts";
 import type { DataFolder } from "../../platform/folder/data-folder.ts";
 import { openAccessStore } from "../upgrade/legacy-files.ts";
@@ -31,6 +32,12 @@ export const storageChecks: Checks<StorageSubject> = {
     if (names.length === 0) return { code: "indexes-present" };
     const statements = storage.database && buildIndexStatements(storage.database, names).join(" ");
     return { code: "indexes-missing", names, ...(statements && { problem: statements }) };
+  },
+
+  async snapshots({ storage: { database } }) {
+    if (database?.kind !== "sqlserver") return [];
+    const statements = await listMissingSnapshotOptions(database);
+    return statements.length === 0 ? { code: "snapshots-on" } : { code: "snapshots-off", names: statements };
   },
 
   async ffmpeg({ storage }) {

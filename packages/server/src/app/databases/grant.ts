@@ -3,6 +3,11 @@ import { AttestryError } from "@attestry/core";
 import { postgresRights } from "../../platform/db/postgres/postgres-rights.ts";
 import type { GrantRoles, RightRow, RightSource, RightsSql } from "../../platform/db/shared/rights-sql.ts";
 import type { Database, Querier } from "../../platform/db/shared/shared-database.ts";
+import {
+  listMissingSnapshotOptions,
+  snapshotsOffCure,
+  snapshotsOffProblem,
+} from "../../platform/db/sqlserver/snapshot-options.ts";
 import { sqlServerRights } from "../../platform/db/sqlserver/sqlserver-rights.ts";
 import { sharedSchemas } from "../all-schemas.ts";
 
@@ -74,6 +79,12 @@ export function grantRights(database: Database, options: GrantOptions): Promise<
     const script = [...sql.transaction.begin, ...statements, sql.transaction.commit].map((text) => `${text};`);
     return { script, revoked };
   });
+}
+
+/** What else the owner must do, as lines of SQL that begin with a comment; none if all is set. */
+export async function listSetUpAdvice(database: Database): Promise<string[]> {
+  const statements = await listMissingSnapshotOptions(database);
+  return statements.length === 0 ? [] : [`-- ${snapshotsOffProblem} ${snapshotsOffCure}`, ...statements];
 }
 
 /** Such as "DELETE on attestry.peer; INSERT on 12 tables". */

@@ -1,5 +1,6 @@
 /** The codes of the checks of what is stored: keys, settings, disks, backups and audits. */
 import { registersKeyMissingMessage, vaultKeyMissingMessage } from "../../../features/vault/keyring-status.ts";
+import { snapshotsOffCure, snapshotsOffProblem } from "../../../platform/db/sqlserver/snapshot-options.ts";
 import { type CodeDefinition, type Facts, fail, pass, toDo, warn } from "./code-definition.ts";
 
 export type StorageCode =
@@ -15,6 +16,7 @@ export type StorageCode =
   | `objects-${"listed" | "unavailable"}`
   | `log-${"readable" | "unreadable"}`
   | `indexes-${"present" | "missing"}`
+  | `snapshots-${"on" | "off"}`
   | `ffmpeg-${"present" | "missing"}`
   | "vault-key-missing"
   | `registers-key-${"present" | "unfinished" | "missing"}`;
@@ -150,6 +152,11 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
     statements === undefined
       ? "Restart the notary: it adds them."
       : `As the database's owner, run each statement by itself: ${statements}`,
+  ]),
+  "snapshots-on": pass(() => "The database lets reads and backups go on during a write."),
+  "snapshots-off": warn("the database needs a setting", ({ names = [] }) => [
+    snapshotsOffProblem,
+    `${snapshotsOffCure} ${names.join(" ")}`,
   ]),
   "ffmpeg-present": pass(() => "ffmpeg is there to redact."),
   "ffmpeg-missing": toDo(() => [
