@@ -6,7 +6,7 @@
 import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { Collection, NotaryEvent } from "../log/state/collection.ts";
-import { applyEvent } from "../log/state/collection-store.ts";
+import { applyEvent, checkEventFits } from "../log/state/collection-store.ts";
 import { createTablesOpener } from "../log/state/stored-rows.ts";
 import type { Notary } from "../notary/notary.ts";
 import { leaderDuty } from "../notary/peers/peers.ts";
@@ -170,6 +170,7 @@ export async function loadAccessControl(deps: AccessControlDeps): Promise<Access
     getHistory,
     isShared,
     now,
+    checkRows: (action) => checkEventFits(deps.collections, sources, action),
     writeRows,
     onInterrupted,
     currentCounts: currentMarker,

@@ -261,5 +261,6 @@ export const accessSchema: DatabaseSchema<AccessTables> = {
     { up: addProfiles, isOptionalForReaders: true },
     { up: addDisclosures, isOptionalForReaders: true },
     { up: addRequestKeys, isOptionalForReaders: true },
+    { up: ({ widenColumn }) => widenColumn("webhooks", "url"), isOptionalForReaders: true },
   ],
 };

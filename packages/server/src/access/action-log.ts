@@ -50,7 +50,8 @@ export interface ActionLog {
   /**
    * Records an action, writes the rows that it changes in any collection, and then calls `apply`. If that is
    * interrupted, `recover` later completes or cancels the action.
-   * @throws as `record`; CONFLICT_EXISTS if what it revokes or ends has already ended
+   * @throws as `record`; CONFLICT_EXISTS if what it revokes or ends has already ended; MALFORMED_REQUEST if a value is
+   *   wider than its column
    */
   perform<T = void>(actor: Principal, request: ActionRequest, apply?: () => Promise<T>): Promise<T>;
   /** How many actions there are. */
@@ -76,6 +77,8 @@ export interface ActionLogDeps {
   readonly store: AccessStore;
   readonly issuer: NotaryIssuer;
   readonly getHistory: () => Promise<ActionHistory>;
+  /** Throws if the action's rows could not be stored. It is called before the action has an entry. */
+  readonly checkRows?: (action: NotaryEvent) => Promise<void>;
   /** Writes the rows that an action changes. */
   readonly writeRows?: (action: NotaryEvent) => Promise<void>;
   /** Called before the rows of an interrupted action are written. */
@@ -128,6 +131,7 @@ export function createActionLog(deps: ActionLogDeps): ActionLog & PendingActions
   async function perform<T>(actor: Principal, request: ActionRequest, apply?: () => Promise<T>): Promise<T> {
     const { action, facts, details = {}, statedFacts = [], time = now() } = request;
     await getHistory(); // nothing is recorded in a log that cannot be read
+    await deps.checkRows?.({ action, facts, details, entryIndex: -1 });
     const body = encodeAction({ action, principal: actor, time, facts, details, markerCounts: currentCounts() });
     const allStatedFacts = isShared
       ? [...statedFacts, createRevocationFact(unsharedSubjectOfEvent(body), time)]

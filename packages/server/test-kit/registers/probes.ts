@@ -27,6 +27,7 @@ export interface Schema {
   readonly enum?: readonly unknown[];
   readonly pattern?: string;
   readonly minimum?: number;
+  readonly maxLength?: number;
 }
 
 interface Operation {

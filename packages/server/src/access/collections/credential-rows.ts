@@ -38,6 +38,10 @@ export const credentialRows: Collection<Row, HistorySources> = {
   storedItemOf: ({ kind = "token", name } = {}) => ({ kind, ...(name !== undefined && { id: name }) }),
   columnLabels: { key: "secret", expires_at: "expiry", revoked_at: "revoked", added_at: "time of creation" },
   keysChangedBy: ({ action, facts }) => (/^token-(added|revoked)$/.test(action) ? [{ id: String(facts["id"]) }] : []),
+  rowsWrittenBy: ({ action, facts, details }) =>
+    action === "token-added"
+      ? [{ id: String(facts["id"]), name: String(facts["name"]), key: String(details["key"]) }]
+      : [],
 
   async *requiredRows(sources) {
     for (const id of (await sources.readHistory()).expectedSettings.tokens.keys()) yield { id };

@@ -1,6 +1,7 @@
 /** JSON schemas of tokens, actions and sessions. */
 import { tokenId } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
+import { columnWidths } from "../../platform/db/sql/dialect.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import { type Permission, permissions, type Role, roles } from "../roles.ts";
 
@@ -23,7 +24,7 @@ export const tokenBody: TSchema = Type.Object(
     expiresAt: Type.Optional(time),
     certificate: Type.Optional(
       Type.String({
-        maxLength: 512,
+        maxLength: columnWidths.text,
         description: "Enrolls a client certificate by its subject or DNS:, URI:, email: name",
       }),
     ),

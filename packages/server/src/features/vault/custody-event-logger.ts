@@ -16,7 +16,9 @@ import { createKeyedLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import { createJournal, type JournalEntry } from "../../log/state/journal.ts";
+import { checkWidths, readWidths } from "../../platform/db/sql/column-widths.ts";
 import type { CustodyRow } from "./catalogue/catalogue.ts";
+import { catalogueSchema } from "./catalogue/catalogue-schema.ts";
 import { createCaseSalt } from "./event-cases.ts";
 import { discardCiphertext, type ObjectStore } from "./objects/object-store.ts";
 import { type CiphertextRef, eventFactsOf, labelFactOf } from "./state/custody-facts.ts";
@@ -130,6 +132,7 @@ export function createCustodyEventLogger({
   /** Records the event. If another event already has its place, completes that one instead and returns undefined. */
   async function addEvent(event: CustodyEvent, ciphertext?: CiphertextRef): Promise<ProvedObject | undefined> {
     const { objectId, sequence, subject } = event;
+    await checkEventFits(event);
     const bytes = encodeCustodyEvent(event);
     const facts = eventFactsOf(objectId, sequence, ciphertext);
     if (sequence === 0 && (await catalogue.readLabel(objectId, "file")).length > 0) facts.push(labelFactOf(objectId));
@@ -206,6 +209,16 @@ export function createCustodyEventLogger({
       if (failures.length > 0) throw failures[0];
     },
   };
+}
+
+/** @throws MALFORMED_REQUEST if the event gives the object's row a text that its column cannot hold */
+async function checkEventFits(event: CustodyEvent): Promise<void> {
+  checkWidths(await readWidths(catalogueSchema), "vault_object", {
+    id: event.objectId,
+    subject: event.subject,
+    record_class: "recordClass" in event ? event.recordClass : undefined,
+    content_type: "contentType" in event ? event.contentType : undefined,
+  });
 }
 
 /** @throws MALFORMED_REQUEST */

@@ -1,10 +1,11 @@
 /** The audit of declared collections: each difference that `compareCollection` finds, in words. */
 
 import { encodeHex, sha256 } from "@attestry/core";
+import { describeOversized, type OversizedValue } from "../../platform/db/sql/column-widths.ts";
 import { differingColumns } from "../../platform/db/sql/compare-tables.ts";
 import type { Finding } from "../audit/finding.ts";
 import type { Collection, CollectionDeclaration, CollectionSources } from "./collection.ts";
-import { compareCollection, isAsExpected, type RowComparison } from "./compare-rows.ts";
+import { compareCollection, findUnstorable, isAsExpected, type RowComparison } from "./compare-rows.ts";
 import { rowKeyOf, withoutSecrets } from "./stored-rows.ts";
 
 /**
@@ -23,7 +24,8 @@ export async function* auditCollections<TSources extends CollectionSources>(
     for await (const difference of compareCollection(collection, sources)) {
       if (isAsExpected(difference)) continue;
       if (difference.expected.isTolerated) onTolerated?.(collection, difference);
-      else yield* toFindings(collection, difference, storageName);
+      else
+        yield* toFindings(collection, difference, storageName, await findUnstorable(collection, sources, difference));
     }
   }
 }
@@ -37,6 +39,7 @@ function toFindings(
   collection: CollectionDeclaration<object>,
   difference: RowComparison,
   storageName: string,
+  unstorable: OversizedValue | undefined,
 ): Finding[] {
   const { findingKind, table, columnLabels = {}, secondaryColumns = [] } = collection;
   const { target, stored, expected } = difference;
@@ -52,7 +55,12 @@ function toFindings(
   const name = rowNameOf(collection, difference).replace(/^./, (first) => first.toUpperCase());
   const entry = expected.name === undefined ? expected.at?.["entry"] : undefined;
   const entryReference = entry === undefined ? "" : ` See entry ${entry} of the log.`;
-  const hint = `Run attestry repair${expected.status === "lost" ? " --from BACKUP" : ""}.`;
+  const repairHint = `Run attestry repair${expected.status === "lost" ? " --from BACKUP" : ""}.`;
+  const sharedName = collection.schema.tables[table]?.sharedName ?? table;
+  const hint =
+    unstorable === undefined
+      ? repairHint
+      : `It is too long for SQL Server: ${describeOversized(sharedName, unstorable)}. There, have the database's owner widen that column first. ${repairHint}`;
   const toFinding = (problem: Finding["problem"], description: string, overrides: Partial<Finding> = {}): Finding => {
     return {
       record: findingKind,

@@ -4,10 +4,11 @@
  */
 import type { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { checkWidths, findOversized, isTooWideError, readWidths } from "../../platform/db/sql/column-widths.ts";
 import type { Proved } from "../map/notary-state.ts";
 import type { StoredItem } from "../map/stored-item.ts";
 import type { Collection, CollectionSources, NotaryEvent } from "./collection.ts";
-import { checkRow, compareCurrentRow, isAsExpected, type RowComparison } from "./compare-rows.ts";
+import { checkRow, compareCurrentRow, findUnstorable, isAsExpected, type RowComparison } from "./compare-rows.ts";
 import { applyDifference } from "./repair-collections.ts";
 import { findRows, rowKeyOf } from "./stored-rows.ts";
 
@@ -39,7 +40,8 @@ export function createCollectionStore<Row extends object, TSources extends Colle
     if (
       expected.status === "lost" ||
       expected.missingData !== undefined ||
-      !(isAsExpected(comparison) || expected.isTolerated)
+      // The log has the row that the database cannot store, so the feature goes on with that one.
+      !(isAsExpected(comparison) || expected.isTolerated || (await findUnstorable(collection, sources, comparison)))
     )
       return { row, refusal: mismatches.report(item) };
     if (item.id !== undefined && isAsExpected(comparison)) mismatches.clear(item);
@@ -57,11 +59,31 @@ export function createCollectionStore<Row extends object, TSources extends Colle
   };
 }
 
+/**
+ * Call it before the event is logged.
+ * @throws MALFORMED_REQUEST if the event gives a row a new value that its column cannot hold
+ */
+export async function checkEventFits<TSources extends CollectionSources>(
+  collections: readonly Collection<object, TSources>[],
+  sources: TSources,
+  event: NotaryEvent,
+): Promise<void> {
+  for (const collection of collections)
+    for (const row of (collection.rowsWrittenBy ?? collection.keysChangedBy)?.(event) ?? []) {
+      const { schema, table } = collection;
+      const widths = await readWidths(schema);
+      if (findOversized(widths, table, row) === undefined) continue;
+      const { stored = {}, expected } = await compareCurrentRow(collection, sources, rowKeyOf(collection, row));
+      checkWidths(widths, table, row, [stored, expected.row ?? {}]);
+    }
+}
+
 /** How often a row is written before it counts as unwritable. Only another notary's write makes it take more than one. */
 const maxAttempts = 5;
 
 /**
- * Writes the rows that an event in the log has changed. Durable when it resolves, and safe to repeat.
+ * Writes the rows that an event in the log has changed. Durable when it resolves, and safe to repeat. A row that the
+ * database refuses as too wide is left to the audit: no repetition can store it, and the event must not stop each start.
  * @throws UNAVAILABLE_MISMATCH if the database does not keep what is written; as `LogState.read`
  */
 export async function applyEvent<TSources extends CollectionSources>(
@@ -76,9 +98,11 @@ export async function applyEvent<TSources extends CollectionSources>(
         const tables = await sources.tablesOf(collection.schema);
         if (isAsExpected(comparison) || comparison.expected.status === "lost" || tables === undefined) break;
         if (attemptsLeft === 0) throw sources.notaryState.log.mismatches.report(itemOf(collection, comparison));
-        await tables
+        const isRefused = await tables
           .durably(() => applyDifference(tables, collection, comparison))
-          .catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined));
+          .catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined))
+          .then(() => false, fallbackIf(isTooWideError, true));
+        if (isRefused) break;
       }
 }
 

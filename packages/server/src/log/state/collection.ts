@@ -28,6 +28,8 @@ export interface Collection<Row extends object = object, TSources extends Collec
   requiredRows?(sources: TSources): AsyncIterable<Partial<Row>>;
   /** The keys of the rows that this event changes. They are written when it is recorded (`collection-store.ts`). */
   keysChangedBy?(event: NotaryEvent): Partial<Row>[];
+  /** Those rows with the texts that the event gives them, which must fit their columns. Default: only their keys. */
+  rowsWrittenBy?(event: NotaryEvent): Partial<Row>[];
 }
 
 /** Something that the notary did, and whose hash is in the log. */

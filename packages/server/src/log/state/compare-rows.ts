@@ -2,8 +2,9 @@
  * The one comparison of stored rows with expected ones. The audit prints its differences, and the repair applies them.
  * It reads a page of rows at a time, and the notary may be running.
  */
+import { findOversized, type OversizedValue, readWidths } from "../../platform/db/sql/column-widths.ts";
 import { differingColumns, readPages } from "../../platform/db/sql/compare-tables.ts";
-import type { Collection, CollectionSources, RowExpectation } from "./collection.ts";
+import type { Collection, CollectionDeclaration, CollectionSources, RowExpectation } from "./collection.ts";
 import { findRows, findTablesWith, restoreColumnNames, rowKeyOf } from "./stored-rows.ts";
 
 export interface RowComparison<Row extends object = object> {
@@ -18,6 +19,19 @@ export function isAsExpected({ stored, expected }: RowComparison): boolean {
   const { status, row = {} } = expected;
   if (status === "present") return stored !== undefined && differingColumns(stored, row).length === 0;
   return status === "any" || (status === "absent" && stored === undefined);
+}
+
+/**
+ * An expected value that is not stored, and is too wide for a database that enforces widths. Earlier versions logged such
+ * values without a check.
+ */
+export async function findUnstorable(
+  { schema, table }: CollectionDeclaration<object>,
+  { tablesOf }: CollectionSources,
+  { stored, expected }: RowComparison,
+): Promise<OversizedValue | undefined> {
+  if (expected.status !== "present" || (await tablesOf(schema))?.dialect.name === "sqlite") return undefined;
+  return findOversized(await readWidths(schema), table, expected.row ?? {}, stored && [stored]);
 }
 
 /**

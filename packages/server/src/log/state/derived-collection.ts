@@ -62,6 +62,8 @@ export function defineDerivedCollection<Row extends object>(
     isEventSourced: true,
     keysChangedBy: (event) =>
       writesOf(event).flatMap((write) => (write.table === table ? [write.key as Partial<Row>] : [])),
+    rowsWrittenBy: (event) =>
+      writesOf(event).flatMap((write) => (write.table === table && write.row ? [write.row as Partial<Row>] : [])),
     async *requiredRows(sources) {
       for (const { key } of (await sources.readHistory()).writtenRows.get(table)?.rows.values() ?? [])
         yield key as Partial<Row>;

@@ -20,7 +20,7 @@ export interface ItemDraft<Values> {
   load(kind: ItemKind<Values>, register: string, ids: Iterable<string>): Promise<void>;
   /** A loaded item, with the changes so far. */
   get<K extends ItemKind<Values>>(item: ItemId<K>): Values[K] | undefined;
-  /** Changes a loaded item, unless it already has that value. */
+  /** Changes a loaded item, unless it already has that value. @throws as `ItemStorage.checkFits` */
   set<K extends ItemKind<Values>>(item: ItemId<K>, value: Values[K]): void;
   /** Adds a fact that has no rows. */
   addFact(fact: Parameters<FactStore["nextVersion"]>[0], value: Uint8Array): void;
@@ -30,12 +30,19 @@ export interface ItemDraft<Values> {
   commit(): void;
 }
 
-/** @param hasOwnRows whether a change of the item must be stored */
+/** How a feature stores its items. */
+export interface ItemStorage<Values> {
+  /** Whether a change of the item must be stored with its entry. */
+  hasOwnRows(item: ItemId<ItemKind<Values>>): boolean;
+  /** @throws as `checkItemFits` */
+  checkFits<K extends ItemKind<Values>>(item: ItemId<K>, value: Values[K], previousValue: Values[K] | undefined): void;
+}
+
 export function createDraft<Values>(
   prover: ItemProver<Values>,
   readSet: ReadSet,
   facts: FactStore,
-  hasOwnRows: (item: ItemId<ItemKind<Values>>) => boolean,
+  { hasOwnRows, checkFits }: ItemStorage<Values>,
 ): ItemDraft<Values> {
   const changedItems: ReadSet = new Map();
   let pending: { changes: ItemValueChange<Values>[]; facts: StatedFact[] } = { changes: [], facts: [] };
@@ -53,9 +60,10 @@ export function createDraft<Values>(
     },
     get: (item) => getLoaded(item).value,
     set<K extends ItemKind<Values>>(item: ItemId<K>, value: Values[K]) {
-      const { fact } = getLoaded(item);
+      const { fact, value: previousValue } = getLoaded(item);
       const digest = digestOf(value);
       if (Buffer.compare(digest, fact.value ?? digestOf(undefined)) === 0) return;
+      checkFits(item, value, previousValue);
       pending.facts.push(facts.nextVersion(fact, digest));
       if (hasOwnRows(item)) pending.changes.push({ ...item, value } as ItemValueChange<Values>);
       const next = { ...fact, version: fact.version + 1, value: digest };

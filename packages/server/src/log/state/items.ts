@@ -4,6 +4,7 @@
  * audit and the repair (`item-collections.ts`) follow from that.
  */
 import { sql } from "kysely";
+import { checkWidths, findOversized, type SchemaWidths } from "../../platform/db/sql/column-widths.ts";
 import type { AnyRow } from "../../platform/db/sql/compare-tables.ts";
 import type { AnyTables, DatabaseSchema, Sql } from "../../platform/db/sql/schema-types.ts";
 import { addMissingRows, putRows, splitIntoBatches } from "../../platform/db/sql/write-rows.ts";
@@ -110,6 +111,20 @@ export async function readItems<Value, DB>(
     if (value !== undefined) values.set(id, value);
   }
   return values;
+}
+
+/** @throws MALFORMED_REQUEST if the value's rows have a text that is too wide, and that the previous value's lack */
+export function checkItemFits<Value, DB>(
+  widths: SchemaWidths,
+  item: ItemDefinition<Value, DB>,
+  { register, id, value }: { readonly register: string; readonly id: string; readonly value: Value },
+  previousValue: Value | undefined,
+): void {
+  if (value === undefined || value === null) return;
+  for (const { table, rows } of ownedTablesOf(item))
+    for (const row of rows(value, register, id))
+      if (findOversized(widths, table, row) !== undefined)
+        checkWidths(widths, table, row, previousValue ? rows(previousValue, register, id) : []);
 }
 
 /**

@@ -1,8 +1,10 @@
 /** The repair of declared collections: applies each difference that `compareCollection` finds. */
 
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { RepairOutcome, SaveEvidence } from "../../platform/db/repair-result.ts";
+import { isTooWideError } from "../../platform/db/sql/column-widths.ts";
 import { differingColumns } from "../../platform/db/sql/compare-tables.ts";
-import type { AnyTables, Sql } from "../../platform/db/sql/schema-types.ts";
+import type { AnyTables, Sql, Tables } from "../../platform/db/sql/schema-types.ts";
 import { deleteRows, updateRows } from "../../platform/db/sql/simple-queries.ts";
 import type { Storage } from "../../platform/db/storage.ts";
 import { rowNameOf } from "./audit-collections.ts";
@@ -54,16 +56,32 @@ export async function repairCollections<TSources extends CollectionSources>(
       stored === undefined ? [] : [withoutSecrets(collection, stored)],
     );
     await Promise.all(replacedRows.map((row) => saveEvidence(collection.table, row)));
-    await tables.durably(() =>
-      tables.transaction(async (connection) => {
-        for (const change of changes) await applyDifference(connection, collection, change);
-      }),
-    );
+    const appliedChanges = await applyStorable(tables, collection, changes);
     await tables.purge();
-    for (const change of changes)
+    for (const change of appliedChanges)
       repairs.add(rowNameOf(collection, change) + (change.expected.status === "absent" ? ", which is removed" : ""));
   }
   return { mended: [...repairs], needsBackup: [...needsBackup] };
+}
+
+/** Returns the changes that it applied. One that the database refuses as too wide stays a finding, and stops no other. */
+async function applyStorable(
+  tables: Tables<AnyTables>,
+  collection: CollectionDeclaration<object>,
+  changes: readonly RowComparison[],
+): Promise<readonly RowComparison[]> {
+  const applyAll = (batch: readonly RowComparison[]): Promise<boolean> =>
+    tables
+      .durably(() =>
+        tables.transaction(async (connection) => {
+          for (const change of batch) await applyDifference(connection, collection, change);
+        }),
+      )
+      .then(() => true, fallbackIf(isTooWideError, false));
+  if (await applyAll(changes)) return changes;
+  const appliedChanges: RowComparison[] = [];
+  for (const change of changes) if (await applyAll([change])) appliedChanges.push(change);
+  return appliedChanges;
 }
 
 /** Makes the stored row the expected one. */

@@ -1,5 +1,6 @@
 /** Collections whose rows have no entry in the log, but the notary's seal in their column `seal`. */
 import { AttestryError } from "@attestry/core";
+import { checkWidths, readWidths } from "../../platform/db/sql/column-widths.ts";
 import type { AnyTables, Tables } from "../../platform/db/sql/schema-types.ts";
 import { deleteRows, updateRows } from "../../platform/db/sql/simple-queries.ts";
 import type { SealedContent } from "../../platform/keys/row-seal.ts";
@@ -47,9 +48,9 @@ export function defineSealedCollection<Row extends { readonly seal: string | nul
 export interface SealedStore<Row> {
   /** The rows with these values. One that has ended, or that the notary did not write, is left out. */
   find(values: Partial<Row>): Promise<Proved<Row>[]>;
-  /** @throws CONFLICT_EXISTS */
+  /** @throws CONFLICT_EXISTS; MALFORMED_REQUEST for a value that is wider than its column */
   add(row: Omit<Row, "seal">): Promise<void>;
-  /** Adds all of them, or none. @throws CONFLICT_EXISTS */
+  /** Adds all of them, or none. @throws as `add` */
   addAll(rows: readonly Omit<Row, "seal">[]): Promise<void>;
   /** Does nothing if the row has been removed. */
   update(row: Omit<Row, "seal">): Promise<void>;
@@ -73,6 +74,8 @@ export function createSealedStore<Row extends object>(
 
   async function addAll(rows: readonly Omit<Row, "seal">[]): Promise<void> {
     const values = await Promise.all(rows.map(withSeal));
+    const widths = await readWidths(schema);
+    for (const row of values) checkWidths(widths, table, row);
     await write(({ db }) => db.insertInto(table).values(values).execute());
   }
 

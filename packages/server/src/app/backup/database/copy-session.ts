@@ -1,10 +1,11 @@
 /** One connection to a shared database, for a transaction that reads or writes all its tables. */
 import { AttestryError } from "@attestry/core";
-import type { PositionalRow, SqlStatement } from "../../../platform/db/shared/shared-database.ts";
+import type { DatabaseErrors, PositionalRow, SqlStatement } from "../../../platform/db/shared/shared-database.ts";
+import { isTooWideError } from "../../../platform/db/sql/column-widths.ts";
 import { openSharedDatabase } from "../../../platform/db/storage.ts";
 import { type CopyDialect, postgresDialect, sqlServerDialect } from "./copy-statements.ts";
 
-/** Disposing of it rolls back uncommitted changes. Errors: UNAVAILABLE_STORAGE, USAGE. */
+/** Disposing of it rolls back uncommitted changes. Errors: UNAVAILABLE_STORAGE, USAGE, and as `isTooWideError`. */
 export interface CopySession extends AsyncDisposable {
   readonly dialect: CopyDialect;
   run(statement: SqlStatement): Promise<PositionalRow[]>;
@@ -19,12 +20,13 @@ export async function openCopySession(url: string): Promise<CopySession> {
   const database = cleanup.adopt(await openSharedDatabase(url), (resource) => resource.close());
   const connection = cleanup.adopt(await database.acquire(), (resource) => resource.release(false));
   const dialect = database.kind === "postgres" ? postgresDialect : sqlServerDialect;
+  const fail = (error: Error): never => throwDatabaseError(database.errors, error);
   const createBatchRunner = (text: string) => async (): Promise<void> =>
-    void (await connection.runBatch(text).catch(throwDatabaseError));
+    void (await connection.runBatch(text).catch(fail));
   const resources = cleanup.move();
   return {
     dialect,
-    run: async ({ text, values }) => (await connection.run(text, values).catch(throwDatabaseError)).rows,
+    run: async ({ text, values }) => (await connection.run(text, values).catch(fail)).rows,
     beginSnapshot: createBatchRunner(dialect.beginSnapshotSql),
     beginWriting: createBatchRunner(dialect.beginWritingSql),
     commit: createBatchRunner("COMMIT TRANSACTION"),
@@ -36,7 +38,9 @@ export async function openCopySession(url: string): Promise<CopySession> {
 const snapshotIsolationOffCode = 3952;
 
 /** The error includes the database server's message, which is safe because only the operator sees it. */
-function throwDatabaseError(cause: Error & { readonly number?: number }): never {
+function throwDatabaseError(errors: DatabaseErrors, cause: Error & { readonly number?: number }): never {
+  const translatedError = errors.translate(cause);
+  if (isTooWideError(translatedError)) throw translatedError;
   if (cause.number !== snapshotIsolationOffCode)
     throw new AttestryError("UNAVAILABLE_STORAGE", `The database refused: ${cause.message}`, { cause });
   const message =

@@ -7,6 +7,12 @@ import { hasLog } from "../../../log/store/open-log-store.ts";
 import { anchorsSchema } from "../../../notary/anchoring/anchors-schema.ts";
 import type { PositionalRow } from "../../../platform/db/shared/shared-database.ts";
 import { prepareTables } from "../../../platform/db/shared/shared-tables.ts";
+import {
+  describeOversized,
+  findOversized,
+  isTooWideError,
+  readWidths,
+} from "../../../platform/db/sql/column-widths.ts";
 import { versionsTable } from "../../../platform/db/sql/create-kysely.ts";
 import { checkVersion } from "../../../platform/db/sql/migrate.ts";
 import type { DatabaseSchema } from "../../../platform/db/sql/schema-types.ts";
@@ -86,7 +92,7 @@ async function exportTable(
   } while (page.length === maxRowsPerStatement);
 }
 
-/** Moves a folder's embedded files into a prepared database, in one transaction. */
+/** Moves a folder's embedded files into a prepared database, in one transaction. @throws USAGE if a value is too long for it */
 export async function importTables(folder: string, database: string): Promise<void> {
   for (const [file, schema] of sharedFileSchemas) await (await openSqliteTables(join(folder, file), schema)).close();
   await using session = await openCopySession(database);
@@ -94,7 +100,10 @@ export async function importTables(folder: string, database: string): Promise<vo
   await session.beginWriting();
   for (const [file, schema] of files) {
     using db = new DatabaseSync(join(folder, file), { readOnly: true });
-    for (const table of listTableMappings(file, schema, db)) await importTable(session, table, db);
+    for (const table of listTableMappings(file, schema, db))
+      await importTable(session, table, db).catch(async (error: unknown) => {
+        throw isTooWideError(error) ? await explainTooWide(schema, table, db, error) : error;
+      });
   }
   await session.commit();
   for (const [file] of files)
@@ -114,4 +123,18 @@ async function importTable(session: CopySession, table: TableMapping, db: Databa
   const flush = (): Promise<unknown> => session.run(buildInsert(session.dialect, target, rows.splice(0)));
   for (const row of select.iterate()) if (rows.push(Object.values(row)) === batchSize) await flush();
   if (rows.length > 0) await flush();
+}
+
+async function explainTooWide(
+  schema: DatabaseSchema,
+  { embedded, shared }: TableMapping,
+  db: DatabaseSync,
+  cause: unknown,
+): Promise<AttestryError> {
+  const widths = await readWidths(schema);
+  const rows = db.prepare(`SELECT * FROM "${embedded.name}"`).iterate();
+  const oversized = rows.map((row) => findOversized(widths, embedded.name, row)).find(Boolean);
+  const problem = oversized ? describeOversized(shared.name, oversized) : `it is in ${shared.name}`;
+  const message = `The backup has a value that is too long for this database: ${problem}. Nothing was copied into it. Have its owner widen that column and restore again, or use PostgreSQL or the built-in SQLite.`;
+  return new AttestryError("USAGE", message, { cause });
 }

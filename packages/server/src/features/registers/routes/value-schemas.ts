@@ -1,5 +1,6 @@
 /** Shared value schemas and route parameters of the register API. */
 import { type TBoolean, type TOptional, type TSchema, type TString, Type } from "typebox";
+import { columnWidths } from "../../../platform/db/sql/dialect.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 
 export const strict: { readonly additionalProperties: false } = { additionalProperties: false };
@@ -8,9 +9,9 @@ export const nameSchema: TSchema = Type.String({ minLength: 1, maxLength: 64 });
 const noNulPattern = "^[^\\u0000]*$";
 export const recordNumberSchema: TSchema = Type.String({
   minLength: 1,
-  maxLength: 128,
+  maxLength: columnWidths.name,
   pattern: noNulPattern,
-  description: "A record's number: 1 to 128 characters, without NUL",
+  description: `A record's number: 1 to ${columnWidths.name} characters, without NUL`,
 });
 export const hashSchema: TSchema = Type.String({
   pattern: "^[0-9a-f]{64}$",

@@ -2,6 +2,7 @@
 
 import { encodeBase64, encodeHex, sha256 } from "@attestry/core";
 import { type TSchema, type TString, Type } from "typebox";
+import { columnWidths } from "../../../platform/db/sql/dialect.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import type { CustodyRecord } from "../custody-record.ts";
@@ -13,7 +14,7 @@ export const hashSchema: TString = Type.String({
   pattern: "^[0-9a-f]{64}$",
   description: "SHA-256, lower-case hexadecimal",
 });
-export const textSchema: TString = Type.String({ minLength: 1, maxLength: 512 });
+export const textSchema: TString = Type.String({ minLength: 1, maxLength: columnWidths.text });
 const idSchema = Type.String({ pattern: "^[a-z2-7]{26}$", description: "An id of 26 letters and digits" });
 const timeSchema = Type.String({ description: "ISO 8601" });
 export const strict = { additionalProperties: false } as const;

@@ -3,14 +3,26 @@
  * kept: the driver attaches its client to errors, and the client has the password.
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
+import { createRefusalError, type RefusalReason } from "../shared/refusal-error.ts";
 import { missingPrivilegeMessage } from "../shared/rights-sql.ts";
 import type { DatabaseErrors } from "../shared/shared-database.ts";
 import { createUnreachableError, withConnectionAdvice } from "../shared/unreachable-error.ts";
+import { createTooWideError } from "../sql/column-widths.ts";
 
 const messages = {
   FATAL_CORRUPT: "The database's content is damaged. Run attestry audit, then restore a backup.",
   FATAL_INTERNAL: "The database failed unexpectedly.",
 } as const satisfies Partial<Record<ErrorCode, string>>;
+
+const refusalReasonByState: Readonly<Record<string, RefusalReason>> = {
+  "53100": "full",
+  "42501": "denied",
+  "55P03": "locked",
+  "25006": "read-only",
+};
+
+/** A value is wider than its column, or than an index allows. */
+const tooWideStates = ["22001", "54000"];
 
 export const postgresErrors: DatabaseErrors = {
   translate: translateError,
@@ -30,6 +42,9 @@ function translateError(error: unknown): AttestryError {
   const code = codeFor(sqlState);
   const cause = toPlainCause(error);
   const data = sqlState ? { sqlState } : {};
+  const reason = refusalReasonByState[sqlState ?? ""];
+  if (reason !== undefined) return createRefusalError(reason, cause, data);
+  if (tooWideStates.includes(sqlState ?? "")) return createTooWideError(cause, data);
   if (code === "UNAVAILABLE_STORAGE") return createUnreachableError(cause, data);
   return new AttestryError(code, messages[code], { cause, data });
 }

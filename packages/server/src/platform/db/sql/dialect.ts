@@ -2,13 +2,19 @@
 import { type RawBuilder, type SelectQueryBuilder, sql } from "kysely";
 
 /**
- * - `id`, `name`, `key`, `text`: at most 64, 128, 160 and 512 characters, compared by their code points. SQL Server
- * allows 450 characters in a primary key.
+ * - `id`, `name`, `key`, `text`: text up to its `columnWidths`, compared by its code points. SQL Server allows 450
+ * characters in a primary key, and 850 in another index.
  * - `long`: text of any length; `bytes`: bytes of any length. Neither can be part of a key or an index.
  * - `digest`: at most 32 bytes.
  * - `serial`: the table's key, which the database numbers in ascending order, perhaps with gaps.
  */
 export type ColumnType = "id" | "name" | "key" | "text" | "long" | "integer" | "bytes" | "digest" | "serial";
+
+/**
+ * The longest value of each limited type. Text is counted as SQL Server and `String.length` do, in UTF-16 code units, so
+ * an emoji takes two; a digest in bytes. Only SQL Server enforces these, so `column-widths.ts` does for all.
+ */
+export const columnWidths = { id: 64, name: 128, key: 160, text: 512, digest: 32 } as const;
 
 export interface Dialect {
   readonly name: "sqlite" | "postgres" | "sqlserver";
@@ -84,14 +90,14 @@ const unicodeTextType = (length: number): string => `nvarchar(${length}) collate
 export const sqlServer: Dialect = {
   name: "sqlserver",
   sqlTypes: {
-    id: unicodeTextType(64),
-    name: unicodeTextType(128),
-    key: unicodeTextType(160),
-    text: unicodeTextType(512),
+    id: unicodeTextType(columnWidths.id),
+    name: unicodeTextType(columnWidths.name),
+    key: unicodeTextType(columnWidths.key),
+    text: unicodeTextType(columnWidths.text),
     long: "nvarchar(max)",
     integer: "bigint",
     bytes: "varbinary(max)",
-    digest: "varbinary(32)",
+    digest: `varbinary(${columnWidths.digest})`,
     serial: "bigint identity primary key",
   },
   maxParameters: 2000,

@@ -36,6 +36,13 @@ export function createMigrator(schema: DatabaseSchema, { db, dialect }: Sql<AnyT
       await db.schema.alterTable(table).addColumn(column, sql.raw(dialect.sqlTypes[type]), build).execute();
     },
 
+    async widenColumn(table, column) {
+      if (isSqlite) return; // its text has no width
+      // Without NOT NULL, SQL Server would make the column nullable.
+      const type = dialect.name === "postgres" ? `type ${dialect.sqlTypes.long}` : `${dialect.sqlTypes.long} not null`;
+      await sql`alter table ${sql.table(table)} alter column ${sql.ref(column)} ${sql.raw(type)}`.execute(db);
+    },
+
     async createIndex(table, columns, { name, isUnique = false, where } = {}) {
       const storedTableName = storedTableNameOf(schema, dialect, table);
       const indexName = name ?? `${storedTableName}_by_${columns.join("_")}`;

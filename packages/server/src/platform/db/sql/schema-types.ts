@@ -98,6 +98,8 @@ export interface Migrator {
   createTable(table: string, shape: TableShape): Promise<void>;
   /** @param initialValue the value in existing rows; without one the column may be null */
   addColumn(table: string, column: string, type: ColumnType, initialValue?: string | number): Promise<void>;
+  /** Gives a text column the type `long`. The column must be in no key or index, and never null. */
+  widenColumn(table: string, column: string): Promise<void>;
   /** Does nothing if the table has an index of that name. */
   createIndex(table: string, columns: readonly string[], options?: IndexOptions): Promise<void>;
   /** Runs hand-written statements, one after the other. */

@@ -4,9 +4,11 @@
  * quotes.
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
+import { createRefusalError, type RefusalReason } from "../shared/refusal-error.ts";
 import { missingPrivilegeMessage } from "../shared/rights-sql.ts";
 import type { DatabaseErrors } from "../shared/shared-database.ts";
 import { createUnreachableError, withConnectionAdvice } from "../shared/unreachable-error.ts";
+import { createTooWideError } from "../sql/column-widths.ts";
 import type { ConnectionError } from "./sqlserver-driver.ts";
 
 const messages = {
@@ -19,7 +21,26 @@ const messages = {
 const corruptNumbers = new Set([2627, 2601, 547, 515, 207, 208, 605, 823, 824, 825]);
 
 // Errors of the program itself: syntax, types, arguments. Errors in neither of these two sets may be temporary.
-const internalNumbers = new Set([102, 105, 137, 156, 201, 206, 245, 257, 402, 529, 2628, 8114, 8144, 8152, 8178]);
+const internalNumbers = new Set([102, 105, 137, 156, 201, 206, 245, 257, 402, 529, 8114, 8144, 8178]);
+
+/** A value is wider than its column, or than an index allows. */
+const tooWideNumbers = [1946, 2628, 8152];
+
+// 40544 and 40552 are Azure SQL's limits of size and of log space. 334: OUTPUT is refused on a table that has a trigger.
+const refusalNumbers: Readonly<Record<RefusalReason, readonly number[]>> = {
+  "log-full": [9002, 40552],
+  full: [1101, 1105, 40544],
+  denied: [229, 230, 262, 297, 300, 916, 1088, 2760, 15247],
+  locked: [1222],
+  "read-only": [3906],
+  trigger: [334],
+};
+
+function refusalReasonOf(sqlError: number | undefined): RefusalReason | undefined {
+  return (Object.keys(refusalNumbers) as RefusalReason[]).find((reason) =>
+    refusalNumbers[reason].includes(sqlError ?? 0),
+  );
+}
 
 /** The victim of a deadlock, and a snapshot conflict: the transaction was rolled back, and may be run again. */
 const deadlockNumbers = new Set([1205, 3960]);
@@ -29,14 +50,8 @@ const definiteNumbers = new Set([
   ...corruptNumbers,
   ...internalNumbers,
   ...deadlockNumbers,
-  229,
-  262,
-  1204,
-  1222,
-  1101,
-  1105,
-  9002,
-  3906,
+  ...tooWideNumbers,
+  ...[229, 262, 334, 1101, 1105, 1204, 1222, 3906, 9002],
 ]);
 
 export const sqlServerErrors: DatabaseErrors = {
@@ -57,6 +72,9 @@ export function translateError(error: unknown): AttestryError {
   const code = codeFor(error, sqlError);
   const cause = toPlainCause(error);
   const data = dataOf(sqlError);
+  const reason = refusalReasonOf(sqlError);
+  if (reason !== undefined) return createRefusalError(reason, cause, data);
+  if (tooWideNumbers.includes(sqlError ?? 0)) return createTooWideError(cause, data);
   if (code === "UNAVAILABLE_STORAGE") return createUnreachableError(cause, data);
   return new AttestryError(code, messages[code], { cause, data });
 }
@@ -91,14 +109,15 @@ function hintFor(error: unknown, sqlError: number | undefined): string | undefin
       ? "Entra ID returned no token for the database. docs/azure.md lists where this program's identity is read from."
       : undefined;
   }
-  if ([18452, 18456, 18470, 18487, 18488].includes(sqlError)) {
+  if (sqlError === 18452)
+    return "The server does not accept this Windows login. Check its domain and password. Only NTLM works, without Extended Protection; otherwise use a SQL login.";
+  if ([18456, 18470, 18487, 18488].includes(sqlError)) {
     return "The database refuses this user or password. Set them in the address, or the password in SQLCMDPASSWORD.";
   }
   if ([4060, 911].includes(sqlError))
     return "The server has no such database for this user. Create it, then start again.";
   if (sqlError === 40615) return "The server's firewall blocks this machine. Add a rule for its address.";
-  const isDenied = [229, 230, 262, 297, 300, 916, 2760, 15247].includes(sqlError);
-  return isDenied ? missingPrivilegeMessage : undefined;
+  return refusalReasonOf(sqlError) === "denied" ? missingPrivilegeMessage : undefined;
 }
 
 /** Whether a failed statement may nevertheless have been executed, or may still be running. */
@@ -130,9 +149,9 @@ function isDeadConnection(error: unknown): boolean {
   );
 }
 
-/** Whether Azure SQL is moving the database to another machine, or is too busy for the moment. */
+/** Whether Azure SQL is moving the database to another machine, or is too busy ("Transient fault error codes"). */
 export function isFailingOver(error: unknown): boolean {
-  return [40197, 40613, 40501, 49918, 49919, 49920].includes(sqlErrorNumberOf(error) ?? 0);
+  return [615, 926, 4221, 40197, 40613, 40501, 49918, 49919, 49920].includes(sqlErrorNumberOf(error) ?? 0);
 }
 
 export function sqlErrorNumberOf(error: unknown): number | undefined {

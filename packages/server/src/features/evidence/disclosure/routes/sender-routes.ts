@@ -11,6 +11,7 @@ import { ownerKeyOf } from "../../../../access/principal.ts";
 import { createRequestKeyGuard } from "../../../../access/request-keys.ts";
 import { isOwner } from "../../../../access/roles.ts";
 import { requestOriginOf } from "../../../../notary/routes/certificate-routes.ts";
+import { columnWidths } from "../../../../platform/db/sql/dialect.ts";
 import { forbidCaching } from "../../../../platform/http/no-store.ts";
 import { defineResource } from "../../../../platform/http/resource.ts";
 import { toIsoTime } from "../../../../platform/system/iso-time.ts";
@@ -42,7 +43,7 @@ const requestFields = {
   ...scopeFields,
   withhold: entriesSchema("Log entries of further custody events to withhold"),
   reveal: entriesSchema("Log entries of events to show, which the preview calls undecided"),
-  purpose: Type.String({ maxLength: 512, description: "For the custody record. The package shows it" }),
+  purpose: Type.String({ maxLength: columnWidths.text, description: "For the custody record. The package shows it" }),
   language: Type.Optional(Type.Enum(["en", "es"])),
 };
 const progressSchema = Type.Optional(

@@ -32,7 +32,7 @@ import {
   type StoredProposal,
 } from "../register-store.ts";
 import { dropUnlogged, dropUnsignedBefore } from "../tables/application-queries.ts";
-import { hasOwnRows } from "../tables/item-kinds.ts";
+import { loadItemStorage } from "../tables/item-kinds.ts";
 import { putUnsignedApplication } from "../tables/pending-entries.ts";
 import {
   type ApplicationStatus,
@@ -159,7 +159,7 @@ export function createRegisterWriter(
     buildEntries: (draft: RegisterDraft) => Promise<readonly DraftEntry[]>,
     secrets?: readonly EncryptedSecret[],
   ): Promise<number | undefined> {
-    const draft = createDraft(prover, readSet, await blinding.findOrCreateFactStore(issuer), hasOwnRows);
+    const draft = createDraft(prover, readSet, await blinding.findOrCreateFactStore(issuer), await loadItemStorage());
     const entries = await buildEntries(draft);
     const index = entries.length === 0 ? undefined : await logWriter.write({ entries, secrets });
     draft.commit();

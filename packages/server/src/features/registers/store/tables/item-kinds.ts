@@ -1,7 +1,14 @@
 /** Reads and writes items of any of the declared kinds (`items.ts`). */
 
-import type { ItemValueChange as Change } from "../../../../log/state/item-draft.ts";
-import { type ItemDefinition, ownedTablesOf, readItems as read, writeItems } from "../../../../log/state/items.ts";
+import type { ItemValueChange as Change, ItemStorage } from "../../../../log/state/item-draft.ts";
+import {
+  checkItemFits,
+  type ItemDefinition,
+  ownedTablesOf,
+  readItems as read,
+  writeItems,
+} from "../../../../log/state/items.ts";
+import { readWidths } from "../../../../platform/db/sql/column-widths.ts";
 import type { DatabaseSchema } from "../../../../platform/db/sql/schema-types.ts";
 import * as declared from "./items.ts";
 import { type RegisterTables, registersSchema } from "./register-schema.ts";
@@ -39,4 +46,13 @@ export function writeItem<K extends ItemKind>(sql: RegisterSql, change: Register
 /** Whether a change of this item must be stored with its entry. Lists have no rows, and records come with their step. */
 export function hasOwnRows<K extends ItemKind>({ kind }: { readonly kind: K }): boolean {
   return kind !== "record" && ownedTablesOf(itemKinds[kind]).length > 0;
+}
+
+export async function loadItemStorage(): Promise<ItemStorage<ItemValues>> {
+  const widths = await readWidths(registersSchema);
+  return {
+    hasOwnRows,
+    checkFits: ({ kind, register, id }, value, previousValue) =>
+      checkItemFits(widths, itemKinds[kind], { register, id, value }, previousValue),
+  };
 }
