@@ -28,6 +28,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Bench>>> = {
   registers: async () => (await import("./registers.ts")).benchRegisters,
   "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
   counter: async () => (await import("./counter.ts")).benchCounter,
+  waits: async () => (await import("./waits.ts")).benchWaits,
   busy: async () => (await import("./busy.ts")).benchBusy,
   county: async () => (await import("./county.ts")).benchCounty,
   "register-search": async () => (await import("./register-search.ts")).benchRegisterSearch,

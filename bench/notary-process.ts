@@ -22,7 +22,9 @@ export interface RunningNotary {
   stop(): Promise<void>;
 }
 
-const sourceCommand = join(import.meta.dirname, "../node_modules/.bin/attestry");
+/** `bench:compare --notary-only` names another clone, whose notary is then measured. */
+const clone = process.env["ATTESTRY_BENCH_CLONE"] ?? join(import.meta.dirname, "..");
+const sourceCommand = join(clone, "node_modules/.bin/attestry");
 
 export async function startNotary(
   data: string,
