@@ -4,12 +4,12 @@
  * proved entries.
  */
 
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, concatBytes, type Signer } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { parseIfStatement } from "@attestry/core/map";
 import type { Logger } from "pino";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
+import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import { digestKey, issuerKey } from "../look-up-keys.ts";
 import { type AdmittedEntry, entriesPerRun, type LookUpRange, lookUpKeyBytes } from "../store/log-store.ts";
 import { createDigestFile, type DigestBlock, recordLength } from "./digest-file.ts";
@@ -47,6 +47,8 @@ const issuerOffset = 6;
 const positionOffset = 10;
 /** Milliseconds that a search waits for the index to catch up. */
 const catchUpTimeoutMs = 10_000;
+/** Entries that are indexed together, while requests wait. */
+const chunkLength = 128;
 const mismatchItem = { part: "log", kind: "digest-index" };
 
 /** The prefix of the index records for the file with that hash: those of one issuer, or of all issuers. */
@@ -67,6 +69,8 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
   let size = 0;
   const writeLock = createLock();
   let catchingUp: Promise<void> | undefined;
+  /** How many searches wait for `catchingUp`. */
+  let waitingCount = 0;
   let lastCatchUpIndex = 0;
   let isFileDamaged = false;
   let isClosed = false;
@@ -111,9 +115,11 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
     if (!isFileDamaged) await loadSaved();
     for await (const { from, entries, covered } of readProvedRuns(options, size, head())) {
       if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
-      if (from > size) return; // the index was discarded meanwhile
-      for (const entry of entries.slice(size - from)) add(keysOf(entry), covered);
-      await nextTurn();
+      while (size < covered.size) {
+        if (from > size) return; // the index was discarded meanwhile
+        for (const entry of entries.slice(size - from, size - from + chunkLength)) add(keysOf(entry), covered);
+        await yieldToRequests(() => waitingCount > 0);
+      }
     }
   }
 
@@ -127,8 +133,10 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
   async function awaitSize(targetSize: number): Promise<void> {
     const message = "The notary is still building its index of files. Try again in a minute.";
     const onTimeout = () => Promise.reject(new AttestryError("UNAVAILABLE_STORAGE", message));
-    for (const deadline = performance.now() + catchUpTimeoutMs; size < targetSize; )
-      await withTimeout(deadline - performance.now(), catchUp(), onTimeout);
+    for (const deadline = performance.now() + catchUpTimeoutMs; size < targetSize; ) {
+      waitingCount += 1;
+      await withTimeout(deadline - performance.now(), catchUp(), onTimeout).finally(() => waitingCount--);
+    }
   }
 
   /** Drops the damaged block and all later ones. */

@@ -2,11 +2,11 @@
  * The map of current state of one log (docs/format/map.md), kept up with the newest head. Everything that is read here
  * is proved against that head, even if the storage was edited.
  */
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, emptyRoot, leafHash, parseStatement, type Signer, type Statement } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
-import { addEntry, createStateMap, type MapReader, type MapSnapshot } from "@attestry/core/map";
+import { addEntry, bucketCount, createStateMap, type MapReader, type MapSnapshot } from "@attestry/core/map";
 import type { Logger } from "pino";
+import { alwaysAwaited, inChunks, yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import { type CoveredTree, DamagedMapError, openMapFile, resetMapFile } from "./map-file.ts";
 import type { MismatchTracker } from "./mismatches.ts";
 import { type EntryRun, isTreePrefix, type ProofSource, readProvedEntry, readProvedRuns } from "./read-proved.ts";
@@ -65,8 +65,9 @@ const saveDelayMs = 5000;
  * its file.
  */
 const maxBusyDelays = 6;
-/** The number of buckets that are hashed before yielding to the event loop. */
-const hashBatchSize = 128;
+/** How many buckets are hashed together, and how many entries are added together, while requests wait. */
+const hashBatchSize = 32;
+const addBatchSize = 256;
 /** The most appended runs that wait in memory. Further ones are read again from the store. */
 const maxPendingRuns = 16;
 
@@ -86,21 +87,25 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
   const lock = createLock();
   let timer: NodeJS.Timeout | undefined;
   let isSaved = true;
+  /** The newest save. It runs without the lock, which readers need whenever the log has grown. It never rejects. */
+  let saving: Promise<void> = Promise.resolve();
+  let isSaveAwaited = false;
   let busyDelays = 0;
   let isClosed = false;
 
   /** Runs changes to the map or its file one at a time. A change is repeated if the file turns out to be damaged. */
   function runChange<T>(action: () => Promise<T>): Promise<T> {
     return lock.run(() =>
-      action().catch((error: unknown) => {
+      action().catch(async (error: unknown) => {
         if (!(error instanceof DamagedMapError)) throw error;
-        discard();
+        await discard();
         return action();
       }),
     );
   }
 
-  function discard(): void {
+  async function discard(): Promise<void> {
+    await finishSave();
     mismatches.report({ part: "log", kind: "map" });
     file.close();
     file = resetMapFile(path, signer);
@@ -111,28 +116,39 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
 
   async function add({ from, entries, covered: coveredAfter }: EntryRun): Promise<void> {
     if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
-    for (const [offset, entry] of entries.entries()) addEntry(map, from + offset, entry);
+    let index = from;
+    for await (const batch of inChunks(entries, addBatchSize, alwaysAwaited))
+      for (const entry of batch) addEntry(map, index++, entry);
     coveredTree = coveredAfter;
     isSaved = false;
     scheduleSave();
-    if (file.isFull) await save();
+    if (file.isFull) await startSave();
   }
 
   async function catchUp(): Promise<void> {
     for (const run of pendingRuns.splice(0)) if (run.from === coveredTree.size) await add(run);
-    for await (const run of readProvedRuns(options, coveredTree.size, head())) {
-      await add(run);
-      await nextTurn();
-    }
+    for await (const run of readProvedRuns(options, coveredTree.size, head())) await add(run);
   }
 
-  /** A map that cannot be saved, as on a full disk, still serves from memory. */
-  async function save(): Promise<void> {
+  /** Call it under the lock. A map that cannot be saved, as on a full disk, still serves from memory. */
+  async function startSave(): Promise<void> {
+    await finishSave();
     busyDelays = 0;
     if (isSaved) return;
-    await file.save(coveredTree).then(() => {
-      isSaved = true;
-    }, report);
+    isSaved = true;
+    saving = file
+      .save(coveredTree, () => isSaveAwaited)
+      .catch((error: unknown) => {
+        isSaved = false;
+        report(error);
+      });
+  }
+
+  /** Call it under the lock. */
+  async function finishSave(): Promise<void> {
+    isSaveAwaited = true;
+    await saving;
+    isSaveAwaited = false;
   }
 
   function scheduleSave(): void {
@@ -147,12 +163,13 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
       isSaved = false;
       return isClosed || map.hashAhead(hashBatchSize);
     };
-    while (head().size === size && !(await runChange(hashNextBatch))) await nextTurn();
+    while (head().size === size && !(await runChange(hashNextBatch))) await yieldToRequests();
     if (head().size !== size) {
       scheduleSave();
       if (++busyDelays < maxBusyDelays) return;
     }
-    await runChange(async () => (isClosed ? undefined : save()));
+    await saving; // not under the lock
+    await runChange(async () => (isClosed ? undefined : startSave()));
   }
 
   function report(err: unknown): void {
@@ -164,13 +181,16 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
     return use();
   }
 
+  /** Gives the lock back after each batch, for readers. It ends after one pass, since the log may keep growing. */
   async function hashAhead(): Promise<void> {
-    await catchUp();
-    while (!map.hashAhead(hashBatchSize)) await nextTurn();
+    const hashNextBatch = (): Promise<boolean> => afterCatchUp(() => isClosed || map.hashAhead(hashBatchSize));
+    for (let count = 0; count < bucketCount && !(await runChange(hashNextBatch)); count += hashBatchSize)
+      await yieldToRequests(alwaysAwaited);
   }
 
   async function snapshot(): ReturnType<LogState["snapshot"]> {
-    await hashAhead();
+    await catchUp();
+    while (!map.hashAhead(hashBatchSize)) await yieldToRequests(alwaysAwaited);
     const mapSnapshot = map.snapshot();
     const snapshotFile = file;
     const withDamageCheck =
@@ -209,8 +229,8 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
       return { index, leafHash: leafHash(entry), statement: parseStatement(entry) };
     },
     scan: (from) => readProvedRuns(options, from, head()),
-    hashAhead: () => runChange(hashAhead),
-    snapshot: () => runChange(snapshot),
+    hashAhead,
+    snapshot: () => hashAhead().then(() => runChange(snapshot)),
     onAppended(run) {
       if (pendingRuns.length >= maxPendingRuns) return;
       if (pendingRuns.push(run) === 1) runChange(catchUp).catch(report);
@@ -219,7 +239,8 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
       if (isClosed) return;
       const closing = runChange(async () => {
         clearTimeout(timer);
-        if (signer !== undefined) await save();
+        if (signer !== undefined) await startSave();
+        await finishSave();
         file.close();
       });
       isClosed = true;

@@ -5,9 +5,11 @@
  */
 import { rmSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { concatBytes, encodeUtf8, equalBytes, type Signer, sha256, verifySignature } from "@attestry/core";
 import { type BucketStore, bucketCount } from "@attestry/core/map";
+import { emptyWalOnThread } from "../../platform/db/sqlite/start-bulk-thread.ts";
+import { fileSizeOf } from "../../platform/db/sqlite/wal-files.ts";
+import { type IsAwaited, inChunks } from "../../platform/system/yield-to-requests.ts";
 import { createBucketCache } from "./bucket-cache.ts";
 
 /** The part of the log that a map was built from. */
@@ -21,8 +23,11 @@ export interface MapFile extends BucketStore {
   readonly covered: CoveredTree | undefined;
   /** Whether there are so many unsaved changes that they should be saved before more are added. */
   readonly isFull: boolean;
-  /** Saves all changes in one transaction. Nothing may be written until it resolves. */
-  save(covered: CoveredTree): Promise<void>;
+  /**
+   * Saves the changes so far in one transaction. What is written meanwhile is left to the next save. Until it has
+   * ended, neither start another nor close the file.
+   */
+  save(covered: CoveredTree, isAwaited?: IsAwaited): Promise<void>;
   close(): void;
 }
 
@@ -37,11 +42,13 @@ const emptyState = 0;
 const unhashedState = 1;
 const hashedState = 2;
 
-/** The limits in bytes on all buckets in memory, and on the unsaved ones among them. */
-const maxCacheBytes = 24 * 2 ** 20;
-const maxUnsavedBytes = 20 * 2 ** 20;
-/** The number of buckets that are saved before yielding to the event loop. */
-const saveBatchSize = 1024;
+/** The limits in bytes on all buckets in memory, and on the unsaved ones. As many again may be on their way to the file. */
+const maxCacheBytes = 32 * 2 ** 20;
+const maxUnsavedBytes = 16 * 2 ** 20;
+/** How many buckets are saved together, while requests wait. */
+const saveBatchSize = 64;
+/** A larger write-ahead file is emptied. That copies and syncs all of it, so another thread does it. */
+const maxWalBytes = 16 * 2 ** 20;
 
 const schema = `
   CREATE TABLE IF NOT EXISTS bucket (number INTEGER PRIMARY KEY, leaves BLOB NOT NULL);
@@ -84,7 +91,8 @@ function connect(path: string): DatabaseSync {
   const database = new DatabaseSync(path, { timeout: 1000 });
   try {
     // Commits are atomic but not synced: after a power cut the map is older, and catches up.
-    database.exec(`PRAGMA page_size = 8192; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; ${schema}`);
+    database.exec("PRAGMA page_size = 8192; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL");
+    database.exec(`PRAGMA wal_autocheckpoint = 0; ${schema}`);
     return database;
   } catch (error) {
     database.close();
@@ -110,10 +118,13 @@ function createMapFile(
     slots.subarray(bucket * slotLength + offset, bucket * slotLength + offset + length);
   const states = covered === undefined ? new Uint8Array(bucketCount) : statesOf(slots);
   /** The lengths of the unsaved buckets. */
-  const unsavedLengths = new Map<number, number>();
-  const cache = createBucketCache(maxCacheBytes, (bucket) => unsavedLengths.has(bucket));
-  const changedSlots = new Set<number>();
+  let unsavedLengths = new Map<number, number>();
+  let changedSlots = new Set<number>();
   let unsavedBytes = 0;
+  /** The same for the running save, and the content that its buckets had at its start, if they were written since. */
+  let savingLengths = new Map<number, number>();
+  const overwrittenLeaves = new Map<number, Uint8Array>();
+  const cache = createBucketCache(maxCacheBytes, (bucket) => unsavedLengths.has(bucket) || savingLengths.has(bucket));
 
   function load(bucket: number): Uint8Array {
     let leaves: unknown;
@@ -128,6 +139,34 @@ function createMapFile(
     return leaves;
   }
 
+  async function commitBuckets(
+    buckets: readonly number[],
+    newCovered: CoveredTree,
+    isAwaited?: IsAwaited,
+  ): Promise<void> {
+    const savedSlots = slots.slice();
+    database.exec("BEGIN IMMEDIATE");
+    try {
+      for await (const batch of inChunks(buckets, saveBatchSize, isAwaited))
+        for (const bucket of batch) {
+          const slot = savedSlots.subarray(bucket * slotLength, (bucket + 1) * slotLength);
+          if (savingLengths.has(bucket)) {
+            const leaves = overwrittenLeaves.get(bucket) ?? (cache.get(bucket) as Uint8Array);
+            const checksum = sha256(leaves);
+            slot.set(checksum);
+            slotBytes(bucket, 0).set(checksum);
+            putBucket.run(bucket, leaves);
+          }
+          putSlot.run(bucket, slot);
+        }
+      const signature = (await signer?.sign(toBeSigned(newCovered, savedSlots))) ?? new Uint8Array(1);
+      putSaved.run(newCovered.size, newCovered.rootHash, signature);
+      database.exec("COMMIT");
+    } finally {
+      if (database.isTransaction) database.exec("ROLLBACK");
+    }
+  }
+
   return {
     covered,
     get isFull() {
@@ -136,6 +175,8 @@ function createMapFile(
     has: (bucket) => states[bucket] !== emptyState,
     read: (bucket) => (states[bucket] === emptyState ? noBytes : (cache.get(bucket) ?? load(bucket))),
     write(bucket, leaves) {
+      if (savingLengths.has(bucket) && !overwrittenLeaves.has(bucket))
+        overwrittenLeaves.set(bucket, (cache.get(bucket) as Uint8Array).slice());
       unsavedBytes += leaves.length - (unsavedLengths.get(bucket) ?? 0);
       unsavedLengths.set(bucket, leaves.length);
       cache.set(bucket, leaves);
@@ -149,27 +190,22 @@ function createMapFile(
       changedSlots.add(bucket);
       states[bucket] = hashedState;
     },
-    async save(newCovered) {
-      database.exec("BEGIN IMMEDIATE");
+    async save(newCovered, isAwaited) {
+      const buckets = Array.from(Uint16Array.from(changedSlots).sort());
+      [savingLengths, unsavedLengths, changedSlots, unsavedBytes] = [unsavedLengths, new Map(), new Set(), 0];
       try {
-        for (const [position, bucket] of Uint16Array.from(changedSlots).sort().entries()) {
-          if (position % saveBatchSize === saveBatchSize - 1) await nextTurn(); // lets requests run
-          if (unsavedLengths.has(bucket)) {
-            const leaves = cache.get(bucket) as Uint8Array;
-            slotBytes(bucket, 0).set(sha256(leaves));
-            putBucket.run(bucket, leaves);
-          }
-          putSlot.run(bucket, slotBytes(bucket, 0, slotLength));
-        }
-        const signature = (await signer?.sign(toBeSigned(newCovered, slots))) ?? new Uint8Array(1);
-        putSaved.run(newCovered.size, newCovered.rootHash, signature);
-        database.exec("COMMIT");
+        await commitBuckets(buckets, newCovered, isAwaited);
+      } catch (error) {
+        unsavedLengths = new Map([...savingLengths, ...unsavedLengths]);
+        unsavedBytes = unsavedLengths.values().reduce((sum, length) => sum + length, 0);
+        for (const bucket of buckets) changedSlots.add(bucket);
+        throw error;
       } finally {
-        if (database.isTransaction) database.exec("ROLLBACK");
+        savingLengths = new Map();
+        overwrittenLeaves.clear();
       }
-      unsavedLengths.clear();
-      changedSlots.clear();
-      unsavedBytes = 0;
+      const path = database.location();
+      if (path && fileSizeOf(`${path}-wal`) > maxWalBytes) await emptyWalOnThread(path);
     },
     close: () => database.close(),
   };

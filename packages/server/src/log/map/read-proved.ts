@@ -9,6 +9,7 @@ import {
   isAttestryError,
   leafHash,
 } from "@attestry/core";
+import { alwaysAwaited, inChunks, yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import type { LogReader, TileSource } from "../log-reader.ts";
 import type { CoveredTree } from "./map-file.ts";
 
@@ -36,9 +37,11 @@ export async function* readProvedRuns(source: ProofSource, from: number, head: C
   const frontier = createFrontier(from, from === 0 ? [] : frontierNodes(from, await source.reader.readNodes([], from)));
   while (frontier.size < head.size) {
     const start = frontier.size;
+    if (start > from) await yieldToRequests(alwaysAwaited); // the caller may hold the map's lock
     const end = Math.min(head.size, start + runLength);
     const entries = await source.store.readEntries(start, end);
-    for (const entry of entries) frontier.append(leafHash(entry));
+    for await (const chunk of inChunks(entries, 256, alwaysAwaited))
+      for (const entry of chunk) frontier.append(leafHash(entry));
     const covered = { size: frontier.size, rootHash: frontier.root() };
     if (covered.size !== end || !(await isTreePrefix(source, covered, head)))
       throw damagedError(`An entry from ${start} to ${end - 1}`);

@@ -17,6 +17,7 @@ import fastify, {
   LogController,
 } from "fastify";
 import { type Logger, pino } from "pino";
+import { trackRequest } from "../system/yield-to-requests.ts";
 import { createInvalidRequestError } from "./invalid-request.ts";
 import { limitJsonBodies } from "./json-limits.ts";
 import { createLazySchemaController, fastAjvOptions } from "./lazy-schemas.ts";
@@ -77,6 +78,7 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): HttpServer {
     if (hasStopBegun) throw new AttestryError("UNAVAILABLE_STOPPING");
     if (config.skipsRateLimit !== true) readLimiter?.consume(request.ip, 1);
     if (config.allowsSlowBody !== true) bodyTimeLimit.watch(request.raw);
+    if (config.allowsSlowBody !== true && config.isLongWork !== true) putBeforeLongWork(request.raw, reply.raw);
     done();
   });
   app.addHook("onResponse", (request, reply, done) => {
@@ -92,6 +94,11 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): HttpServer {
     sendProblem(new AttestryError("NOT_FOUND", "There is no such route."), request, reply),
   );
   return { app, isStopping: () => hasStopBegun };
+}
+
+/** Long work waits for the request, but not while the client is still sending it, or receiving the answer. */
+function putBeforeLongWork(request: IncomingMessage, response: ServerResponse): void {
+  response.once("close", trackRequest(() => request.complete && !response.headersSent)); // biome-ignore format: one line
 }
 
 /** Closes an idle connection, unless the client has sent its whole request and is waiting for the answer to begin. */

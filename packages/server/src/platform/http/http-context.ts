@@ -31,6 +31,8 @@ declare module "fastify" {
     countsStatements?: boolean;
     /** The body may take any time, as long as data keeps arriving. */
     allowsSlowBody?: boolean;
+    /** The handler calls `yieldToRequests`, so long work does not wait for a request to this route. */
+    isLongWork?: boolean;
     /** The agency must not learn of a request to this route: no log has a line about it, and no metric counts it. */
     isUnlogged?: boolean;
   }

@@ -12,7 +12,7 @@ import type { SigningKey } from "./signing-thread.ts";
 /**
  * The smallest batch that is signed on the thread. For a smaller one, starting the thread takes longer than it saves.
  */
-const minThreadBatchSize = 400;
+const minThreadBatchSize = 100;
 
 interface SignRequest {
   readonly data: Uint8Array;

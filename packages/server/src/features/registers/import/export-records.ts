@@ -2,11 +2,15 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ExportPage, OldRecord } from "@attestry/core/client";
 import { type RecordState, withoutExpiredEntries } from "@attestry/core/register";
+import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { decryptNames } from "../records/describe-record.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
+import type { RecordPage } from "../store/state/register-reader.ts";
 import { toTableRecord } from "./table-record.ts";
 
 const pageSize = 500;
+/** Records that are read and decrypted together, while requests wait. */
+const chunkSize = 50;
 
 export interface ExportOptions {
   /** The number of the last record of the previous page. */
@@ -25,9 +29,8 @@ export async function exportRecords(
 ): Promise<ExportPage> {
   context.ruleBook.current(register);
   const missingCount = after === "" ? await context.reader.countMissingRecords(register) : 0;
-  const page = await context.reader.scanRecords(register, after, pageSize);
-  const states = page.records.map((state) => withoutExpiredEntries(state, context.now()));
-  const damaged = [...page.damagedNumbers];
+  const records: OldRecord[] = [];
+  const damaged: string[] = [];
 
   async function toTableRecords(batch: readonly RecordState[]): Promise<OldRecord[]> {
     try {
@@ -41,7 +44,14 @@ export async function exportRecords(
     }
   }
 
-  const records = await toTableRecords(states);
+  let cursor: string | undefined = after;
+  for (let count = 0; count < pageSize && cursor !== undefined; count += chunkSize) {
+    await yieldToRequests();
+    const chunk: RecordPage = await context.reader.scanRecords(register, cursor, chunkSize);
+    damaged.push(...chunk.damagedNumbers);
+    records.push(...(await toTableRecords(chunk.records.map((state) => withoutExpiredEntries(state, context.now())))));
+    cursor = chunk.nextCursor;
+  }
   if (!skipDamaged && (damaged.length > 0 || missingCount > 0)) {
     const damagedItem = damaged.length > 0 ? `record ${damaged[0]}` : "the list of records";
     const message = `The notary's copy of ${damagedItem} of the register "${register}" differs from its log. Its operator can mend that with attestry repair. To export the other records, add ?skipDamaged=true.`;
@@ -49,7 +59,7 @@ export async function exportRecords(
   }
   return {
     records,
-    ...(page.nextCursor !== undefined && { next: page.nextCursor }),
+    ...(cursor !== undefined && { next: cursor }),
     ...(damaged.length > 0 && { damaged: damaged.sort() }),
     ...(missingCount > 0 && { missing: missingCount }),
   };

@@ -3,10 +3,10 @@
  * and without examining it. Records that already exist are not opened again.
  */
 
-import { setImmediate } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
 import type { OldRecord } from "@attestry/core/client";
 import { type Hash, type RecordState, withoutExpiredEntries } from "@attestry/core/register";
+import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { readComparisons } from "../applications/compare-dates.ts";
 import { createEvaluator, type Evaluator } from "../applications/evaluator.ts";
 import { decryptNames } from "../records/describe-record.ts";
@@ -40,10 +40,8 @@ export interface RefusedRecord extends ImportRefusal {
   readonly number: string;
 }
 
-/** How many records are decided before yielding to the event loop: about ten milliseconds of work. */
-const recordsPerYield = 50;
 /** Records that are read and encrypted together. */
-const chunkSize = 500;
+const chunkSize = 125;
 /** Smaller imports encrypt on the main thread, since starting another thread would take longer than it saves. */
 const minRecordsForThread = 1000;
 /** How long an import waits for an audit or a backup: a third of a client's time limit. */
@@ -58,11 +56,9 @@ export async function importRecords(
   register: string,
   options: ImportOptions,
 ): Promise<ImportResult> {
-  if (options.dryRun !== true) {
-    context.searchIndex.postponeIndexing();
-    await context.waitForReaders(readerTimeoutMs);
-  }
-  return context.transact(async (tx) => {
+  if (options.dryRun !== true) await context.waitForReaders(readerTimeoutMs);
+  using _postponed = options.dryRun === true ? undefined : context.searchIndex.postponeIndexing();
+  return await context.transact(async (tx) => {
     const { records, dryRun = false } = options;
     const { rules } = dryRun ? tx.ruleBook.current(register) : await tx.beginRegister(register);
     if (rules.steps[importStepName] === undefined)
@@ -85,7 +81,7 @@ export async function importRecords(
       const encryptorOf = await pendingEncryptors;
       const importedSteps: ImportedStep[] = [];
       for (const [offset, record] of records.slice(startIndex, startIndex + chunkSize).entries()) {
-        if (offset % recordsPerYield === recordsPerYield - 1) await setImmediate(); // lets other requests and earlier commits continue
+        await yieldToRequests();
         const existingRecord = await evaluator.readRecord(record.number);
         const currentRecord = existingRecord && withoutExpiredEntries(existingRecord, tx.now());
         if (currentRecord !== undefined && isSameRecord(record, toTableRecord(currentRecord, namesOf(currentRecord)))) {
@@ -129,7 +125,7 @@ async function prepareChunks(
 ): Promise<ImportChunk[]> {
   const chunks: ImportChunk[] = [];
   for (let startIndex = 0; startIndex < records.length; startIndex += chunkSize) {
-    if (startIndex > 0) await setImmediate(); // lets other requests run
+    await yieldToRequests();
     const chunkRecords = records.slice(startIndex, startIndex + chunkSize);
     const numbers = chunkRecords.map(({ number }) => number);
     const parcels = chunkRecords.flatMap(({ parcels = [] }) => parcels.map(({ number }) => number));

@@ -31,6 +31,8 @@ export interface ImportedStep {
   readonly number: number;
   readonly updatedRecords: readonly RecordState[];
   readonly secrets: readonly EncryptedSecret[];
+  /** What other steps of the import may change too: the names of keys, and the lists of parcels' titles. */
+  readonly sharedItems: readonly string[];
 }
 
 export interface ImportRefusal {
@@ -148,6 +150,7 @@ export function createImportStepBuilder(
         number: lastApplicationNumber,
         updatedRecords: [decision.record, ...decision.others],
         secrets: encryptedValues,
+        sharedItems: [...namesByKey.keys(), ...(parcels ?? []).map((parcel) => parcel.number)],
       };
     } catch (error) {
       if (isAttestryError(error) && error.code === "MALFORMED_STEP") return { reason: error.code, why: error.message };

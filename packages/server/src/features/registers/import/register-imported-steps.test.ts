@@ -23,26 +23,33 @@ function heldTransaction() {
   return { tx, commits, started: () => commits.map(({ numbers }) => numbers) };
 }
 
-async function* decided(pieces: number, error?: Error): AsyncGenerator<ImportedStep[]> {
+async function* decided(
+  count: number,
+  { error, itemsByNumber = {} }: { error?: Error; itemsByNumber?: Record<number, string[]> } = {},
+): AsyncGenerator<ImportedStep[]> {
   const opened = (number: number): ImportedStep => ({
     stepBytes: new Uint8Array(1),
     number,
     updatedRecords: [],
     secrets: [],
+    sharedItems: itemsByNumber[number] ?? [],
   });
-  for (let piece = 0; piece < pieces; piece++)
-    yield Array.from({ length: 500 }, (_, at) => opened(500 * piece + at + 1));
+  for (let start = 0; start < count; start += 500) yield Array.from({ length: 500 }, (_, at) => opened(start + at + 1));
   if (error !== undefined) throw error;
 }
 
-const hasEnded = (work: Promise<void>): Promise<boolean> =>
-  Promise.race([Promise.allSettled([work]).then(() => true), setImmediate(false)]);
+/** A commit yields twice before it starts, and each yield takes at most a turn. */
+async function hasEnded(work: Promise<void>): Promise<boolean> {
+  const ended = Promise.allSettled([work]).then(() => true);
+  for (let turn = 0; turn < 20; turn++) await setImmediate();
+  return Promise.race([ended, setImmediate(false)]);
+}
 
 test("after a commit has failed no other starts, and the import ends only when the running ones have", async () => {
   const { tx, commits, started } = heldTransaction();
-  const importing = registerImportedSteps(tx, "land", decided(12));
+  const importing = registerImportedSteps(tx, "land", decided(6000));
   assert.equal(await hasEnded(importing), false);
-  assert.deepEqual(started(), ["1-1000", "1001-2000", "2001-3000"]);
+  assert.deepEqual(started(), ["1-125", "126-250", "251-375"]);
   commits[0]?.reject(new Error("the disk is full"));
   commits[1]?.resolve();
   assert.equal(await hasEnded(importing), false);
@@ -51,23 +58,34 @@ test("after a commit has failed no other starts, and the import ends only when t
   assert.equal(commits.length, 3);
 });
 
-test("a commit starts before later records are decided, and is awaited when deciding them fails", async () => {
+test("commits start before later records are decided, and are awaited when deciding them fails", async () => {
   const { tx, commits, started } = heldTransaction();
-  const importing = registerImportedSteps(tx, "land", decided(3, new Error("the thread has ended")));
-  assert.equal(await hasEnded(importing), false);
-  assert.deepEqual(started(), ["1-1000"]);
-  commits[0]?.resolve();
+  const importing = registerImportedSteps(tx, "land", decided(1500, { error: new Error("the thread has ended") }));
+  for (let position = 0; !(await hasEnded(importing)); position++) commits[position]?.resolve();
   await assert.rejects(importing, /the thread has ended/);
+  assert.deepEqual([commits.length, started().at(-1)], [8, "876-1000"]);
 });
 
-test("no record is registered unless its commit was announced", async () => {
+test("no record is registered unless it was announced", async () => {
   const { tx, commits, started } = heldTransaction();
   const announced: number[] = [];
-  const importing = registerImportedSteps(tx, "land", decided(5), async (count) => {
+  const importing = registerImportedSteps(tx, "land", decided(2500), async (count) => {
     if (announced.push(count) === 2) throw new Error("the log takes no entries");
   });
-  assert.equal(await hasEnded(importing), false);
-  commits[0]?.resolve();
+  for (let position = 0; !(await hasEnded(importing)); position++) commits[position]?.resolve();
   await assert.rejects(importing, /the log takes no entries/);
-  assert.deepEqual([announced, started()], [[1000, 1000], ["1-1000"]]);
+  assert.deepEqual([announced, started().at(-1)], [[1000, 1000], "876-1000"]);
+});
+
+test("a commit waits for a running one that changes the same item, and later ones do not overtake it", async () => {
+  const { tx, commits, started } = heldTransaction();
+  const importing = registerImportedSteps(
+    tx,
+    "land",
+    decided(500, { itemsByNumber: { 1: ["a key"], 126: ["a key"] } }),
+  );
+  assert.equal(await hasEnded(importing), false);
+  assert.deepEqual(started(), ["1-125"]);
+  for (let position = 0; !(await hasEnded(importing)); position++) commits[position]?.resolve();
+  assert.deepEqual(started(), ["1-125", "126-250", "251-375", "376-500"]);
 });

@@ -4,19 +4,23 @@
  */
 import { encodeHex, sha256 } from "@attestry/core";
 import { encodeRegisteredStep, signApproval } from "@attestry/core/register";
+import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import type { NewStep } from "../store/state/draft-changes.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
 import type { ImportedStep } from "./import-step.ts";
 
-/**
- * Called before each commit with the number of its records. If it rejects, that commit and all later ones are dropped.
- */
+/** Announces the next `count` records, before any of them is committed. If it rejects, the import ends there. */
 export type BeforeCommitHook = (count: number) => Promise<void>;
 
 type ImportWriter = Pick<WriteLock, "issuer" | "now" | "registerSteps">;
 
-/** How many records go into the log together. Large commits are cheaper, since each rewrites whole index pages. */
-const commitSize = 1000;
+/** How many records are announced together. Each announcement is a line among the administrative actions. */
+const groupSize = 1000;
+/**
+ * How many records go into the log together. Larger commits are cheaper, since each rewrites whole index pages, but
+ * requests wait while one is drafted, signed or added to the map.
+ */
+const commitSize = 125;
 /** The most commits in progress: one is being signed, one is being stored as pending, and one is entering the log. */
 const maxRunningCommits = 3;
 
@@ -31,41 +35,48 @@ export async function registerImportedSteps(
   decidedBatches: AsyncIterable<readonly ImportedStep[]>,
   onBeforeCommit?: BeforeCommitHook,
 ): Promise<void> {
-  const commits: Promise<void>[] = [];
+  const runningCommits: { readonly items: ReadonlySet<string>; readonly ended: Promise<unknown> }[] = [];
   const errors: unknown[] = [];
-  let previousReady: Promise<unknown> = Promise.resolve();
 
-  async function commit(importedSteps: readonly ImportedStep[]): Promise<void> {
-    const signing = Promise.all(importedSteps.map((importedStep) => approveImportedStep(tx, register, importedStep)));
-    const hookResult = previousReady.then(() =>
-      errors.length === 0 ? onBeforeCommit?.(importedSteps.length) : undefined,
-    );
-    const ready = Promise.all([signing, hookResult]);
-    previousReady = ready;
-    const [steps] = await ready;
-    if (errors.length > 0) return;
-    await tx.registerSteps(steps, importedSteps.flatMap(({ secrets }) => secrets)); // biome-ignore format: one line
+  async function startCommit(importedSteps: readonly ImportedStep[]): Promise<void> {
+    await yieldToRequests();
+    const steps = await Promise.all(importedSteps.map((step) => approveImportedStep(tx, register, step)));
+    const items = new Set(importedSteps.flatMap(({ sharedItems }) => sharedItems));
+    // Two running commits that change one item would both build on its present version, and the log takes only one.
+    const isBlocked = (): boolean =>
+      runningCommits.length === maxRunningCommits ||
+      runningCommits.some((commit) => !commit.items.isDisjointFrom(items));
+    while (isBlocked()) await runningCommits.shift()?.ended;
+    await yieldToRequests();
+    if (errors.length > 0) throw errors[0];
+    const commit = tx.registerSteps(steps, importedSteps.flatMap(({ secrets }) => secrets)); // biome-ignore format: one line
+    runningCommits.push({ items, ended: commit.catch((error: unknown) => errors.push(error)) });
   }
 
+  async function startCommits(group: ImportedStep[]): Promise<void> {
+    await onBeforeCommit?.(group.length);
+    while (group.length > 0) await startCommit(group.splice(0, commitSize));
+  }
+
+  let starting: Promise<unknown> | undefined;
   try {
-    for await (const importedSteps of groupIntoCommits(decidedBatches)) {
-      await commits.at(-maxRunningCommits);
+    for await (const group of regroup(decidedBatches)) {
+      await starting;
       if (errors.length > 0) break;
-      commits.push(commit(importedSteps).catch((error: unknown) => void errors.push(error)));
+      starting = startCommits(group).catch((error: unknown) => errors.push(error));
     }
   } finally {
-    await Promise.all(commits);
+    await starting;
+    await Promise.all(runningCommits.map(({ ended }) => ended));
   }
   if (errors.length > 0) throw errors[0];
 }
 
-async function* groupIntoCommits(
-  decidedBatches: AsyncIterable<readonly ImportedStep[]>,
-): AsyncGenerator<ImportedStep[]> {
+async function* regroup(decidedBatches: AsyncIterable<readonly ImportedStep[]>): AsyncGenerator<ImportedStep[]> {
   const buffer: ImportedStep[] = [];
   for await (const batch of decidedBatches) {
     buffer.push(...batch);
-    while (buffer.length >= commitSize) yield buffer.splice(0, commitSize);
+    while (buffer.length >= groupSize) yield buffer.splice(0, groupSize);
   }
   if (buffer.length > 0) yield buffer;
 }

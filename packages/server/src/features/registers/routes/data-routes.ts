@@ -30,7 +30,7 @@ export function addDataRoutes(
   const nextPages = new Map<string, string>();
 
   app.get<{ Params: RegisterParams; Querystring: ExportQuery }>("/v1/registers/:register/export", {
-    config: { permission: "register:read" },
+    config: { permission: "register:read", isLongWork: true },
     schema: {
       summary: "Export all records, page by page",
       description:

@@ -30,7 +30,7 @@ const maxImportBytes = 8 * 1024 * 1024;
 export function addRegistrarRoutes(app: FastifyInstance, registers: Registers, { access }: RegisterRouteContext): void {
   app.post<{ Params: RegisterParams; Body: ImportBody }>("/v1/registers/:register/import", {
     bodyLimit: maxImportBytes,
-    config: { permission: "register:decide" },
+    config: { permission: "register:decide", isLongWork: true },
     schema: {
       summary: "Import records from an older register",
       description:

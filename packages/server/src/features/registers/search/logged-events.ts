@@ -10,6 +10,7 @@ import { erasureContentType, stepContentType } from "@attestry/core/register";
 import type { NotaryState } from "../../../log/map/notary-state.ts";
 import type { EntryRun } from "../../../log/map/read-proved.ts";
 import { selectRows } from "../../../platform/db/sql/simple-queries.ts";
+import { type IsAwaited, yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import type { RegisterStore, StoredStep } from "../store/register-store.ts";
 import { readStepsAt } from "../store/tables/step-queries.ts";
 
@@ -81,7 +82,10 @@ export function readEventsAt(notaryState: NotaryState, entries: readonly number[
 }
 
 /** The returned function reads the page after an entry; undefined at the log's end. */
-export function createLogPager(notaryState: NotaryState): (after: number) => Promise<LogPage | undefined> {
+export function createLogPager(
+  notaryState: NotaryState,
+  isAwaited: IsAwaited,
+): (after: number) => Promise<LogPage | undefined> {
   let run: EntryRun | undefined;
   /** A run with a damaged entry cannot be proved, so entries below this one are proved singly. */
   let proveSinglyBelow = 0;
@@ -124,6 +128,7 @@ export function createLogPager(notaryState: NotaryState): (after: number) => Pro
     while (!isFull()) {
       const content = await read(lastIndex + 1);
       if (content === undefined) break;
+      await yieldToRequests(isAwaited);
       [lastIndex, lastContent] = [lastIndex + 1, content];
       const statement = content instanceof Uint8Array ? parseIfEvent(content) : content;
       if (statement === "damaged") events.push({ entryIndex: lastIndex, kind: "step", statement: undefined });

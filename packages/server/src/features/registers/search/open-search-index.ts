@@ -5,16 +5,15 @@
  */
 
 import type { KeyObject } from "node:crypto";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
-import { parseErasure } from "@attestry/core/register";
 import type { Logger } from "pino";
 import type { NotaryState } from "../../../log/map/notary-state.ts";
 import type { StoredItem } from "../../../log/map/stored-item.ts";
 import { selectMax } from "../../../platform/db/sql/simple-queries.ts";
+import { inChunks, yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { exactRange, lostRowKey, valueKey } from "../store/index/index-keys.ts";
 import type { IndexItem } from "../store/index/segment.ts";
 import {
@@ -30,6 +29,8 @@ import { emptyIfThrows } from "../store/state/index-updater.ts";
 import { type HistoryStep, parseHistoryStep } from "../store/state/prove-history.ts";
 import type { SearchIndex } from "../store/state/search-index.ts";
 import { readNewestStep, readStepsAt, scanSteps } from "../store/tables/step-queries.ts";
+import { digestsOf, withoutErased } from "./erased-values.ts";
+import { createIndexingPriority } from "./indexing-priority.ts";
 import {
   createLogPager,
   type EventRows,
@@ -53,8 +54,9 @@ export interface SearchIndexDeps {
   readonly logger: Pick<Logger, "warn">;
 }
 
-/** How many pages of the log `catchUp` waits for. */
+/** How many pages of the log `catchUp` waits for, and how many steps during an import. */
 const maxAwaitedPages = 4;
+const maxAwaitedStepsInImport = 100;
 /** The time between polls for new steps. */
 const pollIntervalMs = 10_000;
 /** Seconds by which the time of an entry may be before that of an earlier one. */
@@ -65,7 +67,9 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
   const { mismatches } = notaryState.log;
   const report = (err: unknown): void => logger.warn({ err }, "a file of the search index is made again");
   const lock = createLock();
-  const readPage = createLogPager(notaryState);
+  const priority = createIndexingPriority();
+  const { isAwaited, forRequest } = priority;
+  const readPage = createLogPager(notaryState, isAwaited);
   let currentSegments: SegmentList | undefined;
   let building: Promise<void> | undefined;
   /** Steps whose rows were lost after they were indexed. */
@@ -74,7 +78,6 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
   let rebuiltForEntry = -1;
   let isDamaged = false;
   let isRebuilding = false;
-  let isPostponed = false;
   let isClosed = false;
   /** The error that last said that a logged step is still without its row, as on a full disk. */
   let pendingWriteError: unknown;
@@ -84,7 +87,7 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
 
   /** A restore may have put the log back, beside an index that has later entries. */
   async function openMatchingSegments(key: KeyObject): Promise<SegmentList> {
-    const storedSegments = openSegments(folder, key, report);
+    const storedSegments = openSegments(folder, key, report, isAwaited);
     const span = storedSegments.newestSpan();
     try {
       if (span === undefined || (span.lastHash !== "" && (await entryHashAt(notaryState, span.last)) === span.lastHash))
@@ -94,7 +97,7 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
       throw error;
     }
     await storedSegments.discard();
-    return openSegments(folder, key, report);
+    return openSegments(folder, key, report, isAwaited);
   }
 
   async function discard(): Promise<void> {
@@ -122,7 +125,8 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
   ): Promise<IndexItem[]> {
     const { add, toSortedItems } = createKeyCollector();
     for await (const { steps, lostEvents } of pages) {
-      await addStepKeys(store, secrets, parseSteps(steps), add);
+      await yieldToRequests(isAwaited);
+      await addStepKeys(store, secrets, parseSteps(steps), { add, isAwaited });
       for (const { kind, entryIndex } of lostEvents) add(lostRowKey(kind), entryIndex);
     }
     return toSortedItems();
@@ -138,10 +142,8 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
     const erasedRanges = digestsOf(erasures).map((hash) => exactRange(valueKey(hash)));
     const entries = [...new Set([...find([erasedRanges]), ...extraEntries])].sort((a, b) => a - b);
     async function* pages(): AsyncGenerator<EventRows> {
-      for (let offset = 0; offset < entries.length; offset += maxPageEvents) {
-        yield await readRows(await readEventsAt(notaryState, entries.slice(offset, offset + maxPageEvents)));
-        await nextTurn();
-      }
+      for await (const chunk of inChunks(entries, maxPageEvents, isAwaited))
+        yield await readRows(await readEventsAt(notaryState, chunk));
     }
     if (entries.length > 0)
       await segments.replace(new Set(entries), await buildIndexItems(withoutErased(secrets, erasures), pages()));
@@ -164,14 +166,25 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
     await reindex(segments, secrets, rows.erasures, lostEntries.filter((entry) => restoredEntries.has(entry))); // biome-ignore format: one line
   }
 
+  /** Undefined while there is nothing to index. */
+  async function openCurrentSegments(): Promise<SegmentList | undefined> {
+    if (isDamaged || currentSegments?.isDamaged()) await discard();
+    if (currentSegments === undefined && (await hasSteps()))
+      currentSegments = await openMatchingSegments((await deps.loadSecrets()).indexKey);
+    return currentSegments;
+  }
+
+  async function isBehindBy(stepCount: number): Promise<boolean> {
+    const after = (await openCurrentSegments())?.newestSpan()?.last ?? -1;
+    return (await scanSteps(store, after, stepCount)).length === stepCount;
+  }
+
   /** Adds one page of the log, and returns whether there may be more. */
   async function indexNextPage(): Promise<boolean> {
-    if (isDamaged || currentSegments?.isDamaged()) await discard();
-    if (currentSegments === undefined && !(await hasSteps())) return false;
+    const segments = await openCurrentSegments();
+    if (segments === undefined) return false;
     const secrets = await deps.loadSecrets();
-    currentSegments ??= await openMatchingSegments(secrets.indexKey);
-    const segments = currentSegments;
-    const after = currentSegments.newestSpan()?.last ?? -1;
+    const after = segments.newestSpan()?.last ?? -1;
     const page = await readPage(after);
     if (page !== undefined) {
       // An erasure's row is written when its values are deleted, so the values are read after the rows.
@@ -192,23 +205,22 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
     return false;
   }
 
-  /** Adds up to `maxPages` pages. Returns whether none is left. */
-  async function update(maxPages: number): Promise<boolean> {
-    for (let pages = 0; pages < maxPages && !isClosed; pages++) {
-      if (!(await indexNextPage())) return true;
-      await nextTurn();
-    }
-    return false;
+  async function indexInBackground(): Promise<void> {
+    do await priority.waitForImports();
+    while (!isClosed && (await indexNextPage()));
   }
 
-  const catchUp = (): Promise<boolean> =>
+  const catchUp = ({ mayPostpone = false } = {}): Promise<boolean> =>
     lock.run(async () => {
-      if (building !== undefined) return false;
-      if (await update(maxAwaitedPages)) return true;
+      if (building !== undefined || isClosed) return false;
+      if (mayPostpone && priority.isImporting() && (await isBehindBy(maxAwaitedStepsInImport))) return false;
+      // A caller that would get an incomplete answer anyway gets it at once.
+      const pageCount = (await isBehindBy(maxAwaitedPages * maxPageEvents)) ? 0 : maxAwaitedPages;
+      for (let page = 0; page < pageCount && !isClosed; page++) if (!(await indexNextPage())) return true;
       const onFinished = (): void => {
         building = undefined; // after an error, the next call retries and reports the error
       };
-      building = update(Number.POSITIVE_INFINITY).then(onFinished, onFinished); // harmless: tried again
+      building = indexInBackground().then(onFinished, onFinished); // harmless: tried again
       return false;
     });
 
@@ -240,22 +252,21 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
 
   async function indexIfDue(): Promise<void> {
     const erasureEntry = await selectMax(store, "erasures", "entry");
-    const mayWait = isPostponed && erasureEntry === newestErasureEntry;
-    [isPostponed, newestErasureEntry] = [false, erasureEntry];
+    const mayWait = priority.isPostponed() && erasureEntry === newestErasureEntry;
+    newestErasureEntry = erasureEntry;
     if (!mayWait && (await isIndexingDue())) await catchUp();
   }
 
   const schedule = runEvery("indexing the registers", pollIntervalMs, indexIfDue, { logger });
   if (listSegmentFiles(folder).length > 0) await schedule.run();
   return {
-    catchUp: () => catchUp().catch(fallbackIf((error) => error === pendingWriteError, false)),
+    catchUp: () =>
+      forRequest(catchUp({ mayPostpone: true })).catch(fallbackIf((error) => error === pendingWriteError, false)),
     async catchUpFully() {
-      while (!isClosed && !(await catchUp())) await building;
+      while (!isClosed && !(await forRequest(catchUp()))) await forRequest(Promise.resolve(building));
     },
-    purgeErased: schedule.run,
-    postponeIndexing() {
-      isPostponed = true;
-    },
+    purgeErased: () => forRequest(schedule.run()),
+    postponeIndexing: priority.postpone,
     find,
     count: (range) => queryIndex((segments) => segments.count(range), new Map()),
     listKeys: (...query) => queryIndex((segments) => segments.listKeys(...query), []),
@@ -276,23 +287,8 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
     async close() {
       isClosed = true;
       await schedule.stop();
-      await lock.run(async () => building);
+      await forRequest(lock.run(async () => building));
       await (isDamaged ? discard() : currentSegments?.close());
-    },
-  };
-}
-
-const digestsOf = (erasures: readonly Uint8Array[]): string[] => erasures.flatMap((body) => parseErasure(body).digests);
-
-/** Leaves out the erased values, even if somebody has put their rows back. Only a key can be given a name again. */
-function withoutErased(secrets: Secrets, erasures: readonly Uint8Array[]): Secrets {
-  const erasedDigests = new Set(digestsOf(erasures));
-  return {
-    ...secrets,
-    async decryptAll(...query) {
-      const findOpening = await secrets.decryptAll(...query);
-      return (hash) =>
-        erasedDigests.has(hash) && findOpening(hash)?.salt.length !== 0 ? undefined : findOpening(hash);
     },
   };
 }

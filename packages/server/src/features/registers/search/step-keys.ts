@@ -3,6 +3,7 @@
  * one entry has all that a search may combine.
  */
 import { isByName, isDay, type RecordState, recordsOf } from "@attestry/core/register";
+import { type IsAwaited, yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { parseName } from "../fields/names/compare-names.ts";
 import { nameKeysOf } from "../fields/names/name-keys.ts";
 import { isLocationField } from "../fields/place-fields.ts";
@@ -52,12 +53,14 @@ export async function addStepKeys(
   store: RegisterStore,
   secrets: Secrets,
   steps: readonly HistoryStep[],
-  add: AddKey,
+  { add, isAwaited }: { readonly add: AddKey; readonly isAwaited: IsAwaited },
 ): Promise<void> {
   for (const [register, registerSteps] of Map.groupBy(steps, ({ parsedStep }) => parsedStep.register)) {
+    await yieldToRequests(isAwaited);
     const changedRecords = await readChangedRecords(store, register, registerSteps);
     const hashes = changedRecords.flatMap(({ mentions }) => mentions.flatMap((mention) => mention.hashes));
     hashes.push(...registerSteps.flatMap(({ parsedStep }) => findSetDigest(parsedStep, kindField) ?? []));
+    await yieldToRequests(isAwaited);
     const findOpening = await secrets.decryptAll(hashes.filter((hash) => /^[0-9a-f]{64}$/.test(hash)));
     const createTextReader =
       (entry: number): TextOf =>
@@ -70,6 +73,7 @@ export async function addStepKeys(
     for (const step of registerSteps)
       for (const key of keysOfStep(step, createTextReader(step.entry))) add(key, step.entry);
     for (const changedRecord of changedRecords) {
+      await yieldToRequests(isAwaited);
       const lastStep = changedRecord.history.at(-1) as HistoryStep;
       for (const key of emptyIfThrows(() => [
         ...keysOfRecord(register, changedRecord, createTextReader(lastStep.entry)),

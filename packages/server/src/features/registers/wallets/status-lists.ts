@@ -4,11 +4,11 @@
  * and free positions read as valid, so it shows neither how many credentials there are nor whose they are.
  */
 import { randomInt } from "node:crypto";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { deflateSync } from "node:zlib";
 import { AttestryError, keyThumbprint, thumbprintUri } from "@attestry/core";
 import { issuerId, laterEntriesKey, type StatedFact } from "@attestry/core/map";
 import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
+import { alwaysAwaited, yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 
 export interface StatusPosition {
   readonly list: number;
@@ -54,7 +54,7 @@ export function createStatusLists(issuer: Pick<NotaryIssuer, "notaryState" | "re
       const names = Array.from({ length: batchSize }, (_, offset) => factNameOf({ list, index: from + offset }));
       for (const [offset, { value }] of (await issuer.notaryState.factStore(noSecret).read(names)).entries())
         if (value !== undefined) leafHashesByIndex.set(from + offset, value);
-      await nextTurn();
+      await yieldToRequests(alwaysAwaited);
     }
     return leafHashesByIndex;
   }

@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import { workerData } from "node:worker_threads";
 import { serveTasks } from "@attestry/files/internal/serve";
 import { unpackValues } from "../../system/pack-values.ts";
-import type { BulkFile, BulkRequest } from "./bulk-writer.ts";
+import type { BulkFile, BulkRequest } from "./start-bulk-thread.ts";
 
 const busyTimeoutMs = 5000;
 

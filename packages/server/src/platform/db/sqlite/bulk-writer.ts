@@ -6,29 +6,17 @@
 import type { SQLInputValue } from "node:sqlite";
 import { createLock } from "@attestry/core/lock";
 import { pause } from "@attestry/core/retry";
-import { createThreadPool } from "@attestry/files/internal/threads";
 import type { CompiledQuery, DatabaseConnection, Driver, QueryResult } from "kysely";
-import { type PackedValues, packValues } from "../../system/pack-values.ts";
+import { packValues } from "../../system/pack-values.ts";
 import { createKysely } from "../sql/create-kysely.ts";
 import { sqlite } from "../sql/dialect.ts";
 import { ManyRows } from "../sql/many-rows.ts";
 import type { DatabaseSchema, Sql } from "../sql/schema-types.ts";
+import { type BulkFile, type BulkRequest, startBulkThread } from "./start-bulk-thread.ts";
 import { fileSizeOf } from "./wal-files.ts";
 
 /** Bytes of the write-ahead file that bulk writes do not reach unless a reader keeps it from being cleared. */
 export const maxWalBytes: number = 160 * 2 ** 20;
-
-export interface BulkFile {
-  readonly path: string;
-  /** The pragmas of a connection that writes. */
-  readonly pragmas: string;
-}
-
-/** One transaction. Each statement is run `runCount` times, each time with the next `valuesPerRun` values. */
-export interface BulkRequest {
-  readonly statements: readonly { readonly sql: string; readonly runCount: number; readonly valuesPerRun: number }[];
-  readonly values: PackedValues<SQLInputValue>;
-}
 
 export interface BulkWriter<DB> {
   /**
@@ -45,11 +33,7 @@ export interface BulkWriter<DB> {
 }
 
 export function createBulkWriter<DB>(schema: DatabaseSchema<DB>, file: BulkFile): BulkWriter<DB> {
-  const module = new URL("./bulk-thread.ts", import.meta.url);
-  const thread = createThreadPool<BulkRequest | "clear", void>(module, {
-    workerData: file,
-    resourceLimits: { maxYoungGenerationSizeMb: 8 },
-  });
+  const thread = startBulkThread(file);
   const writeLock = createLock();
   return {
     waitUntilIdle: writeLock.idle,

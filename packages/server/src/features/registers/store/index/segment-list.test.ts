@@ -130,7 +130,7 @@ test("a search reads no page of a word that it does not ask for", async (t) => {
   const path = join(temporaryFolder(t), "segment");
   const items = [["ana", [1]], ["james", upTo(100_000)], ["zoe", [2]]] as const; // biome-ignore format: one line
   const span = { after: -1, last: 99_999, steps: 100_000, lastHash: "", revision: 0 };
-  (await writeSegment(key, span, items.map(([word, entries]) => [word, encodeEntries(entries)]), path)).close(); // biome-ignore format: one line
+  (await writeSegment(key, span, items.map(([word, entries]) => [word, encodeEntries(entries)]), { path })).close(); // biome-ignore format: one line
   writeFileSync(path, readFileSync(path).fill(0, 1000, 2000)); // in the common word's page
   const segment = openSegment(key, path);
   t.after(segment.close);

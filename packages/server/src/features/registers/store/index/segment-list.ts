@@ -9,6 +9,7 @@
 import type { KeyObject } from "node:crypto";
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { alwaysAwaited, type IsAwaited } from "../../../../platform/system/yield-to-requests.ts";
 import {
   bytesPerEntry,
   decodeEntries,
@@ -76,8 +77,14 @@ export function listSegmentFiles(folder: string): string[] {
 /**
  * Opens the stored segments that follow each other from the log's beginning, and deletes all other files.
  * @param report gets the errors that cost only time: of a damaged file, a merge, or a full disk
+ * @param isAwaited whether a request waits for segments to be written
  */
-export function openSegments(folder: string, key: KeyObject, report: (error: unknown) => void): SegmentList {
+export function openSegments(
+  folder: string,
+  key: KeyObject,
+  report: (error: unknown) => void,
+  isAwaited: IsAwaited = alwaysAwaited,
+): SegmentList {
   const segments = loadChain(folder, key, report);
   let runningMerge: Promise<void> | undefined;
   /** The replacements since the segment that is being written was begun. */
@@ -86,13 +93,17 @@ export function openSegments(folder: string, key: KeyObject, report: (error: unk
   let isDiscarded = false;
   let isDamaged = false;
 
+  const writeToMemory = (span: SegmentSpan, items: Iterable<IndexItem>): Promise<Segment> =>
+    writeSegment(key, span, items, { isAwaited });
+
   async function write(span: SegmentSpan, items: () => Iterable<IndexItem>): Promise<Segment> {
-    if (weightOf(span) < minStoredSteps) return writeSegment(key, span, items());
+    if (weightOf(span) < minStoredSteps) return writeToMemory(span, items());
     try {
-      return await writeSegment(key, span, items(), join(folder, `${span.after + 1}-${span.last}.${span.revision}`));
+      const path = join(folder, `${span.after + 1}-${span.last}.${span.revision}`);
+      return await writeSegment(key, span, items(), { path, isAwaited });
     } catch (error) {
       if (error !== abandonedError) report(error);
-      return writeSegment(key, span, items());
+      return writeToMemory(span, items());
     }
   }
 
@@ -157,11 +168,11 @@ export function openSegments(folder: string, key: KeyObject, report: (error: unk
     newestSpan: () => segments.at(-1)?.span,
     async add(span, items) {
       const mustWait = segments.some(({ isRevised }) => isRevised);
-      segments.push(await (mustWait ? writeSegment(key, span, items) : write(span, () => items)));
+      segments.push(await (mustWait ? writeToMemory(span, items) : write(span, () => items)));
       startMerging();
     },
     async replace(entries, items) {
-      const replacement = await writeSegment(key, { after: -1, last: -1, steps: 0, lastHash: "", revision: 0 }, items);
+      const replacement = await writeToMemory({ after: -1, last: -1, steps: 0, lastHash: "", revision: 0 }, items);
       const applyReplacement = (segment: Segment): Segment => reviseSegment(segment, entries, replacement);
       for (const [index, segment] of segments.entries()) segments[index] = applyReplacement(segment);
       lateReplacements.push(applyReplacement);

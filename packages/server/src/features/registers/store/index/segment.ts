@@ -8,9 +8,9 @@
 
 import { type KeyObject, randomUUID } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { writeAtomically } from "@attestry/files";
 import { decrypt, encrypt } from "../../../../platform/keys/gcm.ts";
+import { type IsAwaited, yieldToRequests } from "../../../../platform/system/yield-to-requests.ts";
 
 /** The entries ascend, at least those in the segment's own span. */
 export type IndexItem = readonly [key: string, entries: Buffer];
@@ -87,9 +87,9 @@ export async function writeSegment(
   key: KeyObject,
   span: SegmentSpan,
   items: Iterable<IndexItem>,
-  path?: string,
+  { path, isAwaited }: { readonly path?: string; readonly isAwaited?: IsAwaited } = {},
 ): Promise<Segment> {
-  const chunks = encodeSegment(key, span, items, path === undefined ? 1 : fileSizeUnit);
+  const chunks = encodeSegment(key, span, items, { sizeUnit: path === undefined ? 1 : fileSizeUnit, isAwaited });
   if (path !== undefined) {
     // A power failure may cost a new segment, but must not bring back an earlier revision.
     const sync = span.revision > 0 && ({ sync: "content-and-name" } as const);
@@ -172,7 +172,7 @@ async function* encodeSegment(
   key: KeyObject,
   span: SegmentSpan,
   items: Iterable<IndexItem>,
-  sizeUnit: number,
+  { sizeUnit, isAwaited }: { readonly sizeUnit: number; readonly isAwaited: IsAwaited | undefined },
 ): AsyncGenerator<Buffer> {
   const directory: PageDirectory = { id: randomUUID(), span, firstKeys: [], lastKeys: [], ends: [] };
   let page: IndexItem[] = [];
@@ -191,12 +191,13 @@ async function* encodeSegment(
   for (const item of items) {
     const itemBytes = item[0].length + item[1].length;
     // A common word gets a page of its own, so that a search for its neighbours does not decrypt it.
-    if (page.length > 0 && pageLength + itemBytes > pageBytes) endPage();
+    if (page.length > 0 && pageLength + itemBytes > pageBytes) {
+      endPage();
+      await yieldToRequests(isAwaited);
+    }
     page.push(item);
     pageLength += itemBytes;
-    if (encryptedPages.length < 32) continue;
-    yield Buffer.concat(encryptedPages.splice(0));
-    await nextTurn();
+    if (encryptedPages.length === 32) yield Buffer.concat(encryptedPages.splice(0));
   }
   if (page.length > 0) endPage();
   const directoryJson = Buffer.from(JSON.stringify(directory));

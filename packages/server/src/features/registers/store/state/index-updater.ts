@@ -2,9 +2,9 @@
  * Keeps an index in memory up to date with a register's records. Its first use scans them, and each later use adds those
  * of the new steps. It passes on unchecked rows.
  */
-import { setImmediate } from "node:timers/promises";
 import { createLock, type Lock } from "@attestry/core/lock";
 import { type RecordState, recordsOf } from "@attestry/core/register";
+import { yieldToRequests } from "../../../../platform/system/yield-to-requests.ts";
 import type { RegisterStore } from "../register-store.ts";
 import { readItems } from "../tables/item-kinds.ts";
 import { scanRecords } from "../tables/record-queries.ts";
@@ -33,10 +33,10 @@ interface IndexProgress<Index> {
   backgroundUpdate?: Promise<void> | undefined;
 }
 
-/** How many records are read before yielding to the event loop. */
-const pageSize = 200;
+/** How many records are indexed together, while requests wait. */
+const pageSize = 50;
 /** How many such pages `catchUp` waits for. */
-const maxAwaitedPages = 10;
+const maxAwaitedPages = 40;
 
 /** @param addRecords gets a record again whenever it changes */
 export function createIndexUpdater<Index>(
@@ -84,7 +84,7 @@ export function createIndexUpdater<Index>(
   async function update(register: string, progress: IndexProgress<Index>, maxPages: number): Promise<boolean> {
     for (let pages = 0; pages < maxPages && !isClosed; pages++) {
       if (!(await indexNextPage(register, progress))) return true;
-      await setImmediate();
+      await yieldToRequests(() => progress.backgroundUpdate === undefined);
     }
     return false;
   }

@@ -15,8 +15,11 @@ export interface SearchIndex {
    * whether or not this is called. A failure is logged and retried.
    */
   purgeErased(): Promise<void>;
-  /** Skips the next indexing in the background, which would slow an import. A search or an erasure still indexes. */
-  postponeIndexing(): void;
+  /**
+   * For the time of an import, which indexing would slow: nothing is indexed in the background, and `catchUp` waits
+   * only for a few steps. `catchUpFully` and an erasure still index.
+   */
+  postponeIndexing(): Disposable;
   /** The log entries of the steps that meet every condition, ascending. @throws UNAVAILABLE_STORAGE */
   find(conditions: readonly KeyCondition[], options?: SegmentFindOptions): number[];
   /** For each key in the range, how many steps have it. Each was compared with the log. @throws UNAVAILABLE_STORAGE */

@@ -9,7 +9,7 @@ import type { RegisterSql, RegisterStore } from "./store-types.ts";
 import type { EncryptedSecret, StoredApplication } from "./stored-types.ts";
 
 /** The fewest entries for which it is worth starting another thread to write them. */
-const minBulkEntries = 400;
+const minBulkEntries = 100;
 
 /** Chooses the bulk writer for many steps that change only their records, as in an import; otherwise the usual one. */
 function chooseWriter(
