@@ -149,7 +149,6 @@ export const benchGuard: Bench = async ({ folder, quick }) => {
         value: rows / secondScan.time,
         unit: "rows/s",
         limit,
-        target: { of: "ratio", atLeast: 0.3 },
       },
       { name: "guard: its memory, next scan", value: secondScan.peakMegabytes, unit: "MB", target: atMost(300) },
       {

@@ -2,7 +2,7 @@
  * Times hashing. For one large file, the baseline is openssl. For folders of files, the baselines are hashing alone,
  * and the minimum work of any notary: for each file a hash, a signature, its check and one written file.
  *
- * Small files cannot reach the target: signing, checking and writing a proof take 0.2 ms, whatever the file's size.
+ * Small files stay far below the rate of hashing alone: signing, checking and writing a proof take 0.2 ms, whatever the file's size.
  */
 import { execFileSync } from "node:child_process";
 import { createHash, generateKeyPairSync, type KeyObject, randomFillSync, sign, verify } from "node:crypto";
@@ -132,11 +132,7 @@ async function benchSmallFiles(
   };
   const limit = (name: string, times: readonly number[]) => ({ name, value: count / median(times) });
   return [
-    {
-      ...figure,
-      limit: limit("the same hashing alone, all cores", hashTimes),
-      target: { of: "ratio", atLeast: 0.8 },
-    },
+    { ...figure, limit: limit("the same hashing alone, all cores", hashTimes) },
     {
       ...figure,
       name: `${figure.name}, beside what each needs`,

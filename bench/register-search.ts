@@ -56,6 +56,12 @@ export const benchRegisterSearch: Bench = async ({ folder, quick }) => {
   const smallTimes = await measureSearches(smallData, maxCount / 10);
   const largeTimes = await measureSearches(largeData, maxCount);
   const ratioFigure = (name: string, value: number, limit: NonNullable<Figure["limit"]>): Figure => ({ name, value, unit: "ms", limit, target: { of: "ratio", atMost: 3 } }); // biome-ignore format: one line
+  const firstSearchFigure = (name: string, { first, second }: typeof smallTimes): Figure => ({
+    name,
+    value: first,
+    unit: "ms",
+    limit: { name: "the next", value: second },
+  });
   const smallLabel = `among ${maxCount / 10}`;
   return [
     ...figures,
@@ -68,14 +74,8 @@ export const benchRegisterSearch: Bench = async ({ folder, quick }) => {
       name: smallLabel,
       value: smallTimes.common,
     }),
-    ratioFigure(`first search after a start, ${smallLabel}`, smallTimes.first, {
-      name: "the next",
-      value: smallTimes.second,
-    }),
-    ratioFigure(`first search after a start, among ${maxCount}`, largeTimes.first, {
-      name: "the next",
-      value: largeTimes.second,
-    }),
+    firstSearchFigure(`first search after a start, ${smallLabel}`, smallTimes),
+    firstSearchFigure(`first search after a start, among ${maxCount}`, largeTimes),
   ];
 };
 

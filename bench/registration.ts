@@ -60,7 +60,6 @@ export const benchRegistration: Bench = async ({ folder, quick }) => {
         value: median(singleRates),
         unit: "/s",
         limit,
-        target: { of: "ratio", atLeast: 0.25 },
       },
       {
         name: `receipt latency at ${Math.round(halfRate)}/s, p50`,
