@@ -11,12 +11,12 @@ import { sqlite } from "../sql/dialect.ts";
 import { isReadable, migrate, readVersion } from "../sql/migrate.ts";
 import type { AnyTables, DatabaseSchema, OpenTablesOptions, Tables } from "../sql/schema-types.ts";
 import { createBulkWriter } from "./bulk-writer.ts";
-import type { BulkFile } from "./start-bulk-thread.ts";
 import { checkPages } from "./check-pages.ts";
 import { createFolderInUseError, describeUnusable, toStorageError } from "./folder-lock-and-errors.ts";
 import { openReadOnly } from "./read-only.ts";
 import { createSqliteDriver } from "./sqlite-driver.ts";
 import { createGroupedTransactions, createSingleTransactions } from "./sqlite-transactions.ts";
+import type { BulkFile } from "./start-bulk-thread.ts";
 
 const cellCheckPragma = "PRAGMA cell_size_check = ON;";
 
