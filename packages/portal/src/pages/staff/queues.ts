@@ -4,6 +4,7 @@ import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { inputTimeZone } from "../../office.ts";
 import { registers } from "../registers/register-client.ts";
 import { hasNextSteps } from "../registers/terms.ts";
+import { countOwnSteps } from "./count-own-steps.ts";
 
 export interface Tally {
   readonly count: number;
@@ -65,7 +66,7 @@ export const today = (): string => formatLocalDay(Math.floor(Date.now() / 1000),
 /** What was registered today, by the notary's clock. @throws UNAVAILABLE_SERVER */
 export async function tallyRegisteredToday(register: string): Promise<Tally> {
   const { counts, incomplete } = await registers.counts(register, { per: "day" });
-  return { count: counts.reduce((sum, { count }) => sum + count, 0), hasMore: incomplete === true };
+  return { count: countOwnSteps(counts), hasMore: incomplete === true };
 }
 
 const vault = createVaultClient({ url: location.origin });
