@@ -1,9 +1,11 @@
 /** The papers that people bring to the county's offices, as PDFs. */
 import { randomInt } from "node:crypto";
 import { buffer } from "node:stream/consumers";
-import PDFDocument from "pdfkit";
+import { countyTimeZone } from "../stage/county-agency.ts";
 
 export interface Paper {
+  /** Who has prepared it, with their address. */
+  readonly letterhead: string;
   readonly title: string;
   readonly paragraphs: readonly string[];
   readonly signer: string;
@@ -21,16 +23,17 @@ export const accountNumberArea = { page: 1, left: 0.1, top: 0.805, width: 0.5, h
 const margin = 72;
 
 /** The top right corner stays free for the recorder's stamp. No two calls give the same file. */
-export function renderPaper(paper: Paper): Promise<Uint8Array> {
-  const { title, paragraphs, signer, date = new Date(), accountNumber, attachments = [] } = paper;
+export async function renderPaper(paper: Paper): Promise<Uint8Array> {
+  const { default: PDFDocument } = await import("pdfkit"); // slow to load, and the first screen does not need it
+  const { letterhead, title, paragraphs, signer, date = new Date(), accountNumber, attachments = [] } = paper;
   const doc = new PDFDocument({ size: "LETTER", margin }).font("Times-Roman").fontSize(9);
-  doc.text("Prepared by Larkspur Title Company\n12 Maple Street, Larkspur\n(605) 555-0142", margin, 48);
+  doc.text(letterhead, margin, 48);
   doc.text(`File no. ${randomInt(1e8, 1e9)}`);
   doc.font("Times-Bold").fontSize(20).text(title.toUpperCase(), margin, 160, { align: "center" });
   doc.font("Times-Italic").fontSize(10).text("Larkspur County (invented for a demo)", { align: "center" });
   doc.font("Times-Roman").fontSize(12).moveDown(2);
   for (const paragraph of paragraphs) doc.text(paragraph, { lineGap: 3 }).moveDown();
-  doc.text(`Dated ${date.toLocaleDateString("en-US", { dateStyle: "long", timeZone: "America/Denver" })}.`);
+  doc.text(`Dated ${date.toLocaleDateString("en-US", { dateStyle: "long", timeZone: countyTimeZone })}.`);
   doc.moveDown(2).font("Times-Italic").fontSize(18).fillColor("navy").text(signer, 320);
   doc.moveTo(320, doc.y).lineTo(540, doc.y).stroke();
   doc.font("Times-Roman").fontSize(10).fillColor("black").moveDown(0.4).text("Signature");

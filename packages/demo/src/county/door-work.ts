@@ -2,6 +2,9 @@
 import type { DemoContext } from "../stage/demo-context.ts";
 import type { DoorName, DoorWork } from "../stage/office-protocol.ts";
 import { reportDevices } from "./county-devices.ts";
+import { crashCase } from "./fill-cases.ts";
+import { recordMorningIfMissing } from "./fill-recorder.ts";
+import { findWaitingSale } from "./lot-sales.ts";
 
 /**
  * Waits until the office is filled. If the door's last work is finished, new work arrives. Calls must not overlap.
@@ -9,17 +12,14 @@ import { reportDevices } from "./county-devices.ts";
  */
 export async function findDoorWork(context: DemoContext, door: DoorName): Promise<DoorWork> {
   await context.office.waitUntilFilled();
-  // The modules that draw papers are slow to load, and the tour's first screen does not need them.
   switch (door) {
     case "citizen":
       return findSale(context, "maria");
     case "clerk":
-      await (await import("./fill-recorder.ts")).recordMorningIfMissing(context);
+      await recordMorningIfMissing(context);
       return findSale(context, "registrar");
-    case "custodian": {
-      const { number } = (await import("./fill-cases.ts")).crashCase;
-      return { path: `/vault/cases?number=${number}`, subject: number };
-    }
+    case "custodian":
+      return { path: `/vault/cases?number=${crashCase.number}`, subject: crashCase.number };
     case "auditor":
       await reportDevices(context);
       return { path: "/admin/audit", subject: "" };
@@ -27,6 +27,6 @@ export async function findDoorWork(context: DemoContext, door: DoorName): Promis
 }
 
 async function findSale(context: DemoContext, lastSigner: "maria" | "registrar"): Promise<DoorWork> {
-  const { application, parcel } = await (await import("./lot-sales.ts")).findWaitingSale(context, lastSigner);
+  const { application, parcel } = await findWaitingSale(context, lastSigner);
   return { path: `/registers/land/applications/${application}`, subject: parcel.address };
 }

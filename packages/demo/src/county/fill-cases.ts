@@ -103,15 +103,20 @@ export async function fileCrashCase(context: DemoContext): Promise<void> {
     days: 90,
   });
   await waitForMail(context, address, /(\/receive)/);
-  await fileRecording(vault, "secondCamera", "The mailbox after the crash (new, not yet handed over)");
-  await vault.setCase(number, { notes: { notes: "The defense still lacks the video of camera 14." } });
+  await fileRecording(vault, "secondCamera", "The mailbox after the crash");
+  await vault.setCase(number, { notes: { notes: "The video of camera 14 came in after the first disclosure." } });
 }
 
 /** Returns the id of its report. */
 async function openCase(context: DemoContext, custodian: HttpOptions, countyCase: CountyCase): Promise<string> {
   const { number, title, officer, report } = countyCase;
   const vault = createVaultClient(custodian);
-  const paper = { title: "Incident report", paragraphs: [`Case ${number}: ${title}.`, report], signer: officer };
+  const paper = {
+    letterhead: "Larkspur County Sheriff\n(605) 555-0111",
+    title: "Incident report",
+    paragraphs: [`Case ${number}: ${title}.`, report],
+    signer: officer,
+  };
   const subject = `report-${number.slice(-4)}`;
   const filing = { subject, fileName: `${subject}.pdf`, purpose: "The deputy's report", recordClass: evidenceClass };
   await vault.setCase(number, { notes: { title, officer } });

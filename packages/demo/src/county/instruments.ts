@@ -44,6 +44,7 @@ export function describeInstrument(instrument: Instrument): Paper {
     attachments: ["EXHIBIT A\n\nThe borrower shall pay the loan when due, pay all taxes, and keep the house insured."],
   };
   return {
+    letterhead: "Prepared by Larkspur Title Company\n12 Maple Street, Larkspur\n(605) 555-0142",
     title,
     paragraphs: [sentence, land],
     signer: kind === "lien" ? grantee : grantor,

@@ -1,5 +1,4 @@
 /** The county's notary, with a witness and the local chain. The tour stops and starts it. */
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeAtomicallySync } from "@attestry/files";
 import {
@@ -11,6 +10,7 @@ import {
   startServer,
   startWitness,
 } from "@attestry/server";
+import { countyAgency, countyTimeZone } from "./county-agency.ts";
 import type { DemoFolder } from "./demo-folder.ts";
 
 export interface DemoNotary extends AsyncDisposable {
@@ -34,15 +34,6 @@ export interface DemoNotaryOptions {
 /** Milliseconds between anchors: short, so that a visitor need not wait for a block. */
 const anchorIntervalMs = 3000;
 
-const agency = {
-  name: "Larkspur County",
-  phone: "(605) 555-0100",
-  email: "records@larkspur.example.gov",
-  website: "https://larkspur.example.gov",
-  // Drawn by `samples/make-seal.ts`.
-  seal: { type: "image/png", bytes: readFileSync(new URL("../../samples/seal.png", import.meta.url)) },
-};
-
 /**
  * The scheduled checks would fill the county's mail with what no demo has: HTTPS, a backup, a passphrase. The
  * administrator's pages still make all checks, and alarms are still mailed.
@@ -53,7 +44,7 @@ export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: De
   const mail = {
     server: mailUrl,
     tls: false,
-    from: agency.email,
+    from: countyAgency.email,
     to: ["duty@larkspur.example.gov"],
     alerts: true,
   };
@@ -85,8 +76,9 @@ export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: De
       port: 0,
       publicUrl,
       portal,
-      agency,
-      timeZone: "America/Denver",
+      agency: countyAgency,
+      timeZone: countyTimeZone,
+      auditEvery: 86_400,
       checkTimes,
       witnesses: [{ url, verifierKeys: witness.verifierKeys.map(({ text }) => text) }],
       anchoring: [ledger],

@@ -38,7 +38,8 @@ export function createOfficeFilling(): OfficeFilling {
       resolve(fill(loadTasks));
       idle = filled.catch((error: Error) => {
         progress = { state: "failed", problem: error.message };
-        if (error !== stopping.signal.reason) onFailure(error);
+        // Ctrl-C also ends the programs that a task has started.
+        if (!stopping.signal.aborted) onFailure(error);
       });
     },
     getProgress: () => progress,
