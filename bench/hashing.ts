@@ -2,7 +2,7 @@
  * Times hashing. For one large file, the baseline is openssl. For folders of files, the baselines are hashing alone,
  * and the minimum work of any notary: for each file a hash, a signature, its check and one written file.
  *
- * Small files stay far below the rate of hashing alone: signing, checking and writing a proof take 0.2 ms, whatever the file's size.
+ * Small files are far slower than hashing: signing, checking and writing a proof take 0.2 ms, whatever the file's size.
  */
 import { execFileSync } from "node:child_process";
 import { createHash, generateKeyPairSync, type KeyObject, randomFillSync, sign, verify } from "node:crypto";
