@@ -104,6 +104,7 @@ export async function openRegisters({
   const notaryParty = partyOf(issuer.publicKey);
   const secretsKey = createSecretsKey(location, store);
   const blindingPath = location.folder.registersBlinding;
+  const recordListeners: ((register: string, number: string) => void)[] = [];
   const state = await loadRegisterState({
     store,
     issuer,
@@ -113,6 +114,9 @@ export async function openRegisters({
     passkeyOrigin: passkeyOriginOf(publicUrl),
     chosenRegisters: chosenTemplates,
     onApplication: (register, number) => alerts.markAsChanged(register, number),
+    onRecordChanged(register, number) {
+      for (const listener of recordListeners) listener(register, number);
+    },
     now,
   });
   resources.defer(state.waitUntilIdle);
@@ -243,7 +247,11 @@ export async function openRegisters({
   return {
     ...createRegisters(context, notary, alerts),
     mailAlerts,
-    createCounter: (vault) => createCounter(context, notary, vault),
+    createCounter: (vault) =>
+      createCounter(context, notary, vault, {
+        subscribe: (listener) => recordListeners.push(listener),
+        isShared: store.isShared,
+      }),
     revokeExpired,
     connectLedger: (registers, host) =>
       connectLedger({ context, logParty: partyOf(notary.signForLedger.publicKey), logger }, registers, host),

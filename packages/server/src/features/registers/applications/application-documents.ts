@@ -23,6 +23,7 @@ export type DocumentVault = Pick<
   | "addLabel"
   | "commitUpload"
   | "cancelUpload"
+  | "onErased"
   | "recover"
   | "readLabel"
   | "readObject"

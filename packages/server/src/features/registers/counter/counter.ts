@@ -30,6 +30,7 @@ import { createProtectedNames } from "./protected-names.ts";
 import { type CounterContext, recordInstrument, rejectPaper } from "./record-instrument.ts";
 import { createRedrawnScans } from "./redrawn-scans.ts";
 import { type PaperKind, type PaperNotary, type PaperRequest, renderPaper, renderPublicPage } from "./render-paper.ts";
+import { createScanMemory, type RecordChanges } from "./scan-memory.ts";
 import { createScanStore } from "./scan-store.ts";
 import { releaseImage, shieldNames } from "./shield-instrument.ts";
 import { createStoredScans, type StoredScans } from "./stored-scans.ts";
@@ -85,12 +86,18 @@ async function readPaperValues(
   return { ...values, copy: values["counter-hidden"] === "[]" ? "whole" : "redacted" };
 }
 
-export function createCounter(context: RegisterContext, notary: PaperNotary, vault: DocumentVault): Counter {
+export function createCounter(
+  context: RegisterContext,
+  notary: PaperNotary,
+  vault: DocumentVault,
+  recordChanges: RecordChanges,
+): Counter {
   // The public has a thread of its own, so that no clerk waits for its copies.
   const staffWorker = createPdfWorker(32);
   const publicWorker = createPdfWorker(8);
-  const scans = createScanStore(context, vault, staffWorker);
-  const redrawnScans = createRedrawnScans();
+  const memory = createScanMemory(vault, recordChanges);
+  const scans = createScanStore(context, vault, staffWorker, memory);
+  const redrawnScans = createRedrawnScans(memory);
   const protectedNames = createProtectedNames(context);
   const storeLock = createKeyedLock();
 
@@ -191,7 +198,7 @@ export function createCounter(context: RegisterContext, notary: PaperNotary, vau
       drawRecord(request, { number, kind: "certified", language: "en" }, (paperRequest) =>
         renderPublicPage(paperRequest, page),
       ),
-    storedScans: createStoredScans(context, vault, staffWorker),
-    close: async () => void (await Promise.all([staffWorker.close(), publicWorker.close()])),
+    storedScans: createStoredScans(context, vault, staffWorker, memory),
+    close: async () => void (await Promise.all([staffWorker.close(), publicWorker.close(), memory.close()])),
   };
 }

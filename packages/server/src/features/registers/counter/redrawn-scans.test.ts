@@ -4,7 +4,9 @@ import { test } from "node:test";
 import { createLongScan } from "../../../../test-kit/long-scan.ts";
 import { createPdfWorker, type PdfWorker } from "./pdf-worker.ts";
 import { createRedrawnScans } from "./redrawn-scans.ts";
+import { createScanMemory } from "./scan-memory.ts";
 
+const memory = createScanMemory({ onErased() {} }, { subscribe() {}, isShared: false });
 const areaOn = (page: number) => ({ page, left: 0.1, top: 0.1, width: 0.5, height: 0.1 });
 
 test("a covered page's bytes are in no strip of the copy, and other pages stay as they are", async (t) => {
@@ -13,7 +15,7 @@ test("a covered page's bytes are in no strip of the copy, and other pages stay a
   async function listKeptMarks(pages: number, hasOverlap: boolean): Promise<string[]> {
     const scan = await pdfWorker.run("read", createLongScan(pages, { markOf: (page) => `mark ${page}`, hasOverlap }));
     assert.equal(scan.hasSeparatePages, !hasOverlap);
-    const copy = await createRedrawnScans().redraw("deed", scan, [areaOn(2)], pdfWorker);
+    const copy = await createRedrawnScans(memory).redraw("deed", scan, [areaOn(2)], pdfWorker);
     return (
       Buffer.from(copy)
         .toString("latin1")
@@ -35,13 +37,13 @@ function createDrawingLog(): { pdfWorker: PdfWorker; drawn: string[] } {
 const scanOf = (id: number, pages: number) => ({ pdf: Uint8Array.of(id), pages, hasSeparatePages: false });
 
 test("every page of a PDF is drawn, and a short copy does not wait for the end of a long one", async () => {
-  const [{ pdfWorker, drawn }, scans] = [createDrawingLog(), createRedrawnScans()];
+  const [{ pdfWorker, drawn }, scans] = [createDrawingLog(), createRedrawnScans(memory)];
   await Promise.all([3, 1].map((pages) => scans.redraw(String(pages), scanOf(pages, pages), [areaOn(1)], pdfWorker)));
   assert.deepEqual(drawn, ["3/1", "1/1", "3/2", "3/3"]);
 });
 
 test("a copy is drawn again only when its areas have changed, or newer ones have taken its room", async () => {
-  const [{ pdfWorker, drawn }, scans] = [createDrawingLog(), createRedrawnScans(20)];
+  const [{ pdfWorker, drawn }, scans] = [createDrawingLog(), createRedrawnScans(memory, 20)];
   const isDrawn = async (id: number, areas = [areaOn(1)]): Promise<boolean> => {
     await scans.redraw(String(id), scanOf(id, 1), areas, pdfWorker);
     return drawn.splice(0).length > 0;

@@ -20,6 +20,7 @@ import type { PaperInput } from "./paper-input.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
 import type { CounterContext } from "./record-instrument.ts";
 import type { RedrawnScans } from "./redrawn-scans.ts";
+import { recordKeyOf } from "./scan-memory.ts";
 import type { ScanStore } from "./scan-store.ts";
 
 export type PaperKind = "stamped" | "certified" | "receipt";
@@ -82,7 +83,8 @@ async function loadRecordedScan(request: PaperRequest, kind: PaperKind): Promise
   const hiddenAreas = kind === "certified" ? hiddenAreasOf(request) : [];
   const receivedScan = await request.scans.load(register, scanId, request.clerk, pdfWorker);
   const scan = await arrangeAsRecorded(request, scanId, receivedScan);
-  const redraw = () => request.redrawnScans.redraw(`${register} ${number} ${scanId}`, scan, hiddenAreas, pdfWorker);
+  const redraw = () =>
+    request.redrawnScans.redraw(recordKeyOf(register, number) + scanId, scan, hiddenAreas, pdfWorker);
   return { receivedScan, scan, hiddenAreas, redraw };
 }
 
@@ -133,6 +135,11 @@ async function arrangeAsRecorded(request: PaperRequest, scanId: string, scan: Pa
   const keptPages = parseStoredJson(pagesJson, keptPagesSchema, `The pages of ${number}`);
   const pdf = await pdfWorker.run("arrangePages", scan, keptPages);
   if (pdf !== undefined) return { pdf, pages: keptPages.length, hasSeparatePages: scan.hasSeparatePages };
-  const redrawnPdf = await redrawnScans.redraw(`${register} ${scanId}`, scan, [], pdfWorker);
+  const redrawnPdf = await redrawnScans.redraw(
+    `${recordKeyOf(register, number)}${scanId} as received`,
+    scan,
+    [],
+    pdfWorker,
+  );
   return arrangeAsRecorded(request, scanId, { pdf: redrawnPdf, pages: scan.pages, hasSeparatePages: true });
 }

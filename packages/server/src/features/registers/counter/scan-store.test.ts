@@ -6,6 +6,7 @@ import { openCounter } from "../../../../test-kit/registers/open-counter.ts";
 import { createScanError } from "../../../pdf/scan/scan-error.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
+import { createScanMemory } from "./scan-memory.ts";
 import { createScanStore } from "./scan-store.ts";
 
 const hashOf = (text: string): string => encodeHex(sha256(encodeUtf8(text)));
@@ -15,7 +16,8 @@ test("scans", async (t) => {
   const context = { issuer: access.notaryIssuer, loadSecrets: async () => ({ messageIdOf: hashOf }) };
   const read = t.mock.fn(async (_: string, file: Uint8Array) => ({ pdf: Uint8Array.from(file), pages: 1 }));
   const press = { run: read } as unknown as PdfWorker;
-  const restart = (own = press) => createScanStore(context as unknown as ReadContext, vault, own);
+  const memory = createScanMemory(vault, { subscribe() {}, isShared: false });
+  const restart = (own = press) => createScanStore(context as unknown as ReadContext, vault, own, memory);
   const scans = restart();
 
   async function store(text: string) {
@@ -27,8 +29,10 @@ test("scans", async (t) => {
   const custodyOf = async (object: string): Promise<string[]> =>
     (await vault.readCustodyEvents(object)).map(({ event }) => `${event.who} ${event.action}`);
 
-  await t.test("an erased scan is not served, though it is in memory", async () => {
+  await t.test("an erased scan is not served, though it is in another notary's memory", async () => {
     const { id, scan, object } = await store("erased");
+    const unaware = createScanMemory({ onErased() {} }, { subscribe() {}, isShared: false });
+    const scans = createScanStore(context as unknown as ReadContext, vault, press, unaware);
     assert.deepEqual(await scans.load("deeds", id, "Cleo", press), scan);
     await vault.erase(object, "Order 7", { who: "Custodian", purpose: "a court's order" });
     await assert.rejects(scans.load("deeds", id, "Cleo", press), { code: "POLICY_ERASED" });

@@ -6,6 +6,7 @@ import { type DocumentVault, readMimeWrapped, storeMimeWrapped } from "../applic
 import { computeScanHashes, scanHashesOf } from "../records/scan-hashes.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
+import type { ScanMemory } from "./scan-memory.ts";
 
 export interface Scan extends ParsedScan {
   /** The salted hash that stands for the file in its step. */
@@ -33,13 +34,13 @@ export { contentType as scanMessageType, subjectOf as scanSubjectOf };
 /** Every id has 64 digits. */
 export const scanHeadBytes: number = messageHeadOf("0".repeat(64)).length;
 
-export function createScanStore(context: ReadContext, vault: DocumentVault, staffWorker: PdfWorker): ScanStore {
-  const cache = new Map<Hash, Scan>();
-
-  function cacheScan(id: Hash, scan: Scan): Scan {
-    if (cache.set(id, scan).size > maxCachedScans) cache.delete(cache.keys().next().value as Hash);
-    return scan;
-  }
+export function createScanStore(
+  context: ReadContext,
+  vault: DocumentVault,
+  staffWorker: PdfWorker,
+  memory: ScanMemory,
+): ScanStore {
+  const cache = memory.createCache<Scan>(maxCachedScans);
 
   return {
     async store(register, file, actorName) {
@@ -53,7 +54,7 @@ export function createScanStore(context: ReadContext, vault: DocumentVault, staf
         claims,
         actor,
       });
-      return { id, ...cacheScan(id, { ...parsedScan, saltedHash }) };
+      return { id, ...(await cache(id, async () => ({ ...parsedScan, saltedHash }))) };
     },
     async load(register, id, actorName, pdfWorker) {
       const { notaryState } = context.issuer;
@@ -61,14 +62,14 @@ export function createScanStore(context: ReadContext, vault: DocumentVault, staf
       if (index === undefined)
         throw new AttestryError("NOT_FOUND", "The counter has no such scan. Drop the file again.");
       const objectRef = encodeHex((await notaryState.log.readEntry(index)).statement.digest);
-      const cached = (await vault.readObject(objectRef)).state === "whole" ? cache.get(id) : undefined;
-      if (cached !== undefined) return cached;
-      const actor = { who: actorName, purpose: `a copy from the register ${register}` };
-      const file = await readMimeWrapped(vault, objectRef, actor, messageHeadOf(id).length);
-      return cacheScan(id, {
-        ...(await pdfWorker.run("read", file)),
-        saltedHash: scanHashesOf(id, encodeHex(sha256(file))).saltedHash,
-      });
+      const readScan = async (): Promise<Scan> => {
+        const actor = { who: actorName, purpose: `a copy from the register ${register}` };
+        const file = await readMimeWrapped(vault, objectRef, actor, messageHeadOf(id).length);
+        const { saltedHash } = scanHashesOf(id, encodeHex(sha256(file)));
+        return { ...(await pdfWorker.run("read", file)), saltedHash };
+      };
+      // Another notary may have erased it.
+      return (await vault.readObject(objectRef)).state === "whole" ? cache(id, readScan) : readScan();
     },
   };
 }

@@ -9,6 +9,7 @@ import type { RegisterContext } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";
 import { readFieldValues } from "./counter-steps.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
+import type { ScanMemory } from "./scan-memory.ts";
 import { scanHeadBytes, scanMessageType, scanSubjectOf } from "./scan-store.ts";
 
 export interface ScanInstrument {
@@ -35,9 +36,14 @@ const maxLaterApplications = 300;
 /** Allows for the clocks of several notaries. */
 const clockSlackSeconds = 5;
 
-export function createStoredScans(context: RegisterContext, vault: DocumentVault, pdfWorker: PdfWorker): StoredScans {
+export function createStoredScans(
+  context: RegisterContext,
+  vault: DocumentVault,
+  pdfWorker: PdfWorker,
+  memory: ScanMemory,
+): StoredScans {
   const { reader } = context;
-  let lastRead: { readonly objectId: string; readonly pdf: Uint8Array } | undefined;
+  const cache = memory.createCache<Uint8Array>(1);
 
   /** Any signer can give a file a scan's subject, so the notary must have registered it. */
   async function readScanObject(ref: string): Promise<VaultObject> {
@@ -96,8 +102,7 @@ export function createStoredScans(context: RegisterContext, vault: DocumentVault
       const { id: objectId } = await readScanObject(ref);
       // Read every time, since reading is what records the viewing and refuses an erased scan.
       const file = await readMimeWrapped(vault, objectId, actor, scanHeadBytes);
-      const pdf = lastRead?.objectId === objectId ? lastRead.pdf : (await pdfWorker.run("read", file)).pdf;
-      lastRead = { objectId, pdf };
+      const pdf = await cache(objectId, async () => (await pdfWorker.run("read", file)).pdf);
       const png = await pdfWorker.run("picture", pdf, page);
       if (png === undefined) throw new AttestryError("NOT_FOUND", `The scan has no page ${page}.`);
       return png;

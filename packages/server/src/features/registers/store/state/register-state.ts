@@ -37,6 +37,7 @@ export interface RegisterStateDeps {
   /** The shipped registers that the office has chosen; default: all. */
   readonly chosenRegisters?: readonly string[] | undefined;
   readonly onApplication?: RegisterWriterDeps["onApplicationChanged"];
+  readonly onRecordChanged?: RegisterWriterDeps["onRecordChanged"];
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
@@ -108,6 +109,7 @@ export async function loadRegisterState(deps: RegisterStateDeps): Promise<Regist
     valueLocks: createKeyedLock(),
     unsignedCleanup: { deletedBefore: 0 },
     onApplicationChanged: deps.onApplication,
+    onRecordChanged: deps.onRecordChanged,
     now,
   };
 

@@ -136,6 +136,8 @@ export interface RegisterWriterDeps {
   readonly unsignedCleanup: { deletedBefore: number };
   /** Called after each change of an application has been logged and stored. */
   readonly onApplicationChanged: ((register: string, number: number) => void) | undefined;
+  /** Called after each step or erasure of a record. */
+  readonly onRecordChanged: ((register: string, number: string) => void) | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
@@ -280,6 +282,8 @@ export function createRegisterWriter(
       await valueLocks.run(listValueHashesToLock(steps, secrets), () =>
         write((draft) => draftSteps({ draft, prover, subjectOf, store }, registeredSteps, secrets), secrets),
       );
+      for (const { register, number } of steps.flatMap(({ recordsAfter }) => recordsAfter))
+        deps.onRecordChanged?.(register, number);
     },
     async eraseValues(body) {
       const { register, record, digests } = parseErasure(body);
@@ -290,6 +294,7 @@ export function createRegisterWriter(
         return [{ kind: "erasure", register, number: 0, body, after: [], about, ...draft.takeChanges() }];
       };
       const index = await store.durably(() => write(draftErasure));
+      deps.onRecordChanged?.(register, record);
       await store.purge();
       return index as number;
     },
