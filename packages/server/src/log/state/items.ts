@@ -6,6 +6,7 @@
 import { sql } from "kysely";
 import { checkWidths, findOversized, type SchemaWidths } from "../../platform/db/sql/column-widths.ts";
 import type { AnyRow } from "../../platform/db/sql/compare-tables.ts";
+import { runPrepared } from "../../platform/db/sql/prepared-query.ts";
 import type { AnyTables, DatabaseSchema, Sql } from "../../platform/db/sql/schema-types.ts";
 import { addMissingRows, putRows, splitIntoBatches } from "../../platform/db/sql/write-rows.ts";
 import { restoreColumnNames } from "./stored-rows.ts";
@@ -60,17 +61,17 @@ export const itemIdOf = ({ idColumn }: ItemTable, row: AnyRow): string =>
 
 const toUntyped = <DB>(connection: Sql<DB>): Sql<AnyTables> => connection as unknown as Sql<AnyTables>;
 
-/** The WHERE conditions for these ids: one for each SQL statement that they need. */
-function conditionsOf({ dialect }: Sql<AnyTables>, itemTable: ItemTable, register: string, ids: readonly unknown[]) {
-  const baseConditions = itemTable.hasGlobalId ? [] : [sql`${sql.ref("register")} = ${register}`];
-  if (itemTable.zeroColumn !== undefined) baseConditions.push(sql`${sql.ref(itemTable.zeroColumn)} = 0`);
-  return splitIntoBatches(dialect, itemTable.hasNumericId ? ids.map(Number) : ids).map((idChunk) => {
-    const conditions =
-      itemTable.idColumn === undefined
-        ? baseConditions
-        : [...baseConditions, sql`${sql.ref(itemTable.idColumn)} in (${sql.join(idChunk)})`];
-    return sql<boolean>`${sql.join(conditions, sql` and `)}`;
-  });
+/** Splits the ids into lists that fit one SQL statement. */
+function splitIds({ dialect }: Sql<AnyTables>, { hasNumericId }: ItemTable, ids: readonly unknown[]): unknown[][] {
+  return splitIntoBatches(dialect, hasNumericId ? ids.map(Number) : ids);
+}
+
+/** The WHERE condition for the rows with these ids. */
+function conditionOf({ hasGlobalId, zeroColumn, idColumn }: ItemTable, register: string, ids: readonly unknown[]) {
+  const conditions = hasGlobalId ? [] : [sql`${sql.ref("register")} = ${register}`];
+  if (zeroColumn !== undefined) conditions.push(sql`${sql.ref(zeroColumn)} = 0`);
+  if (idColumn !== undefined) conditions.push(sql`${sql.ref(idColumn)} in (${sql.join(ids)})`);
+  return sql<boolean>`${sql.join(conditions, sql` and `)}`;
 }
 
 /** The rows with these ids, as they are stored. */
@@ -80,9 +81,16 @@ export async function findByIds<DB>(
   register: string,
   ids: readonly unknown[],
 ): Promise<AnyRow[]> {
-  const query = toUntyped(connection).db.selectFrom(itemTable.table).selectAll();
-  const pages = conditionsOf(toUntyped(connection), itemTable, register, ids).map((condition) =>
-    query.where(condition).execute(),
+  const tables = toUntyped(connection);
+  const { table, hasGlobalId, zeroColumn, idColumn } = itemTable;
+  const name = `items ${table} ${hasGlobalId} ${zeroColumn} ${idColumn}`;
+  const pages = splitIds(tables, itemTable, ids).map((idChunk) =>
+    runPrepared(tables, name, [register, ...idChunk], ([register, ...ids]) =>
+      tables.db
+        .selectFrom(table)
+        .selectAll()
+        .where(conditionOf(itemTable, register, ids)),
+    ),
   );
   return (await Promise.all(pages)).flat().filter((row) => (row["register"] ?? register) === register);
 }
@@ -148,8 +156,11 @@ export async function writeItems<Value, DB>(
       if (!isRemoved) rows.push(...itemTable.rows(value, register, id));
       if (isRemoved || !(isOneRow || itemTable.isAppendOnly || isNew(value))) replacedIds.push(id);
     }
-    for (const condition of conditionsOf(toUntyped(connection), itemTable, register, replacedIds))
-      await toUntyped(connection).db.deleteFrom(itemTable.table).where(condition).execute();
+    for (const idChunk of splitIds(toUntyped(connection), itemTable, replacedIds))
+      await toUntyped(connection)
+        .db.deleteFrom(itemTable.table)
+        .where(conditionOf(itemTable, register, idChunk))
+        .execute();
     const hasOnlyKey = Object.keys(rows[0] ?? {}).length <= itemTable.key.length;
     await (hasOnlyKey ? addMissingRows : putRows)(toUntyped(connection), itemTable.table, itemTable.key, rows);
   }
