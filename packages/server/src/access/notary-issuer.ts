@@ -21,7 +21,7 @@ import { withSigningThread } from "../platform/keys/batch-signer.ts";
 import { deriveSecret } from "../platform/keys/derived-keys.ts";
 import { openOrCreateSigner } from "../platform/keys/file-signer.ts";
 import { readNotaryKeys } from "../platform/keys/own-keys.ts";
-import { createSeal, createSealCheck, type SealCheck, type SealedContent } from "../platform/keys/row-seal.ts";
+import { createSealer, type SealCheck, type SealedContent } from "../platform/keys/row-seal.ts";
 
 export interface NotaryIssuer {
   /** The statements' `iss`: the key's thumbprint URI. */
@@ -134,8 +134,7 @@ export async function loadNotaryIssuer(deps: NotaryIssuerDeps): Promise<NotaryIs
     async reloadKeys() {
       state = await notary.nameOwnKeys(await readKeys(), publicKey);
     },
-    seal: (content) => createSeal(signer, content),
-    isSealed: createSealCheck(keys),
+    ...createSealer(signer, state.keys),
     deriveSecret: (purpose) => deriveSecret(fileSigner, purpose),
     sign,
     submit,

@@ -14,7 +14,7 @@ import {
   sha256,
   verifySignature,
 } from "@attestry/core";
-import { createBoundedCache } from "../system/bounded-cache.ts";
+import { type BoundedCache, createBoundedCache } from "../system/bounded-cache.ts";
 
 /** The kind of row, then its fields. */
 export type SealedContent = readonly [kind: string, ...fields: (CborValue | undefined)[]];
@@ -28,16 +28,17 @@ export async function createSeal(signer: Signer, content: SealedContent): Promis
 const maxCachedSeals = 1024;
 
 /** @param keys the notary's own, including earlier ones */
-export function createSealCheck(keys: readonly PublicKey[]): SealCheck {
-  const validSeals = createBoundedCache<true>(maxCachedSeals);
+export function createSealCheck(
+  keys: readonly PublicKey[],
+  validSeals: BoundedCache<true> = createBoundedCache(maxCachedSeals),
+): SealCheck {
   return async (content, seal) => {
     if (!seal) return false;
     try {
-      const encodedContent = encodeContent(content);
-      const cacheKey = `${encodeHex(sha256(encodedContent))} ${seal}`;
+      const cacheKey = cacheKeyOf(content, seal);
       if (validSeals.get(cacheKey)) return true;
       for (const key of keys.toReversed()) {
-        if (!(await verifySignature(key, encodedContent, decodeBase64Url(seal)))) continue;
+        if (!(await verifySignature(key, encodeContent(content), decodeBase64Url(seal)))) continue;
         validSeals.set(cacheKey, true);
         return true;
       }
@@ -46,6 +47,28 @@ export function createSealCheck(keys: readonly PublicKey[]): SealCheck {
     }
     return false;
   };
+}
+
+export interface Sealer {
+  seal(content: SealedContent): Promise<string>;
+  readonly isSealed: SealCheck;
+}
+
+/** Makes and checks seals. A recent one of its own needs no check of the signature. @param keys include the signer's */
+export function createSealer(signer: Signer, keys: readonly PublicKey[]): Sealer {
+  const validSeals = createBoundedCache<true>(maxCachedSeals);
+  return {
+    async seal(content) {
+      const seal = await createSeal(signer, content);
+      validSeals.set(cacheKeyOf(content, seal), true);
+      return seal;
+    },
+    isSealed: createSealCheck(keys, validSeals),
+  };
+}
+
+function cacheKeyOf(content: SealedContent, seal: string): string {
+  return `${encodeHex(sha256(encodeContent(content)))} ${seal}`;
 }
 
 /** The first member is a domain separator, so that a seal cannot be confused with anything else that the key signs. */

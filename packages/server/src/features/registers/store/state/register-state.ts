@@ -4,7 +4,6 @@ import { createKeyedLock } from "@attestry/core/lock";
 import type { Step } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
 import type { ProvedValues, ReadScope, ReadSet } from "../../../../log/state/item-prover.ts";
-import { createSealCheck } from "../../../../platform/keys/row-seal.ts";
 import type { RegisterStore } from "../register-store.ts";
 import type { SecretsKey } from "../secrets/secrets-key.ts";
 import { listRules } from "../tables/step-queries.ts";
@@ -113,13 +112,11 @@ export async function loadRegisterState(deps: RegisterStateDeps): Promise<Regist
     now,
   };
 
-  const checkSeal = createSealCheck(notaryState.keys);
-
   function startReading(scope?: ReadScope): ReadAccess & Pick<WriteLockReads, "prover"> {
     const prover = createProver({ store, notaryState, blinding, waitForWrites: logWriter.waitForWrites }, scope);
     const loadSecrets = async (): Promise<CheckedSecrets> =>
       createCheckedSecrets(await secretsKey.loadSecrets(), prover, reader);
-    const reader = createReader({ store, loadSecrets, checkSeal, now }, prover);
+    const reader = createReader({ store, loadSecrets, checkSeal: issuer.isSealed, now }, prover);
     return { prover, reader, loadSecrets };
   }
 
