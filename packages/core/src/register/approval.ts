@@ -73,12 +73,14 @@ export function partyOf(key: PublicKey): RegisterParty {
 /**
  * Checks the signatures, and returns the parties that made them, in the given order and without duplicates.
  * @param passkeyOrigin the origin at which passkeys sign; without it no passkey's approval is accepted
+ * @param thread as for `verifySignature`
  * @throws VERIFY_SIGNATURE when an approval is not a valid signature over this hash
  */
 export async function checkApprovals(
   hash: Hash,
   approvals: readonly Approval[],
   passkeyOrigin?: string | undefined,
+  thread?: "background",
 ): Promise<RegisterParty[]> {
   const plainText = approvalText(hash);
   const results = await Promise.all(
@@ -89,6 +91,7 @@ export async function checkApprovals(
           key,
           lifts === undefined ? plainText : approvalText(liftingHash(hash, lifts)),
           signature,
+          thread,
         );
       }
       return passkeyOrigin !== undefined && isPasskeyApproval(hash, approval, passkeyOrigin);

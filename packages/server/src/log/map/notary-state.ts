@@ -107,9 +107,9 @@ export function createNotaryState(
     return keyCache.keys;
   }
 
-  async function read<T>(use: (map: MapReader, notaryKeys: readonly NotaryKey[]) => T): Promise<T> {
-    const notaryKeys = await readKeys();
-    return log.read((map) => use(map, notaryKeys));
+  function read<T>(use: (map: MapReader, notaryKeys: readonly NotaryKey[]) => T): Promise<T> {
+    const readWith = (notaryKeys: readonly NotaryKey[]): Promise<T> => log.read((map) => use(map, notaryKeys));
+    return thumbprints.length <= 1 ? readWith(unreplacedKeys) : readKeys().then(readWith);
   }
 
   const listEventIndexes: NotaryState["listEventIndexes"] = (kind, subject) =>

@@ -2,7 +2,7 @@
  * The fact of an item (docs/format/map.md). It holds the hash of the item's value, so a row that was edited, deleted or
  * rolled back no longer matches.
  */
-import { encodeHex, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
+import { encodeHex, equalBytes, sha256 } from "@attestry/core";
 import type { Fact } from "../map/notary-state.ts";
 
 export interface ItemId<K extends string = string> {
@@ -20,7 +20,7 @@ const emptyDigest = new Uint8Array(32);
 
 export function digestOf(value: unknown): Uint8Array {
   const isEmpty = value === undefined || (Array.isArray(value) && value.length === 0);
-  return isEmpty ? emptyDigest : sha256(encodeUtf8(toCanonicalJson(value)));
+  return isEmpty ? emptyDigest : sha256(Buffer.from(toCanonicalJson(value)));
 }
 
 export function isEmptyFact({ value = emptyDigest }: Pick<Fact, "value">): boolean {

@@ -154,6 +154,7 @@ export function createItemProver<Values>(
     register: string,
     ids: readonly string[],
   ): Promise<(ProvedItem<Values[K]> | AttestryError)[]> {
+    if (ids.length === 0) return [];
     const items = ids.map((id) => ({ kind, register, id }));
     const statedFacts = await readFacts(items.map(factNameOf));
     const provedItems = statedFacts.map(findProved) as (ProvedItem<Values[K]> | undefined)[];

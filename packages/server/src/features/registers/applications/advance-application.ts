@@ -216,7 +216,8 @@ async function evaluateWithNotary(
 ): Promise<Evaluation> {
   const { step, approvals } = application;
   const approvalInput = toApprovalInput(approvals);
-  const evaluator = createEvaluator({ ...context, now: () => enteredAt }, rules);
+  const { reader, ruleBook } = context;
+  const evaluator = createEvaluator({ reader, ruleBook, now: () => enteredAt }, rules);
   const decision = await evaluator.evaluate(step, approvalInput);
   const needsNotary = decision.decision === "wait" && decision.missing.some(({ as }) => as === "keeper");
   if (!needsNotary) return { approvals, decision, enteredAt };

@@ -235,13 +235,15 @@ async function checkApproval(
   approval: Approval,
   { page: passkeyOrigin }: Rules,
 ): Promise<void> {
-  await checkApprovals(stepHashOf(application), [approval], passkeyOrigin).catch(async (error: unknown) => {
-    await checkApprovals(placeholderStepHash(application.step), [approval], passkeyOrigin).catch(() =>
-      Promise.reject(error),
-    );
-    const message = `That signature is of the stand-in that the public gets for application ${application.number}. Read the application with your key's pass, and sign again. "attestry register approve" does that from version 0.2.0 on.`;
-    throw new AttestryError("VERIFY_SIGNATURE", message, { data: { party: partyOf(approval.key) } });
-  });
+  await checkApprovals(stepHashOf(application), [approval], passkeyOrigin, "background").catch(
+    async (error: unknown) => {
+      await checkApprovals(placeholderStepHash(application.step), [approval], passkeyOrigin).catch(() =>
+        Promise.reject(error),
+      );
+      const message = `That signature is of the stand-in that the public gets for application ${application.number}. Read the application with your key's pass, and sign again. "attestry register approve" does that from version 0.2.0 on.`;
+      throw new AttestryError("VERIFY_SIGNATURE", message, { data: { party: partyOf(approval.key) } });
+    },
+  );
 }
 
 /** An officer refuses the application, with a reason. @throws NOT_FOUND, CONFLICT_EXISTS when it is already decided */

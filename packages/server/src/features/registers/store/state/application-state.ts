@@ -1,15 +1,9 @@
 /** An application as a state machine: its states, the transitions between them, and the reasons for them. */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
-import {
-  type Hash,
-  parseStep,
-  type RefusalReason,
-  type Step,
-  type WaitReason,
-  type WrittenApproval,
-} from "@attestry/core/register";
+import type { Hash, RefusalReason, Step, WaitReason, WrittenApproval } from "@attestry/core/register";
 import { digestOf } from "../../../../log/state/item-facts.ts";
 import type { SealedContent } from "../../../../platform/keys/row-seal.ts";
+import { parseStoredStep } from "../../fields/stored-step.ts";
 import type { StoredApplication } from "../register-store.ts";
 
 export type ApplicationPhase = "received" | "waiting" | "submitted" | "registered" | "refused";
@@ -123,7 +117,7 @@ export function parseApplication({
   reasonCode,
   ...row
 }: StoredApplication): RegisterApplication {
-  return { ...row, step: parseStep(bytes), bytes, code: reasonCode as ReasonCode, message };
+  return { ...row, step: parseStoredStep(bytes), bytes, code: reasonCode as ReasonCode, message };
 }
 
 export function encodeApplication(application: RegisterApplication): StoredApplication {

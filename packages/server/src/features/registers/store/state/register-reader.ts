@@ -111,12 +111,13 @@ export function createReader(
   prover: RegisterProver,
 ): RegisterReader {
   async function readMany<K extends ItemKind>(kind: K, register: string, ids: readonly (string | number)[]) {
+    if (ids.length === 0) return [];
     const items = await prover.readItems(kind, register, [...new Set(ids.map(String))]);
     return items.flatMap(({ value }): Proved<ItemValues[K]>[] => (value === undefined ? [] : [value]));
   }
 
   const readOne = async <K extends ItemKind>(kind: K, register: string, id: string | number) =>
-    (await readMany(kind, register, [id]))[0];
+    (await prover.readItems(kind, register, [String(id)]))[0]?.value;
   const parseApplications = (rows: readonly Proved<ItemValues["application"]>[]) => rows.map(parseProved);
   const readIntactApplications = async (register: string, numbers: readonly number[]) =>
     parseApplications(await prover.readMatchingValues("application", register, [...new Set(numbers)].map(String)));

@@ -1,7 +1,8 @@
 /** An application's row, and what is written with it. */
 import { isAttestryError } from "@attestry/core";
-import { parseStep, type Step } from "@attestry/core/register";
+import type { Step } from "@attestry/core/register";
 import { deleteRows, selectRows } from "../../../../platform/db/sql/simple-queries.ts";
+import { parseStoredStep } from "../../fields/stored-step.ts";
 import { requestEventsOf } from "./application-events.ts";
 import { addNews } from "./news-rows.ts";
 import type { RegisterTables } from "./register-schema.ts";
@@ -58,7 +59,7 @@ export function groupNumbersById(
   const numbers = new Map(ids.map((id): [string, number[]] => [id, []]));
   for (const { number, step } of applications) {
     try {
-      for (const id of new Set(idsOf(parseStep(step)))) numbers.get(id)?.push(number);
+      for (const id of new Set(idsOf(parseStoredStep(step)))) numbers.get(id)?.push(number);
     } catch (error) {
       if (!isAttestryError(error)) throw error;
     }
