@@ -1,87 +1,218 @@
 /**
  * The enclave's bundled program, run as its manifest says and by Gramine's rules (Documentation/manifest-syntax.rst): the
- * manifest's command line, only the variables that it names, signals only if it allows them, and fewer system calls.
+ * manifest's command line, only the variables that it names, signals only if it allows them, and the stand-in's system.
  */
 import assert from "node:assert/strict";
-import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
-import { text } from "node:stream/consumers";
-import { test } from "node:test";
+import { before, describe, test } from "node:test";
+import { pause } from "@attestry/core/retry";
 import { gramineFolder, intelService, serve } from "../../packages/agent/test-kit/platforms.ts";
-import { lacksCompiler } from "../../packages/agent/test-kit/windows.ts";
 import { runJson, startSuite } from "../../packages/cli/test-kit/program.ts";
 import { testPlatform } from "../../packages/core/test-kit/intel-platform.ts";
+import { framesOf, videoOf } from "../../packages/core/test-kit/video.ts";
 import { bundleRecorder } from "./bundle-recorder.ts";
+import { buildStandIn } from "./stand-in.ts";
 
 const { suite, home, notary } = await startSuite(["--no-ledger"]);
+const admin = ["--server", notary.url, "--data", notary.data];
 const manifest = readFileSync(join(import.meta.dirname, "attestry.manifest.template"), "utf8");
-const launcher = join(home, "without-calls");
-const skip = lacksCompiler || (process.arch === "x64" ? lacksFilters() : "Gramine runs on x64 only");
+const standIn = buildStandIn(home);
+for (const [, folder = ""] of manifest.matchAll(/uri = "file:(app|sealed|sources|recordings)"/g))
+  mkdirSync(join(home, folder));
+await bundleRecorder(join(home, "app"));
+writeFileSync(join(home, "app/ca.pem"), "");
+const platform = await testPlatform("sgx", Math.floor(Date.now() / 1000) - 3600);
+const { path } = gramineFolder(suite, (data) => platform.quote({ code: new Uint8Array(32).fill(6), data }));
+const intel = await intelService(suite, platform);
 
-function lacksFilters(): string | false {
-  execFileSync("cc", ["-o", launcher, join(import.meta.dirname, "without-calls.c")]);
-  return spawnSync(launcher, ["/bin/true"]).status === 0 ? false : "this system cannot filter system calls";
-}
-
-test("the enclave checks its hardware, creates and enrolls its key, records and stops cleanly", { skip }, async () => {
-  for (const [, folder = ""] of manifest.matchAll(/uri = "file:(app|sealed|sources|recordings)"/g))
-    mkdirSync(join(home, folder));
-  await bundleRecorder(join(home, "app"));
-  const platform = await testPlatform("sgx", Math.floor(Date.now() / 1000) - 3600);
-  const { path } = gramineFolder(suite, (data) => platform.quote({ code: new Uint8Array(32).fill(6), data }));
-  const places = ["--attest-from", path, "--collateral", (await intelService(suite, platform)).url];
+function start(config: object, host: Readonly<Record<string, string>> = {}) {
+  writeFileSync(join(home, "recorder.json"), JSON.stringify({ server: notary.url, out: "recordings", ...config }));
   const mounted = (value: string): string => value.replace(/^\/(?=app|sealed|recorder)/, `${home}/`);
   const [, ...argv] = [...(/loader\.argv = \[([^\]]*)/.exec(manifest)?.[1] ?? "").matchAll(/"(.*?)"/g)];
-
-  const start = (config: object, host: Readonly<Record<string, string>> = {}) => {
-    writeFileSync(join(home, "recorder.json"), JSON.stringify({ server: notary.url, out: "recordings", ...config }));
-    const variables = [
-      ...manifest.matchAll(/^loader\.env\.((?:ATTESTRY|HOME)\w*) = (?:"(.*)"|\{ passthrough = true \})/gm),
-    ];
-    const env = Object.fromEntries(
-      variables.map(([, name = "", value]) => [name, value ? mounted(value) : host[name]]),
-    );
-    const child = spawn(launcher, [process.execPath, ...argv.map(([, one = ""]) => mounted(one)), ...places], { env });
-    suite.after(() => void child.kill("SIGKILL"));
-    const ended = Promise.all([once(child, "exit"), text(child.stdout), text(child.stderr)]);
-    return { child, ended: ended.then(([[code], stdout, stderr]) => ({ code, stdout, stderr })) };
-  };
-  const asked = Promise.withResolvers<void>();
-  const feed = await serve(suite, () => {
-    if (feed.asked.length === 2) asked.resolve();
-    return { body: `position ${feed.asked.length}` };
-  });
-  const sources = [
-    { name: "bus", source: feed.url, every: "1s", store: true },
-    { name: "dock", source: "sources" },
-  ];
-
-  const tried = await start({ sources }, { ATTESTRY_DOCTOR: "1" }).ended;
-  assert.deepEqual([tried.code, tried.stderr], [1, ""]);
-  const failed = JSON.parse(tried.stdout).checks.filter(({ result }: { result: string }) => result !== "pass");
-  assert.deepEqual([failed.length, failed[0].check], [1, "root"], "the stand-in's root is not Intel's");
-
-  const admin = ["--server", notary.url, "--data", notary.data];
-  const { code } = (await runJson(["devices", "add", "gate-1", ...admin], { home })).values[0];
-  const enrolled = await start({ sources }, { ATTESTRY_ENROLL: code }).ended;
-  assert.match(enrolled.stdout, /This device is gate-1/, enrolled.stderr);
-
-  const sealedKey = { sources: [{ name: "key", source: "sources/../sealed/keys", store: true }] };
-  for (const config of [sealedKey, { sources, out: "sealed" }]) {
-    const refused = await start(config).ended;
-    assert.match(refused.stderr, /the enclave records feeds|In the enclave, "out" must be/);
-    assert.equal(refused.code, 2);
+  const variables = [...manifest.matchAll(/^loader\.env\.(?!LD_)(\w+) = (?:"(.*)"|\{ passthrough = true \})/gm)];
+  const env = Object.fromEntries(variables.map(([, name = "", value]) => [name, value ? mounted(value) : host[name]]));
+  const args = [...argv.map(([, one = ""]) => mounted(one)), "--attest-from", path, "--collateral", intel.url];
+  const child = spawn(process.execPath, args, { env: { ...env, ...standIn.env } });
+  suite.after(() => void child.kill("SIGKILL"));
+  const output = { stdout: "", stderr: "" };
+  for (const name of ["stdout", "stderr"] as const) child[name].on("data", (text) => (output[name] += text));
+  const ended = once(child, "close").then(([code]) => ({ code, ...output }));
+  async function until(condition: () => unknown): Promise<void> {
+    for (const deadline = performance.now() + 60_000; !(await condition()); await pause(100))
+      assert.ok(
+        performance.now() < deadline && (child.exitCode ?? child.signalCode) === null,
+        `${condition}\n${output.stdout}${output.stderr}`,
+      );
   }
+  const says = (pattern: RegExp): Promise<void> => until(() => pattern.test(output.stdout + output.stderr));
+  return {
+    output,
+    ended,
+    until,
+    says,
+    async readStatus(page = ""): Promise<string> {
+      await says(/Recorder status: /);
+      return (await fetch(new URL(page, /Recorder status: (\S+)/.exec(output.stderr)?.[1]))).text();
+    },
+    async stop(): Promise<void> {
+      child.kill(/^sys\.enable_sigterm_injection = true$/m.test(manifest) ? "SIGTERM" : "SIGKILL");
+      assert.equal((await ended).code, 0, output.stderr);
+    },
+    async cutPower(): Promise<void> {
+      child.kill("SIGKILL");
+      await ended;
+    },
+  };
+}
 
-  const { child, ended } = start({ sources });
-  await Promise.race([asked.promise, ended]);
-  child.kill(/^sys\.enable_sigterm_injection = true$/m.test(manifest) ? "SIGTERM" : "SIGKILL");
-  const stopped = await ended;
-  assert.equal(stopped.code, 0, stopped.stderr);
-  const file = readdirSync(join(home, "recordings")).find((name) => /^bus-.*\.proof$/.test(name)) ?? "";
-  const { values } = await runJson(["verify", join("recordings", file.replace(/\.proof$/, "")), ...admin], { home });
-  assert.deepEqual([values[0].verdict, values[0].statement.issuer], ["verified", "gate-1"]);
-  assert.match(JSON.stringify(values[0].checks), /claims the measurement (06){32}/);
+const verify = async (...args: string[]) => (await runJson(["verify", ...args, ...admin], { home })).values[0];
+
+/** A source that is a folder of its own below `sources`. */
+function createDock(name: string, segment?: string) {
+  const folder = join(home, "sources", name);
+  mkdirSync(folder);
+  return {
+    config: { health: "127.0.0.1:0", sources: [{ name, source: `sources/${name}`, segment, store: true }] },
+    pathOf: (file: string): string => join(folder, file),
+    verdictOf: async (file: string): Promise<string> =>
+      (await verify(join(folder, file), "--proof", "recordings")).verdict,
+  };
+}
+
+async function countSignedBytes(recorder: ReturnType<typeof start>): Promise<number> {
+  return Number(/^attestry_recorder_bytes_total\S* (\d+)/m.exec(await recorder.readStatus("metrics"))?.[1]);
+}
+
+/** Appends the bytes again and again, as a camera does, until the recorder has signed a few segments. */
+function feed(recorder: ReturnType<typeof start>, file: string, bytes: Uint8Array | string): Promise<void> {
+  return recorder.until(async () => {
+    appendFileSync(file, bytes);
+    return (await countSignedBytes(recorder)) > 4000;
+  });
+}
+
+test("the manifest lets sealed files survive a power cut, and allows no other process", () => {
+  assert.match(manifest, /type = "encrypted".*enable_recovery = true/);
+  assert.match(manifest, /^sys\.disallow_subprocesses = true$/m);
+});
+
+describe("the enclave", { skip: standIn.skip }, () => {
+  const idle = { sources: [{ name: "dock", source: "sources" }] };
+
+  before(async () => {
+    const { code } = (await runJson(["devices", "add", "gate-1", ...admin], { home })).values[0];
+    const enrolled = await start(idle, { ATTESTRY_ENROLL: code }).ended;
+    assert.match(enrolled.stdout, /This device is gate-1/, enrolled.stderr);
+  });
+
+  test("checks its hardware", async () => {
+    const tried = await start(idle, { ATTESTRY_DOCTOR: "1" }).ended;
+    assert.deepEqual([tried.code, tried.stderr], [1, ""]);
+    const failed = JSON.parse(tried.stdout).checks.filter(({ result }: { result: string }) => result !== "pass");
+    assert.deepEqual([failed.length, failed[0].check], [1, "root"], "the stand-in's root is not Intel's");
+  });
+
+  test("refuses paths in its sealed folder", async () => {
+    const sealedKey = { sources: [{ name: "key", source: "sources/../sealed/keys", store: true }] };
+    for (const config of [sealedKey, { ...idle, out: "sealed" }]) {
+      const refused = await start(config).ended;
+      assert.match(refused.stderr, /the enclave records feeds|In the enclave, "out" must be/);
+      assert.equal(refused.code, 2);
+    }
+  });
+
+  test("records a feed, through a full disk, and keeps its queue sealed", async () => {
+    const bus = await serve(suite, () => ({ body: `position ${bus.asked.length}` }));
+    const recorder = start({ health: "127.0.0.1:0", sources: [{ name: "bus", source: bus.url, every: "1s" }] });
+    await recorder.until(() => bus.asked.length >= 2);
+    writeFileSync(join(home, "recordings/.full"), "");
+    await recorder
+      .says(/The disk is full|Nothing can be recorded/)
+      .finally(() => rmSync(join(home, "recordings/.full")));
+    assert.match(await recorder.readStatus(), /The disk is full.*Free disk space\D*unknown/s);
+    assert.doesNotMatch(await recorder.readStatus("metrics"), /^attestry_recorder_disk_free_bytes/m);
+    await recorder.stop();
+    const file = readdirSync(join(home, "recordings")).find((name) => /^bus-.*\.proof$/.test(name)) ?? "";
+    const { verdict, statement, checks } = await verify(join("recordings", file.replace(/\.proof$/, "")));
+    assert.deepEqual([verdict, statement.issuer], ["verified", "gate-1"]);
+    assert.match(JSON.stringify(checks), /claims the measurement (06){32}/);
+    const hasQueue = (folder: string): boolean => existsSync(join(home, folder, ".bus.spool"));
+    assert.deepEqual([hasQueue("sealed"), hasQueue("recordings")], [true, false]);
+  });
+
+  test("signs a stream as it grows, to its end, and uploads all of it at the next start", async () => {
+    const { config, pathOf, verdictOf } = createDock("gate", "1k");
+    const stream = videoOf(framesOf(12), "transport");
+    writeFileSync(pathOf("gate.ts"), stream.subarray(0, 1880));
+    const recorder = start(config);
+    await recorder.says(/Recording new files/);
+    const nullPacket = Buffer.from("471fff10".padEnd(2 * 188, "f"), "hex");
+    await feed(recorder, pathOf("gate.ts"), Buffer.alloc(10 * 188, nullPacket));
+    appendFileSync(pathOf("gate.ts"), stream.subarray(1880));
+    await recorder.until(async () => (await countSignedBytes(recorder)) > statSync(pathOf("gate.ts")).size - 2048);
+    await recorder.stop();
+    assert.equal(await verdictOf("gate.ts"), "verified");
+    const next = start(config);
+    await next.says(/gate\.ts is in the vault/);
+    await next.stop();
+  });
+
+  test("signs and uploads a file that it first saw empty, and one that replaces it at the same size", async () => {
+    const { config, pathOf, verdictOf } = createDock("card");
+    writeFileSync(pathOf("card.mp4"), "");
+    const recorder = start(config);
+    await recorder.says(/card\.mp4 is passed over: it is empty/);
+    for (const [seed, done] of [
+      [1, /card\.mp4 is in the vault/],
+      [2, /(is in the vault.*){2}/s],
+    ] as const) {
+      writeFileSync(pathOf("card.mp4"), videoOf(framesOf(4, seed)));
+      await recorder.says(done);
+      assert.equal(await verdictOf("card.mp4"), "verified");
+    }
+    await recorder.stop();
+    assert.doesNotMatch(recorder.output.stderr, /cut short|damaged/);
+  });
+
+  test("signs the whole of a file that grew before, during and after a power cut", async () => {
+    const { config, pathOf, verdictOf } = createDock("meter", "1k");
+    const lines = "reading 1234\n".repeat(100);
+    writeFileSync(pathOf("meter.log"), lines);
+    const first = start(config);
+    await first.says(/Recording new files/);
+    await feed(first, pathOf("meter.log"), lines);
+    await first.cutPower();
+    appendFileSync(pathOf("meter.log"), "while it was off\n");
+    const downloads = intel.asked.length;
+    const second = start(config);
+    await second.says(/Recording new files/);
+    appendFileSync(pathOf("meter.log"), "after the start\n");
+    await second.says(/meter\.log\.proof\.1/);
+    await second.stop();
+    assert.equal(await verdictOf("meter.log"), "verified");
+    assert.equal(intel.asked.length, downloads, "the cached collateral is still fresh");
+  });
+
+  test("keeps the earlier proof of a single file that has other content at the next start", async () => {
+    const config = { sources: [{ name: "note", source: "sources/note.txt" }] };
+    for (const text of ["first", "second"]) {
+      writeFileSync(join(home, "sources/note.txt"), text);
+      const { code, stderr } = await start(config).ended;
+      assert.equal(code, 0, stderr);
+    }
+    assert.equal((await verify("sources/note.txt", "--proof", "recordings/note.txt.proof")).verdict, "verified");
+    assert.ok(existsSync(join(home, "recordings/note.txt.proof.1")));
+  });
 });

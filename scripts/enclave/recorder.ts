@@ -28,10 +28,12 @@ interface RecorderCommandOptions {
 
 /**
  * The host writes the configuration. If it could name any path, it could have the enclave record and upload its own
- * sealed key, or overwrite it.
+ * sealed key, or overwrite it. The queue of recordings and uploads names paths too, so it is sealed.
  */
-function checkAllowedPaths({ outFolder, sources }: RecorderSettings): void {
-  const besideConfig = (name: string): string => join(dirname(command.opts<RecorderCommandOptions>().config), name);
+function restrictPaths(settings: RecorderSettings): RecorderSettings {
+  const { outFolder, sources } = settings;
+  const { config, data } = command.opts<RecorderCommandOptions>();
+  const besideConfig = (name: string): string => join(dirname(config), name);
   const isInFolder = (path: string, name: string): boolean => `${path}${sep}`.startsWith(`${besideConfig(name)}${sep}`);
   if (!isInFolder(outFolder, "recordings"))
     throw new AttestryError("USAGE", 'In the enclave, "out" must be "recordings".');
@@ -41,6 +43,7 @@ function checkAllowedPaths({ outFolder, sources }: RecorderSettings): void {
         "USAGE",
         `${name}: the enclave records feeds, MQTT topics, and what is in the folder "sources". Have ffmpeg write a camera's stream there.`,
       );
+  return { ...settings, stateFolder: data };
 }
 
 async function runDoctor({ attestFrom: from, collateral }: RecorderCommandOptions): Promise<void> {
@@ -51,7 +54,7 @@ async function runDoctor({ attestFrom: from, collateral }: RecorderCommandOption
 
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => interrupt(signal));
 const command = new Command("record");
-configure(command, checkAllowedPaths);
+configure(command, restrictPaths);
 const { ATTESTRY_ENROLL: code, ATTESTRY_DOCTOR: isDoctor } = process.env;
 try {
   if (isDoctor) command.action((_source, options: RecorderCommandOptions) => runDoctor(options));

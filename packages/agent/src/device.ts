@@ -32,6 +32,8 @@ export interface DeviceOptions {
   /** Prefix of its recordings' names; letters, digits, dots and dashes. */
   readonly name: string;
   readonly folder: string;
+  /** Where the state of unfinished recordings and uploads is kept. Default: `folder`. */
+  readonly stateFolder?: string | undefined;
   /** The signer. Called at every use, since the signer's name may be known only after the first contact. */
   identity(): SignerIdentity;
   readonly attester: Attester;
@@ -104,9 +106,13 @@ const tickIntervalMs = 100;
 
 /** @throws CONFLICT_LOCKED when another process records under that name into that folder, UNAVAILABLE_STORAGE */
 export function openDevice(options: DeviceOptions): Device {
-  const { name, folder, identity, clock, connection } = options;
-  const spool = openSpool(join(folder, `.${name}.spool`));
-  const evidenceStore = createEvidenceStore(join(folder, `.${name}.evidence`), options.attester, options.onTrouble);
+  const { name, folder, stateFolder = folder, identity, clock, connection } = options;
+  const spool = openSpool(join(stateFolder, `.${name}.spool`));
+  const evidenceStore = createEvidenceStore(
+    join(stateFolder, `.${name}.evidence`),
+    options.attester,
+    options.onTrouble,
+  );
   const checkpointNotes = new Map<number, Uint8Array>();
   const stats = createDeviceStats(clock);
   const onMark = (mark: Mark): void => stats.onMark(mark);

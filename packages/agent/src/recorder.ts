@@ -19,6 +19,7 @@ import {
   type StartMark,
 } from "@attestry/core";
 import { frameTreeOf, type IndexedVideo } from "@attestry/core/frames";
+import { readFileState } from "@attestry/files/internal/state";
 import { createSegmenter, type SegmentSize, type SourceChunk } from "./segmenter.ts";
 import { type RecordingHead, type SignerIdentity, signHead } from "./sign-head.ts";
 import type { Spool, SpooledRecording } from "./spool.ts";
@@ -285,7 +286,9 @@ async function writeFully(file: FileHandle, bytes: Uint8Array, position: number)
     return true;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code !== "ENOSPC" && code !== "EDQUOT") throw error;
+    // Gramine, whose files have no times, has no code for a full disk either (pal_linux_error.h).
+    const isFullInEnclave = code === "EACCES" && readFileState(file.fd).times === undefined;
+    if (code !== "ENOSPC" && code !== "EDQUOT" && !isFullInEnclave) throw error;
     await file.truncate(position);
     return false;
   }

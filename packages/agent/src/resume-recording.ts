@@ -4,10 +4,11 @@
  */
 
 import { createHash, type Hash } from "node:crypto";
-import { createReadStream, rmSync, statSync } from "node:fs";
+import { createReadStream, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { equalBytes, parseMark, parseStatement, type StartMark } from "@attestry/core";
 import { fallbackIf, hasCode, isMissing } from "@attestry/core/internal/fallback";
+import { findFileState } from "@attestry/files/internal/state";
 import { createRecorder, positionAfter, type RecorderOptions, type ResumeState } from "./recorder.ts";
 import type { RecordingHead } from "./sign-head.ts";
 import type { SpooledRecording } from "./spool.ts";
@@ -79,7 +80,7 @@ async function createStartMarkForUnsigned(
   path: string,
   { clock, folder }: ResumeOptions,
 ): Promise<StartMark | undefined> {
-  const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+  const size = findFileState(path)?.size ?? 0;
   if (size === 0) {
     if (dirname(path) === folder) rmSync(path, { force: true }); // the recorder created this file
     return undefined;

@@ -31,7 +31,7 @@ export function renderHealthPage({ problems, sources, uploads, disk, clockAhead 
       "Waiting for the vault",
       uploads.recordings === 0 ? "nothing" : `${uploads.recordings} (${formatBytes(uploads.bytes)})`,
     ],
-    ["Free disk space", `${formatBytes(disk.free)} of ${formatBytes(disk.size)}`],
+    ["Free disk space", disk ? `${formatBytes(disk.free)} of ${formatBytes(disk.size)}` : "unknown"],
     [
       "Clock",
       clockAhead === 0 ? "right" : `${formatDuration(Math.abs(clockAhead))} ${clockAhead > 0 ? "ahead" : "behind"}`,

@@ -1,6 +1,7 @@
 /** A recorder's health, for its status page, its metrics and its report to the notary. */
 
 import { statfsSync } from "node:fs";
+import { readFileState } from "@attestry/files/internal/state";
 import type { Device } from "../device.ts";
 import type { UploadQueue } from "../upload/upload-queue.ts";
 
@@ -41,7 +42,8 @@ export interface RecorderHealth {
   readonly sources: readonly SourceHealth[];
   /** Pending uploads to the vault. */
   readonly uploads: { readonly recordings: number; readonly bytes: number };
-  readonly disk: { readonly free: number; readonly size: number };
+  /** In bytes; undefined in an enclave. */
+  readonly disk: { readonly free: number; readonly size: number } | undefined;
   /** Seconds by which the device's clock is ahead of the log's; negative if behind; 0 if about right or unknown. */
   readonly clockAhead: number;
 }
@@ -59,6 +61,8 @@ export interface HealthDeps {
   readonly folder: string;
   readonly running: readonly RunningSource[];
   readonly uploads: UploadQueue | undefined;
+  /** Whether input was lately discarded for lack of space. */
+  readonly isDiskFull: boolean;
   clockError(): number;
 }
 
@@ -69,9 +73,8 @@ export interface HealthDeps {
 const maxWaitSeconds = 24 * 3600;
 const minFreeFraction = 0.05;
 
-export function readHealth({ folder, running, uploads, clockError }: HealthDeps): RecorderHealth {
-  const { bavail, blocks, bsize } = statfsSync(folder);
-  const disk = { free: bavail * bsize, size: blocks * bsize };
+export function readHealth({ folder, running, uploads, isDiskFull, clockError }: HealthDeps): RecorderHealth {
+  const disk = measureDisk(folder);
   const sources = running.map(healthOf);
   const clockAhead = clockError();
   const longestWaitSeconds = Math.max(0, ...sources.map((source) => source.waitedFor));
@@ -82,12 +85,20 @@ export function readHealth({ folder, running, uploads, clockError }: HealthDeps)
     ...(longestWaitSeconds > maxWaitSeconds || registrationError?.facts.retry === false // a refusal does not go away by itself
       ? [`Nothing was registered for ${formatDuration(longestWaitSeconds)}. ${registrationError?.message ?? ""}`.trim()]
       : []),
-    ...(disk.free < minFreeFraction * disk.size ? ["The disk is almost full."] : []),
+    ...(isDiskFull ? ["The disk is full."] : []),
+    ...(!isDiskFull && disk && disk.free < minFreeFraction * disk.size ? ["The disk is almost full."] : []),
     ...(clockAhead === 0
       ? []
       : [`The clock is ${clockAhead > 0 ? "ahead" : "behind"} by ${formatDuration(Math.abs(clockAhead))}.`]),
   ];
   return { problems, sources, uploads: uploads?.waiting() ?? { recordings: 0, bytes: 0 }, disk, clockAhead };
+}
+
+function measureDisk(folder: string): RecorderHealth["disk"] {
+  // Gramine, whose files have no times, also says that every disk is half full (libos/src/sys/libos_stat.c).
+  if (readFileState(folder).times === undefined) return undefined;
+  const { bavail, blocks, bsize } = statfsSync(folder);
+  return { free: bavail * bsize, size: blocks * bsize };
 }
 
 function healthOf({ name, trouble, errorPages, files, device }: RunningSource): SourceHealth {

@@ -41,7 +41,7 @@ const sourceMetrics: readonly Metric<SourceHealth>[] = [
 const recorderMetrics: readonly Metric<RecorderHealth>[] = [
   ["uploads_waiting", "Recordings that are not in the vault yet.", ({ uploads }) => uploads.recordings],
   ["uploads_waiting_bytes", "Bytes that are not in the vault yet.", ({ uploads }) => uploads.bytes],
-  ["disk_free_bytes", "Free space on the disk for recordings.", ({ disk }) => disk.free],
+  ["disk_free_bytes", "Free space on the disk for recordings.", ({ disk }) => disk?.free],
   ["clock_ahead_seconds", "How far the device's clock is ahead of the log's.", ({ clockAhead }) => clockAhead],
 ];
 
@@ -61,7 +61,8 @@ export function formatMetrics(health: RecorderHealth): string {
   });
   const recorderBlocks = recorderMetrics.map((metric) => {
     const [, , readValue] = metric;
-    return formatMetric(metric, [` ${readValue(health)}`]);
+    const value = readValue(health);
+    return formatMetric(metric, value === undefined ? [] : [` ${value}`]);
   });
   return [...sourceBlocks, ...recorderBlocks].join("");
 }

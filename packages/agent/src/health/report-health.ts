@@ -35,7 +35,7 @@ function summaryOf({ problems, sources, uploads, disk }: RecorderHealth): Device
     waitedFor: Math.max(0, ...sources.map(({ waitedFor }) => waitedFor)),
     uploads: uploads.recordings,
     uploadBytes: uploads.bytes,
-    diskFree: disk.free,
-    diskSize: disk.size,
+    diskFree: disk?.free ?? 0,
+    diskSize: disk?.size ?? 0,
   };
 }

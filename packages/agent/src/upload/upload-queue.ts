@@ -3,11 +3,12 @@
  * The queue is in the devices' spools, so it resumes after a power cut.
  */
 
-import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
+import { existsSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { startOutbox } from "@attestry/core/internal/outbox";
 import { backOff } from "@attestry/core/retry";
+import { findFileState } from "@attestry/files/internal/state";
 import type { Upload } from "../spool.ts";
 
 /** The part of a device that uploads need. */
@@ -150,7 +151,7 @@ export function createUploadQueue(options: UploadQueueOptions): UploadQueue {
     },
     waiting() {
       const uploads = sources.flatMap((source) => source.uploads());
-      const bytes = uploads.reduce((sum, { path }) => sum + (statSync(path, { throwIfNoEntry: false })?.size ?? 0), 0);
+      const bytes = uploads.reduce((sum, { path }) => sum + (findFileState(path)?.size ?? 0), 0);
       return { recordings: uploads.length, bytes };
     },
     async settle() {
@@ -170,10 +171,11 @@ function recordingsOf(folder: string, names: readonly string[]): readonly Record
     .filter((file) => !file.endsWith(".proof") && names.some((name) => isRecordingOf(file, name)))
     .flatMap((file) => {
       const path = join(folder, file);
-      const stats = statSync(path, { throwIfNoEntry: false });
-      return stats === undefined ? [] : [{ path, size: stats.size, modifiedAt: stats.mtimeMs }];
+      const state = findFileState(path);
+      const startedAt = /\d{8}T\d{6}Z/.exec(file)?.[0] ?? ""; // decides where the system has no times
+      return state === undefined ? [] : [{ path, size: state.size, modifiedAt: state.times?.mtimeMs ?? 0, startedAt }];
     })
-    .sort((a, b) => a.modifiedAt - b.modifiedAt);
+    .sort((a, b) => a.modifiedAt - b.modifiedAt || a.startedAt.localeCompare(b.startedAt));
 }
 
 /** `cam-7-20261218T164400Z.mp4` belongs to cam-7; the recordings of cam-7-front do not. */

@@ -9,6 +9,7 @@ import { type FileHandle, open } from "node:fs/promises";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, fingerprintOf, type SegmentMark } from "@attestry/core";
 import { type IndexedVideo, indexVideo, type ReadRange } from "@attestry/core/frames";
+import { readFileState } from "@attestry/files/internal/state";
 import { createThreadPool } from "@attestry/files/internal/threads";
 import type { HashRequest } from "./hash-thread.ts";
 import { type HashedPrefixes, hashPrefixes } from "./prefixes.ts";
@@ -38,10 +39,9 @@ interface VideoReader extends AsyncDisposable {
  */
 export async function readVideoFile(path: string, stop?: AbortSignal): Promise<VideoFile | undefined> {
   await using file = await open(path, "r");
-  const { size, ctimeMs } = await file.stat();
-  const checkUnchanged = async (): Promise<void> => {
-    const current = await file.stat();
-    if (current.size === size && current.ctimeMs === ctimeMs) return;
+  const { size, stamp } = readFileState(file.fd);
+  const checkUnchanged = (): void => {
+    if (readFileState(file.fd).stamp === stamp) return;
     throw new AttestryError(
       "CONFLICT_FILE_CHANGED",
       `${path} changed while it was read. Try again when it is finished.`,
@@ -59,7 +59,7 @@ export async function readVideoFile(path: string, stop?: AbortSignal): Promise<V
       video: { ...index, marks: (maxBytes) => index.marks(maxBytes, prefixes) },
     };
   } finally {
-    await checkUnchanged(); // if reading failed because the file changed, report the change instead
+    checkUnchanged(); // if reading failed because the file changed, report the change instead
   }
 }
 

@@ -196,7 +196,7 @@ function describeDevice({ name, enrolledAt, lastSeen, revokedAt, report, clockAh
     `${recording} of ${sources} ${sources === 1 ? "source records" : "sources record"}`,
     waiting === 0 || waitedFor < 5 ? "all registered" : `${waiting} segments pending for ${formatDuration(waitedFor)}`,
     uploads === 0 ? "all stored" : `${uploads} recordings to store (${Math.ceil(uploadBytes / 1e6)} MB)`,
-    `disk ${Math.round((100 * diskFree) / Math.max(1, diskSize))} % free`,
+    diskSize === 0 ? "disk unknown" : `disk ${Math.round((100 * diskFree) / diskSize)} % free`,
     Math.abs(clockAhead) < 60
       ? "clock right"
       : `clock ${formatDuration(Math.abs(clockAhead))} ${clockAhead > 0 ? "ahead" : "behind"}`,

@@ -69,8 +69,11 @@ const notes: readonly string[] = [
   "--health also serves /metrics. Exit code 3 means that something is not registered yet.",
 ];
 
-/** @param checkSettings is called with the settings before recording starts, and may throw to refuse them */
-export function configure(command: Command, checkSettings: (settings: RecorderSettings) => void = () => {}): void {
+/** @param restrict is called with the settings before recording starts. It returns those to use, or throws to refuse them. */
+export function configure(
+  command: Command,
+  restrict = (settings: RecorderSettings): RecorderSettings => settings,
+): void {
   command
     .description(
       "Records on a device: splits the input into segments, signs each segment's hash as it ends, and registers the newest with the " +
@@ -99,8 +102,7 @@ export function configure(command: Command, checkSettings: (settings: RecorderSe
     const source = argument as string | undefined;
     const settings =
       options.config === undefined ? settingsFromOptions(options, source) : settingsFromFile(options, source);
-    checkSettings(settings);
-    return record(context, options, settings);
+    return record(context, options, restrict(settings));
   });
 }
 

@@ -2,6 +2,7 @@
 import { statSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { AttestryError, type Content } from "@attestry/core";
+import { readFileState } from "@attestry/files/internal/state";
 import { fileError, withFileErrors } from "../file-errors.ts";
 
 /**
@@ -13,7 +14,7 @@ export async function withContent<T>(path: string, use: (content: Content) => Pr
     throw fileError(error, path, "read");
   };
   let fileHandlePromise: Promise<FileHandle> | undefined;
-  const { size } = withFileErrors(path, "read", () => statSync(path));
+  const { size } = withFileErrors(path, "read", () => readFileState(path));
   const read: Content["read"] = (from, to) => {
     fileHandlePromise ??= open(path, "r");
     return fileHandlePromise.then((file) => contentOf(file, size).read(from, to)).catch(rethrow);

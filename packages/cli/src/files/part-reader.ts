@@ -4,6 +4,7 @@
 import { createHash } from "node:crypto";
 import { constants } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
+import { readFileState } from "@attestry/files/internal/state";
 import { createErrnoError, fileChangedCode, notAFileCode } from "../file-error-codes.ts";
 import { checkUnchanged } from "./read-and-hash.ts";
 
@@ -12,8 +13,9 @@ const partLength: number = 8 * 1024 * 1024;
 
 export interface PartReader {
   readonly size: number;
-  /** The file's modification time, in nanoseconds of Unix time. */
+  /** The file's modification time, in nanoseconds of Unix time; where the system has no times, the file's stamp. */
   readonly mtime: string;
+  readonly modifiedAt: Date | undefined;
   /**
    * The part at that offset; the last one is shorter. It is valid until the part after the next is requested, or
    * `resetBuffers` is called.
@@ -32,12 +34,12 @@ export interface PartReader {
  */
 export async function openPartReader(path: string, onBytes: (count: number) => void): Promise<PartReader> {
   const file = await open(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
-  const initialStats = await file.stat();
-  if (!initialStats.isFile()) {
+  const initialState = readFileState(file.fd);
+  if (!initialState.isFile) {
     await file.close();
     throw createErrnoError(notAFileCode);
   }
-  const { size } = initialStats;
+  const { size, times, stamp } = initialState;
   const { mtimeNs } = await file.stat({ bigint: true });
   const hash = createHash("sha256");
   let hashedBytes = 0;
@@ -73,7 +75,8 @@ export async function openPartReader(path: string, onBytes: (count: number) => v
 
   return {
     size,
-    mtime: String(mtimeNs),
+    mtime: times ? String(mtimeNs) : stamp,
+    modifiedAt: times && new Date(Number(mtimeNs) / 1e6),
     async readPart(offset): Promise<Uint8Array> {
       await hashUpTo(offset);
       return read(offset);
@@ -84,7 +87,7 @@ export async function openPartReader(path: string, onBytes: (count: number) => v
     },
     async finish(): Promise<Uint8Array> {
       await hashUpTo(size);
-      checkUnchanged(path, hashedBytes, initialStats);
+      checkUnchanged(path, hashedBytes, initialState);
       digest ??= new Uint8Array(hash.digest());
       return digest;
     },

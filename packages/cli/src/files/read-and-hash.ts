@@ -1,10 +1,11 @@
 /**
- * Computes a file's SHA-256 (FIPS 180-4) in one pass, with constant memory. This module imports only from Node, so that
+ * Computes a file's SHA-256 (FIPS 180-4) in one pass, with constant memory. This module imports little, so that
  * a worker thread loads it fast. `hash-file.ts` converts its errors to AttestryErrors.
  */
 
 import { createHash, hash } from "node:crypto";
-import { closeSync, constants, fstatSync, openSync, read, readSync, type Stats, statSync } from "node:fs";
+import { closeSync, constants, openSync, read, readSync } from "node:fs";
+import { type FileState, findFileState, readFileState } from "@attestry/files/internal/state";
 import { createErrnoError, fileChangedCode, notAFileCode } from "../file-error-codes.ts";
 
 export interface HashedFile {
@@ -32,20 +33,20 @@ export async function readAndHash(path: string, onBytes: (count: number) => void
   // without O_NONBLOCK, opening a pipe without a writer would block forever
   const descriptor = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
   try {
-    const initialStats = fstatSync(descriptor);
-    if (!initialStats.isFile()) throw createErrnoError(notAFileCode);
+    const initialState = readFileState(descriptor);
+    if (!initialState.isFile) throw createErrnoError(notAFileCode);
     const result =
-      initialStats.size < largeFileBytes
-        ? hashSmall(descriptor, initialStats)
-        : await hashLarge(descriptor, initialStats, onBytes);
-    checkUnchanged(path, result.size, initialStats);
+      initialState.size < largeFileBytes
+        ? hashSmall(descriptor, initialState)
+        : await hashLarge(descriptor, initialState, onBytes);
+    checkUnchanged(path, result.size, initialState);
     return result;
   } finally {
     closeSync(descriptor);
   }
 }
 
-function hashSmall(descriptor: number, { size: expectedSize }: Stats): HashedFile {
+function hashSmall(descriptor: number, { size: expectedSize }: FileState): HashedFile {
   let count = readSync(descriptor, buffer, 0, buffer.length, null);
   if (count === expectedSize && count < buffer.length) {
     const firstBytesHex = buffer.toString("hex", 0, Math.min(count, 8));
@@ -62,7 +63,7 @@ function hashSmall(descriptor: number, { size: expectedSize }: Stats): HashedFil
 
 async function hashLarge(
   descriptor: number,
-  { size: expectedSize }: Stats,
+  { size: expectedSize }: FileState,
   onBytes: (count: number) => void,
 ): Promise<HashedFile> {
   const hasher = createHash("sha256");
@@ -87,13 +88,7 @@ function readChunk(descriptor: number, target: Buffer): Promise<number> {
 }
 
 /** @throws an error of code FILE_CHANGED unless the file is unchanged, with as many bytes as were read */
-export function checkUnchanged(path: string, size: number, initialStats: Stats): void {
-  const currentStats = statSync(path, { throwIfNoEntry: false }); // by name: the file may have been replaced by another
-  const isSameFile =
-    currentStats !== undefined &&
-    initialStats.dev === currentStats.dev &&
-    initialStats.ino === currentStats.ino &&
-    initialStats.ctimeMs === currentStats.ctimeMs &&
-    initialStats.mtimeMs === currentStats.mtimeMs;
-  if (!isSameFile || size !== initialStats.size || size !== currentStats.size) throw createErrnoError(fileChangedCode);
+export function checkUnchanged(path: string, size: number, initialState: FileState): void {
+  const currentState = findFileState(path); // by name: the file may have been replaced by another
+  if (currentState?.stamp !== initialState.stamp || size !== initialState.size) throw createErrnoError(fileChangedCode);
 }

@@ -185,8 +185,8 @@ async function uploadFile(job: StoreJob, knownEntry: JournalEntry | undefined): 
       throw new AttestryError("CONFLICT_FILE_CHANGED", message, { data: { path: file.path } });
     }
     isComplete = true;
-    const modifiedAt = new Date(Number(reader.mtime) / 1e6).toISOString();
-    await connection.vault.labelUpload(id, { file: { name: basename(file.path), modifiedAt } });
+    const modifiedAt = reader.modifiedAt?.toISOString();
+    await connection.vault.labelUpload(id, { file: { name: basename(file.path), ...(modifiedAt && { modifiedAt }) } });
     if (statement === undefined) ({ statement, reusesProof } = await reuseOrSignStatement(job, digest));
     options.journal.save({ ...(entry as JournalEntry), statement: encodeBase64(statement) });
     return statement;

@@ -39,6 +39,8 @@ export interface SourceSettings {
 
 export interface RecorderSettings {
   readonly outFolder: string;
+  /** Where the state of unfinished recordings and uploads is kept. Default: `outFolder`. */
+  readonly stateFolder?: string;
   readonly server: string | undefined;
   readonly data: string | undefined;
   /** Upload limit in bytes per second. */

@@ -73,9 +73,10 @@ export async function runRecorder(
   let uploads: UploadQueue | undefined;
   let healthServer: HealthServer | undefined;
   let lastFullAt = Number.NEGATIVE_INFINITY;
+  const isDiskFull = (): boolean => performance.now() - lastFullAt <= warningIntervalMs;
   const freeDiskSpace = async (): Promise<boolean> => {
     if (uploads?.drop()) return true;
-    if (performance.now() - lastFullAt > warningIntervalMs)
+    if (!isDiskFull())
       output.note("The disk is full. Input is discarded until there is space; the proof will show the gap.");
     lastFullAt = performance.now();
     return false;
@@ -83,7 +84,7 @@ export async function runRecorder(
   try {
     for (const source of settings.sources) {
       const tryOpen = (): Device =>
-        openSourceDevice(source, settings.outFolder, connection, target.attester, reporter, freeDiskSpace);
+        openSourceDevice(source, settings, connection, target.attester, reporter, freeDiskSpace);
       activeSources.push({
         ...source,
         trouble: undefined,
@@ -94,7 +95,13 @@ export async function runRecorder(
     if (token !== undefined)
       uploads = startUploads(settings, { ...target, token }, connection, activeSources, stop, output);
     const getHealth = (): RecorderHealth =>
-      readHealth({ folder: settings.outFolder, running: activeSources, uploads, ...connection });
+      readHealth({
+        folder: settings.outFolder,
+        running: activeSources,
+        uploads,
+        isDiskFull: isDiskFull(),
+        ...connection,
+      });
     if (settings.healthAddress !== undefined) healthServer = await serveHealth(settings.healthAddress, getHealth);
     if (healthServer !== undefined) output.note(`Recorder status: ${healthServer.url}`);
     const onRefused = (error: unknown): void =>
@@ -123,7 +130,7 @@ export async function runRecorder(
 
 function openSourceDevice(
   { name, shouldStore }: SourceSettings,
-  folder: string,
+  { outFolder: folder, stateFolder }: RecorderSettings,
   connection: RecorderConnection,
   attester: Attester,
   reporter: RecorderReporter,
@@ -132,6 +139,7 @@ function openSourceDevice(
   return openDevice({
     name,
     folder,
+    stateFolder,
     connection,
     identity: connection.identity,
     attester,

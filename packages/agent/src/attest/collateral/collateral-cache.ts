@@ -4,7 +4,7 @@
  */
 
 import { createHash } from "node:crypto";
-import { readFileSync, statSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { looseObject, v } from "@attestry/core/internal/schema";
 import { retry } from "@attestry/core/retry";
@@ -117,7 +117,8 @@ function parseRetryAfterMs(retryAfter: string): number {
   return Number.isNaN(waitMs) ? defaultWaitMs : Math.min(Math.max(waitMs, 100), retryDelayMs);
 }
 
-const cacheFileSchema = looseObject({ bytes: v.string(), header: v.string() });
+/** The time is in the file, since an enclave's files have none. Earlier versions did not write it. */
+const cacheFileSchema = looseObject({ bytes: v.string(), header: v.string(), cachedAtMs: v.optional(v.number(), 0) });
 type CacheEntry = CollateralResponse & { readonly cachedAtMs: number };
 
 function isFresh(cached: CacheEntry | undefined): boolean {
@@ -126,10 +127,10 @@ function isFresh(cached: CacheEntry | undefined): boolean {
 
 function readCacheEntry(path: string, parse: CollateralFetchOptions["parseImmutable"]): CacheEntry | undefined {
   try {
-    const { bytes, header } = v.parse(cacheFileSchema, JSON.parse(readFileSync(path, "utf8")));
+    const { bytes, header, cachedAtMs } = v.parse(cacheFileSchema, JSON.parse(readFileSync(path, "utf8")));
     const decoded = new Uint8Array(Buffer.from(bytes, "base64"));
     parse?.(decoded);
-    return { bytes: decoded, header, cachedAtMs: statSync(path).mtimeMs };
+    return { bytes: decoded, header, cachedAtMs };
   } catch {
     return undefined; // harmless: cache
   }
@@ -138,7 +139,7 @@ function readCacheEntry(path: string, parse: CollateralFetchOptions["parseImmuta
 /** If caching fails, the collateral is fetched again next time. */
 function writeCacheEntry(path: string, { bytes, header }: CollateralResponse): void {
   try {
-    const text = JSON.stringify({ bytes: Buffer.from(bytes).toString("base64"), header });
+    const text = JSON.stringify({ bytes: Buffer.from(bytes).toString("base64"), header, cachedAtMs: Date.now() });
     writeAtomicallySync(path, text, { folderMode: 0o700 });
   } catch {
     // harmless: cache

@@ -1,8 +1,8 @@
 /** Tells a finished file in a watched folder from a copy that has stalled. */
-import { stat } from "node:fs/promises";
 import { isTruncated } from "@attestry/agent";
 import { containerOf } from "@attestry/core/frames";
-import { fileError } from "../../file-errors.ts";
+import { type FileState, readFileState } from "@attestry/files/internal/state";
+import { withFileErrors } from "../../file-errors.ts";
 import { withContent } from "../../files/file-content.ts";
 
 /**
@@ -30,15 +30,16 @@ export async function isFinished(path: string, idleMs: number, hasGrown: boolean
   if (idleMs < finishedAfterMs || idleMs >= stalledAfterMs) return idleMs >= stalledAfterMs;
   const completeness = await readCompleteness(path);
   if (completeness !== "unknown") return completeness === "whole";
-  return !hasGrown && Date.now() - (await readFileTimes(path)).ctimeMs >= stalledAfterMs;
+  const times = readFileTimes(path);
+  return !hasGrown && times !== undefined && Date.now() - times.ctimeMs >= stalledAfterMs;
 }
 
 /** @throws USAGE_FILE */
 export async function readCompleteness(path: string): Promise<Completeness> {
-  const { mtimeMs, ctimeMs } = await readFileTimes(path);
+  const times = readFileTimes(path);
   // A write sets both mtime and ctime. They differ once the copy has ended by restoring the file's date, or by renaming
   // it.
-  const isClosed = Math.abs(ctimeMs - mtimeMs) > timeToleranceMs;
+  const isClosed = times !== undefined && Math.abs(times.ctimeMs - times.mtimeMs) > timeToleranceMs;
   return withContent(path, async (content) => {
     if (await isTruncated(content)) return "cut";
     const isStream = containerOf(await content.read(0, Math.min(content.size, 1024))) === "transport";
@@ -46,8 +47,6 @@ export async function readCompleteness(path: string): Promise<Completeness> {
   });
 }
 
-function readFileTimes(path: string): Promise<{ readonly mtimeMs: number; readonly ctimeMs: number }> {
-  return stat(path).catch((error: unknown) => {
-    throw fileError(error, path, "read");
-  });
+function readFileTimes(path: string): FileState["times"] {
+  return withFileErrors(path, "read", () => readFileState(path)).times;
 }

@@ -1,16 +1,14 @@
 /** Lists a watched folder with its subfolders: the files to sign, and those to skip. */
-import { type Dirent, lstatSync } from "node:fs";
+import type { Dirent } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { isProofFileName, whyLitter } from "@attestry/core";
+import { type FileState, findFileState } from "@attestry/files/internal/state";
 
-export interface WatchedFile {
+export interface WatchedFile extends Pick<FileState, "size" | "stamp"> {
   readonly path: string;
   /** The file's path relative to the watched folder, with forward slashes. */
   readonly name: string;
-  readonly size: number;
-  /** Changes whenever the file is written or replaced, even by a copy that keeps the camera's time. */
-  readonly stamp: string;
 }
 
 export interface FolderScan {
@@ -45,11 +43,13 @@ export async function scanFolder(folder: string, proofsFolder: string): Promise<
     else if (!entry.isFile()) skippedFiles.set(name, "it is a link or a device");
     else if (temporaryNamePattern.test(name)) skippedFiles.set(name, "its name marks an unfinished copy");
     else {
-      const stats = lstatSync(path, { throwIfNoEntry: false });
-      if (stats === undefined) return;
-      const { size, ino, mtimeMs, ctimeMs } = stats;
-      if (size === 0) skippedFiles.set(name, "it is empty");
-      else files.push({ path, name, size, stamp: [size, ino, mtimeMs, ctimeMs].join() });
+      try {
+        const state = findFileState(path);
+        if (state?.size === 0) skippedFiles.set(name, "it is empty");
+        else if (state !== undefined) files.push({ path, name, size: state.size, stamp: state.stamp });
+      } catch {
+        skippedFiles.set(name, "it cannot be read"); // harmless: reported
+      }
     }
   }
 
