@@ -23,6 +23,7 @@ import { loadPinStore } from "../settings/pin-store.ts";
 import { type Output, printError, quotePath, sanitize } from "../terminal/output.ts";
 import { countTotalsInBackground, createProgress } from "../terminal/progress.ts";
 import { readTrustOptions } from "../trust/read-trust.ts";
+import { createClipReportTracker } from "../verify/clip-reports.ts";
 import { listPrintedReports } from "../verify/container-reports.ts";
 import { createFailFastFetch } from "../verify/fail-fast-fetch.ts";
 import { exitCodeByVerdict, type FileReport, type VerifyContext } from "../verify/judge-exhibit.ts";
@@ -72,6 +73,7 @@ const notes: readonly string[] = [
     "are looked up too.",
   "Encrypted or ambiguous archives are not opened. Files inside a PDF, or inside a mail or archive with a proof, " +
     "get verdicts that do not change the outer file's (docs/format/archives.md).",
+  'The unsigned custody report in a clip\'s folder does not affect the exit code. With --json it has "isCounted": false.',
   'With --json, a recording has "segments": what is missing, altered, moved, repeated or added, the gaps, and their ' +
     "unit; it may have isRemux and playback (docs/format/recording.md). A PDF with something appended has " +
     "revisionLength, the length of the registered part. A deed that was filed in a register has behindSteps and " +
@@ -221,6 +223,7 @@ async function verifyFiles(
     exclude,
   );
   const manifests = createManifestTracker({ paths, exclude, requiresManifest: manifest === true });
+  const clipReports = createClipReportTracker(paths);
   const recordingChains = createRecordingChains();
   const events = {
     onProblem: fail,
@@ -244,9 +247,11 @@ async function verifyFiles(
       if (!isDetailed && !isAttestryError(report) && report.statement?.isRecording)
         recordingChains.add(path, report.proof);
       if (isAttestryError(report)) fail(path, report);
-      else if (!manifests.defer(path, report)) {
+      else if (manifests.defer(path, report)) clipReports.defer(path, report);
+      else {
         for (const { path: name, ...itemReport } of listPrintedReports(path, report)) {
           if (name !== path || report.contents === undefined) manifests.addDocument(name, name !== path);
+          if (clipReports.defer(name, itemReport)) continue;
           summary.add(printReport(name, itemReport, output, levelOf(isDetailed && name === path)), itemReport);
         }
         for (const line of report.container ? describeContainer(report.container) : []) output.line(sanitize(line));
@@ -268,6 +273,12 @@ async function verifyFiles(
   for (const [path, report] of await manifests.finish())
     if (isAttestryError(report)) fail(path, report);
     else summary.add(printReport(path, report, output, levelOf(false)), report);
+  for (const { path, report, caveat } of clipReports.finish())
+    if (caveat === undefined) summary.add(printReport(path, report, output, levelOf(false)), report);
+    else {
+      output.line(sanitize(caveat));
+      output.printJson({ ...reportToJson(path, report), isCounted: false });
+    }
   for (const file of recordingChains.findAfterGaps())
     output.note(`The recording that the device made before ${sanitize(file)} is not among these files.`);
   if (summary.fileCount() === 0) throw nothingToVerifyError(skippedPaths[0]);

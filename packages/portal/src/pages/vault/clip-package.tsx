@@ -4,6 +4,7 @@
  */
 import { type CheckedEvent, checkCustodyEvent, decodeBase64, readCustody } from "@attestry/core";
 import type { Custody, VaultObject } from "@attestry/core/client";
+import { clipActionsFolder, clipReportName } from "@attestry/core/internal/clip-report";
 import { render } from "preact";
 import { agency } from "../../agency.ts";
 import { fetchCertificate, notary } from "../../notary-api.ts";
@@ -60,12 +61,12 @@ export async function preparePackage(packageContext: PackageContext): Promise<(c
       events.unshift(
         await checkCustodyEvent(custodyEvent, custody, { ...custodyDeps, notary: { ...notary, proofFile } }),
       );
-      const path = `custody/${entryIndex}.cbor`;
+      const path = `${clipActionsFolder}/${entryIndex}.cbor`;
       files.push({ name: path, content: decodeBase64(event) });
       files.push({ name: `${path}.proof`, content: eventProof });
     }
     files.push({
-      name: "custody-report.html",
+      name: clipReportName,
       content: writeReport(packageContext, custodyDeps.origin, verifyResult, events, custody, clip),
     });
     return createZip(files, { signal });
@@ -127,7 +128,7 @@ function writeReport(
         ))}
         <p>{report.clipNote}</p>
         <p>{report.evidenceNote}</p>
-        <code>{`attestry verify ${[clip.name, ...positionNames].join(" ")} custody --server ${location.origin}`}</code>
+        <code>{`attestry verify ${[clip.name, ...positionNames].join(" ")} ${clipActionsFolder} --server ${location.origin}`}</code>
       </main>
     </ShellContext.Provider>,
     page.body,

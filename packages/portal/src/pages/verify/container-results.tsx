@@ -1,4 +1,5 @@
 /** Shows a verdict for each document in a folder, or in a mail or ZIP archive that has no proof of its own. */
+import { isClipReport } from "@attestry/core/internal/clip-report";
 import type { ManifestReport } from "@attestry/core/manifest";
 import type { Ref, VNode } from "preact";
 import type { Language } from "../../language.ts";
@@ -8,7 +9,6 @@ import { useShell } from "../../shell.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { words as en } from "../../words/en/container.ts";
 import { words as es } from "../../words/es/container.ts";
-import { isClipReport } from "./clip-report.ts";
 import { describeContainer } from "./container-notes.tsx";
 import { headlineOf } from "./headline.ts";
 import type { DocumentResult } from "./verify-documents.ts";
@@ -38,8 +38,19 @@ export function containerTitle(
   const fault = own && describeContainer(own, words, language).title;
   if (fault !== undefined) return fault;
   if (documents.some(({ result }) => result?.folder && result.verdict === "altered")) return labels.folder.altered;
-  const counted = documents.filter((document) => !isClipReport(document, documents));
+  const reports = findClipReports(documents);
+  const counted = documents.filter((document) => !reports.includes(document));
   return labels.title(counted.filter((document) => outcomeOf(document) === "verified").length, counted.length);
+}
+
+function findClipReports(documents: readonly DocumentResult[]): DocumentResult[] {
+  const listed = documents.map((document) => ({
+    document,
+    name: document.name,
+    hasClaim: document.files.length !== 1 || Boolean(document.result?.report),
+    isVerified: outcomeOf(document) === "verified",
+  }));
+  return listed.filter((candidate) => isClipReport(candidate, listed)).map(({ document }) => document);
 }
 
 function outcomeOf({ result }: DocumentResult): string | undefined {
@@ -87,7 +98,7 @@ export function ContainerResults({
     return labels.folder[verdict === "verified" || verdict === "altered" ? verdict : "incomplete"];
   };
   const hasManifest = documents.some(({ result }) => result?.folder);
-  const reports = documents.filter((document) => isClipReport(document, documents));
+  const reports = findClipReports(documents);
   const checked = documents.filter((document) => !reports.includes(document));
   return (
     <>

@@ -226,6 +226,9 @@ test("a bus is found by its number, and its table and map are checked against th
   assert.match(await recipient.locator(".contents h2").innerText(), /^Documents verified: (\d+) of \1$/);
   assert.match(await recipient.locator(".contents li").last().innerText(), /Not checked.*custody-report\.html/s);
   await screenshot(recipient, "verify-bus");
+  writeFileSync(join(home, "bus.zip"), zip);
+  for (const path of ["bus.zip", "bus"])
+    assert.equal((await runJson(["verify", path, "--offline", "--trust", "trust.json"], { home })).code, 0);
 
   writeFileSync(table, readFileSync(table, "utf8").replace("47.6", "47.9"));
   assert.deepEqual(await verifyByCommand(agency, paths), ["verified", "altered", "verified"]);
