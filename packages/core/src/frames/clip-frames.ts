@@ -2,12 +2,13 @@
  * Makes a clip of a video from its signed frames, without decoding them. A redacted file is made in the same way, with
  * some frames replaced.
  */
-import { concatBytes, equalBytes } from "../bytes.ts";
+import { equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import type { Frame, Interval } from "../media/media.ts";
 import type { Mp4Track } from "../media/mp4-track.ts";
 import { boundedReaderOf, parseVideo } from "../media/open-video.ts";
+import { writeFrames } from "../media/video-writer.ts";
 import { createMp4Writer } from "../media/write-mp4.ts";
 import { createTransportWriter } from "../media/write-transport.ts";
 import type { FrameTree } from "../recording/frame-tree.ts";
@@ -35,16 +36,20 @@ import {
 } from "./replace-runs.ts";
 import { checkOutsideJumps, checkTimeRunsForward, findTimestampJumps, trimAtJumps } from "./timestamp-jumps.ts";
 
-/** The clip, with the marks that its proof needs. @throws USAGE, VERIFY_DIGEST, MALFORMED_PROOF_FILE */
+/**
+ * The clip, with the marks that its proof needs.
+ * @param parsedFrames of `tree`. They are large, so several clips of one video should share them.
+ * @throws USAGE, VERIFY_DIGEST, MALFORMED_PROOF_FILE
+ */
 export async function clipFrames(
   tree: FrameTree,
   content: Content,
   choice: ClipChoice,
   redaction: RedactionOptions | undefined,
+  parsedFrames: SignedFrames = parseSignedFrames(tree),
 ): Promise<Omit<Clip, "proof"> & { readonly frames: FrameTree }> {
   const video = await parseVideo(boundedReaderOf(content));
   if (video === undefined || video.container === "matroska") throw changedContentError();
-  const parsedFrames = parseSignedFrames(tree);
   const jumps = video.container === "transport" ? findTimestampJumps(parsedFrames) : [];
   const edges = [choice, ...(choice.without ?? []), ...(redaction?.spans ?? [])].flatMap(({ from, to }) => [from, to]);
   checkOutsideJumps(jumps, [...edges, ...(redaction?.moments ?? [])]);
@@ -134,18 +139,7 @@ export async function clipFrames(
     async *bytes() {
       const writer = plannedWriter ?? (await createWriter());
       plannedWriter = undefined;
-      let chunks = [concatBytes(...writer.encodeHeader())];
-      let length = 0;
-      for await (const frame of frames()) {
-        const bytes = concatBytes(...writer.write(frame));
-        chunks.push(bytes);
-        length += bytes.length;
-        if (length < 2 ** 20 && chunks.length < 4096) continue;
-        yield concatBytes(...chunks);
-        chunks = [];
-        length = 0;
-      }
-      yield concatBytes(...chunks);
+      yield* writeFrames(writer, frames());
     },
   };
 }
@@ -172,13 +166,14 @@ async function locateRuns(
 ): Promise<LocatedRuns> {
   const { layout } = signedFrames;
   const { from, to } = extentOfAll(chosenRuns.flat(), { ...signedFrames, duration: Number.POSITIVE_INFINITY });
+  const isChosen = (trackIndex: number): boolean => Boolean(chosenRuns[(layout.channels[trackIndex] ?? 0) - 1]?.length);
   // Frames may need settings that only earlier frames carry, so the whole file is read if the runs are not found in the
   // chosen range alone.
   for (const range of [
     { from: from - sourceShiftAt(layout, from) - 50, to: to - sourceShiftAt(layout, to) + 50 },
     undefined,
   ]) {
-    const placedRuns = (await hashFrames(video, range)).map((track, trackIndex) => {
+    const placedRuns = (await hashFrames(video, range, isChosen)).map((track, trackIndex) => {
       const channel = (layout.channels[trackIndex] ?? 0) - 1;
       const view = signedFrames.tracks[channel]?.view;
       if (view === undefined || !equalBytes(view, sha256(track.track.view))) return [];

@@ -32,14 +32,20 @@ const entryKinds: readonly EntryPointKind[] = ["none", "clean", "open"];
 /**
  * Hashes the frames of each of the video's tracks.
  * @param range in the file's milliseconds; frames outside it may be left out
+ * @param isWanted the other tracks are returned without frames
  */
-export async function hashFrames(media: Media, range?: Interval): Promise<HashedTrack[]> {
+export async function hashFrames(
+  media: Media,
+  range?: Interval,
+  isWanted = (_trackIndex: number): boolean => true,
+): Promise<HashedTrack[]> {
   const tracks: ReturnType<typeof createHashedTrack>[] = [];
   const trackAt = (position: number): (typeof tracks)[number] => {
     tracks[position] ??= createHashedTrack(media.tracks[position] as MediaTrack);
     return tracks[position];
   };
-  for await (const batch of media.frames(range)) for (const frame of batch) trackAt(frame.track).add(frame);
+  for await (const batch of media.frames(range))
+    for (const frame of batch) if (isWanted(frame.track)) trackAt(frame.track).add(frame);
   return media.tracks.map((_, position) => trackAt(position));
 }
 

@@ -1,5 +1,6 @@
 /** `@attestry/core/internal/rendering`: what this project's renderer and editor of redactions need. Not a stable API. */
 
+export { defragment } from "../media/defragment.ts";
 export { mediaFormatOf, type RedactableFormat } from "../media/media-format.ts";
 export { withBlockCache } from "../recording/block-cache.ts";
 export { coveredArea, positionAt } from "../recording/box-position.ts";

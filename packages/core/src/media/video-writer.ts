@@ -3,6 +3,7 @@
  *
  * A writer's output must never change, since verifiers rebuild existing clips with it (matches-writer-output.ts).
  */
+import { concatBytes } from "../bytes.ts";
 import type { Frame } from "./media.ts";
 
 /**
@@ -12,12 +13,28 @@ import type { Frame } from "./media.ts";
 export interface VideoWriter {
   /** The first pass. */
   planFrame(frame: Frame): void;
-  /** Ends the first pass, and returns the bytes before the first frame. */
+  /** Ends the first pass, and returns the bytes before the first frame. Call it once: it frees the plan. */
   encodeHeader(): readonly Uint8Array[];
   /** The second pass. */
   write(frame: Frame): readonly Uint8Array[];
   /** The file's own time, in milliseconds, at which it shows time 0. */
   readonly startMs: number;
+}
+
+/** Yields the file in pieces of about a mebibyte. @param writer has planned the same frames */
+export async function* writeFrames(writer: VideoWriter, frames: AsyncIterable<Frame>): AsyncGenerator<Uint8Array> {
+  let chunks = [concatBytes(...writer.encodeHeader())];
+  let length = 0;
+  for await (const frame of frames) {
+    const bytes = concatBytes(...writer.write(frame));
+    chunks.push(bytes);
+    length += bytes.length;
+    if (length < 2 ** 20 && chunks.length < 4096) continue;
+    yield concatBytes(...chunks);
+    chunks = [];
+    length = 0;
+  }
+  yield concatBytes(...chunks);
 }
 
 /**

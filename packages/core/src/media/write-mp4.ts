@@ -67,7 +67,7 @@ export function createMp4Writer(
     },
     encodeHeader() {
       const brands = source.brands === undefined ? [] : [encodeBox("ftyp", source.brands)];
-      const usedTables = tables.filter(({ times }) => times.length > 0);
+      const usedTables = tables.splice(0).filter(({ times }) => times.length > 0);
       const mdatHeader = concatBytes(u32(1), encodeFourCc("mdat"), u64(16 + length));
       const headerBytes = concatBytes(...brands, encodeMovie(source, usedTables, 0), mdatHeader).length;
       return [...brands, encodeMovie(source, usedTables, headerBytes), mdatHeader];

@@ -1,7 +1,6 @@
 /** Encodes bare pictures with their times, and bare sound, into an MP4 that every player plays: H.264 and AAC. */
-import { clipFrames } from "@attestry/core/internal/rendering";
-import { type FfmpegOptions, getPassthroughArgs, runFfmpeg } from "./ffmpeg.ts";
-import { openFramedVideo } from "./framed-video.ts";
+import { defragment } from "@attestry/core/internal/rendering";
+import { createDamagedMediaError, type FfmpegOptions, getPassthroughArgs, runFfmpeg } from "./ffmpeg.ts";
 import type { Canvas } from "./paint.ts";
 import { colourFilterOf, type DecodedPicture } from "./picture-codec.ts";
 import type { ProbedTrack } from "./probe.ts";
@@ -92,6 +91,7 @@ export async function encodeMovie(
   ];
   const fragmented = await scratch.store(runFfmpeg({ ...first, furtherInputs, outputArgs, signal }));
   // Into a pipe ffmpeg writes only fragments, and a browser must read all of those before it can seek.
-  const { frames } = await openFramedVideo(fragmented);
-  return (await clipFrames(frames, fragmented, {}, undefined)).bytes;
+  const bytes = await defragment(fragmented);
+  if (bytes === undefined) throw createDamagedMediaError("no picture or sound was found in it.");
+  return bytes;
 }

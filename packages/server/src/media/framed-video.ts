@@ -86,7 +86,7 @@ export async function clipChannel(
 ): Promise<DecodeSource> {
   const leadSeconds = kindOf(video, channel) === "sound" ? soundOverlapSeconds : 0;
   const range = { from: Math.max(0, from - leadSeconds), to: to + leadSeconds, channels: [channel] };
-  const channelClip = await clipFrames(video.frames, video.content, range, undefined);
+  const channelClip = await clipFrames(video.frames, video.content, range, undefined, video.signedFrames);
   const pieces = channelClip.frames.layout?.pieces ?? [];
   const { file = 0, source = 0 } =
     pieces.findLast((piece) => piece.source <= 1000 * (from + roundingSeconds)) ?? pieces[0] ?? {};

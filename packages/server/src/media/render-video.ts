@@ -56,7 +56,7 @@ export async function renderVideo(job: RenderJob, video: FramedVideo): Promise<R
   const recipe = { ...job.recipe, ...(reencoded.length > 0 && { reencoded }) };
   const encodeChange = createChangeEncoder({ ...job, recipe }, video);
   let hadEmbeddedData = false;
-  const { bytes, ...clip } = await clipFrames(video.frames, video.content, recipe, {
+  const redaction: RedactionOptions = {
     spans: [...spans, ...(job.externalEdit?.spans ?? [])],
     moments: recipe.boxes.flatMap((box) => box.moments.map(({ at }) => at)),
     withoutEmbedded: !recipe.keepsEmbedded,
@@ -65,7 +65,8 @@ export async function renderVideo(job: RenderJob, video: FramedVideo): Promise<R
       hadEmbeddedData ||= change.hasEmbedded === true;
       return encodeChange(change);
     },
-  });
+  };
+  const { bytes, ...clip } = await clipFrames(video.frames, video.content, recipe, redaction, video.signedFrames);
   const { extension = ".mp4" } = clip;
   const hasPicture = channels.some((channel) => kindOf(video, channel) === "picture");
   const contentType = hasPicture || video.format === "mpegts" ? contentTypes[extension] : "audio/mp4";
@@ -108,7 +109,7 @@ export async function canSplice(
   const recipe = { boxes: [], mutes: [], channels: [channel], from, to: from + 0.5 };
   const replacement = createChangeEncoder({ content: video.content, recipe, scratch, signal, onProgress() {} }, video);
   const spans = [{ channel, from: 0, to: Number.POSITIVE_INFINITY }];
-  return clipFrames(video.frames, video.content, recipe, { spans, replacement }).then(
+  return clipFrames(video.frames, video.content, recipe, { spans, replacement }, video.signedFrames).then(
     () => true,
     fallbackIf(hasCode("USAGE_FILE"), false),
   );
