@@ -12,6 +12,15 @@ test("what was encoded anew or left out is signed beside the recipe, which keeps
     [{ isConverted: true }, /Encoded anew as a whole: the file\./],
     [{ reencoded: [2] }, /Encoded anew as a whole: channel 2\./],
     [{ droppedSeconds: 1.5 }, /Left out: 1\.5 seconds of sound before the first picture\./],
+    [
+      {
+        omittedTracks: [
+          { channel: 3, kind: "picture" },
+          { channel: 4, kind: "sound" },
+        ],
+      },
+      /Left out: all the picture of channel 3; all the sound of channel 4\./,
+    ],
   ] as const) {
     const recipe = { ...plain, ...more };
     assert.deepEqual(recipeToCbor(recipe), recipeToCbor(plain));

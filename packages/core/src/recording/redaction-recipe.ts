@@ -37,6 +37,12 @@ export interface RecipeMute extends RecipeRange {
   readonly reason: string;
 }
 
+export interface OmittedTrack {
+  /** From 1, as in `Recipe.channels`. */
+  readonly channel: number;
+  readonly kind: "picture" | "sound" | "data";
+}
+
 export interface Recipe {
   readonly boxes: readonly RecipeBox[];
   readonly mutes: readonly RecipeMute[];
@@ -61,6 +67,8 @@ export interface Recipe {
   readonly reencoded?: readonly number[] | undefined;
   /** How much sound before the first picture is left out. No time of the recipe can name it. The renderer sets it. */
   readonly droppedSeconds?: number | undefined;
+  /** The recording's tracks that are not released: not chosen, or not decodable. The renderer sets it. */
+  readonly omittedTracks?: readonly OmittedTrack[] | undefined;
 }
 
 const code = "MALFORMED_STATEMENT";
@@ -68,6 +76,7 @@ const code = "MALFORMED_STATEMENT";
 const unitsPerSecond = 1000;
 /** Positions are signed in ten-thousandths. */
 const unitsPerSide = 10_000;
+const trackKinds = ["picture", "sound", "data"] as const;
 const limits = { maxItems: 200, maxKeyframes: 1500, maxTimeMs: 1e10 };
 export const recipeLimits: Readonly<typeof limits> = limits;
 
@@ -99,16 +108,24 @@ export function recipeToCbor(recipe: Recipe): CborValue {
 }
 
 /** The members that have a header of their own, since released verifiers refuse a longer recipe. */
-export function encodingToCbor({ isConverted, reencoded = [], droppedSeconds = 0 }: Recipe): CborValue | undefined {
+export function encodingToCbor(recipe: Recipe): CborValue | undefined {
+  const { isConverted, reencoded = [], droppedSeconds = 0, omittedTracks = [] } = recipe;
   const fields = [Number(isConverted === true), [...reencoded]];
-  if (droppedSeconds > 0) return [...fields, Math.round(droppedSeconds * unitsPerSecond)];
+  const droppedMs = Math.round(droppedSeconds * unitsPerSecond);
+  const omitted = omittedTracks.map(({ channel, kind }) => [channel, trackKinds.indexOf(kind)]);
+  if (omitted.length > 0) return [...fields, droppedMs, omitted];
+  if (droppedSeconds > 0) return [...fields, droppedMs];
   return isConverted || reencoded.length > 0 ? fields : undefined;
 }
 
 /** @throws MALFORMED_STATEMENT */
 export function recipeFromCbor(value: CborValue, encoding: CborValue = [0, []]): Recipe {
-  const encodingLength = Array.isArray(encoding) && encoding.length > 2 ? 3 : 2;
-  const [isConverted, reencodedList, droppedMs = 0] = parseFields(encoding, "A recipe's encoding", encodingLength);
+  const encodingLength = Array.isArray(encoding) ? Math.min(4, Math.max(2, encoding.length)) : 2;
+  const [isConverted, reencodedList, droppedMs = 0, omitted] = parseFields(
+    encoding,
+    "A recipe's encoding",
+    encodingLength,
+  );
   const [boxes, mutes, range, without, channels, changed, keepsEmbedded, by] = parseFields(value, "A recipe", 8);
   const parseTrackNumbers = (list: CborValue | undefined): number[] =>
     parseItems(list, "tracks").map((item) => asInteger(item, "A track's number", code, 1));
@@ -128,10 +145,18 @@ export function recipeFromCbor(value: CborValue, encoding: CborValue = [0, []]):
     ...(isConverted !== 0 && { isConverted: true }),
     ...(reencoded.length > 0 && { reencoded }),
     ...(droppedMs !== 0 && { droppedSeconds: parseTime(droppedMs) }),
+    ...(omitted !== undefined && { omittedTracks: parseItems(omitted, "tracks").map(parseOmittedTrack) }),
   };
   if (recipe.boxes.flatMap(({ moments }) => moments).length > limits.maxKeyframes)
     throw new AttestryError(code, `All boxes together have at most ${limits.maxKeyframes} positions.`);
   return recipe;
+}
+
+function parseOmittedTrack(value: CborValue): OmittedTrack {
+  const [channel, kindIndex] = parseFields(value, "A track", 2);
+  const kind = trackKinds[asInteger(kindIndex, "A track's kind", code, 0)];
+  if (kind === undefined) throw new AttestryError(code, "A track's kind is unknown.");
+  return { channel: asInteger(channel, "A track's number", code, 1), kind };
 }
 
 function parseBox(value: CborValue): RecipeBox {

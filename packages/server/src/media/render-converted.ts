@@ -11,6 +11,7 @@ import {
   isChanged,
   type Rendering,
   type RenderJob,
+  withChannels,
   withheldSpansOf,
 } from "./render-job.ts";
 import { editSound } from "./sound-codec.ts";
@@ -22,7 +23,7 @@ const maxAacChannels = 6;
 export async function renderConverted(job: RenderJob, file: MediaFile): Promise<Rendering> {
   const defaultTracks = file.tracks.filter((track) => (job.usesDefaultTracks ? track.isDefault : track.isDecodable));
   const channels = job.recipe.channels ?? defaultTracks.map(({ channel }) => channel);
-  const recipe = { ...job.recipe, channels, isConverted: true };
+  const recipe = { ...withChannels(job.recipe, channels, file.tracks), isConverted: true };
   const unfitChannel = [...channels, ...(recipe.changed ?? [])].find(
     (channel) => !file.tracks[channel - 1]?.isDecodable,
   );

@@ -2,6 +2,7 @@
 import { AttestryError, type Content, type Recipe, type RecipeBox, type RecordingSpan } from "@attestry/core";
 import type { Clip, ReplacementRequest } from "@attestry/core/frames";
 import type { FrameTree } from "@attestry/core/internal/rendering";
+import type { FileTrack } from "./media-file.ts";
 import type { DecodeOptions } from "./picture-codec.ts";
 import type { ScratchFile } from "./scratch-file.ts";
 
@@ -46,6 +47,19 @@ export interface Rendering {
 /** A recipe that does not fit the file. */
 export function createRecipeMismatchError(message: string): AttestryError {
   return new AttestryError("USAGE", message, { data: { problem: "unfit" } });
+}
+
+/** The recipe with its channels, and with the recording's other tracks, so that its verdict names what is missing. */
+export function withChannels(
+  recipe: Recipe,
+  channels: readonly number[],
+  tracks: readonly Pick<FileTrack, "kind">[],
+): Recipe {
+  const { omittedTracks: _claimed, ...rest } = recipe;
+  const omittedTracks = tracks
+    .map(({ kind }, index) => ({ channel: index + 1, kind }))
+    .filter(({ channel }) => !channels.includes(channel));
+  return { ...rest, channels, ...(omittedTracks.length > 0 && { omittedTracks }) };
 }
 
 /** Whether the recipe's boxes and muted ranges apply to the channel. */

@@ -14,7 +14,7 @@ import { chooseChannels, convertForEarlyTrack } from "./complete-recipe.ts";
 import { earlySecondsOf, openFramedVideo } from "./framed-video.ts";
 import { openMediaFile } from "./media-file.ts";
 import { renderConverted } from "./render-converted.ts";
-import { createRecipeMismatchError, type Rendering, type RenderJob } from "./render-job.ts";
+import { createRecipeMismatchError, type Rendering, type RenderJob, withChannels } from "./render-job.ts";
 import { renderPhoto } from "./render-photo.ts";
 import { renderSoundFile } from "./render-sound-file.ts";
 import { renderVideo } from "./render-video.ts";
@@ -68,7 +68,7 @@ export async function render(request: RenderRequest): Promise<RedactedCopy> {
 
   const video = await openFramedVideo(content, proof.frames);
   const { channels, skippedChannels } = await chooseChannels(job, video);
-  const recipe = { ...job.recipe, channels };
+  const recipe = withChannels(job.recipe, channels, video.signedFrames.tracks);
   // A later start says by itself that the beginning is missing.
   const droppedSeconds = job.isRepeat || recipe.from ? 0 : Math.round(1000 * earlySecondsOf(video, channels)) / 1000;
   const shouldKeep = droppedSeconds > 0 && recipe.from === undefined;

@@ -134,6 +134,10 @@ test("a camera that players do not choose is released so that they play it, and 
   const { at, makeCopy, release } = await open(t, format.name, (path) => writeMarkedFile(format, path, 1));
   const { recipe } = await release({ ...(await makeCopy({ picture: 1 })).recipe, to: 1 });
   assert.deepEqual([findMarks(at("copy")).every(Boolean), recipe.channels, recipe.reencoded], [true, [1, 4], [1]]);
+  assert.deepEqual(recipe.omittedTracks, [
+    { channel: 2, kind: "picture" },
+    { channel: 3, kind: "sound" },
+  ]);
   const { tracks } = await openMediaFile(contentOf(new Uint8Array(readFileSync(at("release")))));
   assert.deepEqual(
     tracks.map(({ probed }) => probed.disposition?.default),
@@ -155,6 +159,17 @@ test("a sound that cannot be decoded is named and left out", options, async (t) 
   assert.deepEqual((await makeCopy()).recipe.channels, [2, 3]);
   const { recipe, skippedChannels } = await release({ mutes: [{ reason: "a name", from: 1, to: 2 }] });
   assert.deepEqual([recipe.channels, skippedChannels], [[2, 3], [4]]);
+  const omittedTracks = [
+    { channel: 1, kind: "picture" },
+    { channel: 4, kind: "sound" },
+  ];
+  assert.deepEqual(recipe.omittedTracks, omittedTracks);
+  const claimed = { to: 0.5, isConverted: true, omittedTracks: [] };
+  assert.deepEqual(
+    (await release(claimed)).recipe.omittedTracks,
+    omittedTracks,
+    "the renderer alone says what is missing",
+  );
 });
 
 test("a recorder's picture that nobody can decode is named, and its sound is still released", options, async (t) => {

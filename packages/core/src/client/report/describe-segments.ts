@@ -106,9 +106,13 @@ export function describeRecipe(recipe: Recipe, report: SegmentsReport | undefine
   });
   const original = report?.parts?.map((span) => formatSpan(span, report)) ?? [];
   const reencoded = recipe.reencoded?.map((channel) => formatTrack(channel, report ?? {})) ?? [];
+  const leftOut = [
+    ...(recipe.omittedTracks ?? []).map(({ channel, kind }) => `all the ${kind} of channel ${channel}`),
+    ...(recipe.droppedSeconds ? [`${recipe.droppedSeconds} seconds of sound before the first picture`] : []),
+  ];
   const lists = [
     ["Released", (recipe.from ?? recipe.to) === undefined ? [] : [formatRange(recipe)]],
-    ["Left out", recipe.droppedSeconds ? [`${recipe.droppedSeconds} seconds of sound before the first picture`] : []],
+    ["Left out", leftOut],
     ["Cut out", recipe.without?.map(formatRange) ?? []],
     ["Covered", boxes],
     ["Muted", recipe.mutes.map((mute) => `${formatRange(mute)} (${JSON.stringify(mute.reason)})`)],

@@ -13,6 +13,7 @@ export function describeRecipe(words: RecordingWords, recipe: Recipe, language: 
       : words.range(formatTimecode(from ?? 0, language), to === undefined ? labels.end : formatTimecode(to, language));
   return [
     ...((recipe.from ?? recipe.to) === undefined ? [] : [[labels.released(formatRange(recipe))] as const]),
+    ...(recipe.omittedTracks ?? []).map(({ channel, kind }) => [labels.omitted[kind](String(channel))] as const),
     ...(recipe.droppedSeconds ? [[labels.dropped(recipe.droppedSeconds.toLocaleString(language))] as const] : []),
     ...(recipe.without ?? []).map((cut) => [labels.cut(formatRange(cut))] as const),
     ...recipe.boxes.map((box) => {

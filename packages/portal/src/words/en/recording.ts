@@ -15,6 +15,11 @@ export const recording = {
     throughout: "throughout",
     end: "the end",
     released: (when: string): string => `Only this part was released: ${when}.`,
+    omitted: {
+      picture: (track: string): string => `Left out: all that one camera shows (track ${track}).`,
+      sound: (track: string): string => `Left out: a whole sound track (track ${track}).`,
+      data: (track: string): string => `Left out: other data, such as subtitles or positions (track ${track}).`,
+    },
     dropped: (seconds: string): string => `Left out: ${seconds} seconds of sound before the first picture.`,
     cut: (when: string): string => `Cut out: ${when}.`,
     solid: (percent: string, when: string): string => `Covered in black, up to ${percent} % of the picture: ${when}.`,

@@ -16,6 +16,11 @@ export const recording: typeof en = {
     throughout: "todo el tiempo",
     end: "el final",
     released: (when) => `Solo se entregó esta parte: ${when}.`,
+    omitted: {
+      picture: (track) => `Omitido: todo lo que muestra una cámara (pista ${track}).`,
+      sound: (track) => `Omitido: una pista de sonido entera (pista ${track}).`,
+      data: (track) => `Omitido: otros datos, como subtítulos o posiciones (pista ${track}).`,
+    },
     dropped: (seconds) => `Omitido: ${seconds} segundos de sonido antes de la primera imagen.`,
     cut: (when) => `Recortado: ${when}.`,
     solid: (percent, when) => `Tapado en negro, hasta el ${percent} % de la imagen: ${when}.`,

@@ -1,0 +1,15 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { recording as words } from "../../words/en/recording.ts";
+import { describeRecipe } from "./recipe-lines.ts";
+
+test("the recipient is told of each track that a release lacks", () => {
+  const omittedTracks = [
+    { channel: 2, kind: "picture" },
+    { channel: 4, kind: "sound" },
+  ] as const;
+  assert.deepEqual(describeRecipe(words, { boxes: [], mutes: [], omittedTracks }, "en"), [
+    ["Left out: all that one camera shows (track 2)."],
+    ["Left out: a whole sound track (track 4)."],
+  ]);
+});
