@@ -1,6 +1,5 @@
 /** `@attestry/core/internal/rendering`: what this project's renderer and editor of redactions need. Not a stable API. */
 
-export { defragment } from "../media/defragment.ts";
 export { mediaFormatOf, type RedactableFormat } from "../media/media-format.ts";
 export { withBlockCache } from "../recording/block-cache.ts";
 export { coveredArea, positionAt } from "../recording/box-position.ts";
@@ -8,5 +7,6 @@ export type { FrameTree } from "../recording/frame-tree.ts";
 export { encodingToCbor, recipeFromCbor, recipeLimits, recipeToCbor } from "../recording/redaction-recipe.ts";
 export { checkRecipeTexts, isSubject } from "../statement/statement-claims.ts";
 export { clipFrames } from "./clip-frames.ts";
+export { defragment } from "./defragment.ts";
 export { parseSignedFrames } from "./frame-marks.ts";
 export { checkTimeRunsForward, findTimestampJumps } from "./timestamp-jumps.ts";

@@ -2,12 +2,13 @@
  * Writes a fragmented MP4 again as an ordinary one, with its index first. Unlike a clip, it neither hashes the frames nor
  * groups them into runs, so it keeps nothing of a frame but its entry in the new index.
  */
+
+import { boundedReaderOf, type Frame } from "../media/media.ts";
+import type { Mp4 } from "../media/mp4.ts";
+import { parseVideo } from "../media/open-video.ts";
+import { type VideoWriter, writeFrames } from "../media/video-writer.ts";
+import { createMp4Writer } from "../media/write-mp4.ts";
 import type { Content } from "../recording/random-access-content.ts";
-import { boundedReaderOf, type Frame } from "./media.ts";
-import type { Mp4 } from "./mp4.ts";
-import { parseVideo } from "./open-video.ts";
-import { type VideoWriter, writeFrames } from "./video-writer.ts";
-import { createMp4Writer } from "./write-mp4.ts";
 
 /**
  * Returns a function that yields the file, which begins at its first picture. Undefined if it is damaged or empty.
