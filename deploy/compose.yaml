@@ -21,8 +21,7 @@ services:
     command:
       - up
       - --host=0.0.0.0
-      - --origin=${NOTARY_HOST:?set it to the public host name}/log
-      - --public-url=https://${NOTARY_HOST}
+      - --public-url=https://${NOTARY_HOST:?set it to the public host name}
       - --tls-cert=/tls/cert.pem
       - --tls-key=/tls/key.pem
       - --passphrase-file=/run/secrets/passphrase
@@ -32,6 +31,7 @@ services:
     extra_hosts: ["${NOTARY_HOST}:127.0.0.1"]
     environment:
       ATTESTRY_SERVER: https://${NOTARY_HOST}:8080
+      ATTESTRY_SERVER_CERT: /tls/cert.pem
       NODE_EXTRA_CA_CERTS: /tls/cert.pem
     # The folder, not its files: a renewed certificate is then seen at SIGHUP.
     volumes: ["data:/data", "./tls:/tls:ro"]

@@ -2,6 +2,7 @@
 image: ""
 host: ""
 settings: ""
+restore: ""
 secret: notary
 tlsSecret: notary-tls
 service:

@@ -1,15 +1,9 @@
-{{- define "attestry.container" -}}
-image: {{ .Values.image | quote }}
-securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities: { drop: [ALL] }
-{{- end -}}
 apiVersion: v1
 kind: ConfigMap
 metadata: { name: {{ .Release.Name }} }
 data:
   settings.yaml: {{ .Values.settings | toJson }}
+  prepare.sh: {{ .Files.Get "prepare.sh" | toJson }}
 ---
 apiVersion: v1
 kind: Service
@@ -35,60 +29,32 @@ spec:
       labels: { app: {{ .Release.Name }} }
       annotations: { settings: {{ .Values.settings | sha256sum | quote }} } # a change restarts it
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      {{- with .Values.imagePullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ . }}
-        {{- end }}
-      {{- end }}
-      # Commands in the pod reach the notary under the name in its certificate.
-      hostAliases: [{ ip: 127.0.0.1, hostnames: [{{ .Values.host | quote }}] }]
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
+      {{- include "attestry.pod" . | nindent 6 }}
       initContainers:
-        - name: settings
+        - name: prepare
           {{- include "attestry.container" . | nindent 10 }}
-          command: [sh, -ec]
-          args:
-            - |
-              install -d -m 700 /data/notary
-              for file in /settings/settings.yaml /secrets/*.secret; do
-                [ ! -e "$file" ] || install -m 600 "$file" /data/notary/
-              done
+          command: [sh, /settings/prepare.sh]
+          args: [{{ include "attestry.arguments" . }}]
+          env:
+            - { name: IMAGE, value: {{ .Values.image | quote }} }
+            - { name: RESTORE, value: {{ .Values.restore | default "" | quote }} }
+            {{- include "attestry.env" . | nindent 12 }}
+          resources: {{ .Values.resources | toJson }}
           volumeMounts:
-            - { name: data, mountPath: /data }
             - { name: settings, mountPath: /settings }
             - { name: secrets, mountPath: /secrets }
+            {{- include "attestry.mounts" . | nindent 12 }}
       containers:
         - name: notary
           {{- include "attestry.container" . | nindent 10 }}
-          args: [up, --host, 0.0.0.0, --port, "8080", --public-url, "https://{{ .Values.host }}", --tls-cert, /tls/tls.crt, --tls-key, /tls/tls.key, --security-log, "-"]
+          args: [{{ include "attestry.arguments" . }}]
           env:
-            - { name: ATTESTRY_DATA, value: /data/notary }
-            - { name: ATTESTRY_SERVER, value: "https://{{ .Values.host }}:8080" }
-            - { name: NODE_EXTRA_CA_CERTS, value: /tls/tls.crt }
-            - name: ATTESTRY_PASSPHRASE
-              valueFrom: { secretKeyRef: { name: {{ .Values.secret }}, key: passphrase } }
-            {{- range .Values.env }}
-            - {{ toJson . }}
-            {{- end }}
+            {{- include "attestry.env" . | nindent 12 }}
           readinessProbe:
             httpGet: { path: /healthz, port: 8080, scheme: HTTPS }
           resources: {{ .Values.resources | toJson }}
           volumeMounts:
-            - { name: tmp, mountPath: /tmp }
-            - { name: data, mountPath: /data }
-            - { name: tls, mountPath: /tls, readOnly: true }
-            {{- if .Values.backups }}
-            - { name: backups, mountPath: /backups }
-            {{- end }}
+            {{- include "attestry.mounts" . | nindent 12 }}
       volumes:
         - { name: tmp, emptyDir: {} }
         - { name: settings, configMap: { name: {{ .Release.Name }} } }

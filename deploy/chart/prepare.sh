@@ -1,0 +1,85 @@
+#!/bin/sh
+# Runs before the notary, in its image, with its arguments: copies the settings, restores, and tries an upgrade.
+set -eu
+umask 077
+data=/data/notary
+before=/data/before-upgrade
+# The file lasts as long as the pod, whose restarts would otherwise fill the backups.
+fail() { echo "$*" | tee /tmp/failure >&2 && exit 1; }
+[ ! -e /tmp/failure ] || { cat /tmp/failure >&2 && exit 1; }
+
+setting() { sed -n "s/^$1: *//p" /settings/settings.yaml | tr -d "'\""; }
+location=$(setting backupTo)
+location=${location:-/data/backups}
+keys=$(setting backupKeys)
+on_backups() { attestry "$@" --keys "${keys:-$location}"; }
+# A snapshot of damaged data counts, since an upgrade may be the cure.
+back_up() { on_backups backup --to "$location" --json | tee /tmp/backup | grep -q '"snapshot"' || { cat /tmp/backup >&2 && false; }; }
+has_keys() { [ -e "$data/keys/log-es256.pem" ]; }
+# Stored records never change, and the caches are made again.
+each_file() { from=$1 && shift && find "$from" -mindepth 1 -maxdepth 1 ! -name objects ! -name reserve ! -name '*.cache' -exec "$@" {} +; }
+
+# Puts back the files from before a trial, unless the log has grown since.
+undo_upgrade() {
+  cmp -s "$before/log.mark" "$data/log.mark" || [ -e "$before.undoing" ] || return
+  touch "$before.undoing" && each_file "$data" rm -r && each_file "$before" cp -a -t "$data" && sync &&
+    mv "$before" "$before.tmp" && rm -r "$before.undoing" "$before.tmp"
+}
+rm -rf "$before.tmp"
+# After a power cut the mark may be behind the log, so an undoing is only finished here, never begun.
+if [ -e "$before.undoing" ] && [ -e "$before" ]; then undo_upgrade; fi
+rm -rf "$before" "$before.undoing"
+
+# A restore is carried out once, even if it stays in the values.
+if [ -n "$RESTORE" ] && [ "$RESTORE" != "$(cat /data/restored 2>/dev/null)" ]; then
+  ! has_keys || back_up || echo "The present data cannot be backed up." >&2
+  rm -rf "$data.restored"
+  (
+    [ ! -e /secrets/database.secret ] || ATTESTRY_DATABASE=$(cat /secrets/database.secret)
+    export ATTESTRY_DATABASE
+    set -f
+    # shellcheck disable=SC2086 # several options
+    attestry restore --data "$data.restored" ${keys:+--keys "$keys"} $RESTORE
+  ) || true # its report names damage
+  [ -e "$data.restored/keys" ] && [ ! -e "$data.restored/restore.tmp" ] && [ ! -e "$data.restored/retired.txt" ] ||
+    fail "The backup was not restored, and the data was left as it was."
+  [ ! -e "$data" ] || mv -v "$data" "$(mktemp -d /data/earlier-XXXXXX)"
+  mv "$data.restored" "$data"
+  echo "$IMAGE" > /data/image
+fi
+printf '%s' "$RESTORE" > /data/restored
+if ! has_keys && on_backups restore --list --from "$location" 2>/dev/null; then
+  fail "The volume is empty, and the backups have a notary. Set the value restore."
+fi
+
+install -d -m 700 "$data"
+for file in /settings/settings.yaml /secrets/*.secret; do
+  [ ! -e "$file" ] || install -m 600 "$file" "$data/"
+done
+
+if has_keys && [ "$IMAGE" != "$(cat /data/image 2>/dev/null)" ]; then
+  back_up || fail "There is no upgrade without a backup. Nothing was changed."
+  mkdir "$before.tmp"
+  each_file "$data" cp -a -t "$before.tmp"
+  sync
+  mv "$before.tmp" "$before"
+  # No client reaches this start, so the log has no reason to grow unless it succeeds.
+  : > /tmp/trial
+  attestry "$@" --host 127.0.0.1 --json >> /tmp/trial &
+  trial=$!
+  trap 'kill -KILL "$trial"' TERM # a rollback deletes the pod of a start that hangs
+  until grep -q '"verifierKeys"' /tmp/trial; do
+    if ! kill -0 "$trial" 2>/dev/null; then
+      cat /tmp/trial >&2
+      undo_upgrade || fail "The new version does not start, and has added to the log. See docs/move.md."
+      fail "The new version does not start. The data folder is as it was, so you can roll back."
+    fi
+    sleep 1
+  done
+  trap - TERM
+  mv "$before" "$before.tmp"
+  kill "$trial"
+  wait "$trial" || true
+  rm -r "$before.tmp"
+fi
+echo "$IMAGE" > /data/image
