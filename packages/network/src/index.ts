@@ -1,7 +1,11 @@
 /** `@attestry/network`: ledger networks of several organizations, from a plan to running nodes. */
 
 export { portalLink } from "./deploy/azure/portal-link.ts";
-export { standaloneNotaryFiles, standaloneNotaryFiles as notaryOnAzure } from "./deploy/azure/standalone-notary.ts";
+export {
+  formatParameterFile,
+  standaloneNotaryFiles,
+  standaloneNotaryFiles as notaryOnAzure,
+} from "./deploy/azure/standalone-notary.ts";
 export { installProgram, type ProgramName } from "./install/install-program.ts";
 export { listKinds } from "./kind-registry.ts";
 export {

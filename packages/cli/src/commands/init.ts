@@ -34,8 +34,8 @@ interface Options extends Partial<DeploymentOptions> {
 const notes: readonly string[] = [
   "With --for azure, Azure shows a guided form only if it can read both files. Put them into a blob container that " +
     "allows CORS, and run init again with that address as --files-url.",
-  "On Azure, the machine builds its image from Docker Hub and npm's registry. An image of your own needs the drivers " +
-    "azure and postgres. The notary there uses a ledger only if you name one to init.",
+  "On Azure, an image of your own needs the drivers azure and postgres. The notary there uses a ledger only if you " +
+    "name one to init.",
 ];
 
 export function configure(command: Command): void {

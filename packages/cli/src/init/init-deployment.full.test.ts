@@ -46,6 +46,39 @@ test("Azure's template carries the answers to a notary that starts with them", a
   await goLive(t, home, files);
 });
 
+test("a second run for Azure changes only what it is told to, names no log, and keeps the parameter file", async (t) => {
+  const home = temporaryHome(t);
+  const init = (...args: string[]) => run(["init", "--for", "azure", "--out", "a", ...args], { home });
+  const read = (file: string): string => readFileSync(join(home, "a", file), "utf8");
+  const readSettings = (): string => {
+    const [, packed = ""] =
+      /echo (\S+) \| base64 -d \| gunzip > \S+settings\.yaml/.exec(read("mainTemplate.json")) ?? [];
+    return gunzipSync(Buffer.from(packed, "base64")).toString();
+  };
+  await init(...office, ...mail, "--time-zone", "UTC", "--audit-every", "48", "--region", "usgovtexas");
+  const first = readSettings();
+  assert.doesNotMatch(first, /^origin/m);
+  assert.match(read("parameters.json"), /duty@example\.gov/);
+  writeFileSync(join(home, "a/parameters.json"), "mine");
+  assert.equal((await init("--yes", "--time-zone", "America/Denver")).code, 0);
+  assert.equal(readSettings(), first.replace("timeZone: UTC", "timeZone: America/Denver"));
+  assert.deepEqual(
+    [read("parameters.json"), /usgovtexas.*mailPassword/s.test(read("mainTemplate.json"))],
+    ["mine", true],
+  );
+  assert.equal((await init("--yes", "--mail-server", "none")).code, 0);
+  assert.doesNotMatch(read("mainTemplate.json"), /mailPassword/);
+  assert.match((await init("--yes", "--region", "eastus")).stderr, /cannot move a notary/);
+});
+
+test("a second run for Kubernetes takes no settings, since values.yaml has them", async (t) => {
+  const home = temporaryHome(t);
+  const init = (...args: string[]) => run(["init", "--for", "kubernetes", "--out", "k", ...args], { home });
+  await init(...office);
+  assert.doesNotMatch(readFileSync(join(home, "k/values.yaml"), "utf8"), /^ *origin/m);
+  assert.match((await init("--yes", "--time-zone", "UTC")).stderr, /values\.yaml is never overwritten/);
+});
+
 test("the charts fit Kubernetes' schemas, and carry the answers; wrong values are refused", { skip }, async (t) => {
   const home = temporaryHome(t);
   assert.equal((await run(["init", "--for", "kubernetes", "--out", "k", ...office, ...mail], { home })).code, 0);

@@ -1,15 +1,16 @@
 /** `attestry init --for`: the files for a notary that runs elsewhere. Its keys are made there, at its first start. */
-import { cpSync, existsSync, readdirSync } from "node:fs";
+import { cpSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
 import { formatSettings } from "@attestry/server/internal/set-up";
 import { settingsByName } from "@attestry/server/internal/settings";
 import type { SettingValue } from "@attestry/server/internal/settings-file";
-import { fileError } from "../file-errors.ts";
+import { withFileErrors } from "../file-errors.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import type { Prompt } from "../terminal/prompts.ts";
+import { readEarlierRun, saveRun } from "./earlier-run.ts";
 import { type CliValues, completeAnswers, deriveSettings, flagOf, memberOptions } from "./init-questions.ts";
 
 export interface DeploymentOptions {
@@ -38,11 +39,8 @@ export async function initDeployment(
   prompt?: Prompt,
 ): Promise<void> {
   const { for: target, out = `attestry-${target}` } = options;
-  if (existsSync(out) && readdirSync(out).length > 0)
-    throw new AttestryError(
-      "CONFLICT_EXISTS",
-      `${out} is not empty, and nothing was changed. Name another folder with --out.`,
-    );
+  const earlier = readEarlierRun(target, out);
+  if (earlier !== undefined && target === "kubernetes") return renewChart(out, cliValues, output);
   for (const [name, value] of Object.entries(cliValues)) {
     const isRemote = target === "kubernetes" && /^backup(To|Keys)$/.test(name) && String(value).includes("://");
     if (deploymentSettings.includes(name) || (settingsByName.get(name)?.path !== undefined && !isRemote))
@@ -51,24 +49,34 @@ export async function initDeployment(
         `${flagOf(name)} is about this machine, so it does not go with --for. See docs/${docPages[target]}.`,
       );
   }
-  const answers = await completeAnswers({ backupTo: "none", ...cliValues, trustProxy: "none" }, out, true, prompt);
+  const answers = await completeAnswers(
+    { backupTo: "none", ...cliValues, trustProxy: "none" },
+    out,
+    true,
+    prompt,
+    earlier?.answers,
+  );
   const address = URL.parse(String(answers["publicUrl"]));
   if (address?.protocol !== "https:" || address.port !== "")
     throw new AttestryError(
       "USAGE",
       "--for requires --public-url, with HTTPS and no port, such as records.example.gov.",
     );
-  const { trustProxy: _, ...derivedSettings } = deriveSettings(answers, true);
+  // The log's name is not among them: the notary makes it at its first start, so no later run can contradict it.
+  const { trustProxy: _, ...derivedSettings } = deriveSettings(answers, false);
   const allSettings = { ledger: false, ...derivedSettings, ...answers };
+  const region = options.region ?? earlier?.region ?? "usgovvirginia";
+  if (earlier?.region !== undefined && region !== earlier.region)
+    throw new AttestryError(
+      "USAGE",
+      `${out} is for ${earlier.region}, and Azure cannot move a notary. For another notary, name another folder with --out.`,
+    );
   const { files, steps, link } = await (target === "azure"
-    ? buildAzureFiles(allSettings, out, options)
+    ? buildAzureFiles(allSettings, out, { ...options, region }, earlier !== undefined)
     : buildKubernetesFiles(allSettings, out));
-  try {
-    makeFolder(out, 0o755);
-    if (target === "kubernetes") cpSync(chartFolder, join(out, "chart"), { recursive: true });
-  } catch (error) {
-    throw fileError(error, out, "written");
-  }
+  withFileErrors(out, "written", () => makeFolder(out, 0o755));
+  if (target === "kubernetes") copyChart(out);
+  else saveRun(out, { region, answers });
   for (const [name, text] of Object.entries(files))
     writeFileAtomic(join(out, name), Buffer.from(text), { durable: true });
   output.printJson({ folder: out, files: Object.keys(files), address: address.origin, link });
@@ -82,6 +90,31 @@ export async function initDeployment(
     output.line(sanitize(line));
 }
 
+function copyChart(out: string): void {
+  const chart = join(out, "chart");
+  withFileErrors(chart, "written", () => {
+    rmSync(chart, { recursive: true, force: true });
+    cpSync(chartFolder, chart, { recursive: true });
+  });
+}
+
+/** The values are the operator's own by now. */
+function renewChart(out: string, cliValues: CliValues, output: Output): void {
+  const values = join(out, "values.yaml");
+  if (Object.keys(cliValues).length > 0)
+    throw new AttestryError(
+      "CONFLICT_EXISTS",
+      `${values} is never overwritten, and nothing was changed. Edit the settings there. Without options, this renews only the chart.`,
+    );
+  copyChart(out);
+  output.printJson({ folder: out, files: [] });
+  output.line(sanitize(`✓ The chart in ${out} is this version's. ${values} is as it was.`));
+  output.line(sanitize(`Next: ${formatHelmCommand("upgrade", out)}`));
+}
+
+const formatHelmCommand = (action: string, out: string): string =>
+  `helm ${action} notary ${quotePath(join(out, "chart"))} --values ${quotePath(join(out, "values.yaml"))} --set image=YOUR_IMAGE`;
+
 const docPages = { azure: "azure-notary.md", kubernetes: "kubernetes.md" } as const;
 
 function renderSettings(answers: Answers, members: readonly string[]): string {
@@ -94,9 +127,10 @@ function renderSettings(answers: Answers, members: readonly string[]): string {
 async function buildAzureFiles(
   answers: Answers,
   out: string,
-  { region = "usgovvirginia", filesUrl }: DeploymentOptions,
+  { region, filesUrl }: DeploymentOptions & { readonly region: string },
+  hasRunBefore: boolean,
 ): Promise<DeploymentFiles> {
-  const { standaloneNotaryFiles, portalLink } = await import("@attestry/network");
+  const { formatParameterFile, standaloneNotaryFiles, portalLink } = await import("@attestry/network");
   const mail = Object.entries(memberOptions).flatMap(([name, memberPath]) =>
     memberPath.startsWith("notices.mail.") && answers[name] !== undefined
       ? [[memberPath.split(".")[2], String(answers[name])]]
@@ -107,20 +141,40 @@ async function buildAzureFiles(
     settings: renderSettings(answers, ["name"]),
     mail: mail.length === 0 ? undefined : Object.fromEntries(mail),
   };
-  const files = standaloneNotaryFiles(office, region);
+  const parameters = join(out, "parameters.json");
+  const files = {
+    ...standaloneNotaryFiles(office, region),
+    ...(!existsSync(parameters) && { "parameters.json": formatParameterFile(office) }),
+  };
   const link = portalLink(region, filesUrl);
-  const firstSteps =
-    filesUrl === undefined
-      ? [
-          `Open ${link}\n     Choose "Build your own template in the editor", and load ${join(out, "mainTemplate.json")}.`,
-        ]
-      : [`Put both files at ${filesUrl}`, `Open ${link}`];
+  const loadStep = `Open ${portalLink(region)} as Owner of the resource group.
+     Choose "Build your own template in the editor", and load ${join(out, "mainTemplate.json")}.
+     Then choose "Edit parameters", and load ${parameters}.`;
+  const passphraseAdvice = "Keep the passphrase in a safe: without it the keys are lost.";
   const lastStep =
     "The deployment's outputs have the address to point your name to, and how to invite the first administrator.";
+  if (filesUrl !== undefined) {
+    const steps = [
+      `Put mainTemplate.json and createUiDefinition.json at ${filesUrl}`,
+      `Open ${link} as Owner of the resource group.`,
+      `Fill in the form. ${passphraseAdvice}\n     Note your other entries in ${parameters}, for later deployments.`,
+    ];
+    return { files, link, steps: [...steps, lastStep] };
+  }
+  const steps = [
+    "Put Attestry's package (.tgz) at an HTTPS address that needs no sign-in, such as a blob's with a shared access signature.",
+    `Complete ${parameters}, and keep it for later deployments:
+     notaryName (3 to 20 lower-case letters and digits, unique across Azure), adminPublicKey (for SSH), packageUrl.`,
+    loadStep,
+    `Enter passphrase, databasePassword and tlsCertificate (paste the PEM file with chain and key)${office.mail?.["user"] ? ", and mailPassword" : ""}.
+     ${passphraseAdvice}`,
+    lastStep,
+  ];
+  if (!hasRunBefore) return { files, link, steps };
   return {
     files,
     link,
-    steps: [...firstSteps, "Fill in the form. Keep the passphrase in a safe: without it the keys are lost.", lastStep],
+    steps: [loadStep, "Enter the secrets that are new, and deploy. Those that you leave empty stay as they are."],
   };
 }
 
@@ -141,7 +195,7 @@ function buildKubernetesFiles(answers: Answers, out: string): DeploymentFiles {
   const steps = [
     `Choose a passphrase, and keep it in a safe: without it the keys are lost.\n     kubectl create secret generic notary --from-file=passphrase=FILE${hasPassword ? " --from-file=mail.secret=PASSWORD_FILE" : ""}`,
     "kubectl create secret tls notary-tls --cert=CHAIN_FILE --key=KEY_FILE",
-    `helm install notary ${quotePath(join(out, "chart"))} --values ${quotePath(join(out, "values.yaml"))} --set image=YOUR_IMAGE`,
+    formatHelmCommand("install", out),
   ];
   return { files: { "values.yaml": values.join("\n") }, steps };
 }

@@ -90,6 +90,7 @@ function parseAddress(text: string): string {
 /**
  * Completes the options with answers, or without `prompt` with the defaults. "none" leaves a setting out.
  * @param isNew false for the folder of a notary that has run: it keeps its registers, and what its JSON files say
+ * @param earlier answers that take the place of the defaults
  * @throws USAGE, USAGE_FILE
  */
 export async function completeAnswers(
@@ -97,6 +98,7 @@ export async function completeAnswers(
   data: string,
   isNew: boolean,
   prompt?: Prompt,
+  earlier: CliValues = {},
 ): Promise<Record<string, SettingValue>> {
   const answers: Record<string, SettingValue> = {};
   const parse = (name: string, value: SettingValue): SettingValue | undefined => {
@@ -109,11 +111,14 @@ export async function completeAnswers(
     if (value !== undefined) answers[name] = value;
   };
   for (const [name, value] of Object.entries(cliValues)) if (value !== undefined) setAnswer(name, parse(name, value));
+  const askedNames = new Set<string>();
   async function askQuestion(
     name: string,
-    defaultValue: string,
+    firstDefault: string,
     question = settingsByName.get(name)?.question ?? "",
   ): Promise<void> {
+    const defaultValue = earlier[name]?.toString() ?? firstDefault;
+    askedNames.add(name);
     if (cliValues[name] === undefined)
       setAnswer(
         name,
@@ -150,6 +155,9 @@ export async function completeAnswers(
     await askQuestion("mailFrom", String(answers["mailTo"]), "From which address?");
     await askQuestion("mailUser", "none", "With which user name does the notary sign in there?");
   }
+  for (const [name, value] of Object.entries(earlier))
+    if (value !== undefined && cliValues[name] === undefined && !askedNames.has(name) && !(name in memberOptions))
+      setAnswer(name, parse(name, value));
   const checkRequires = (required: string, names: readonly string[]): void => {
     const name = names.find((candidate) => answers[candidate] !== undefined && answers[required] === undefined);
     if (name !== undefined) throw new AttestryError("USAGE", `${flagOf(name)} requires ${flagOf(required)}.`);

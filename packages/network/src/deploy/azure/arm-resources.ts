@@ -5,7 +5,10 @@
 
 import { AttestryError } from "@attestry/core";
 
-/** The oldest API versions that Microsoft's checks still accept, because Azure Government gets new versions late. */
+/**
+ * The oldest API versions that Microsoft's checks still accept, because Azure Government gets new versions late. It is
+ * known to have that of storage (github.com/hashicorp/terraform-provider-azurerm/issues/32402).
+ */
 export const apiVersions = {
   network: "2025-01-01",
   machine: "2025-04-01",
@@ -126,6 +129,14 @@ export function createSecretResource(
     name: `[format('{0}/${name}', ${vault})]`,
     dependsOn: [vaultIdOf(vault), ...dependsOn].map((id) => `[${id}]`),
     properties: { value },
+  };
+}
+
+/** A secret that a deployment writes only if its parameter is given, so that later deployments need not repeat it. */
+export function createKeptSecretResource(vault: string, name: string, parameter: string): object {
+  return {
+    condition: `[not(empty(parameters('${parameter}')))]`,
+    ...createSecretResource(vault, name, `[parameters('${parameter}')]`),
   };
 }
 

@@ -10,7 +10,10 @@ export const alertParameters: Readonly<Record<string, object>> = {
   alertWebhook: {
     type: "secureString",
     defaultValue: "",
-    metadata: { description: "The HTTPS address to which the machines post their own alerts. Empty: none." },
+    metadata: {
+      description:
+        "The HTTPS address to which the machines post their own alerts. Empty: a notary keeps its address, and nodes have none. To remove it, enter: none",
+    },
   },
 };
 

@@ -152,18 +152,23 @@ test("the portal's link is for the region's cloud, and names the files where the
 });
 
 /** Runs a part of the notary's script, with shell functions in place of its programs. */
-function runPart(part: RegExp, functions: string, marks: Readonly<Record<string, string>> = {}) {
+function runPart(part: RegExp, functions: string, marks: Readonly<Record<string, string>> = {}, end = "") {
   const script = part.exec(variables.notaryScript)?.[0].replace(/__([A-Z]+)__/g, (mark, name) => marks[name] ?? mark);
   assert.ok(script, String(part));
-  return spawnSync("bash", ["--norc", "-euc", `${functions}\n${script}`], { encoding: "utf8" });
+  return spawnSync("bash", ["--norc", "-euc", `${functions}\n${script}${end}`], { encoding: "utf8" });
 }
 
 test("the notary's machine logs in to a private registry before it pulls", () => {
   const functions = `identity=identity; rm() { :; }; jq() { echo "$2 of $(cat)"; }
     curl() { [[ $* != *@-* ]] || cat; echo "\${*: -1}"; }
-    docker() { [ "$1" != image ] && echo "$3 \${*: -1}" && { [ "$3" != login ] || cat; }; }`;
+    docker() { [ "$1" != image ] && echo "\${3:-$1} \${*: -1}" && { [ "\${3:-}" != login ] || cat; }; }`;
   const pull = (REGISTRY: string) =>
-    runPart(/^registry=.*?^fi$/ms, functions, { REGISTRY, IMAGE: "image", MANAGER: "manager" }).stdout.split("\n");
+    runPart(
+      /^has_image.*?^elif /ms,
+      functions,
+      { REGISTRY, IMAGE: "image", MANAGER: "manager" },
+      "false; then :; fi",
+    ).stdout.split("\n");
   assert.deepEqual(pull("registry.invalid"), [
     "login registry.invalid",
     ".refresh_token of .access_token of identity&resource=manager",
@@ -171,29 +176,31 @@ test("the notary's machine logs in to a private registry before it pulls", () =>
     "pull image",
     "",
   ]);
-  assert.deepEqual(pull(""), [""]);
+  assert.deepEqual(pull(""), ["pull image", ""]);
 });
 
-test("the deployment fails, with the notary's log, unless the notary becomes ready", () => {
-  const wait = (readyAfter: number) => {
-    const functions = `sleep() { SECONDS=$((SECONDS + 600)); }; curl() { [ $SECONDS -ge ${readyAfter} ]; }; journalctl() { echo why; }`;
-    const { status, stderr } = runPart(/^until curl .*readyz.*?^done$/ms, functions);
-    return [status, stderr.includes("why")];
+test("a first start is waited for while trying again may help, and a notary that runs is not called failed", () => {
+  const wait = (exitCode: number, answers: string): string => {
+    const functions = `releases=.; readlink() { :; }; ln() { :; }; install() { :; }; sync() { :; }
+      sleep() { SECONDS=$((SECONDS + 500)); }; probe() { ${answers}; }
+      systemctl() { case $1 in is-active) return ${exitCode} ;; show) echo ${exitCode} ;; esac; }`;
+    return runPart(
+      /^switch_to.*?^}$/ms,
+      functions,
+      {},
+      '\nswitch_to new || echo -n "$? "; echo $((SECONDS / 500))',
+    ).stdout.trim();
   };
-  assert.deepEqual([wait(1200), wait(9000)], [[0, false], [1, true]]); // biome-ignore format: one line
+  assert.equal(wait(3, "[ $SECONDS -ge 1000 ]"), "2");
+  assert.equal(wait(3, "false"), "1 3");
+  assert.equal(wait(2, "false"), "1 0");
+  assert.equal(wait(0, "[ $1 = healthz ]"), "2 3");
 });
 
-test("without an image the machine builds one from the package, on the project's own Node", () => {
-  const build = (IMAGE: string, url: string): string => {
-    const functions = `PACKAGE_URL=${url}; curl() { echo "\${*: -1}"; }; docker() { [ "$1" != image ] && echo "$1 $3"; }`;
-    const { stdout, stderr } = runPart(/^image=.*?^fi$/ms, functions, { IMAGE });
-    return stdout + stderr;
-  };
-  assert.equal(build("localhost/attestry:1", "package"), "package\nbuild localhost/attestry:1\n");
-  assert.equal(build("localhost/attestry:1", "none"), "Give packageUrl or notaryImage.\n");
-  assert.equal(build("agency.azurecr.us/attestry:1", "none"), "");
+test("the machine builds its image on the project's own Node, with ffmpeg", () => {
   const dockerfile = readFileSync(new URL("../../../../../Dockerfile", import.meta.url), "utf8");
   assert.equal(nodeImage, `node:${/NODE_VERSION=(\S+)/.exec(dockerfile)?.[1]}-slim`);
+  assert.ok(variables.notaryScript.includes(/apt-get install .* ffmpeg/.exec(dockerfile)?.[0]));
 });
 
 test("the data disk is found on a machine with NVMe, and without it nothing starts", (t) => {

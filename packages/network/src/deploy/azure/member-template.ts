@@ -25,12 +25,8 @@ import {
 } from "./arm-resources.ts";
 import { alertParameters, createAlertResources } from "./azure-alerts.ts";
 import { formatNotaryScript, type NotaryOnAzure } from "./notary-machine.ts";
-import {
-  createNotaryParameters,
-  createNotaryResources,
-  createNotarySubnet,
-  notaryOutputs,
-} from "./notary-resources.ts";
+import { createNotaryParameters } from "./notary-parameters.ts";
+import { createNotaryResources, createNotarySubnet, notaryOutputs } from "./notary-resources.ts";
 import {
   cloudInitConfig,
   createMachineResources,

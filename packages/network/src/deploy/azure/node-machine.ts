@@ -60,12 +60,13 @@ export function formatNodeScript(
     "/etc/ledger/hosts.sh": renderShellScript("azure-hosts.sh", { PRINT_HOSTS: formatHostsCommands(aliases) }),
     "/etc/cron.d/ledger": "* * * * * root sh /etc/ledger/hosts.sh\n",
   };
-  const services = programs.map((program) => [
-    `ledger-${program.product}`,
+  const scripts = programs.map((program) => [
+    `/usr/local/sbin/ledger-${program.product}`,
     formatStartScript(program, notaryAccessPort),
   ]);
   return renderShellScript("azure-configure-node.sh", {
-    CONFIGURE: formatConfigureScript(files, Object.fromEntries(services)),
+    CONFIGURE: formatConfigureScript(files, Object.fromEntries(scripts), units),
+    SERVICES: units.join(" "),
     BACKUPS: backupFolder,
     AWAIT_PROGRAMS: programs
       .map((program) => `await_program ledger-${program.product} ${shellQuote(portTestCommandOf(program))}`)

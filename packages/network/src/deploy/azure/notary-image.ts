@@ -6,6 +6,7 @@ export const nodeImage = "node:26.10.0-slim";
 /** @param addOns the arguments of `attestry install`, for each driver */
 export function dockerfileOf(addOns: readonly string[]): string {
   return `FROM ${nodeImage}
+RUN apt-get update && apt-get install --yes --no-install-recommends ffmpeg && rm -r /var/lib/apt/lists/*
 WORKDIR /opt/attestry
 COPY attestry.tgz /tmp/
 ENV PATH=/opt/attestry/node_modules/.bin:$PATH ATTESTRY_DATA=/data XDG_CACHE_HOME=/tmp
@@ -21,9 +22,6 @@ const hasNoRegistry = `empty(${registryParameter})`;
 const registryId = `if(contains(${registryParameter}, '/'), ${registryParameter}, format('{0}/providers/Microsoft.ContainerRegistry/registries/{1}', resourceGroup().id, if(${hasNoRegistry}, 'none', ${registryParameter})))`;
 const registryIdPartOf = (index: number): string => `split(${registryId}, '/')[${index}]`;
 
-/** Each package gets an image of its own, under a name that no registry has. */
-export const imageNameExpression: string =
-  "if(empty(parameters('notaryImage')), concat('localhost/attestry:', uniqueString(parameters('packageUrl'))), parameters('notaryImage'))";
 export const registryHostExpression: string = `if(${hasNoRegistry}, '', concat(toLower(${registryIdPartOf(8)}), environment().suffixes.acrLoginServer))`;
 
 /** Lets the notary pull images. A role is assigned by a deployment in the registry's own group. */

@@ -41,6 +41,9 @@ export const placeholders = {
   login: "__LOGIN__",
   tenant: "__TENANT__",
   application: "__APPLICATION__",
+  databaseName: "__DATABASE__",
+  restore: "__RESTORE__",
+  deployedAt: "__DEPLOYED__",
 } as const;
 
 export interface NotarySettings {
@@ -96,36 +99,71 @@ export function createNotarySettings({ ledgerAccess, officeSettings }: NotaryOnA
   };
 }
 
-/** The script waits until the notary is ready, so that a deployment cannot succeed without a running notary. */
+/** The deployment script moves this folder to a release of its own, which runs only after all checks. */
+const incomingFolder = "/etc/notary-releases/incoming";
+
+/** The script waits until the notary is ready. If it does not start, the script goes back to what ran before, and fails. */
 export function formatNotaryScript(notary: NotaryOnAzure): string {
+  const { ledgerAccess, officeSettings } = notary;
   const settings = createNotarySettings(notary);
   // User input is passed as bytes, so that no placeholder is replaced in it.
   const toBytes = (text: string): Uint8Array => new TextEncoder().encode(text);
-  const { files } = mergeIntoFolder("/etc/notary", toPublicFiles(settings.files));
+  const { "vault.json": vault = "", ...renewedFiles } = settings.files;
+  const { files } = mergeIntoFolder(`${incomingFolder}/files`, toPublicFiles(renewedFiles));
+  const addOns = ["azure", "postgres", ...(ledgerAccess ? ["fabric --libraries-only"] : [])];
   const allFiles = {
     ...files,
-    ...(notary.officeSettings && { "/etc/notary/settings.yaml": toBytes(notary.officeSettings.settings) }),
-    "/etc/notary-optional/portal.json": settings.optionalFiles["portal.json"],
-    "/etc/notary-optional/notices.json": toBytes(settings.optionalFiles["notices.json"]),
-    "/etc/notary-image/Dockerfile": dockerfileOf([
-      "azure",
-      "postgres",
-      ...(notary.ledgerAccess ? ["fabric --libraries-only"] : []),
-    ]),
-    "/usr/local/bin/attestry": renderShellScript("azure-attestry.sh", { URL: placeholders.publicUrl }),
-    "/usr/local/sbin/notary-renew": renderShellScript("azure-renew-notary.sh", { SECRETS: formatSecretsScript() }),
+    ...(officeSettings && { [`${incomingFolder}/files/settings.yaml`]: toBytes(officeSettings.settings) }),
+    [`${incomingFolder}/vault.json`]: vault,
+    [`${incomingFolder}/portal.json`]: settings.optionalFiles["portal.json"],
+    [`${incomingFolder}/notices.json`]: toBytes(settings.optionalFiles["notices.json"]),
+    [`${incomingFolder}/build/Dockerfile`]: dockerfileOf(addOns),
     "/etc/cron.d/notary": "17 * * * * root sh /usr/local/sbin/notary-renew\n",
   };
+  const RELEASE = formatReleaseScript(notary);
+  const scripts = {
+    [`${incomingFolder}/notary`]: formatStartScript(settings, notary),
+    [`${incomingFolder}/notary-renew`]: renderShellScript("azure-renew-notary.sh", { RELEASE }),
+    [`${incomingFolder}/attestry`]: renderShellScript("azure-attestry.sh", { RELEASE, URL: placeholders.publicUrl }),
+  };
   return renderShellScript("azure-configure-notary.sh", {
-    CONFIGURE: formatConfigureScript(allFiles, { notary: formatStartScript(settings, notary) }),
-    IMAGE: placeholders.image,
+    CONFIGURE: formatConfigureScript(allFiles, scripts, ["notary"]),
+    RELEASE,
+    BACKUPS: renderShellScript("azure-notary-backups.sh"),
+    IMAGE: renderShellScript("azure-notary-image.sh", {
+      IMAGE: placeholders.image,
+      REGISTRY: placeholders.registry,
+      MANAGER: placeholders.manager,
+    }),
+    REQUIRE_MAIL: officeSettings?.mail?.["user"] ? "require_secret mail mailPassword" : "",
+    APPLICATION: placeholders.application,
+    BACKUPS_URL: placeholders.backups,
+    DATABASE_NAME: placeholders.databaseName,
+    DEPLOYED_AT: placeholders.deployedAt,
+    RESTORE: placeholders.restore,
+  });
+}
+
+const formatAddHostOptions = ({ ledgerAccess }: NotaryOnAzure): string =>
+  Object.entries(ledgerAccess?.hosts ?? {})
+    .map(([name, address]) => `--add-host ${name}:${address} `)
+    .join("");
+
+/** The functions that all the machine's scripts share. */
+function formatReleaseScript(notary: NotaryOnAzure): string {
+  return renderShellScript("azure-notary-release.sh", {
+    SECRETS: formatSecretsScript(),
     URL: placeholders.publicUrl,
+    IDENTITY: placeholders.identity,
+    LOGIN: placeholders.login,
+    ADD_HOSTS: formatAddHostOptions(notary),
   });
 }
 
 /** Secrets are held only in memory, except those that the notary reads from its data folder. */
-function formatStartScript(settings: NotarySettings, { ledgerAccess, officeSettings }: NotaryOnAzure): string {
-  const { contractFile, hosts = {} } = ledgerAccess ?? {};
+function formatStartScript(settings: NotarySettings, notary: NotaryOnAzure): string {
+  const { ledgerAccess, officeSettings } = notary;
+  const contractFile = ledgerAccess?.contractFile;
   const keys = [
     ...(ledgerAccess
       ? [formatFetchKeyCommands({ ...ledgerAccess.key, name: "account" }, `$data/${ledgerAccess.key.path}`)]
@@ -135,15 +173,9 @@ function formatStartScript(settings: NotarySettings, { ledgerAccess, officeSetti
   const formatArguments = (shouldAnchor: boolean) =>
     settings.argumentsOf("/data", "/run/notary", shouldAnchor).join(" ");
   return renderShellScript("azure-start-notary.sh", {
-    SECRETS: formatSecretsScript(),
-    IDENTITY: placeholders.identity,
-    LOGIN: placeholders.login,
-    RENEW_FILES: Object.keys(settings.files)
-      .filter((file) => file !== "vault.json")
-      .map((file) => `cp /etc/notary/${file} "$data/${file}"`)
-      .join("\n"),
+    RELEASE: formatReleaseScript(notary),
+    APPLICATION: placeholders.application,
     FETCH_KEYS: keys.join(""),
-    URL: placeholders.publicUrl,
     ARGUMENTS: formatArguments(true),
     FETCH_CONTRACT:
       contractFile === undefined
@@ -153,11 +185,6 @@ function formatStartScript(settings: NotarySettings, { ledgerAccess, officeSetti
             FILE: contractFile,
             ARGUMENTS_WITHOUT_LEDGER: formatArguments(false),
           }),
-    ADD_HOSTS: Object.entries(hosts)
-      .map(([name, address]) => `--add-host ${name}:${address} `)
-      .join(""),
-    IMAGE: placeholders.image,
-    REGISTRY: placeholders.registry,
-    MANAGER: placeholders.manager,
+    ADD_HOSTS: formatAddHostOptions(notary),
   });
 }

@@ -24,6 +24,19 @@ export const postgresId: string = resourceIdOf("Microsoft.DBforPostgreSQL/flexib
 const sqlCondition = "[equals(parameters('database'), 'azure-sql')]";
 const postgresCondition = "[equals(parameters('database'), 'postgresql')]";
 
+const databaseNameExpression = "parameters('databaseName')";
+const databaseResourceName = `[format('{0}/{1}', ${notaryNameExpression}, ${databaseNameExpression})]`;
+
+/** What must exist before the notary starts. Azure ignores those of the other kind of database. */
+export const databaseIds: readonly string[] = [
+  "Microsoft.Sql/servers",
+  "Microsoft.DBforPostgreSQL/flexibleServers",
+].flatMap((server) => [
+  resourceIdOf(`${server}/databases`, notaryNameExpression, databaseNameExpression),
+  resourceIdOf(`${server}/firewallRules`, notaryNameExpression, "notary"),
+]);
+
+/** The machine puts `databaseName` in place of the last part. */
 export const databaseUrlExpression: string =
   `[if(equals(parameters('database'), 'azure-sql'), format('sqlserver://{0}{1}/attestry', ${notaryNameExpression}, environment().suffixes.sqlServerHostname), ` +
   `format('postgres://attestry:{0}@{1}/attestry', uriComponent(parameters('databasePassword')), reference(${postgresId}, '${apiVersions.postgres}').fullyQualifiedDomainName))]`;
@@ -122,7 +135,7 @@ export function createDatabaseResources(region: string): object[] {
     {
       type: "Microsoft.Sql/servers/databases",
       ...sql,
-      name: `[format('{0}/attestry', ${notaryNameExpression})]`,
+      name: databaseResourceName,
       location: region,
       dependsOn: [`[${sqlId}]`],
       sku: { name: "GP_Gen5_2" },
@@ -144,7 +157,9 @@ export function createDatabaseResources(region: string): object[] {
       properties: {
         version: "16",
         administratorLogin: "attestry",
-        administratorLoginPassword: "[parameters('databasePassword')]",
+        // Without one, an existing server keeps its password.
+        administratorLoginPassword:
+          "[if(empty(parameters('databasePassword')), null(), parameters('databasePassword'))]",
         storage: { storageSizeGB: 128 },
         // Only the Virginia region offers a standby in another zone. Both kinds of standby are synchronous.
         highAvailability: { mode: region === "usgovvirginia" ? "ZoneRedundant" : "SameZone" },
@@ -153,7 +168,7 @@ export function createDatabaseResources(region: string): object[] {
     {
       type: "Microsoft.DBforPostgreSQL/flexibleServers/databases",
       ...postgres,
-      name: `[format('{0}/attestry', ${notaryNameExpression})]`,
+      name: databaseResourceName,
       dependsOn: [`[${postgresId}]`],
       properties: { charset: "UTF8" },
     },
@@ -163,7 +178,7 @@ export function createDatabaseResources(region: string): object[] {
       name: `[format('{0}/notary', ${notaryNameExpression})]`,
       // Deployed after the database, since the server refuses a change while it is busy with another.
       dependsOn: [
-        `[resourceId('Microsoft.DBforPostgreSQL/flexibleServers/databases', ${notaryNameExpression}, 'attestry')]`,
+        `[resourceId('Microsoft.DBforPostgreSQL/flexibleServers/databases', ${notaryNameExpression}, ${databaseNameExpression})]`,
         `[${publicAddressIdOf("notary")}]`,
       ],
       properties: firewallRule,

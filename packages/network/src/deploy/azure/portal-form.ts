@@ -156,7 +156,7 @@ const createNotaryStep = ({ ledgerAccess, officeSettings }: NotaryOnAzure): obje
     {
       ...createTextBox("url", "Address of the portal", {
         toolTip: "The URL that users open. Point it to the machine's address afterwards.",
-        regex: "^https://[a-zA-Z0-9.-]{3,250}$",
+        regex: "^https://[a-z0-9.-]{3,250}$",
         message: "Such as https://notary.county.gov",
       }),
       ...(officeSettings && { defaultValue: officeSettings.publicUrl }),
@@ -166,7 +166,7 @@ const createNotaryStep = ({ ledgerAccess, officeSettings }: NotaryOnAzure): obje
       name: "database",
       type: "Microsoft.Common.DropDown",
       label: "Database",
-      defaultValue: "Azure SQL",
+      defaultValue: "PostgreSQL",
       toolTip: "Stores the log.",
       constraints: {
         required: true,
@@ -218,6 +218,11 @@ const createNotaryFormOutputs = ({ region, ledgerAccess, officeSettings }: Notar
   registry: notaryFieldOrEmpty("registry"),
   publicUrl: "[steps('notary').url]",
   database: "[steps('notary').database]",
+  databaseName: "attestry",
+  restore: "no",
+  restoreOptions: "",
+  backupContainer: "backups",
+  deployedAt: "[utcNow()]",
   databasePassword: notaryFieldOrEmpty("databasePassword"),
   passphrase: "[steps('notary').passphrase]",
   tlsCertificate: "[steps('notary').certificate]",

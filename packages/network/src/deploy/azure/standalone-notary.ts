@@ -3,12 +3,8 @@ import { toJson } from "../machines.ts";
 import { checkRegion, createArmTemplate, createNetworkResource } from "./arm-resources.ts";
 import { alertParameters, createAlertResources } from "./azure-alerts.ts";
 import { formatNotaryScript, type OfficeSettings } from "./notary-machine.ts";
-import {
-  createNotaryParameters,
-  createNotaryResources,
-  createNotarySubnet,
-  notaryOutputs,
-} from "./notary-resources.ts";
+import { createNotaryParameters } from "./notary-parameters.ts";
+import { createNotaryResources, createNotarySubnet, notaryOutputs } from "./notary-resources.ts";
 import { createPortalForm } from "./portal-form.ts";
 import { cloudInitConfig, machineParameters } from "./virtual-machine.ts";
 
@@ -28,4 +24,24 @@ export function standaloneNotaryFiles(officeSettings: OfficeSettings, region: st
     outputs: notaryOutputs,
   });
   return { "mainTemplate.json": toJson(template), "createUiDefinition.json": toJson(createPortalForm(1, [], notary)) };
+}
+
+/** The parameter file that the operator completes once, and loads for every deployment. It is for no secret. */
+export function formatParameterFile({ mail }: Pick<OfficeSettings, "mail">): string {
+  const values = {
+    notaryName: "",
+    adminUsername: "attestry",
+    adminPublicKey: "",
+    packageUrl: "",
+    database: "postgresql",
+    databaseName: "attestry",
+    entraApplication: "",
+    operatorAddress: "",
+    alertMail: mail?.["to"] ?? "",
+  };
+  return toJson({
+    $schema: "https://schema.management.azure.com/schemas/2019-04-01/deploymentParameters.json#",
+    contentVersion: "1.0.0.0",
+    parameters: Object.fromEntries(Object.entries(values).map(([name, value]) => [name, { value }])),
+  });
 }

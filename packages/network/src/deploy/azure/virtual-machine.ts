@@ -122,7 +122,7 @@ export function createMachineResources(machine: VirtualMachine): object[] {
           name: variable,
           value: parameterOrNone(parameter),
         })),
-        timeoutInSeconds: 3600,
+        timeoutInSeconds: 5400,
         treatFailureAsDeploymentFailure: true,
       },
     },
@@ -182,27 +182,26 @@ export const formatSecretsScript = (): string =>
   renderShellScript("azure-secrets.sh", { VAULT: vaultPlaceholder, IDENTITY: identityPlaceholder });
 
 /**
- * The deployment script, which writes the files and restarts the services.
+ * The start of the deployment script, which writes the files and enables the services, but starts none.
  * @param files The files' contents, by absolute path. Long files are compressed, so placeholders in them are not filled
  * in.
- * @param services For each container's name, the script that runs that container.
+ * @param scripts Further files, which are never compressed.
+ * @param services The containers' names. Each is run by the script of its name in /usr/local/sbin.
  */
 export function formatConfigureScript(
   files: Readonly<Record<string, FileContent>>,
-  services: Readonly<Record<string, string>>,
+  scripts: Readonly<Record<string, string>>,
+  services: readonly string[],
 ): string {
-  const units = Object.entries(services).flatMap(([name, script]) => [
-    formatWriteTextCommand(`/usr/local/sbin/${name}`, script),
-    formatWriteTextCommand(`/etc/systemd/system/${name}.service`, systemdUnitOf(name)),
-  ]);
   return renderShellScript("azure-configure.sh", {
     ATTACH: renderShellScript("azure-attach.sh"),
-    FOLDERS: [...new Set(Object.keys(files).map(dirname))].join(" "),
+    FOLDERS: [...new Set(Object.keys({ ...files, ...scripts }).map(dirname))].join(" "),
     WRITE_FILES: [
       ...Object.entries(files).map(([path, content]) => formatWriteFileCommand(path, content)),
-      ...units,
+      ...Object.entries(scripts).map(([path, script]) => formatWriteTextCommand(path, script)),
+      ...services.map((name) => formatWriteTextCommand(`/etc/systemd/system/${name}.service`, systemdUnitOf(name))),
     ].join(""),
-    SERVICES: Object.keys(services).join(" "),
+    SERVICES: services.join(" "),
   });
 }
 

@@ -1,3 +1,9 @@
 #!/bin/sh
-# Runs a command beside the notary, as its administrator.
-exec docker exec --interactive --env 'ATTESTRY_SERVER=@URL@:8080' --env NODE_EXTRA_CA_CERTS=/run/notary/tls.pem notary attestry "$@"
+# shellcheck disable=SC2154 # azure-notary-release.sh sets the variables
+# Runs a command beside the notary, as its administrator. While the notary is down, it runs on the notary's data.
+if [ "$(docker inspect --format '{{.State.Running}}' notary 2>/dev/null)" = true ]; then
+  exec docker exec --interactive --env 'ATTESTRY_SERVER=@URL@:8080' --env ATTESTRY_SERVER_CERT=/run/notary/tls.pem notary attestry "$@"
+fi
+@RELEASE@
+database=$(database_in_use "$release")
+run_attestry "$data" "$database" "$@"

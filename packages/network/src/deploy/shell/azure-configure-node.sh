@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 @CONFIGURE@
+systemctl restart @SERVICES@
 if ! command -v prometheus-node-exporter >/dev/null || ! command -v prometheus-alertmanager >/dev/null; then
   apt-get update
   DEBIAN_FRONTEND=noninteractive apt-get install --yes -o Dpkg::Options::=--force-confold prometheus-node-exporter prometheus-alertmanager

@@ -16,4 +16,3 @@ mkdir -p @FOLDERS@
 @WRITE_FILES@
 systemctl daemon-reload
 systemctl enable @SERVICES@
-systemctl restart @SERVICES@

@@ -1,37 +1,41 @@
 #!/bin/sh
-# shellcheck disable=SC2154 # azure-secrets.sh sets $identity
-@SECRETS@
-database=$(secret database)
-passphrase=$(secret passphrase)
-tls=$(secret tls)
-entra=$(secret entra)
-alerts=$(secret alerts)
-data=/srv/notary
+# shellcheck disable=SC2154 # azure-notary-release.sh sets the variables
+@RELEASE@
+database=$(database_in_use "$release")
+entra=$(optional_secret entra)
+alerts=$(optional_secret alerts)
 install -d -m 0700 /run/notary "$data"
-printf '%s\n' "ATTESTRY_DATABASE=$database" "ATTESTRY_PASSPHRASE=$passphrase" 'AZURE_CLIENT_ID=@IDENTITY@' 'AZURE_AUTHORITY_HOST=@LOGIN@' > /run/notary/environment
-printf '%s\n' "$tls" > /run/notary/tls.pem
-cp -rn /etc/notary/. "$data/"
-if [ "$entra" != none ]; then
-  [ -e "$data/portal.json" ] || cp /etc/notary-optional/portal.json "$data/"
+write_environment /run/notary/environment "$database"
+install_certificate
+[ ! -d "$release/files" ] || cp -R "$release/files/." "$data/"
+# The notary keeps its classes of records in this file too.
+[ -e "$data/vault.json" ] || cp "$release/vault.json" "$data/"
+
+# The deployment decides the provider's application. Its roles, and other providers, stay as they were edited.
+application='@APPLICATION@'
+if [ -n "$application" ]; then
+  [ -e "$data/portal.json" ] || cp "$release/portal.json" "$data/"
+  jq --slurpfile deployed "$release/portal.json" '$deployed[0].providers[0] as $entra | .providers |= (. // [] |
+    if any(.id == "entra") then map(if .id == "entra" then . + ($entra | { issuer, clientId }) else . end) else . + [$entra] end)' \
+    "$data/portal.json" > "$data/portal.tmp"
+  mv "$data/portal.tmp" "$data/portal.json"
   printf '%s\n' "$entra" > "$data/entra.secret"
+elif [ -e "$data/entra.secret" ] && [ -e "$data/portal.json" ]; then
+  jq 'del(.providers[]? | select(.id == "entra"))' "$data/portal.json" > "$data/portal.tmp"
+  mv "$data/portal.tmp" "$data/portal.json"
+  rm "$data/entra.secret"
 fi
-notices=$(ALERTS=$alerts jq '. + ({ webhook: env.ALERTS } | select(.webhook != "none") // {})' /etc/notary-optional/notices.json)
-[ "$notices" = '{}' ] || printf '%s\n' "$notices" > "$data/notices.json"
-@RENEW_FILES@
+
+# Notices that a deployment has set up end with it. A file that somebody wrote by hand stays.
+notices=$(ALERTS=$alerts jq '. + ({ webhook: env.ALERTS } | select(.webhook != "none") // {})' "$release/notices.json")
+if [ "$notices" != '{}' ]; then
+  printf '%s\n' "$notices" | tee "$data/notices.deployed" > "$data/notices.json"
+elif cmp -s "$data/notices.deployed" "$data/notices.json"; then
+  rm "$data/notices.deployed" "$data/notices.json"
+fi
 @FETCH_KEYS@
 set -- @ARGUMENTS@
 @FETCH_CONTRACT@
-registry='@REGISTRY@'
-if [ -n "$registry" ] && ! docker image inspect '@IMAGE@' >/dev/null 2>&1; then
-  # The registry exchanges the machine's token for one of its own (azure.github.io/acr/AAD-OAuth.html).
-  access=$(curl -fsS --retry 5 -H Metadata:true "$identity&resource=@MANAGER@" | jq -j .access_token |
-    curl -fsS -d "grant_type=access_token&service=$registry" --data-urlencode access_token@- "https://$registry/oauth2/exchange")
-  printf '%s' "$access" | jq -j .refresh_token |
-    docker --config /run/notary-registry login --username 00000000-0000-0000-0000-000000000000 --password-stdin "$registry"
-  docker --config /run/notary-registry pull '@IMAGE@'
-  rm -r /run/notary-registry
-fi
 chown -R 1000:1000 "$data" /run/notary
-host=$(echo '@URL@' | sed 's#^https://##; s#[:/].*##')
-exec docker run --name notary --no-healthcheck -p 443:8080 --add-host "$host:127.0.0.1" --env-file /run/notary/environment \
-  @ADD_HOSTS@-v /run/notary:/run/notary:ro -v "$data":/data '@IMAGE@' "$@"
+exec docker run --name notary --no-healthcheck -p 443:8080 --add-host "${url#https://}:127.0.0.1" --env-file /run/notary/environment \
+  @ADD_HOSTS@-v /run/notary:/run/notary:ro -v "$data":/data "$(cat "$release/image")" "$@"
