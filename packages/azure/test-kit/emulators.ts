@@ -7,8 +7,6 @@ import { join } from "node:path";
 import { v8Options } from "../../../scripts/test/node-options.ts";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import { findPort } from "../../network/src/free-ports.ts";
-import type { BlobStoreOptions } from "../src/blob-store.ts";
-import type { CosmosStoreOptions } from "../src/cosmos-store.ts";
 import { hasSdk } from "../src/sdk.ts";
 
 /** The reason to skip a test, when the libraries are not there. */
@@ -55,19 +53,25 @@ export function startCosmosEmulator(): Promise<Emulator> {
   return startEmulator("@vercel/cosmosdb-server/lib/cli.js", (port) => ["--port", String(port), ...options]);
 }
 
+/** Not the drivers' own types, which need Microsoft's libraries: other packages' tests are checked without those. */
+interface Fixture {
+  readonly container: string;
+  readonly patience: number;
+}
+
 // Azurite's well-known account name and key.
 const account = "devstoreaccount1";
 const publishedKey = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw==";
 
 /** The options for a new, randomly named container in the Blob Storage emulator on that port. */
-export function blobFixture(port: number, key: string = publishedKey): BlobStoreOptions & { connectionString: string } {
+export function blobFixture(port: number, key: string = publishedKey): Fixture & { connectionString: string } {
   const endpoint = `http://127.0.0.1:${port}/${account}`;
   const connectionString = `DefaultEndpointsProtocol=http;AccountName=${account};AccountKey=${key};BlobEndpoint=${endpoint};`;
   return { connectionString, container: `vault-${randomBytes(8).toString("hex")}`, patience: 20_000 };
 }
 
 /** The options for a new, randomly named container in the Cosmos DB emulator on that port. */
-export function cosmosFixture(port: number): CosmosStoreOptions & { key: string } {
+export function cosmosFixture(port: number): Fixture & Record<"endpoint" | "key" | "database", string> {
   const container = `vault-${randomBytes(8).toString("hex")}`;
   const key = Buffer.from("the emulator takes any key").toString("base64");
   const endpoint = `http://127.0.0.1:${port}`;
