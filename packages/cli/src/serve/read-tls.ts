@@ -1,9 +1,8 @@
 /** Reads a server's certificate: PEM files, or one PKCS #12 file (.pfx, .p12) as Windows exports it. */
-import { Socket } from "node:net";
-import { createSecureContext, TLSSocket } from "node:tls";
 import { AttestryError, encodePemCertificates, isAttestryError } from "@attestry/core";
 import type { ServerOptions } from "@attestry/server";
-import { readBytes, readCertificates, readPem, readText } from "../settings/cli-settings.ts";
+import { readCertificates, readPem } from "../settings/cli-settings.ts";
+import { readPfx, readPfxPassword } from "../settings/read-pfx.ts";
 
 export type TlsCredentials = NonNullable<ServerOptions["tls"]>;
 
@@ -27,7 +26,7 @@ export function readTls({ tlsCert, tlsKey, tlsPfx, tlsPasswordFile, clientCa }: 
       refuse("--tls-pfx has certificate and key. Leave out --tls-cert and --tls-key.");
     // Node would also accept client certificates from every authority in the file.
     if (clientCa !== undefined) refuse("--client-ca needs PEM files, not --tls-pfx: use --tls-cert and --tls-key.");
-    return readPfx(tlsPfx, tlsPasswordFile && readText(tlsPasswordFile).replace(/[\r\n]+$/, ""));
+    return readPfx(tlsPfx, readPfxPassword(tlsPasswordFile));
   }
   if (tlsCert !== undefined && isPfx(tlsCert)) refuse(`${tlsCert} is PKCS #12. Name it with --tls-pfx instead.`);
   if (tlsPasswordFile !== undefined) refuse("--tls-password-file requires --tls-pfx.");
@@ -40,23 +39,6 @@ export function readTls({ tlsCert, tlsKey, tlsPfx, tlsPasswordFile, clientCa }: 
   if ((tlsCert ?? tlsKey) !== undefined) refuse("--tls-cert and --tls-key require each other.");
   if (clientCa !== undefined) refuse("--client-ca requires --tls-cert and --tls-key.");
   return undefined;
-}
-
-/** @throws USAGE, USAGE_FILE */
-export function readPfx(path: string, passphrase = ""): TlsCredentials {
-  const pfx = readBytes(path);
-  try {
-    // Only a socket tells which certificate a context has. This one never connects.
-    const socket = new TLSSocket(new Socket(), { secureContext: createSecureContext({ pfx, passphrase }) });
-    const cert = String(socket.getX509Certificate());
-    socket.destroy();
-    return { cert, pfx, passphrase };
-  } catch (cause) {
-    const hint = /mac verify/i.test(String(cause))
-      ? "its password is missing or wrong. Name the file that has it: --tls-password-file"
-      : "export it again, with its private key and the encryption AES256-SHA256";
-    throw new AttestryError("USAGE", `${path} cannot be opened: ${hint}.`, { cause });
-  }
 }
 
 function readClientCa(file: string): string {

@@ -2,8 +2,8 @@
 import { X509Certificate } from "node:crypto";
 import tls, { type ConnectionOptions } from "node:tls";
 import { AttestryError } from "@attestry/core/errors";
-import { readPfx } from "../serve/read-tls.ts";
-import { readPem, readText } from "./cli-settings.ts";
+import { readPem } from "./cli-settings.ts";
+import { readPfx, readPfxPassword } from "./read-pfx.ts";
 
 export type CertificateFile =
   | { readonly pem: string }
@@ -27,8 +27,7 @@ export function trustOwnCertificate(server: string, file: CertificateFile): void
 }
 
 function readCertificate(file: CertificateFile): string {
-  if ("pfx" in file)
-    return readPfx(file.pfx, file.passwordFile && readText(file.passwordFile).replace(/[\r\n]+$/, "")).cert;
+  if ("pfx" in file) return readPfx(file.pfx, readPfxPassword(file.passwordFile)).cert;
   const text = readPem(file.pem);
   try {
     return new X509Certificate(text).toString();
