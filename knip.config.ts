@@ -58,7 +58,7 @@ const config: KnipConfig = {
       ignoreUnresolved: ["./main.js", "./launch.mjs"], // they are beside installed/start.js once it is packed
     },
     "packages/demo": {
-      entry: ["build.ts", "samples/make-*.ts", "src/page/main.tsx", "src/page/portal/main.tsx"],
+      entry: [tests, "build.ts", "samples/make-*.ts", "src/page/main.tsx", "src/page/portal/main.tsx"],
       ignoreDependencies: ["@uswds/uswds"], // its fonts are copied
     },
     "packages/ledger": {
