@@ -43,8 +43,9 @@ test("a notary refuses rows that it has proved, if they are put back after anoth
     await approveThere(signer);
     const repair = await saveRow("applications", { number: sale.application });
     await rollBack();
-    await assert.rejects(approve(sale, officer), mismatch);
+    // The read comes first, since a transaction would catch up with the other notary for it.
     await assert.rejects(here.application("land", sale.application), mismatch);
+    await assert.rejects(approve(sale, officer), mismatch);
     await repair();
   }
 
