@@ -163,11 +163,8 @@ export function parseSignedFrames({ leaves, layout }: FrameTree): SignedFrames {
     if (channelRuns === undefined || run.number <= (channelRuns.at(-1)?.number ?? -1)) throwMalformed();
     const isAfterEnd = run.number > 0 && run.from >= asMarkNumber(duration) && tracks[run.channel - 1]?.kind !== "data";
     const firstTrimmed = firstTrimmedByChannel.get(run.channel);
-    channelRuns.push({
-      ...run,
-      index,
-      isTrimmed: firstTrimmed === undefined ? isAfterEnd : run.number >= firstTrimmed,
-    });
+    const isTrimmed = firstTrimmed === undefined ? isAfterEnd : run.number >= firstTrimmed;
+    channelRuns.push(Object.assign(run, { index, isTrimmed })); // a spread would take much more memory for each run
   }
   const milestones = listOfKind(2).map(([length, time, digest]) => {
     return {

@@ -34,6 +34,8 @@ export interface Mp4 extends Media<Mp4Track> {
 }
 
 const mebibyte = 1024 * 1024;
+/** A frame's objects take far more memory than a small frame's bytes. */
+const maxBatchSamples = 256;
 
 /** @throws Unreadable */
 export async function openMp4(read: ReadRange): Promise<Mp4> {
@@ -65,7 +67,7 @@ export async function openMp4(read: ReadRange): Promise<Mp4> {
   throw new UnreadableError();
 }
 
-/** Returns a function that reads samples, about a mebibyte at a time. */
+/** Returns a function that reads samples, up to a mebibyte at a time. */
 function createFrameReader(
   read: ReadRange,
   tracks: readonly Mp4Track[],
@@ -106,7 +108,8 @@ function createFrameReader(
       sampleCount += 1;
       if (sampleCount > maxFrames || sample.size > maxBoxBytes || sample.offset < 0) throw new UnreadableError();
       if (!isInInterval(sample)) continue;
-      if (batch.length > 0 && (sample.offset < end || sample.offset + sample.size > start + mebibyte)) {
+      const fits = batch.length < maxBatchSamples && sample.offset + sample.size <= start + mebibyte;
+      if (batch.length > 0 && (sample.offset < end || !fits)) {
         yield await readFrames(batch);
         batch = [];
       }
