@@ -54,6 +54,7 @@ const config: KnipConfig = {
         "bin/imports.cjs",
         "installed/start.js",
         "test-kit/command-host.ts",
+        "test-kit/deployments/loopback-only.cjs",
       ],
       ignoreUnresolved: ["./main.js", "./launch.mjs"], // they are beside installed/start.js once it is packed
     },
