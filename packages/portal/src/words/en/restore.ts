@@ -25,13 +25,13 @@ export const restore = {
       text: "Their roles, keys, tokens and unused links end.",
     },
     token: {
-      heading: "Tokens, certificates and recorders",
+      heading: "Tokens, certificates and cameras",
       label: "Revoke",
       title: "Revoke it?",
       text: "It will never work again.",
     },
     issuer: {
-      heading: "Keys that may notarize",
+      heading: "Signers",
       label: "Withdraw",
       title: "Withdraw this key?",
       text: "It can no longer register. What it signed before stays valid.",

@@ -27,13 +27,13 @@ export const restore: typeof en = {
       text: "Terminan sus funciones, sus claves y sus enlaces sin usar.",
     },
     token: {
-      heading: "Claves de acceso, certificados y grabadoras",
+      heading: "Claves de acceso, certificados y cámaras",
       label: "Revocar",
       title: "¿Revocar?",
       text: "No volverá a funcionar.",
     },
     issuer: {
-      heading: "Claves que pueden registrar",
+      heading: "Firmantes",
       label: "Retirar",
       title: "¿Retirar esta clave?",
       text: "Ya no puede registrar nada. Lo que firmó antes sigue siendo válido.",
