@@ -65,7 +65,8 @@ const maxTimeSkewSeconds = 3600;
 export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchIndex & { close(): Promise<void> }> {
   const { folder, store, notaryState, logger } = deps;
   const { mismatches } = notaryState.log;
-  const report = (err: unknown): void => logger.warn({ err }, "a file of the search index is made again");
+  const report = (err: unknown): void =>
+    logger.warn({ err }, "a file of the search index is from an earlier version or damaged, and is made again");
   const lock = createLock();
   const priority = createIndexingPriority();
   const { isAwaited, forRequest } = priority;
