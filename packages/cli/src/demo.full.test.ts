@@ -1,4 +1,4 @@
-/** Tests the demo: its tour in a browser, its commands in a shell, and its restart after a crash. */
+/** Tests the demo: its tour and its doors in a browser, its commands in a shell, and its restart after a crash. */
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -7,10 +7,11 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { hasGeth } from "@attestry/network/internal/geth";
-import type { Locator, Page } from "playwright-core";
+import type { FrameLocator, Locator, Page } from "playwright-core";
 import { buildIfNeeded } from "../../portal/build.ts";
 import { checkFocusShows, look, openPage, screenshot, widths } from "../../portal/test-kit/browser.ts";
 import { startDemo, type TestDemo } from "../test-kit/demo.ts";
+import { takeDoors } from "../test-kit/demo-doors.ts";
 import { collect } from "../test-kit/hosts.ts";
 import { environment, start, temporaryHome } from "../test-kit/program.ts";
 
@@ -29,7 +30,13 @@ test("the demo", async (t) => {
   const first = await startDemo(t, options);
   await t.test("creates the county again if it was killed while creating it", () => assert.ok(!existsSync(stray)));
 
+  assert.deepEqual(await first.ask("office"), { state: "filled" });
+
   await t.test("lets a visitor take every chapter", (t) => takeTour(t, first));
+
+  await t.test("lets a visitor finish the task behind each door", (t) => takeDoors(t, first));
+
+  await t.test("shows a mail's text as text", (t) => readMail(t, first));
 
   await t.test("continues after SIGKILL, and its commands work in a shell", async (t) => {
     const { view } = await first.ask("chapters/sale");
@@ -64,8 +71,15 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.locator(".history").getByText("Frozen by a court").waitFor();
 
   await take("deed/verify", /^Verified/);
+  await seeOnScreen(page, "deed", /^Verified$/);
   await page.getByLabel("New price").fill("1");
   await take("deed/change", /^Altered/);
+  await seeOnScreen(page, "deed", /^Altered$/);
+  assert.equal(
+    await page.evaluate(() => document.activeElement?.textContent),
+    "Forge and verify",
+    "it keeps the focus",
+  );
 
   await page.locator("#sale").evaluate((sale) => scrollBy(0, sale.getBoundingClientRect().top - 300));
   await take("sale/apply", /Still to sign: Sam Okafor, Ruth Chen/);
@@ -74,8 +88,10 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   assert.deepEqual(await foldedChapters(page), ["deed"]);
   await take("sale/register", /^Registered/);
   await page.locator(".title__owner").getByText("Sam Okafor").waitFor();
+  await seeOnScreen(page, "sale", /Sam Okafor/); // only staff can see names
+  assert.deepEqual(await page.context().cookies(), [], "a screen signs nobody in");
   const outcomes = await page.locator(".outcome").allTextContents();
-  await page.getByRole("link", { name: "See its history in the portal" }).click();
+  await page.locator("#sale").getByRole("link", { name: "Open this page" }).click();
   await page.waitForURL(/\/records\//);
   await page.getByText("Sam Okafor").first().waitFor(); // only staff can see names
   await page.context().clearCookies();
@@ -94,10 +110,13 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await takeStepInPlace(page, "insider/edit", /The database took it/);
   assert.deepEqual(await foldedChapters(page), ["deed", "sale"]);
   await take("insider/ask", /^Refused.*record \d+ of the register "land"/);
+  await seeOnScreen(page, "insider", /differs from the audit trail/);
   await take("insider/repair", /^Repaired.*Eleanor Whitfield/);
+  await seeOnScreen(page, "insider", /Eleanor Whitfield/);
 
-  await take("guard/begin", /^200 rows, one statement/);
+  await take("guard/begin", /^200 rows, sealed/);
   await take("guard/edit", /^Alarm.*Account 3 changed in the column “value”/);
+  await seeOnScreen(page, "guard", /1 open alarm/);
   await take("guard/acknowledge", /^Acknowledged/);
   await take("guard/prove", /^Verified.*account 3 had the value \$285,000/);
   const row = await page.getByRole("link", { name: "Save the proof" }).getAttribute("href");
@@ -106,12 +125,17 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await take("video/verify", /^Verified/);
   await page.getByRole("slider").fill("7");
   await take("video/cut", /Missing: 0:07 to 0:11/);
+  await seeOnScreen(page, "video", /0:07/);
   await playThroughGap(page.locator(".player"));
 
   await take("offline/follow", /^Verified/);
   assert.equal(await follow.getByText("--ledger").locator("..").textContent(), beforeRestart);
   assert.equal(await page.locator('.chain [data-status="pass"]').count(), 5);
+  await seeOnScreen(page, "offline", /^Verified$/);
+  const earlierVerdict = await findScreen(page, "offline").locator(".verdict").elementHandle();
   await take("offline/stop", /^Verified/);
+  await earlierVerdict?.waitForElementState("hidden");
+  await seeOnScreen(page, "offline", /^Verified$/);
   assert.equal((await fetch(`${url}/v1/status`)).status, 503);
 
   await page.getByLabel("Regions").selectOption("3");
@@ -124,7 +148,7 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   const lastStep = page.locator('#network [data-step="run"]');
   if (await hasGeth()) await take("network/run", /^4 nodes made blocks/);
   else {
-    await lastStep.getByText(/^Optional.*attestry install geth/).waitFor();
+    await lastStep.getByText(/^With geth.*attestry install geth/).waitFor();
     assert.equal(await lastStep.locator('button[aria-disabled="false"], .step__mark svg, .outcome').count(), 0);
   }
   await page.locator('.contents [href="#network"][data-done="true"]').waitFor();
@@ -134,7 +158,7 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
 
   await page.setViewportSize(widths.phone);
   await page.getByRole("button", { name: "Español" }).click();
-  await page.getByText("La prueba valió sin el servicio.").click();
+  await page.getByText("La prueba valió sin el servidor.").click();
   await take("offline/start", /vuelve a estar en marcha/);
   await take("network/files", /^(Los|\d+) archivos/);
   await checkHeight(page, 5500);
@@ -147,6 +171,28 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.getByRole("button", { name: "Un nacimiento" }).click();
   await page.getByText("Larkspur County Hospital").waitFor(); // only staff can see this
   assert.match(await page.locator(".demo-banner").innerText(), /^DEMO Un condado inventado[^\n]*$/);
+}
+
+async function readMail(t: TestContext, { tour }: TestDemo): Promise<void> {
+  const page = await openPage(t, tour);
+  if (page === undefined) return;
+  const text = '<img src="/x"> https://other.example/ and http://localhost:1/help#top.';
+  const mail = { time: "2026-01-05T17:00:00Z", to: ["a@example.org"], subject: "<b>Subject</b>", text };
+  await page.route("**/tour/api/mail", (route) => route.fulfill({ json: [mail] }));
+  await page.getByRole("link", { name: "Sent mail" }).click();
+  await page.getByText(mail.subject).waitFor();
+  const elements = page.locator(".mail > p *");
+  assert.deepEqual(await elements.allTextContents(), [`${new URL(tour).origin}/help#top`], "only its own link");
+}
+
+function findScreen(page: Page, chapter: string): FrameLocator {
+  return page.frameLocator(`#${chapter} iframe`);
+}
+
+/** Waits for the text on the portal's page that the chapter shows. */
+async function seeOnScreen(page: Page, chapter: string, text: RegExp): Promise<void> {
+  await findScreen(page, chapter).getByText(text).filter({ visible: true }).first().waitFor();
+  await screenshot(page, `tour-${chapter}`, { fullPage: false });
 }
 
 function findStep(page: Page, name: string): Locator {

@@ -64,7 +64,13 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
       { ...json, "sec-fetch-site": "same-site" },
       { "content-type": "text/plain" },
     ])
-      for (const path of ["notary/stop", "../chain"])
+      for (const path of [
+        "notary/stop",
+        "../chain",
+        "doors/clerk",
+        "passkey/clerk?challenge=AA",
+        "sign-in/clerk?challenge=a",
+      ])
         assert.equal(await post(path, headers), 403, `${path} ${JSON.stringify(headers)}`);
     const [rebound] = await once(get(`${demo.url}/tour/api/demo`, { headers: { host: "other.example" } }), "response");
     assert.equal((rebound as IncomingMessage).resume().statusCode, 403);
@@ -73,6 +79,16 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
     assert.equal(await post("chapters/deed/constructor", json), 404);
     assert.equal((await fetch(`${demo.url}/tour/api/files/..%2Fadmin.token`)).status, 404);
     assert.equal((await demo.ask("demo")).isRunning, true);
+  });
+
+  await t.test("the tour's screens read as staff, and change nothing", async () => {
+    const screen = { "x-demo-staff-screen": "1" };
+    const statusOf = async (init: RequestInit): Promise<number> => (await fetch(`${demo.url}/v1/audit`, init)).status;
+    assert.equal(await statusOf({}), 401);
+    assert.equal(await statusOf({ headers: screen }), 200);
+    assert.equal(await statusOf({ headers: { ...screen, "sec-fetch-site": "cross-site" } }), 403);
+    const headers = { ...screen, "content-type": "application/json" };
+    assert.equal(await statusOf({ method: "POST", headers, body: "{}" }), 401);
   });
 
   await t.test("the notary's pages say that it is a demo", async () => {

@@ -15,7 +15,6 @@ import {
 } from "@attestry/core/register";
 import { type CharacterRole, doorCharacters, loadCharacter, staffRoles } from "../county/county-people.ts";
 import { findDoorWork } from "../county/door-work.ts";
-import { createSampleScan } from "../county/fill-recorder.ts";
 import { createAssertion } from "../county/passkeys.ts";
 import type { DemoContext } from "../stage/demo-context.ts";
 import type { DoorName } from "../stage/office-protocol.ts";
@@ -72,8 +71,9 @@ function signChallenge(context: DemoContext, role: CharacterRole, challenge: str
 }
 
 async function createIndexedScan(): Promise<IndexedScan> {
-  const { bytes, grantor, grantee, parcel } = await createSampleScan();
-  return { pdf: toBase64(bytes), kind: "deed", names: [grantor, grantee, parcel] };
+  const { createSampleScan } = await import("../county/fill-recorder.ts"); // slow to load
+  const { bytes, grantor, grantee, parcel, dollars } = await createSampleScan();
+  return { pdf: toBase64(bytes), kind: "deed", dollars, names: [grantor, grantee, parcel] };
 }
 
 /** @throws USAGE */

@@ -1,7 +1,7 @@
 /**
  * The routes that the tour's page calls, below `/tour/api/`. Only the demo's server has them, not a real notary.
  *
- *     GET  demo, map, mail, missing-tools, parcels/NUMBER, chapters/NAME?INPUT, files/NAME
+ *     GET  demo, map, mail, missing-tools, office, parcels/NUMBER, chapters/NAME?INPUT, files/NAME
  *     POST chapters/NAME/STEP?INPUT, notary/stop, notary/start, sign-in,
  *          doors/DOOR, sign-in/DOOR?challenge, passkey/DOOR?challenge, sample-scan
  */
@@ -12,6 +12,7 @@ import { createLock } from "@attestry/core/lock";
 import type { Chapter, ChapterContent } from "../chapters/chapter.ts";
 import { readCountyMap } from "../county/county-map.ts";
 import { characterNames, doorCharacters } from "../county/county-people.ts";
+import { countyTimeZone } from "../stage/county-agency.ts";
 import { type DemoContext, notaryStoppedError } from "../stage/demo-context.ts";
 import { formatEnterCommand } from "../stage/shell-scripts.ts";
 import type { ChapterInput, ChapterState, CommandLineResult, DemoState } from "../stage/tour-protocol.ts";
@@ -44,10 +45,12 @@ export function createTourApi(context: DemoContext, chapters: readonly Chapter[]
       county: context.origin,
       enter: enterCommand,
       isRunning: context.notary.getRunningServer() !== undefined,
+      timeZone: countyTimeZone,
       people,
     }),
   );
   addRoute("GET missing-tools", context.listMissingTools);
+  addRoute("GET office", context.office.getProgress);
   addRoute("GET mail", context.listMails);
   for (const [name, answer] of listDoorRoutes(context)) addRoute(name, answer);
   addRoute("GET map", () => readCountyMap(context));
@@ -75,8 +78,8 @@ export function createTourApi(context: DemoContext, chapters: readonly Chapter[]
   const lock = createLock();
   return {
     async handle(name, input) {
-      // Not within the lock, so that the tour goes on meanwhile.
-      if (name.startsWith("POST doors/")) await context.office.waitUntilIdle();
+      // These wait until the office is filled. Not within the lock, so that the tour goes on meanwhile.
+      if (name === "GET office" || name.startsWith("POST doors/")) await context.office.waitUntilIdle();
       const [, prefix, lastSegment = ""] = /^(.*)\/([\w-]+)$/.exec(name) ?? [];
       const handler = routes.get(name) ?? routes.get(`${prefix}/*`) ?? throwNotFound;
       return lock.run(() => handler(input, lastSegment));

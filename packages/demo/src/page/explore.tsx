@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { signInAsAdministrator } from "./doors/visit.ts";
 import { useTexts } from "./parts/language.ts";
-import { useTour } from "./parts/tour-client.ts";
+import { callApi, useTour } from "./parts/tour-client.ts";
 
 const en = {
   title: "Look around",
@@ -57,6 +57,7 @@ export function Explore(): VNode {
 
   async function openAsStaff(path: string): Promise<void> {
     try {
+      await callApi("office"); // some of these records are still being made just after the first start
       await signInAsAdministrator();
       location.assign(path);
     } catch {

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useContext, useEffect, useState } from "preact/hooks";
 import type { SentMail } from "../stage/office-protocol.ts";
 import { LanguageContext, useTexts } from "./parts/language.ts";
-import { useRemote } from "./parts/tour-client.ts";
+import { useRemote, useTour } from "./parts/tour-client.ts";
 
 const en = {
   title: "The county’s sent mail",
@@ -22,6 +22,7 @@ const refreshMs = 2000;
 export function MailList(): VNode {
   const texts = useTexts({ en, es });
   const language = useContext(LanguageContext);
+  const timeZone = useTour().demoState?.timeZone;
   const [refreshCount, setRefreshCount] = useState(0);
   const remote = useRemote<readonly SentMail[]>("mail", refreshCount);
   // A link in one mail may ask for a code, which comes in the next.
@@ -48,7 +49,11 @@ export function MailList(): VNode {
                   <strong>{subject}</strong>{" "}
                   <span class="label">
                     {texts.to} {to.join(", ")} ·{" "}
-                    {new Date(time).toLocaleString(language, { dateStyle: "long", timeStyle: "short" })}
+                    {new Date(time).toLocaleString(language, {
+                      dateStyle: "long",
+                      timeStyle: "long",
+                      timeZone,
+                    })}
                   </span>
                 </summary>
                 <p>{withLinks(text)}</p>

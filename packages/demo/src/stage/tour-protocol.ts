@@ -30,6 +30,7 @@ export interface DemoState {
   /** The command that enters the demo's folder, where all other commands are run. */
   readonly enter: string;
   readonly isRunning: boolean;
+  readonly timeZone: string;
   /** The name of each door's person. */
   readonly people: Readonly<Record<DoorName, string>>;
 }
@@ -52,6 +53,7 @@ export interface IndexedScan {
   /** In base64. */
   readonly pdf: string;
   readonly kind: string;
+  readonly dollars: number;
   /** In the order of the counter's form. */
   readonly names: readonly string[];
 }

@@ -29,7 +29,7 @@ const en = {
   copy: "Your cut copy",
   originalCaption: "A drawn street, without sound. At 0:10 a red car knocks a mailbox over.",
   cutCaption: "Seconds that the file lacks are marked on the strip.",
-  withFfmpeg: "With ffmpeg installed, the evidence custodian can also blur faces in a video.",
+  withFfmpeg: "With ffmpeg installed, the evidence custodian can also cover faces in a video.",
 };
 const es: typeof en = {
   shortTitle: "Corte un vídeo",
@@ -47,7 +47,7 @@ const es: typeof en = {
   copy: "Su copia cortada",
   originalCaption: "Una calle dibujada, sin sonido. En 0:10 un coche rojo derriba un buzón.",
   cutCaption: "Los segundos que faltan en el archivo están marcados en la tira.",
-  withFfmpeg: "Con ffmpeg instalado, quien custodia la evidencia puede además difuminar caras en un vídeo.",
+  withFfmpeg: "Con ffmpeg instalado, quien custodia la evidencia puede además cubrir caras en un vídeo.",
 };
 
 const formatClock = (seconds: number): string => `0:${String(Math.round(seconds)).padStart(2, "0")}`;

@@ -14,7 +14,7 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
     citizen: {
       title: "Be the citizen",
       role: "citizen",
-      task: "Approve the purchase of your new house, and see the title become yours.",
+      task: "Approve the purchase of your new house, and it becomes yours.",
     },
     clerk: {
       title: "Be the clerk",
@@ -24,7 +24,7 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
     custodian: {
       title: "Be the evidence custodian",
       role: "evidence custodian",
-      task: "Select a video, disclose it to the defense, and read the sent mail.",
+      task: "Select camera 14’s video, disclose it to the defense, and read the sent mail.",
     },
     auditor: {
       title: "Be the auditor",
@@ -36,7 +36,7 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
     citizen: {
       title: "Sea quien compra",
       role: "particular",
-      task: "Apruebe la compra de su nueva casa y vea cómo el título pasa a ser suyo.",
+      task: "Apruebe la compra de su nueva casa y pasará a ser suya.",
     },
     clerk: {
       title: "Atienda la ventanilla",
@@ -46,7 +46,7 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
     custodian: {
       title: "Custodie la evidencia",
       role: "custodia de evidencia",
-      task: "Seleccione un vídeo, entréguelo a la defensa y lea el correo enviado.",
+      task: "Seleccione el vídeo de la cámara 14, entréguelo a la defensa y lea el correo enviado.",
     },
     auditor: {
       title: "Audite el condado",

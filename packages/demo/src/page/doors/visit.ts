@@ -21,6 +21,11 @@ export function readVisit(): Visit | undefined {
 export function forgetVisit(): void {
   if (readVisit() === undefined) return;
   for (const key of [visitKey, passkeysKey]) localStorage.removeItem(key);
+  forgetPass();
+}
+
+/** Each tab has its own. */
+export function forgetPass(): void {
   sessionStorage.removeItem(passKey);
 }
 
@@ -53,6 +58,7 @@ async function signOut(): Promise<void> {
   const { csrf } = (await (await fetch("/v1/session")).json()) as { csrf?: string };
   if (csrf !== undefined) await postToPortal("/auth/logout", {}, { "x-attestry-csrf": csrf });
   forgetVisit();
+  forgetPass();
 }
 
 async function postToPortal<Answer>(path: string, body: object, headers: Record<string, string> = {}): Promise<Answer> {

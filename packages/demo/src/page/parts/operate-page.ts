@@ -24,7 +24,9 @@ export async function offerFiles(page: Document, files: readonly File[], signal?
   // The folded details of a verdict have another area, for a trust file.
   const input = await whenPresent<HTMLInputElement>(page, ".file-drop input:not(details *)", signal);
   const transfer = new DataTransfer();
-  for (const file of files) transfer.items.add(file);
+  // A frame has classes of its own, and its page would not recognize a file of the tour's.
+  const { File: PageFile } = page.defaultView ?? globalThis;
+  for (const file of files) transfer.items.add(new PageFile([file], file.name, { type: file.type }));
   input.files = transfer.files;
   input.dispatchEvent(new Event("change", { bubbles: true }));
 }

@@ -1,6 +1,6 @@
 /** The demo's script on the portal's pages. It runs before the portal's own, which knows nothing of it. */
 import { render } from "preact";
-import { readVisit, visitKey } from "../doors/visit.ts";
+import { forgetPass, readVisit, visitKey } from "../doors/visit.ts";
 import { prepareFramedPage } from "./framed-page.ts";
 import { standInForPasskey } from "./passkey-stand-in.ts";
 import { fillDisclosureForms } from "./sample-input.ts";
@@ -20,7 +20,9 @@ else {
   }
   // A page from the browser's history, or in another tab, may still show the person of an earlier door.
   const reloadIfOutdated = (): void => {
-    if (readVisit()?.door !== visit?.door) location.reload();
+    if (readVisit()?.door === visit?.door) return;
+    forgetPass();
+    location.reload();
   };
   addEventListener("pageshow", reloadIfOutdated);
   addEventListener("storage", ({ key }) => key === visitKey && reloadIfOutdated());

@@ -8,16 +8,17 @@ export const counterPath = "/registers/instruments/counter";
 
 /** Lays a scanned deed on the clerk's counter, and fills in its index. */
 export async function offerSampleScan(): Promise<void> {
-  const { pdf, kind, names } = await callApi<IndexedScan>("sample-scan", "POST");
+  const { pdf, kind, names, dollars } = await callApi<IndexedScan>("sample-scan", "POST");
   await offerFiles(document, [new File([decodeBase64(pdf)], "deed.pdf", { type: "application/pdf" })]);
   await whenPresent(document, ".counter__work");
   await fillField(document, "#field-kind", kind);
   for (const [index, name] of names.entries()) await fillField(document, `#role-${index}`, name);
+  await fillField(document, "#price", String(dollars));
 }
 
 const disclosureFields = {
-  recipient: "Alan Reyes, public defender",
-  address: "alan.reyes@defender.example",
+  recipient: "Nadia Brooks, Public Defender",
+  address: "nadia.brooks@defender.example.gov",
   purpose: "Discovery for the defense",
 };
 

@@ -8,6 +8,7 @@ import { counterPath, offerSampleScan } from "./sample-input.ts";
 
 const en = {
   youAre: (name: string, role: string) => `You are ${name}, ${role}.`,
+  skip: "Skip to main content",
   work: "Your task",
   scan: "Take a sample scan",
   scanFailed: "The demo has no scan to give now.",
@@ -16,6 +17,7 @@ const en = {
 };
 const es: typeof en = {
   youAre: (name, role) => `Usted es ${name} (${role}).`,
+  skip: "Saltar al contenido principal",
   work: "Su tarea",
   scan: "Tomar un escaneo",
   scanFailed: "La demo no tiene ahora ningún escaneo.",
@@ -41,6 +43,9 @@ export function VisitBanner({ visit: { door, name, path } }: { readonly visit: V
   };
   return (
     <div class="demo-visit">
+      <a class="usa-skipnav" href="#main">
+        {texts.skip}
+      </a>
       <p>
         <strong>Demo</strong> <b>{texts.youAre(name, role)}</b> {task}{" "}
         <span role="alert">{hasFailed && texts.scanFailed}</span>
