@@ -1,9 +1,9 @@
 /** After the chapters: the rest of the county in the portal, and how to start your own notary. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { signInAsAdministrator } from "./doors/visit.ts";
 import { useTexts } from "./parts/language.ts";
 import { callApi, useTour } from "./parts/tour-client.ts";
+import { signInAsAdministrator } from "./parts/visit.ts";
 
 const en = {
   title: "Look around",

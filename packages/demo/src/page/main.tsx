@@ -204,4 +204,4 @@ function Header({
 const root = document.querySelector("#app");
 // The county's passkeys belong to the host name, and browsers have none for an IP address.
 if (location.hostname === "127.0.0.1") location.replace(location.href.replace("127.0.0.1", "localhost"));
-else if (root !== null) render(<App />, root);
+else if (root !== null && frameElement === null) render(<App />, root);

@@ -6,8 +6,8 @@ import { doorNames } from "../../stage/tour-protocol.ts";
 import { Icon } from "../parts/icon.tsx";
 import { useTexts } from "../parts/language.ts";
 import { ApiError, useTour } from "../parts/tour-client.ts";
+import { enterDoor, forgetVisit, readVisit } from "../parts/visit.ts";
 import { doorTexts } from "./door-texts.ts";
-import { enterDoor, forgetVisit, readVisit } from "./visit.ts";
 
 const en = {
   title: "Or take a seat in the real portal",

@@ -54,6 +54,14 @@ export function PortalScreen({ path, isForStaff = false, scrollTo, files, revisi
     operate(page, files ?? [], scrollTo, controller.signal).catch(() => {});
     return () => controller.abort();
   }, [page, files?.join(), scrollTo, revision]);
+  function showPage(loadedPage: Document | undefined): void {
+    if (loadedPage?.location.pathname === "/tour") {
+      // The server stopped just before, and the demo answered with the tour. The page is loaded once it runs again.
+      loaded.current = [];
+      setSource(undefined);
+    } else setPage(loadedPage);
+  }
+
   return (
     <figure class="card screen" ref={figure}>
       <figcaption class="screen__bar">
@@ -70,7 +78,7 @@ export function PortalScreen({ path, isForStaff = false, scrollTo, files, revisi
             title={texts.live}
             data-staff={isForStaff}
             inert
-            onLoad={({ currentTarget }) => setPage(currentTarget.contentDocument ?? undefined)}
+            onLoad={({ currentTarget }) => showPage(currentTarget.contentDocument ?? undefined)}
           />
         )}
       </div>

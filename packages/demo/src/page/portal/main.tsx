@@ -1,6 +1,6 @@
 /** The demo's script on the portal's pages. It runs before the portal's own, which knows nothing of it. */
 import { render } from "preact";
-import { forgetPass, readVisit, visitKey } from "../doors/visit.ts";
+import { forgetPass, readVisit, visitKey } from "../parts/visit.ts";
 import { prepareFramedPage } from "./framed-page.ts";
 import { standInForPasskey } from "./passkey-stand-in.ts";
 import { fillDisclosureForms } from "./sample-input.ts";

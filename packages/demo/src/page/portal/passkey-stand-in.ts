@@ -3,9 +3,9 @@
  * Authentication Level 3, §5.1.4). The notary checks that signature like any other.
  */
 import type { SignedChallenge } from "../../stage/tour-protocol.ts";
-import { forgetVisit, readVisit } from "../doors/visit.ts";
 import { initialLanguage } from "../parts/language.ts";
 import { callApi } from "../parts/tour-client.ts";
+import { forgetVisit, readVisit } from "../parts/visit.ts";
 
 const signedTexts = {
   en: (name: string) => `The demo signed with ${name}’s passkey. A real phone would ask for a finger or a PIN.`,

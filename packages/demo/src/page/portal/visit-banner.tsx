@@ -2,8 +2,8 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { doorTexts } from "../doors/door-texts.ts";
-import type { Visit } from "../doors/visit.ts";
 import { initialLanguage, type Language } from "../parts/language.ts";
+import type { Visit } from "../parts/visit.ts";
 import { counterPath, offerSampleScan } from "./sample-input.ts";
 
 const en = {

@@ -1,8 +1,8 @@
 /** Whom the visitor plays in this browser. Like the portal's session, it is the same in all tabs. */
 import type { DoorName } from "../../stage/office-protocol.ts";
 import type { DoorEntry } from "../../stage/tour-protocol.ts";
-import { tryStorage } from "../parts/language.ts";
-import { ApiError, callApi } from "../parts/tour-client.ts";
+import { tryStorage } from "./language.ts";
+import { ApiError, callApi } from "./tour-client.ts";
 
 export interface Visit extends Pick<DoorEntry, "county" | "name" | "path"> {
   readonly door: DoorName;
