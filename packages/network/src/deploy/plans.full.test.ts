@@ -82,7 +82,7 @@ test("plans of 2 to 50 nodes in 1 to 10 regions give stable files within Azure's
       const { variables, resources } = JSON.parse(text) as { variables: Record<string, string>; resources: unknown[] };
       assert.ok(text.length < 4 * 2 ** 20 && resources.length <= 800, `${name} is more than Azure takes`);
       for (const [machine, start] of Object.entries(variables))
-        assert.ok(Buffer.byteLength(start) < longestStart, machine);
+        assert.ok(Buffer.byteLength(start) < longestStart, `${machine} has ${Buffer.byteLength(start)} bytes`);
     }
   }
 });

@@ -120,15 +120,14 @@ export function formatNotaryScript(notary: NotaryOnAzure): string {
     [`${incomingFolder}/build/Dockerfile`]: dockerfileOf(addOns),
     "/etc/cron.d/notary": "17 * * * * root sh /usr/local/sbin/notary-renew\n",
   };
-  const RELEASE = formatReleaseScript(notary);
   const scripts = {
+    [`${incomingFolder}/functions`]: formatReleaseScript(notary),
     [`${incomingFolder}/notary`]: formatStartScript(settings, notary),
-    [`${incomingFolder}/notary-renew`]: renderShellScript("azure-renew-notary.sh", { RELEASE }),
-    [`${incomingFolder}/attestry`]: renderShellScript("azure-attestry.sh", { RELEASE, URL: placeholders.publicUrl }),
+    [`${incomingFolder}/notary-renew`]: renderShellScript("azure-renew-notary.sh"),
+    [`${incomingFolder}/attestry`]: renderShellScript("azure-attestry.sh", { URL: placeholders.publicUrl }),
   };
-  return renderShellScript("azure-configure-notary.sh", {
+  const script = renderShellScript("azure-configure-notary.sh", {
     CONFIGURE: formatConfigureScript(allFiles, scripts, ["notary"]),
-    RELEASE,
     BACKUPS: renderShellScript("azure-notary-backups.sh"),
     IMAGE: renderShellScript("azure-notary-image.sh", {
       IMAGE: placeholders.image,
@@ -142,6 +141,8 @@ export function formatNotaryScript(notary: NotaryOnAzure): string {
     DEPLOYED_AT: placeholders.deployedAt,
     RESTORE: placeholders.restore,
   });
+  // With its comments, the script of a network of 50 members would be longer than 64 KiB.
+  return script.replace(/^ *# .*\n/gm, "");
 }
 
 const formatAddHostOptions = ({ ledgerAccess }: NotaryOnAzure): string =>
@@ -173,7 +174,6 @@ function formatStartScript(settings: NotarySettings, notary: NotaryOnAzure): str
   const formatArguments = (shouldAnchor: boolean) =>
     settings.argumentsOf("/data", "/run/notary", shouldAnchor).join(" ");
   return renderShellScript("azure-start-notary.sh", {
-    RELEASE: formatReleaseScript(notary),
     APPLICATION: placeholders.application,
     FETCH_KEYS: keys.join(""),
     ARGUMENTS: formatArguments(true),

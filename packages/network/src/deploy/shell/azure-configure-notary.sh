@@ -1,7 +1,8 @@
 # shellcheck shell=bash disable=SC2154 # the parts set the variables; Azure sets those of the protected parameters
 @CONFIGURE@
-# Deployed at @DEPLOYED_AT@. Azure may not run a script again whose text is unchanged.
-@RELEASE@
+# Azure may not run a script again whose text is unchanged.
+: 'deployed at @DEPLOYED_AT@'
+. /etc/notary-releases/incoming/functions
 fail() { echo "$*" >&2 && exit 1; }
 refuse() { fail "$* The notary was left as it was."; }
 has_keys() { [ -e "$data/keys/log-es256.pem" ]; }

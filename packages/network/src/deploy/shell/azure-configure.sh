@@ -1,4 +1,5 @@
 #!/bin/bash
+#shellcheck disable=SC2154 # a notary's functions set its variables
 set -eu
 umask 022
 cloud-init status --wait >/dev/null || true

@@ -1,4 +1,4 @@
 #!/bin/sh
 # Fetches the portal's certificate. The notary notices a new one.
-@RELEASE@
+. /etc/notary-releases/current/functions
 install_certificate

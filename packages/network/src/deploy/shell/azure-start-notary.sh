@@ -1,6 +1,6 @@
 #!/bin/sh
-# shellcheck disable=SC2154 # azure-notary-release.sh sets the variables
-@RELEASE@
+#shellcheck disable=SC2154 # the functions set the variables
+. /etc/notary-releases/current/functions
 database=$(database_in_use "$release")
 entra=$(optional_secret entra)
 alerts=$(optional_secret alerts)
