@@ -8,12 +8,14 @@ import { testSigner } from "../../core/test-kit/log.ts";
 import { noOpenssl } from "../../core/test-kit/openssl.ts";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import { startCertificateAuthority } from "../../server/test-kit/certificate-authority.ts";
-import { officeAt, paper, secretArea, startInstruments } from "../../server/test-kit/registers/counter.ts";
+import { type Office, officeAt, paper, secretArea, startInstruments } from "../../server/test-kit/registers/counter.ts";
 import { type Json, type RunningNotary, runJson, type Scope } from "./program.ts";
 
 export interface IssuedDocuments {
   /** Besides these, `gone.txt` is revoked, and `permit-pictures.pdf` is a copy of `closed.pdf` without its seal. */
   readonly genuine: readonly string[];
+  /** Papers of a lien from before a court struck it. Their proofs do not show that. */
+  readonly outdated: readonly string[];
   /** Revokes `closed.pdf`, and `permit.pdf`, which `permit-stamped.pdf` contains. */
   revokePermits(): Promise<void>;
 }
@@ -42,16 +44,21 @@ export async function issueDocuments(t: Scope, { url, data }: RunningNotary, hom
       return name;
     },
   };
+  const office = officeAt(url, await startInstruments(agency.admin));
+  const lien = await issueStruckLien(agency, office);
   const genuine = [
     ...(await issueFiles(t, agency)),
-    ...(await issueCopies(agency)),
+    ...(await issueCopies(agency, office)),
+    ...lien.after,
     ...(await issueCertificates(agency)),
     ...(await issueExtracts(agency)),
+    await issueAmendedExtract(agency),
     await issuePackage(agency),
   ];
   await agency.attestry("trust new --out trust.json");
   return {
     genuine,
+    outdated: lien.before,
     async revokePermits() {
       for (const file of ["permit.pdf", "closed.pdf"]) await agency.attestry(`revoke ${file} --reason void`);
     },
@@ -70,8 +77,7 @@ async function issueFiles(t: Scope, { attestry, write }: Agency): Promise<string
   return ["good.txt", "permit.pdf", "files.asice"];
 }
 
-async function issueCopies({ admin, read, write }: Agency): Promise<string[]> {
-  const { record, clerk } = officeAt(admin.url, await startInstruments(admin));
+async function issueCopies({ read, write }: Agency, { record, clerk }: Office): Promise<string[]> {
   const recordScan = async (scan: Uint8Array, more = {}) => (await record(scan, "deed", "WREN", "LARK", more)).number;
   const deed = await recordScan(await paper("Deed"));
   const closedDeed = await recordScan(await paper("Deed", "an address"), { hidden: [secretArea] });
@@ -84,6 +90,38 @@ async function issueCopies({ admin, read, write }: Agency): Promise<string[]> {
     write("pictures.pdf", await clerk.paper(closedDeed, "certified-copy")),
     write("permit-stamped.pdf", await clerk.paper(permit, "stamped-copy")),
   ];
+}
+
+async function issueStruckLien(
+  { attestry, write }: Agency,
+  { record, clerk }: Office,
+): Promise<Record<"before" | "after", string[]>> {
+  const { number } = await record(await paper("Lien"), "lien", "PINE", "ACME");
+  const { number: order } = await record(await paper("Order"), "court-order", "COURT", "PINE");
+  const issuePapers = async (name: string): Promise<string[]> => {
+    await attestry(`register extract instruments ${number} --out ${name}-extract.pdf`);
+    return [`${name}-extract.pdf`, write(`${name}-copy.pdf`, await clerk.paper(number, "certified-copy"))];
+  };
+  const before = await issuePapers("lien");
+  await clerk.correct(number, { version: 1, note: "Struck", voidedBy: order });
+  return { before, after: await issuePapers("void") };
+}
+
+/** Of a record with an answered question about its dates, and a field that its register got later. */
+async function issueAmendedExtract({ admin, attestry, read, write }: Agency): Promise<string> {
+  const apply = (step: string) => attestry(`register apply marriages M1 ${step} --instrument good.txt --key clerk.pem`);
+  await attestry("register appoint marriages clerk=clerk.pem officer=officer.pem");
+  await apply("license-on-paper --set first-spouse=Al second-spouse=Bo");
+  await attestry("register rules marriages --out marriages.json");
+  const rules = JSON.parse(new TextDecoder().decode(read("marriages.json")));
+  rules.fields.township = {};
+  rules.steps.solemnize.change.push("set township");
+  await attestry(`register rules marriages --propose ${write("marriages.json", JSON.stringify(rules))}`);
+  const [proposal] = await createRegisterClient(admin).proposals("marriages");
+  await attestry(`register rules marriages --approve ${proposal?.id} --key officer.pem`);
+  await apply("solemnize --set date-of-marriage=2020-01-05 officiant=Ash township=Ada --answer Late");
+  await attestry("register extract marriages M1 --out amended.pdf");
+  return "amended.pdf";
 }
 
 async function issueCertificates({ attestry, write }: Agency): Promise<string[]> {

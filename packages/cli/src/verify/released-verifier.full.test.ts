@@ -55,7 +55,7 @@ test("released verifiers give today's documents their verdict, with today's trus
   await buildIfNeeded(); // a court package has the verifying page
   const home = temporaryHome(t);
   const notary = await startNotary(t, home, ["--no-ledger"]);
-  const { genuine, revokePermits } = await issueDocuments(t, notary, home);
+  const { genuine, outdated, revokePermits } = await issueDocuments(t, notary, home);
   const verifiers = packages.map((archive) => [basename(archive), installVerifier(archive, home)] as const);
   const expect = async (expected: Verdicts, ...options: string[]): Promise<void> => {
     for (const [name, verify] of verifiers) {
@@ -63,14 +63,16 @@ test("released verifiers give today's documents their verdict, with today's trus
       assert.deepEqual(found, expected, `${name} ${options.join(" ")}: ${JSON.stringify(found, undefined, 1)}`);
     }
   };
+  const each = (paths: readonly string[], verdict: string): Verdicts =>
+    Object.fromEntries(paths.map((path) => [path, verdict]));
   // `incomplete` would be safe too. But only a copy that has lost its source's seal needs more than the oldest form.
   const expected = {
-    ...Object.fromEntries(genuine.map((path) => [path, "verified"])),
+    ...each(genuine, "verified"),
     "gone.txt": "revoked",
     "permit-pictures.pdf": "incomplete",
   };
-  await expect(expected, "--offline");
-  await expect(expected, "--server", notary.url);
+  await expect({ ...expected, ...each(outdated, "verified") }, "--offline");
+  await expect({ ...expected, ...each(outdated, "superseded") }, "--server", notary.url);
   await expect({ "package.zip": "verified" }, "--offline", "--manifest");
 
   await revokePermits();

@@ -34,6 +34,7 @@ import { createScanMemory, type RecordChanges } from "./scan-memory.ts";
 import { createScanStore } from "./scan-store.ts";
 import { releaseImage, shieldNames } from "./shield-instrument.ts";
 import { createStoredScans, type StoredScans } from "./stored-scans.ts";
+import type { CopyFinder } from "./supersede-copies.ts";
 
 /** Who makes a request, and at which register's counter. */
 export interface CounterRequest {
@@ -88,7 +89,7 @@ async function readPaperValues(
 
 export function createCounter(
   context: RegisterContext,
-  notary: PaperNotary,
+  notary: PaperNotary & CopyFinder,
   vault: DocumentVault,
   recordChanges: RecordChanges,
 ): Counter {
@@ -106,7 +107,8 @@ export function createCounter(
     accountName = "a member of the public",
   }: CounterRequest): Promise<CounterContext> {
     const profile = await readProfile(context, register);
-    if (hasCounter(profile)) return { context, register, profile, clerk: accountName, protectedNames };
+    if (hasCounter(profile))
+      return { context, register, profile, clerk: accountName, protectedNames, copyFinder: notary };
     const message = `The register "${register}" has no counter, since its profile lacks a stamp or fees.`;
     throw new AttestryError("NOT_FOUND", message);
   }

@@ -8,6 +8,7 @@ import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
 import { findStepEnding } from "../records/find-step-ending.ts";
 import { computeScanHashes, maySeeScanHash, type ScanHashes } from "../records/scan-hashes.ts";
+import { findVoidingStep } from "../records/voiding-order.ts";
 import { documentKey, exactRange } from "../store/index/index-keys.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -92,7 +93,10 @@ async function describeStep(
     });
     // The proof is of the step's bytes, which show all its parts, and any court order behind it.
     const seesWholeStep = [grants, ...otherGrants].every(grantsWholeStep) && (step.registeredStep.orders.length === 0 || view.viewer.roles.length > 0); // biome-ignore format: one line
-    const ending = findStepEnding(view.rules, record, history, index);
+    const voidingStep = isGranted(grants, "links") ? await findVoidingStep(context, record, history) : undefined;
+    const ending = voidingStep
+      ? { step: voidingStep, isPartial: false }
+      : findStepEnding(view.rules, record, history, index);
     const showsEnding = ending !== undefined && isGranted(grants, "step", ending.step.parsedStep.name);
     return {
       register,

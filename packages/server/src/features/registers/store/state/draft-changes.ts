@@ -139,13 +139,16 @@ function draftRecord(draft: RegisterDraft, record: RecordState): DraftEntry[] {
   return outdated.map(createOutdatedEntry);
 }
 
-export const createOutdatedEntry = (extract: StoredExtract): DraftEntry =>
+/** A paper's entry in the log, and its record. */
+export type LoggedPaper = Omit<StoredExtract, "version">;
+
+export const createOutdatedEntry = (extract: LoggedPaper): DraftEntry =>
   createEndingEntry(extract, "supersedes", "the record has changed since");
 export const createExpiredEntry = (extract: StoredExtract): DraftEntry =>
   createEndingEntry(extract, "revokes", "the record has expired");
 
 function createEndingEntry(
-  { register, record, entry, leafHash }: StoredExtract,
+  { register, record, entry, leafHash }: LoggedPaper,
   kind: "supersedes" | "revokes",
   reason: string,
 ): DraftEntry {
