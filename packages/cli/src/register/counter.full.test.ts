@@ -54,3 +54,22 @@ test("two clerks, repeated requests and SIGKILL lose and double nothing", async 
   const audit = await run(["audit", "--data", notary.data], { home });
   assert.equal(audit.code, 0, audit.stdout + audit.stderr);
 });
+
+test("show and find say that a struck lien is void, and its superseded copies pass the audit", async (t) => {
+  const home = temporaryHome(t);
+  const { url, data, stop } = await startNotary(t, home, ["--no-ledger"]);
+  const token = await startInstruments({ url, token: readFileSync(join(data, "admin.token"), "utf8").trim() });
+  const { record, clerk } = officeAt(url, token);
+  const { number } = await record(await paper("LIEN"), "lien", "PINE, JO", "ACME");
+  const print = async (...args: string[]): Promise<string> =>
+    (await run(["register", ...args, "--server", url, "--data", data], { home })).stdout;
+  await clerk.paper(number, "certified-copy");
+  await clerk.correct(number, { version: 1, note: "Struck", voidedBy: "77", refersOutside: true });
+  assert.match(await print("show", "instruments", number), /VOID by the court order recorded as 77/);
+  assert.match(await print("find", "instruments", "Acme"), /ACME {2}VOID by the court order recorded as 77/);
+  await clerk.correct(number, { version: 2, note: "Another lien", wrongRefers: ["77"] });
+  assert.doesNotMatch(await print("show", "instruments", number), /VOID/);
+  await stop();
+  const audit = await run(["audit", "--data", data], { home });
+  assert.equal(audit.code, 0, audit.stdout + audit.stderr);
+});

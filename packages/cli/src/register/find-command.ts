@@ -3,6 +3,7 @@
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, SearchFilter } from "@attestry/core/client";
 import { poll } from "@attestry/core/internal/every";
+import { describeVoid } from "@attestry/core/internal/register";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
@@ -21,7 +22,7 @@ interface FindOptions extends ReadingOptions, Omit<SearchFilter, "most"> {
 }
 
 interface SearchResult {
-  readonly records: readonly Pick<FoundRecord, "number" | "about" | "matches">[];
+  readonly records: readonly Pick<FoundRecord, "number" | "about" | "matches" | "voidedBy">[];
   readonly more?: boolean | undefined;
 }
 
@@ -77,10 +78,11 @@ async function findRecords(register: string, text: string, options: FindOptions,
     ...(hasMore && { more: hasMore }),
     ...(pendingApplications.length > 0 && { pending: pendingApplications }),
   });
-  for (const { number, about = [], matches = [] } of records) {
+  for (const { number, about = [], matches = [], voidedBy } of records) {
     const extraMatches = matches.filter(({ name }) => !about.includes(name));
     const matchTexts = extraMatches.map(({ name, role, isFormer }) => `${name} (${isFormer ? "former " : ""}${role})`);
-    output.line(sanitize([number, ...about, ...matchTexts].join("  ")));
+    const marks = voidedBy === undefined ? [] : [describeVoid(voidedBy, "en")];
+    output.line(sanitize([number, ...about, ...matchTexts, ...marks].join("  ")));
   }
   if (hasMore) output.note("There may be more. Add words or a filter, or list more with --most.");
   const isEmpty = records.length + pendingApplications.length === 0;

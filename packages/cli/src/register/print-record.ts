@@ -2,6 +2,7 @@
 
 import type { LinkingRecord, RecordLink, RegisterEntry, RegisterRecord, StepChange } from "@attestry/core/client";
 import { isNotableChange } from "@attestry/core/internal/day-book";
+import { describeVoid, findVoidingOrder } from "@attestry/core/internal/register";
 import { frozenBy } from "@attestry/core/register";
 import { warnIfBehind } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
@@ -12,6 +13,8 @@ export function printRecord(record: RegisterRecord, output: Output, linkedFrom: 
   const { register, number, version, state, holders, entries, parcels, fields, links = [], steps, decidedBy } = record;
   output.line(output.style("bold", sanitize(`${register} ${number}`)) + sanitize(`: ${state}, version ${version}`));
   warnIfBehind(record, output);
+  const voidedBy = findVoidingOrder(links, fields.find(({ name }) => name === "counter-wrong")?.value);
+  if (voidedBy !== undefined) output.line(output.style("yellow", sanitize(describeVoid(voidedBy, "en"))));
   if (record.ledger?.state === "ahead" || record.ledger?.state === "different")
     output.line(
       output.style("yellow", "Do not rely on this: the register's ledger has another version of the record."),
