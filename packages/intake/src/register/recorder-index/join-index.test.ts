@@ -184,3 +184,10 @@ test("a title, a repeated header, a total and another separator change nothing",
   assert.deepEqual(await read("Parties of 1990", "", header, ...rows.toSpliced(2, 0, header), "Total,3,"), plain);
   assert.deepEqual(await read("sep=;", ...[header, ...rows].map((line) => line.replaceAll(",", ";"))), plain);
 });
+
+test("a party whose document's id has lost digits keeps every document out, since any may lack it", () => {
+  const documents = table("DOCUMENT ID,DOC. TYPE,RECORDED / FILED", "2010012100500001,DEED,01/20/2010");
+  const parties = table("DOCUMENT ID,PARTY TYPE,NAME", "2.01001E+15,1,OAK BEN");
+  const { records, faults } = join({ documents, parties }, { "numbers parties.id": "restore" });
+  assert.deepEqual([records, faults], [[], ["2 lost_id"]]);
+});

@@ -16,10 +16,12 @@ import {
 
 /** These keep the row's document from being imported. */
 type Refusal = "no_id" | "twice" | "date" | "no_document" | "width" | "damaged";
+/** A party, parcel or reference that may be any document's. It keeps all from being imported, since an import is final. */
+type LostId = "lost_id";
 type Warning = "no_name" | "no_party" | "no_target" | "unknown_book" | "several_targets";
 
 export interface IndexProblem extends RowLocation {
-  readonly why: Refusal | Warning;
+  readonly why: Refusal | LostId | Warning;
 }
 
 export interface JoinedIndex {
@@ -86,7 +88,8 @@ export function joinIndex(
   function forEachRow(name: IndexTableName, add: (row: IndexRow, document: JoinedDocument) => void): void {
     for (const row of readIndexRows(tables, name, answers)) {
       const document = documents.get(row.values["id"] ?? "");
-      if (row.fault !== undefined || document === undefined) refuse(row, row.fault ?? "no_document");
+      if (row.fault === "damaged" && row.values["id"] === "") warn(row, "lost_id");
+      else if (row.fault !== undefined || document === undefined) refuse(row, row.fault ?? "no_document");
       else add(row, document);
     }
   }
@@ -122,6 +125,7 @@ export function joinIndex(
     unknownBooks.add(bookOf(row));
     warn(row, "unknown_book");
   });
+  if (problems.some(({ why }) => why === "lost_id")) return { records: [], problems, unknownBooks: [] };
   const records = [...documents].flatMap(([id, { number, fields, entries, referencedNumbers }]) =>
     rejectedIds.has(id) ? [] : { number, holders: [], entries, fields, refers: [...referencedNumbers] },
   );

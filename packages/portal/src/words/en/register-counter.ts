@@ -222,6 +222,8 @@ export const words = {
       date: "Its day cannot be read, so it is left out. Write it like 01/31/2016, with the whole year.",
       damaged:
         "A spreadsheet has lost a value or its last digits, so its document is left out. Export the table again, with the column as text.",
+      lost_id:
+        "A spreadsheet has lost its ID’s last digits. It may belong to any document, so none is imported. Export the table again, with the column as text.",
       no_name: "It has no name or number. Its document is imported without it.",
       unknown_book:
         "No document here or in the index has this book and page. Its own is imported without this reference.",

@@ -218,6 +218,8 @@ export const words: typeof en = {
       date: "Su fecha no se puede leer, así que se omite. Escríbala como 01/31/2016, con el año completo.",
       damaged:
         "Una hoja de cálculo perdió un valor o sus últimas cifras, así que se omite su documento. Exporte la tabla de nuevo, con la columna como texto.",
+      lost_id:
+        "Una hoja de cálculo perdió las últimas cifras de su identificador. Puede ser de cualquier documento, así que no se importa ninguno. Exporte la tabla de nuevo, con la columna como texto.",
       no_name: "No tiene nombre ni número. Su documento se importa sin ella.",
       unknown_book:
         "Ningún documento, aquí o en el índice, tiene este libro y página. El suyo se importa sin esta referencia.",
