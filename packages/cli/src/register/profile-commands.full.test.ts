@@ -13,7 +13,7 @@ test("a template becomes a register of dog licences by the manual's edits", asyn
     return stdout + stderr;
   };
   assert.match(await register("new dogs"), /no template "dogs".*licences/);
-  assert.match(await register("new dogs --template licences --out dogs"), /Earlier versions.*must\s+upgrade/s);
+  assert.match(await register("new dogs --template licences --out dogs"), /before version 0\.3.*must\s+upgrade/s);
   assert.match(await register("new dogs --template licences --out dogs"), /may have your changes/);
   const page = readFileSync(join(import.meta.dirname, "../../../../docs/register-new.md"), "utf8");
   const edits = Array.from(page.matchAll(/```json\n(.*?)```/gs), ([, members]) => JSON.parse(`{${members}}`));

@@ -69,7 +69,7 @@ export function checkAmendable(rules: Pick<Rules, "amend" | "officials">, output
 export function warnIfVerifiersNeedUpgrade(rules: string, currentRules: string | undefined, output: Output): void {
   if (!needsNewVerifier(rules) || (currentRules !== undefined && needsNewVerifier(currentRules))) return;
   output.note(
-    "Earlier versions of Attestry do not know these rules, and call extracts under them invalid. Whoever verifies with a program of their own must upgrade it.",
+    "Attestry before version 0.3 does not know these rules, and calls extracts under them invalid. Whoever verifies with such a program must upgrade it.",
   );
 }
 

@@ -140,7 +140,7 @@ export const words = {
     step: "Step",
     stamp: "The stamp and the fees",
     oldVerifiersWarning:
-      "Earlier versions of Attestry do not know these rules, and call this register’s extracts invalid. This site verifies them; whoever uses a program of their own must upgrade it.",
+      "Attestry before version 0.3 does not know these rules, and calls this register’s extracts invalid. This site verifies them; whoever uses such a program must upgrade it.",
     back: "Go on adapting it",
   },
   /** By the part of the files that a check has refused. */

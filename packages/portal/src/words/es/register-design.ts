@@ -141,7 +141,7 @@ export const words: typeof en = {
     step: "Paso",
     stamp: "El sello y las tasas",
     oldVerifiersWarning:
-      "Las versiones anteriores de Attestry no conocen estas reglas y dan por no válidos los extractos de este registro. Este sitio los verifica; quien use un programa propio debe actualizarlo.",
+      "Las versiones de Attestry anteriores a la 0.3 no conocen estas reglas y dan por no válidos los extractos de este registro. Este sitio los verifica; quien use una de ellas debe actualizarla.",
     back: "Seguir adaptándolo",
   },
   checkErrors: {

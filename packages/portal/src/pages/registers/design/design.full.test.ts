@@ -35,7 +35,7 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await desk.getByRole("region", { name: "The form" }).getByLabel("Grantor").waitFor();
   const stamp = desk.getByRole("region", { name: "The stamp and the fees" }).getByRole("link");
   assert.match(textOf((await save(stamp)).buffer), /Receipt.*\d{4}-000000.*Further pages.*Total\s+\$27\.00/s);
-  assert.equal(await desk.getByText("Earlier versions").count(), 0);
+  assert.equal(await desk.getByText("before version").count(), 0);
   await look(desk, "counter-specimen");
   await goTo(desk, "/admin/registers");
   await follow(desk, "Start from “Register of licenses”");
@@ -63,7 +63,7 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await press(desk, "See the form and the certificate");
   await desk.getByRole("region", { name: "The form" }).getByLabel("Size").waitFor();
   await desk.getByRole("region", { name: "Dog license" }).getByRole("link", { name: "Open the file" }).waitFor();
-  await sees(desk, "Earlier versions of Attestry do not know these rules");
+  await sees(desk, "Attestry before version 0.3 does not know these rules");
   await look(desk, "register-specimen");
   await assert.rejects(anybody.rules("dog-licenses"), { code: "NOT_FOUND" }, "looking makes nothing");
   await press(desk, "Make the register");
