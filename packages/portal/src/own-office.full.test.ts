@@ -64,7 +64,7 @@ test("the search lists documents in words, by the agency's days, and its bookkee
     await page.locator(".results__one").first().innerText(),
     /^Land register, record 1\s+.*Certified extract.*\s+Registered December 28, 2025 at 10:04:00\sPM PST, by Kent County$/,
   );
-  await page.locator("footer").getByText("Dates and times are in Pacific Time (America/Los Angeles).").waitFor();
+  await page.locator("footer").getByText("Dates and times are in Pacific Time.").waitFor();
   await look(page, "search-in-words");
   await page.getByLabel("own bookkeeping").check();
   await page.getByRole("button", { name: "Search" }).click();

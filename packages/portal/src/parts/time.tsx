@@ -35,10 +35,14 @@ export function formatIsoDate(text: string, language: string): string | undefine
   return format.formatIsoDate(text, timeStyleOf(language));
 }
 
+/** "Eastern Time". @param zone default: the one in which times are shown and entered */
+export function formatTimeZone(language: string, zone: string = inputTimeZone): string {
+  return format.formatTimeZone({ language, timeZone: zone });
+}
+
 /** Names the agency's time zone, if it has one. */
 export function TimeZoneNote({ class: className }: { readonly class?: string }): VNode | null {
   const { language, words } = useShell();
   if (timeZone === undefined) return null;
-  const name = format.formatTimeZone(timeStyleOf(language));
-  return <p class={className}>{words.timeZone(name, timeZone.replaceAll("_", " "))}</p>;
+  return <p class={className}>{words.timeZone(formatTimeZone(language))}</p>;
 }

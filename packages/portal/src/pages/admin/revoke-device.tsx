@@ -7,6 +7,8 @@ import { useState } from "preact/hooks";
 import { inputTimeZone } from "../../office.ts";
 import { ActionForm } from "../../parts/action-form.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
+import { formatTimeZone } from "../../parts/time.tsx";
+import { useShell } from "../../shell.ts";
 import type { AdminContext } from "./admin-context.ts";
 
 export interface RevokeDeviceProps {
@@ -16,6 +18,7 @@ export interface RevokeDeviceProps {
 }
 
 export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNode {
+  const { language } = useShell();
   const words = context.words.devices;
   const [selectedName, setSelectedName] = useState("");
   const [lostAt, setLostAt] = useState("");
@@ -49,7 +52,7 @@ export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNo
       <TextField
         id="device-lost"
         label={words.lostAt}
-        hint={words.lostAtHint(inputTimeZone)}
+        hint={words.lostAtHint(formatTimeZone(language))}
         error={lostAtError}
         value={lostAt}
         isDateTime

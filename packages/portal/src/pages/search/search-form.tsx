@@ -10,6 +10,7 @@ import { FileDrop } from "../../parts/file-drop.tsx";
 import { hashDroppedFile } from "../../parts/hash-dropped-file.ts";
 import { isHash, normalizeHash } from "../../parts/hash-input.ts";
 import { SearchBox } from "../../parts/search-box.tsx";
+import { formatTimeZone } from "../../parts/time.tsx";
 import { fetchSession } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { useRemote } from "../../use-remote.ts";
@@ -19,7 +20,7 @@ import { hasLogFilter, type SearchFields, searchHref } from "./search-query.ts";
 type Words = typeof en;
 
 export function SearchForm({ words, fields }: { readonly words: Words; readonly fields: SearchFields }): VNode {
-  const { navigate } = useShell();
+  const { language, navigate } = useShell();
   const { value: session } = useRemote(fetchSession, "session");
   const [values, setValues] = useState(fields);
   const [hashError, setHashError] = useState<string>();
@@ -40,7 +41,7 @@ export function SearchForm({ words, fields }: { readonly words: Words; readonly 
     value: values[name],
     onInput: (text: string) => updateValues({ [name]: text }),
   });
-  const dateHint = words.dateHint(timeZone?.replaceAll("_", " ") ?? "UTC");
+  const dateHint = words.dateHint(formatTimeZone(language, timeZone ?? "UTC"));
   return (
     <SearchBox session={session} initialText={fields.q} onSearch={search}>
       <details class="search__more" open={hasLogFilter(fields)}>

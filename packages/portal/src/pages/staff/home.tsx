@@ -81,6 +81,10 @@ export function Home({ words, session, registers }: HomeProps): VNode {
     ...registers.counters
       .filter((register) => hasPermissionIn(session, register, "register:configure"))
       .map((register) => ({ href: `/registers/${register}/fees`, text: words.fees(titleOf(register)) })),
+    ...(may("register:appoint") ? registers.counters : []).map((register) => ({
+      href: `/admin/registers?register=${register}#papers`,
+      text: words.sentences(titleOf(register)),
+    })),
     ...when(may("action:read"), { href: "/admin/actions", text: words.actions }),
     ...when(may("guard:read"), { href: "/guards", text: commonWords.pages.guards }),
     { href: "/notarize", text: commonWords.pages.notarize }, // it takes an enrolled key, and no role

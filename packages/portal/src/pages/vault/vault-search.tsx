@@ -2,12 +2,12 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { inputTimeZone } from "../../office.ts";
 import { SubmitButton } from "../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { hashDroppedFile } from "../../parts/hash-dropped-file.ts";
 import { isHash, normalizeHash } from "../../parts/hash-input.ts";
+import { formatTimeZone } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
 import type { VaultContext } from "./vault-context.ts";
 import { isDeviceName, readFields, toQuery, type VaultSearchFields, vaultHref } from "./vault-query.ts";
@@ -53,7 +53,7 @@ interface VaultSearchFormProps {
 }
 
 function VaultSearchForm({ context, fields, mayRead }: VaultSearchFormProps): VNode {
-  const { navigate } = useShell();
+  const { language, navigate } = useShell();
   const words = context.words.find;
   const [values, setValues] = useState(fields);
   const [hashError, setHashError] = useState<string>();
@@ -134,7 +134,7 @@ function VaultSearchForm({ context, fields, mayRead }: VaultSearchFormProps): VN
               <TextField
                 id="day"
                 label={words.day}
-                hint={words.dayHint(inputTimeZone)}
+                hint={words.dayHint(formatTimeZone(language))}
                 isDate
                 value={values.day}
                 onInput={(day) => updateValues({ day })}

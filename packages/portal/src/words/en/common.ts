@@ -28,7 +28,7 @@ export const words = {
     terms: { number: "number", name: "name", address: "address", parcel: "parcel", case: "case" },
     submit: "Search",
   },
-  timeZone: (name: string, place: string): string => `Dates and times are in ${name} (${place}).`,
+  timeZone: (name: string): string => `Dates and times are in ${name}.`,
   contact: "Contact:",
   forStaff: "For staff",
   signedInAs: "Signed in as",

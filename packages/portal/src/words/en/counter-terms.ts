@@ -104,7 +104,8 @@ export const words = {
     USAGE: "Nothing is saved yet. Correct the marked fields.",
     MALFORMED_RULES: "Nothing is saved. A name has a character that cannot be shown, or there are too many tables.",
     POLICY_FORBIDDEN: "Only the recorder or an administrator can save changes here.",
-    CONFLICT_EXISTS: "Somebody has changed this meanwhile. Reload the page.",
+    CONFLICT_EXISTS:
+      "Nothing is saved yet: somebody has changed the fees meanwhile. Save again to replace theirs with yours, or reload the page to see theirs.",
     NOT_FOUND: "This register has no counter.",
   },
 };

@@ -28,8 +28,7 @@ export const history = {
   linksIncomplete: "The register is still being indexed, so records that refer to this one may be missing.",
   dayBook: {
     title: "Daily report",
-    intro: (zone: string): string =>
-      `Everything that was registered, in its order. Days are those of the time zone ${zone}.`,
+    intro: (zone: string): string => `Everything that was registered, in its order. Days are in ${zone}.`,
     show: "Show",
     countBy: "Count by",
     periods: { day: "Day", month: "Month", year: "Year" },

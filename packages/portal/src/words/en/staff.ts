@@ -16,6 +16,7 @@ export const words = {
   audit: "Run an audit",
   actions: "What administrators did",
   fees: (register: string): string => `${register}: fees and withholding`,
+  sentences: (register: string): string => `${register}: certifying sentences`,
   queues: "Waiting for you",
   queue: "Queue",
   waiting: "Items",

@@ -28,7 +28,7 @@ export const words: typeof en = {
     terms: { number: "número", name: "nombre", address: "dirección", parcel: "parcela", case: "caso" },
     submit: "Buscar",
   },
-  timeZone: (name, place) => `Las fechas y horas se indican en ${name} (${place}).`,
+  timeZone: (name) => `Las fechas y horas se indican en ${name}.`,
   contact: "Contacto:",
   forStaff: "Para el personal",
   signedInAs: "Sesión de",

@@ -113,7 +113,8 @@ export const words: typeof en = {
     USAGE: "Aún no se guardó nada. Corrija los campos marcados.",
     MALFORMED_RULES: "No se guardó nada. Un nombre tiene un carácter que no se puede mostrar, o hay demasiadas tablas.",
     POLICY_FORBIDDEN: "Solo el registrador o un administrador puede guardar cambios aquí.",
-    CONFLICT_EXISTS: "Alguien cambió esto mientras tanto. Recargue la página.",
+    CONFLICT_EXISTS:
+      "Aún no se guardó nada: alguien cambió las tasas mientras tanto. Guarde de nuevo para sustituirlas por las suyas, o recargue la página para verlas.",
     NOT_FOUND: "Este registro no tiene ventanilla.",
   },
 };

@@ -30,7 +30,7 @@ export const history: typeof en = {
   linksIncomplete: "El registro aún se está indexando, así que pueden faltar inscripciones que remiten a esta.",
   dayBook: {
     title: "Informe diario",
-    intro: (zone) => `Todo lo inscrito, por su orden. Los días son los de la zona horaria ${zone}.`,
+    intro: (zone) => `Todo lo inscrito, por su orden. Los días se cuentan en ${zone}.`,
     show: "Mostrar",
     countBy: "Contar por",
     periods: { day: "Día", month: "Mes", year: "Año" },

@@ -16,6 +16,7 @@ export const words: typeof en = {
   audit: "Hacer una auditoría",
   actions: "Lo que hicieron los administradores",
   fees: (register) => `${register}: tasas y reserva`,
+  sentences: (register) => `${register}: frases de certificación`,
   queues: "Le espera",
   queue: "Lista",
   waiting: "Cantidad",

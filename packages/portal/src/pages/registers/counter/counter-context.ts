@@ -15,7 +15,6 @@ export interface CounterContext {
   readonly register: string;
   readonly rules: Rules;
   readonly profile: Profile;
-  readonly profileVersion: number;
   /** The kinds of line in the index, in the profile's order. */
   readonly roles: readonly string[];
   readonly client: CounterClient;
@@ -23,10 +22,10 @@ export interface CounterContext {
 
 /** @throws NOT_FOUND for a register without a counter */
 export async function loadCounterContext(register: string, session: Session | undefined): Promise<CounterContext> {
-  const [rules, { text, version }] = await Promise.all([fetchRules(register), registers.profile(register)]);
+  const [rules, { text }] = await Promise.all([fetchRules(register), registers.profile(register)]);
   const profile = parseProfile(text);
   if (!hasCounter(profile)) throw new AttestryError("NOT_FOUND", undefined, { data: { fault: "no_counter" } });
-  return { ...createCounterContext(rules, profile, session), profileVersion: version };
+  return createCounterContext(rules, profile, session);
 }
 
 export function createCounterContext(rules: Rules, profile: Profile, session?: Session): CounterContext {
@@ -35,7 +34,7 @@ export function createCounterContext(rules: Rules, profile: Profile, session?: S
     (role) => role in rules.entries,
   );
   const client = createCounterClient(register, { url: location.origin, ...(session && { fetch: fetchAs(session) }) });
-  return { register, rules, profile, profileVersion: 0, roles, client };
+  return { register, rules, profile, roles, client };
 }
 
 /** By this computer's clock. The notary charges by its own, and refuses a total that differs. */

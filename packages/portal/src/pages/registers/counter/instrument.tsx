@@ -7,6 +7,7 @@ import {
   choiceLabel,
   counterDataFields,
   findVoidingOrder,
+  isTypedField,
   listProfileFields,
   parseWrongReferences,
   profileLabelOf,
@@ -161,22 +162,28 @@ function IndexLines({ words, context: { profile, roles }, record: { entries, ste
         </>
       ),
     }));
-  const kindChanges = steps.flatMap(({ changes = [], registeredAt: at }) =>
-    changes.flatMap(({ verb, role, text = "" }) => (verb === "set" && role === "kind" ? { text, at } : [])),
-  );
-  const wrongKinds = kindChanges.slice(0, -1).map(({ text }, index) => ({
-    label: profileLabelOf(profile, "fields", "kind", language),
-    value: <del>{choiceLabel(profile, "kind", text, language)}</del>,
-    note: (
-      <>
-        {words.correctedOn} <Time at={kindChanges[index + 1]?.at ?? ""} />
-      </>
+  const typedValues = steps.flatMap(({ changes = [], registeredAt: at }) =>
+    changes.flatMap(({ verb, role: field, text = "" }) =>
+      verb === "set" && (field === "kind" || isTypedField(field)) ? { field, text, at } : [],
     ),
-  }));
+  );
+  const wrongValues = typedValues.flatMap(({ field, text }, index) => {
+    const next = typedValues.slice(index + 1).find((later) => later.field === field);
+    if (next === undefined || next.text === text) return [];
+    return {
+      label: profileLabelOf(profile, "fields", field, language),
+      value: <del>{choiceLabel(profile, field, text, language)}</del>,
+      note: (
+        <>
+          {words.correctedOn} <Time at={next.at} />
+        </>
+      ),
+    };
+  });
   return (
     <section aria-labelledby="lines">
       <h2 id="lines">{profileLabelOf(profile, "parts", "entries", language)}</h2>
-      <LabeledRows rows={[...rows, ...wrongKinds]} />
+      <LabeledRows rows={[...rows, ...wrongValues]} />
     </section>
   );
 }

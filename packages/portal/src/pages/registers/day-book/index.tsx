@@ -15,7 +15,7 @@ import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { saveFile } from "../../../parts/save-file.ts";
 import { Table } from "../../../parts/table.tsx";
-import { formatIsoDate, Time } from "../../../parts/time.tsx";
+import { formatIsoDate, formatTimeZone, Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
@@ -55,7 +55,7 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
         parents={[{ href: searchHref(register), label: registerTitleOf({ name: register, title: register }) }]}
       />
       <h1>{labels.title}</h1>
-      {dayBook && <p class="intro">{labels.intro(dayBook.timeZone)}</p>}
+      {dayBook && <p class="intro">{labels.intro(formatTimeZone(language, dayBook.timeZone))}</p>}
       <DayRangeForm key={JSON.stringify(activeQuery)} words={words} register={register} initialValues={activeQuery} />
       {problem && <FailureAlert words={labels} error={problem} />}
       {problem?.code === "POLICY_FORBIDDEN" && <PassPrompt terms={words.terms} register={register} showsIfPublic />}

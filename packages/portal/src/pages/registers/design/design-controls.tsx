@@ -3,7 +3,7 @@
 import type { LocalizedText } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { ComponentChildren, VNode } from "preact";
-import { useId, useRef, useState } from "preact/hooks";
+import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { Icon } from "../../../parts/icons.tsx";
@@ -91,13 +91,20 @@ export function AddItemForm({
 interface PanelProps {
   readonly heading: string;
   readonly isOpen?: boolean;
+  /** An address with this fragment opens the panel, and goes to it. */
+  readonly id?: string;
   readonly children: ComponentChildren;
 }
 
-export function Panel({ heading, isOpen, children }: PanelProps): VNode {
+export function Panel({ heading, isOpen, id, children }: PanelProps): VNode {
+  const isTarget = id !== undefined && location.hash === `#${id}`;
+  const summary = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (isTarget) summary.current?.focus();
+  }, []);
   return (
-    <details class="panel" open={isOpen} aria-label={heading}>
-      <summary>
+    <details id={id} class="panel" open={isOpen || isTarget} aria-label={heading}>
+      <summary ref={summary}>
         <h3>{heading}</h3>
         <Icon name="chevron" />
       </summary>

@@ -40,7 +40,10 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
   const { busy, error, run } = useAction();
   const [lastCheckedDesign, setLastCheckedDesign] = useState<Design>();
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), [checkedDesign, isDone]);
+  useEffect(() => {
+    // On arrival, a panel that the address names has the focus.
+    if (lastCheckedDesign !== undefined || location.hash === "") heading.current?.focus();
+  }, [checkedDesign, isDone]);
   const editDesign = (change: (design: Design) => unknown): void => {
     const next = structuredClone(design);
     change(next);

@@ -148,7 +148,7 @@ export function WordingEditors(
           ),
         )}
       </Panel>
-      <Panel heading={words.papers.heading}>
+      <Panel id="papers" heading={words.papers.heading}>
         <p>{words.papers.hint}</p>
         {renderWording(words.papers.custodian, profile.papers?.custodian, (target, custodian) =>
           Object.assign(target, { papers: { ...target.papers, custodian } }),

@@ -6,6 +6,7 @@ import {
   accessOf,
   choiceLabel,
   type FeeSchedule,
+  type Profile,
   parseProfile,
   pruneFees,
 } from "@attestry/core/internal/register";
@@ -22,6 +23,7 @@ import { hasPermission, type Session } from "../../../../session.ts";
 import { useShell } from "../../../../shell.ts";
 import { useAction } from "../../../../use-action.ts";
 import { useRemote } from "../../../../use-remote.ts";
+import { registers } from "../../register-client.ts";
 import { readRoute } from "../../register-hrefs.ts";
 import { type CounterContext, loadCounterContext, officeToday } from "../counter-context.ts";
 import { parseTableDrafts, type TableDraft, toTableDrafts } from "./fee-drafts.ts";
@@ -66,14 +68,15 @@ function TermsForm({ words, session, context }: TermsProps & { readonly context:
   );
   const isChoice = (field: string, value: string): boolean => rules.fields[field]?.of.includes(value) === true;
   const today = officeToday();
-  const [tables, setTables] = useState<readonly TableDraft[]>(() =>
-    toTableDrafts(pruneFees(profile.fees as FeeSchedule, isChoice)),
-  );
-  const [access, setAccess] = useState(() =>
-    Object.fromEntries(kinds.map(([kind]) => [kind, accessOf(profile, kind)])),
-  );
+  const tablesOf = (source: Profile): readonly TableDraft[] =>
+    toTableDrafts(pruneFees(source.fees as FeeSchedule, isChoice));
+  const levelsOf = (source: Profile): Record<string, Access> =>
+    Object.fromEntries(kinds.map(([kind]) => [kind, accessOf(source, kind)]));
+  /** What the form's entries are changes of. */
+  const [base, setBase] = useState(profile);
+  const [tables, setTables] = useState(() => tablesOf(profile));
+  const [access, setAccess] = useState(() => levelsOf(profile));
   const [shownDay, setShownDay] = useState(() => firstDayOn(tables, today));
-  const [version, setVersion] = useState(context.profileVersion);
   const [savedText, setSavedText] = useState<string>();
   const [showsProblems, setShowsProblems] = useState(false);
   const { busy, error, run } = useAction();
@@ -82,12 +85,36 @@ function TermsForm({ words, session, context }: TermsProps & { readonly context:
   const isRecorder = rules.amend.flat().some((office) => rules.officials[office]?.includes(session.party ?? ""));
   const maySave = isRecorder || hasPermission(session, "register:appoint");
 
+  /** Saves what was changed here on top of what others have saved since, which the form then shows too. */
   async function save(): Promise<void> {
     if (fees === undefined) throw new AttestryError("USAGE");
-    const saved = await client.changeTerms({ version, fees: { ...fees }, access });
-    setProfile(parseProfile(saved.text));
-    setVersion(saved.version);
-    setSavedText(text);
+    const { version, text: currentText } = await registers.profile(context.register);
+    const current = parseProfile(currentText);
+    const feesOf = (source: Profile) => parseTableDrafts(tablesOf(source), currency).fees;
+    const differsFromBase = (other: unknown): boolean => JSON.stringify(other) !== JSON.stringify(feesOf(base));
+    const hasOthersFees = differsFromBase(feesOf(current));
+    if (hasOthersFees && differsFromBase(fees)) {
+      setBase({ ...base, fees: current.fees });
+      throw new AttestryError("CONFLICT_EXISTS");
+    }
+    const othersAccess = Object.fromEntries(
+      Object.entries(levelsOf(current)).filter(([kind]) => access[kind] === accessOf(base, kind)),
+    );
+    const mergedAccess = { ...access, ...othersAccess };
+    const saved = await client.changeTerms({
+      version,
+      fees: { ...(hasOthersFees ? (current.fees as FeeSchedule) : fees) },
+      access: { ...current.access, ...mergedAccess },
+    });
+    const savedProfile = parseProfile(saved.text);
+    setProfile(savedProfile);
+    setBase(savedProfile);
+    setAccess(mergedAccess);
+    if (hasOthersFees) {
+      setTables(tablesOf(current));
+      setShownDay(firstDayOn(tablesOf(current), today));
+    }
+    setSavedText(JSON.stringify([hasOthersFees ? feesOf(current) : fees, mergedAccess]));
   }
   const submit = (event: Event): void => {
     event.preventDefault();

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { createRegisterClient } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import type { Fee, FeeSchedule, FeeTable } from "@attestry/core/internal/register";
 import { feeTables, type WorkedExample } from "../../../../../../core/test-kit/fee-tables.ts";
@@ -13,9 +14,9 @@ import {
   startInstruments,
   textOf,
 } from "../../../../../../server/test-kit/registers/counter.ts";
-import { look, openBrowser, openPage, startPortal } from "../../../../../test-kit/browser.ts";
+import { look, openBrowser, openPage, screenshot, startPortal } from "../../../../../test-kit/browser.ts";
 import { testFile } from "../../../../../test-kit/records.ts";
-import { sessionAt } from "../../../../../test-kit/staff.ts";
+import { sessionAt, sessionOf } from "../../../../../test-kit/staff.ts";
 import { words } from "../../../../words/en/counter-terms.ts";
 import { words as counter } from "../../../../words/en/register-counter.ts";
 
@@ -228,5 +229,70 @@ test("fees and withholding", { skip: noPdfText }, async (t) => {
     const balance = await clerk.getByRole("region", { name: counter.balance.title }).innerText();
     assert.match(balance, /Recording\s+\$175\.00\s+Transfer tax\s+\$1,170\.00\s+Exempt documents: 1.*\$1,345\.00/s);
     await look(clerk, "counter-day-fees");
+  });
+});
+
+test("a recorder's entries outlast what others save meanwhile", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t, { timeZone: "America/Detroit" });
+  const office = officeAt(server.url, await startInstruments(server));
+  const open = async (name: string): Promise<Page> =>
+    (await openPage(t, `${server.url}/registers/instruments/fees`, await sessionOf(server, name, "administrator"))) ??
+    assert.fail();
+  const [ada, ben] = [await open("Ada"), await open("Ben")];
+  const leaseOf = (page: Page) => field(page.getByRole("region", { name: words.access.heading }), "Lease");
+  async function addFee(page: Page, label: string): Promise<void> {
+    await press(page, words.table.addFee);
+    await field(page.locator("details").last(), words.fee.label).fill(label);
+    await field(page.locator("details").last(), words.fee.amount).fill("3");
+  }
+  const save = (page: Page, outcome = words.saved): Promise<void> =>
+    press(page, words.save).then(() => page.getByText(outcome).waitFor());
+  const readSaved = async (): Promise<string> =>
+    (await createRegisterClient({ url: server.url }).profile("instruments")).text;
+
+  await t.test("changes of different things are both kept", async () => {
+    await addFee(ada, "Archive fund");
+    await leaseOf(ben).selectOption("entitled");
+    await save(ben);
+    await save(ada);
+    assert.match(await readSaved(), /Archive fund.*"lease":"entitled"/);
+    assert.equal(await leaseOf(ada).inputValue(), "entitled");
+    await leaseOf(ben).selectOption("image-withheld");
+    await save(ben);
+    assert.match(await readSaved(), /Archive fund.*"lease":"image-withheld"/);
+    await ben.locator("summary", { hasText: "Archive fund" }).waitFor();
+  });
+
+  await t.test("another's fees are replaced only after a warning", async () => {
+    await addFee(ada, "Survey fund");
+    await addFee(ben, "Housing fund");
+    await save(ben);
+    await save(ada, words.errors.CONFLICT_EXISTS);
+    assert.match(await readSaved(), /Housing fund/);
+    await save(ada);
+    assert.match(await readSaved(), /Survey fund.*"lease":"image-withheld"/);
+  });
+
+  await t.test("the home page leads to the certifying sentences", async () => {
+    await ada.goto(`${server.url}/staff`);
+    await ada.getByRole("link", { name: "Recorded instruments: certifying sentences" }).click();
+    await field(ada, "Sentence on a certified copy").waitFor();
+    await screenshot(ada, "certifying-sentences", { fullPage: false });
+  });
+
+  await t.test("a corrected field keeps its wrong value, struck through", async () => {
+    const values = { kind: "deed", book: "12/7" };
+    const { number } = await office.record(await paper("DEED"), "deed", "OAK, BEN", "ASH, CY", { values });
+    await office.clerk.correct(number, { version: 1, note: "Misread", values: { ...values, book: "12/1" } });
+    await ben.goto(`${server.url}/registers/instruments/records/${number}`);
+    await ben.getByText("12/1", { exact: true }).waitFor();
+    assert.deepEqual(await ben.locator("del").allInnerTexts(), ["12/7"]);
+  });
+
+  await t.test("the daily report names the time zone as people do", async () => {
+    await ben.goto(`${server.url}/registers/instruments/day-book`);
+    assert.match(await ben.getByText(/^Everything/).innerText(), /Eastern Time/);
+    assert.doesNotMatch(await ben.locator("body").innerText(), /Detroit/);
   });
 });
