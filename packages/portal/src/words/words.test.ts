@@ -60,6 +60,12 @@ test("lay people read of the agency, never of the machinery", () => {
   assert.deepEqual(matching(spanish, maquinaria).filter(isLay), []);
 });
 
+test("the status page and the audit, which outsiders read, call the log the audit trail", () => {
+  const isForOutsiders = ([key]: [string, string]): boolean => /^(status\.|admin\.ts\.words\.audit\.)/.test(key);
+  assert.deepEqual(matching(english, /\b(notary|logs?|tiles?)\b/i).filter(isForOutsiders), []);
+  assert.deepEqual(matching(spanish, /\b(servicio|bitácora|mosaicos?)\b/i).filter(isForOutsiders), []);
+});
+
 test("the Spanish texts avoid 'notario', which means a lawyer, and never call the log 'registro'", () => {
   assert.deepEqual(matching(spanish, /\bnotar[ií]/i), []);
   const isOfRegisters = (key: string): boolean => /regist(er|ration)s?\b/i.test(`${key} ${english.get(key)}`);

@@ -166,8 +166,8 @@ test("an empty log shows no charts", async (t) => {
   await page.getByText("Holds", { exact: true }).waitFor();
   await page.getByText("Nothing in this period.").first().waitFor();
   assert.equal(await page.locator(".plot__drawing").count(), 0);
-  await page.getByText("No witness is asked to cosign this log.").waitFor();
-  await page.getByText("This log is not anchored.").waitFor();
+  await page.getByText("No witness is asked to cosign this audit trail.").waitFor();
+  await page.getByText("This audit trail is not anchored.").waitFor();
   await checkAccessibility(page);
 });
 

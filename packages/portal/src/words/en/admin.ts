@@ -271,16 +271,16 @@ export const words = {
   },
   audit: {
     intro:
-      "An audit recomputes every hash, tile, checkpoint, index row, custody event and stored record, compares issuers, tokens and record classes with the record of actions, and reports each difference. The notary keeps serving meanwhile.",
+      "An audit checks the audit trail itself. Then it compares records, stored files, chains of custody and permissions with it, and reports each difference. The office can keep working meanwhile.",
     next: "The next scheduled audit starts on",
-    noNext: "No audits are scheduled: the notary was started with --audit-every off.",
+    noNext: "No audits are scheduled: the system was started with --audit-every off.",
     run: "Run an audit",
     running: "Auditing",
     began: "Begun on",
     entries: (done: string, total: string): string => `Entries: ${done} of ${total}`,
     part: (at: number, of: number, name: string): string => `Part ${at} of ${of}: ${name}.`,
     parts: {
-      log: "the log",
+      log: "the audit trail",
       map: "the map of current state",
       renewals: "renewals",
       files: "the databases’ files",
@@ -296,11 +296,11 @@ export const words = {
     fails: (count: string): string => (count === "1" ? "1 inconsistency" : `${count} inconsistencies`),
     stopped: "The audit did not finish",
     stoppedText:
-      "Nothing is known about the parts that it did not check. The notary’s own log has the reason, under the code",
+      "Nothing is known about the parts that it did not check. IT staff can find the reason in the server’s messages, under the code",
     by: "Run by",
     when: "Ended",
     scope: "Looked at",
-    scopeEntries: (count: string): string => `Entries: ${count}, with every tile, root, checkpoint and index row`,
+    scopeEntries: (count: string): string => `Entries of the audit trail: ${count}, with their proofs and indexes`,
     scopeVault: (objects: string, events: string, size: string): string =>
       `Stored records: ${objects} (${size}); custody events: ${events}`,
     checkpoint: "Newest checkpoint",
@@ -315,7 +315,7 @@ export const words = {
       "Some stored data cannot be compared with anything. It is at the top of the list of what was not checked.",
     records: {
       entry: "Entry",
-      tile: "Tile",
+      tile: "Stored proof data",
       seen: "Duplicate index row",
       lookUp: "Search index row",
       head: "Batch head",

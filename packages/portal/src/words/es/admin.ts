@@ -275,16 +275,16 @@ export const words: typeof en = {
   },
   audit: {
     intro:
-      "Una auditoría vuelve a deducir cada hash, mosaico, punto de control, fila de índice, evento de custodia y documento guardado, compara emisores, claves de acceso y clases de documentos con el historial de acciones, y nombra lo que no concuerda. El servicio sigue atendiendo mientras tanto.",
+      "Una auditoría comprueba el propio historial de auditoría. Luego compara con él los documentos, los archivos guardados, las cadenas de custodia y los permisos, y nombra lo que no concuerda. La oficina puede seguir trabajando mientras tanto.",
     next: "La próxima empieza sola el",
-    noNext: "Ninguna empieza sola: el servicio se inició con --audit-every off.",
+    noNext: "Ninguna empieza sola: el sistema se inició con --audit-every off.",
     run: "Hacer una auditoría",
     running: "Auditoría en curso",
     began: "Iniciada el",
     entries: (done, total) => `Asientos: ${done} de ${total}`,
     part: (at: number, of: number, name: string): string => `Parte ${at} de ${of}: ${name}.`,
     parts: {
-      log: "la bitácora",
+      log: "el historial de auditoría",
       map: "el mapa del estado actual",
       renewals: "las renovaciones",
       files: "los archivos de las bases de datos",
@@ -300,11 +300,11 @@ export const words: typeof en = {
     fails: (count) => (count === "1" ? "1 cosa no es válida" : `${count} cosas no son válidas`),
     stopped: "La auditoría no llegó a su fin",
     stoppedText:
-      "No se puede decir nada de lo que no examinó. Las líneas de diagnóstico del servicio dicen por qué, con el código",
+      "No se puede decir nada de lo que no examinó. El personal de informática encontrará el motivo en los mensajes del servidor, con el código",
     by: "Hecha por",
     when: "Terminada",
     scope: "Examinado",
-    scopeEntries: (count) => `Asientos: ${count}, con cada mosaico, raíz, punto de control y fila de índice`,
+    scopeEntries: (count) => `Asientos del historial de auditoría: ${count}, con sus pruebas e índices`,
     scopeVault: (objects, events, size) => `Documentos guardados: ${objects} (${size}); eventos de custodia: ${events}`,
     checkpoint: "Último punto de control",
     findings: "Lo que no es válido",
@@ -318,7 +318,7 @@ export const words: typeof en = {
       "De algunas cosas guardadas nada dice si son correctas. Son las primeras de la lista de lo que no abarcó.",
     records: {
       entry: "Asiento",
-      tile: "Mosaico",
+      tile: "Datos de prueba guardados",
       seen: "Fila que encuentra duplicados",
       lookUp: "Fila de la búsqueda",
       head: "Cabeza de un lote",
