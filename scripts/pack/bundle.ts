@@ -26,7 +26,7 @@ export async function bundle({ root, entries, external, folder }: BundleOptions)
     logLevel: "warn",
     input: { ...entries },
     external: [...external],
-    plugins: [includeReferencedFiles(root, folder, copiedFiles)],
+    plugins: [includeReferencedFiles(root, folder, copiedFiles), includeSubpathImports],
     output: {
       dir: folder,
       format: "esm",
@@ -39,6 +39,18 @@ export async function bundle({ root, entries, external, folder }: BundleOptions)
   const chunks = output.filter((file): file is OutputChunk => file.type === "chunk");
   return [...chunks.flatMap((chunk) => chunk.moduleIds), ...copiedFiles];
 }
+
+/**
+ * pdfkit loads its standard fonts with `require$1("#…")`, a function from `createRequire`. The bundler would leave those
+ * calls as they are, and only pdfkit's own package.json resolves such names. A plain `require` is bundled.
+ */
+const includeSubpathImports: Plugin = {
+  name: "subpath-imports",
+  transform(source) {
+    const code = source.replace(/\brequire\$\d+\((?=["']#)/g, "require(");
+    return code === source ? null : { code };
+  },
+};
 
 const relativeUrlPattern = /new URL\(\s*(["'])(\.[^"']*)\1,\s*import\.meta\.url,?\s*\)/g;
 const packageResolvePattern = /import\.meta\.resolve\(\s*(["'])([^"'.][^"']*)\1\s*\)/g;

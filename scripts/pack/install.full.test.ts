@@ -35,6 +35,7 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
     checkTypes(folder);
     asksForAddOns(folder);
     await t.test("the examples run after the tutorial, and obey the proxy variables", () => runExamples(folder));
+    await t.test("the demo fills its county, and opens each door", () => openDemoDoors(folder));
     await t.test("a bundle for browsers has none of the commands' code", () => checkBrowserBundle(folder));
     const hasCaddy = spawnSync("caddy", ["version"]).status === 0;
     await t.test("an office goes live, through Caddy", { skip: !hasCaddy && "needs caddy: .ci/tools" }, async (t) => {
@@ -128,6 +129,18 @@ async function runExamples(folder: string): Promise<void> {
   assert.deepEqual([code, connections > 0], [1, true]);
 }
 
+/** The demo uses files and parts of libraries that nothing else does, so only running it shows that they were packed. */
+async function openDemoDoors(folder: string): Promise<void> {
+  await using running = new AsyncDisposableStack();
+  const args = ["demo", "--data", join(folder, "county"), "--port", "0"];
+  const origin = await startServer(running, folder, args, environment(folder), /(http:\S+)\/tour/);
+  for (const door of ["citizen", "clerk", "custodian", "auditor"]) {
+    const request = { method: "POST", headers: { "content-type": "application/json" } };
+    const response = await fetch(`${origin}/tour/api/doors/${door}`, request); // waits until the county is filled
+    assert.equal(response.status, 200, await response.text());
+  }
+}
+
 async function checkBrowserBundle(folder: string): Promise<void> {
   writeFileSync(join(folder, "page.js"), 'export { verify } from "attestry";');
   const { output } = await build({
@@ -145,9 +158,20 @@ async function checkBrowserBundle(folder: string): Promise<void> {
   );
 }
 
-async function startNotary(running: AsyncDisposableStack, folder: string, env: NodeJS.ProcessEnv): Promise<string> {
+function startNotary(running: AsyncDisposableStack, folder: string, env: NodeJS.ProcessEnv): Promise<string> {
+  return startServer(running, folder, ["up", "--port", "0"], env, /address +(http:\S+)/);
+}
+
+/** Returns the first group of `addressPattern`, once a line of the command's output matches. */
+async function startServer(
+  running: AsyncDisposableStack,
+  folder: string,
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+  addressPattern: RegExp,
+): Promise<string> {
   const binary = join(folder, "node_modules/.bin/attestry");
-  const notary: ChildProcess = spawn(binary, ["up", "--port", "0"], {
+  const notary: ChildProcess = spawn(binary, args, {
     env,
     stdio: ["ignore", "pipe", "inherit"],
   });
@@ -156,7 +180,7 @@ async function startNotary(running: AsyncDisposableStack, folder: string, env: N
     if (notary.exitCode === null) await once(notary, "exit");
   });
   for await (const line of createInterface({ input: notary.stdout as NodeJS.ReadableStream })) {
-    const [, address] = /address +(http:\S+)/.exec(line) ?? [];
+    const [, address] = addressPattern.exec(line) ?? [];
     if (address !== undefined) return address;
   }
   return assert.fail("the notary ended before it said its address");
