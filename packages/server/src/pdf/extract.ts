@@ -62,8 +62,6 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
     formatDate: (iso) => formatDay(toSeconds(iso), options),
     money: (sum) => formatAmount(sum, language),
   };
-  const wrongValue = record.fields.find(({ name }) => name === "counter-wrong")?.value;
-  const voidedBy = findVoidingOrder(record.links ?? [], wrongValue);
   const link = buildExtractLink(base, record, language);
   return createPaper({
     agency,
@@ -71,7 +69,7 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
     timeZone,
     title: localize(profile.extract, language) ?? messages.title(localize(profile.title, language) ?? options.title),
     subtitle: `${messages.subtitle(record.number)} · ${messages.version(record.version)}`,
-    notices: [...voidNoticesOf(voidedBy, language), ...buildNotices(options, text)],
+    notices: buildNotices(options, text),
     sections: [
       ...recordSections(options, text),
       ...pendingSections(options, text),
@@ -129,7 +127,10 @@ function buildNotices(
     provisional: { tone: "warn", heading: provisional.heading(reason ?? state), text: provisional.text(issuedAt) },
     none: { tone: "bad", heading: `${closed.heading}: ${state}`, text: closed.text(issuedAt) },
   } as const;
-  const boxes: PaperNotice[] = [boxByLegalForce[force]];
+  const wrongValue = record.fields.find(({ name }) => name === "counter-wrong")?.value;
+  const voidedBy = findVoidingOrder(record.links ?? [], wrongValue);
+  // A struck instrument keeps its state, which alone would be in force.
+  const boxes: PaperNotice[] = voidedBy === undefined ? [boxByLegalForce[force]] : voidNoticesOf(voidedBy, language);
   if (pending.length > 0)
     boxes.push({ tone: "warn", heading: messages.pending.heading, text: messages.pending.warning(pending.length) });
   const [firstStep] = record.steps;

@@ -1,5 +1,6 @@
 /** English words of the page that an extract's QR code opens. */
 
+import { words as charges } from "./counter-charges.ts";
 import { office } from "./office-name.ts";
 import { terms } from "./register-terms.ts";
 import { verdicts } from "./verdicts.ts";
@@ -8,6 +9,7 @@ export const words = {
   title: "Extract",
   terms: terms as typeof terms,
   verdicts: verdicts as typeof verdicts,
+  voiding: charges.voiding as typeof charges.voiding,
   loading: "Asking the register…",
   heading: (number: string): string => `Extract of record ${number}`,
   version: (version: number): string => `version ${version}`,

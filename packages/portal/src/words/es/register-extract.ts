@@ -1,5 +1,6 @@
 /** Spanish words of the page that an extract's QR code opens. */
 import type { words as en } from "../en/register-extract.ts";
+import { words as charges } from "./counter-charges.ts";
 import { office } from "./office-name.ts";
 import { terms } from "./register-terms.ts";
 import { verdicts } from "./verdicts.ts";
@@ -8,6 +9,7 @@ export const words: typeof en = {
   title: "Extracto",
   terms,
   verdicts,
+  voiding: charges.voiding,
   loading: "Consultando el registro…",
   heading: (number) => `Extracto de la inscripción ${number}`,
   version: (version) => `versión ${version}`,

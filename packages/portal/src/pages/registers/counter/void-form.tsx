@@ -12,7 +12,7 @@ import { CounterError } from "./counter-error.tsx";
 import { ReferencedRecords, resolveReferences } from "./references.tsx";
 
 interface VoidNoticeProps {
-  readonly words: CounterWords;
+  readonly words: Pick<CounterWords, "voiding">;
   readonly register: string;
   readonly order: string;
 }

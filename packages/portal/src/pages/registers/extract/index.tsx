@@ -4,6 +4,7 @@
  */
 import { isAttestryError, type Verdict } from "@attestry/core";
 import type { RegisterRecord, VersionStatus } from "@attestry/core/client";
+import { findVoidingOrder } from "@attestry/core/internal/register";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
@@ -15,6 +16,7 @@ import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestStatusProof, requestVerification } from "../../../verify/verifier.ts";
 import type { VerifyResult } from "../../../verify/verify-messages.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
+import { VoidNotice } from "../counter/void-form.tsx";
 import { Notice } from "../notice.tsx";
 import { fetchRules, registers } from "../register-client.ts";
 import { readRoute, recordHref } from "../register-hrefs.ts";
@@ -98,6 +100,8 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   const [pageData, paperResult] = value ?? [];
   // If the QR code's facts are not confirmed, the page must not say "Still current", which would vouch for a forgery.
   const doubt = paperResult && pageData?.status && doubtsByVerdict[paperResult.verdict];
+  const { links = [], fields = [] } = pageData?.record ?? {};
+  const voidedBy = findVoidingOrder(links, fields.find(({ name }) => name === "counter-wrong")?.value);
   return (
     <div class="registers answer" data-verdict={paperResult?.verdict}>
       <h1>{words.heading(number)}</h1>
@@ -106,6 +110,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
       </p>
       {problem && <FailureAlert words={words} error={problem} />}
       {!pageData && !problem && <p role="status">{words.loading}</p>}
+      {voidedBy !== undefined && <VoidNotice words={words} register={register} order={voidedBy} />}
       {doubt !== undefined && (
         <Notice tone={doubt === "unknown" ? "caution" : "bad"} heading={words.doubts[doubt].heading}>
           <p>{words.doubts[doubt].text}</p>

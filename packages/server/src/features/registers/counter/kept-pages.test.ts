@@ -52,6 +52,7 @@ test("a scan's pages", { skip: noPdfText }, async (t) => {
       registrarViewer,
     );
     assert.match(textOf(extract.pdf), /VOID by the court order recorded as 77/);
+    assert.doesNotMatch(textOf(extract.pdf), /In force/);
   });
 
   await t.test("a page is shown as it is turned", async () => {
