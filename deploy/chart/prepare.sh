@@ -30,8 +30,12 @@ rm -rf "$before.tmp"
 if [ -e "$before.undoing" ] && [ -e "$before" ]; then undo_upgrade; fi
 rm -rf "$before" "$before.undoing"
 
-# A restore is carried out once, even if it stays in the values.
-if [ -n "$RESTORE" ] && [ "$RESTORE" != "$(cat /data/restored 2>/dev/null)" ]; then
+# A restore is carried out once, even if it stays in the values, or a rollback brings back a revision that had it.
+request="$REVISION $RESTORE"
+is_carried_out() { [ "$RESTORE" = "$(cat /data/restored 2>/dev/null)" ] || grep -qsxF "$request" /data/restores; }
+if [ -n "$RESTORE" ] && is_carried_out; then
+  echo "This restore was carried out before, and is not repeated."
+elif [ -n "$RESTORE" ]; then
   ! has_keys || back_up || echo "The present data cannot be backed up." >&2
   rm -rf "$data.restored"
   (
@@ -47,9 +51,14 @@ if [ -n "$RESTORE" ] && [ "$RESTORE" != "$(cat /data/restored 2>/dev/null)" ]; t
   mv "$data.restored" "$data"
   echo "$IMAGE" > /data/image
 fi
+[ -z "$RESTORE" ] || echo "$request" >> /data/restores
 printf '%s' "$RESTORE" > /data/restored
 if ! has_keys && on_backups restore --list --from "$location" 2>/dev/null; then
   fail "The volume is empty, and the backups have a notary. Set the value restore."
+fi
+# Neither a prompt nor --passphrase-file could open such keys and their backups.
+if ! has_keys && [ "$ATTESTRY_PASSPHRASE" != "$(printf '%s' "$ATTESTRY_PASSPHRASE" | tr -d '\r\n')" ]; then
+  fail "The passphrase has a line break. Create the secret again without it, and delete this pod."
 fi
 
 install -d -m 700 "$data"

@@ -38,6 +38,7 @@ spec:
           env:
             - { name: IMAGE, value: {{ .Values.image | quote }} }
             - { name: RESTORE, value: {{ .Values.restore | default "" | quote }} }
+            - { name: REVISION, value: "{{ if .Values.restore }}{{ .Release.Revision }}{{ end }}" }
             {{- include "attestry.env" . | nindent 12 }}
           resources: {{ .Values.resources | toJson }}
           volumeMounts:

@@ -278,6 +278,44 @@ test("a notary's life on Azure", { skip: noAzure }, async (t) => {
   );
 });
 
+/** A program that only makes keys and answers requests, for tests of the scripts alone. It has nothing to back up. */
+const pretenderOf = (pemPath: string, beforeServing = ""): string => `#!/bin/sh
+case "$*" in
+  *--check*) exit ;;
+  backup* | *--list*) echo '{"error":{"code":"USAGE_FILE"}}'; exit 2 ;;
+  restore*) echo restore >> "$ROOT/restores"; mkdir -p "$3/keys"; touch "$3/keys/log-es256.pem"; exit ;;
+esac
+mkdir -p "$ATTESTRY_DATA/keys" && touch "$ATTESTRY_DATA/keys/log-es256.pem"
+${beforeServing}
+exec node -e 'const pem = fs.readFileSync(process.argv[1]);
+  https.createServer({ cert: pem, key: pem }, (_, reply) => reply.end("ok")).listen(process.env.PORT, "127.0.0.1")' "$ROOT/${pemPath}"
+`;
+
+test("on Azure, a start that was refused leaves nothing in the way", { skip: noAzure }, async (t) => {
+  const { azure, deploy } = await operateAzure(t, "refused");
+  const refuseLockOut = `grep -qs clientId "$ATTESTRY_DATA/portal.json" ||
+    printf '%s\\n' "$@" | grep -qx -- --accept-lock-out || exit 2`;
+  const packageUrl = azure.publish("attestry.tgz", pretenderOf("run/notary/tls.pem", refuseLockOut));
+  const secrets = { ...(await enterSecrets()), tlsCertificate: await issueAgencyCertificate(host), entraSecret: "a" };
+  const entraApplication = clientIdOf("1");
+
+  await t.test("a first deployment is repeated without a backup", async () => {
+    assertFails(await deploy({ ...secrets, packageUrl }), /The notary does not start\.$/m);
+    assertOk(await deploy({ entraApplication }));
+  });
+
+  await t.test("the roles that were edited survive a forgotten entraApplication", async () => {
+    azure.write("srv/notary/portal.json", azure.read("srv/notary/portal.json").replace("Attestry.Admin", "County.IT"));
+    assertFails(await deploy(), /runs again as before/);
+    assert.match(azure.read("srv/notary/portal.json"), /County\.IT/);
+  });
+
+  await t.test("startOptions answers a refusal, for that deployment only", async () => {
+    assertOk(await deploy({ startOptions: "--clock-is-right --accept-lock-out" }));
+    assertFails(await deploy(), /runs again as before/);
+  });
+});
+
 /** Deploys 0.3.0 with its own `init`, template and program. */
 async function deployReleased(t: TestContext): Promise<[AzureOperator, (version: string) => Promise<void>]> {
   const operator = await operateAzure(t, "attestry");
@@ -367,5 +405,33 @@ test("a notary's life on Kubernetes", { skip: noSandbox || noHelm }, async (t) =
   await t.test("the restore is not repeated", async () => {
     await startLastGood();
     assert.equal((await statusOf(cluster)).closed, undefined);
+  });
+});
+
+test("the chart guards a notary's data", { skip: noSandbox || noHelm }, async (t) => {
+  const cluster = await playKubernetes(t);
+  assert.equal((await run(["init", "--for", "kubernetes", ...office], { home: cluster.root })).code, 0);
+  cluster.write("images/first/attestry", pretenderOf("volumes/tls/tls.crt"));
+  cluster.write("volumes/tls/tls.crt", await issueAgencyCertificate(host));
+  const deploy = (restore = "") => cluster.deploy(join(cluster.root, "files"), { image: "first", restore });
+
+  await t.test("no keys are made with a passphrase that nobody can type", async () => {
+    for (const lineBreak of ["\n", "\r"]) {
+      cluster.write("volumes/secrets/passphrase", passphrase + lineBreak);
+      assertFails(await deploy(), /passphrase has a line break/);
+    }
+    cluster.write("volumes/secrets/passphrase", passphrase);
+    assertOk(await deploy());
+    cluster.write("volumes/secrets/passphrase", `${passphrase}\n`);
+    assertOk(await deploy()); // keys that exist may need it
+  });
+
+  await t.test("a rollback does not repeat a restore, but asking again does", async () => {
+    const countRestores = (): number => cluster.read("restores").split("\n").length - 1;
+    for (const restore of ["--from /backups/notary", "--from /backups/notary", ""]) assertOk(await deploy(restore));
+    assertOk(await cluster.rollBack());
+    assert.equal(countRestores(), 1);
+    for (const restore of ["", "--from /backups/notary"]) assertOk(await deploy(restore));
+    assert.equal(countRestores(), 2);
   });
 });

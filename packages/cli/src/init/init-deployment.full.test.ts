@@ -71,6 +71,21 @@ test("a second run for Azure changes only what it is told to, names no log, and 
   assert.match((await init("--yes", "--region", "eastus")).stderr, /cannot move a notary/);
 });
 
+test("Azure keeps as many snapshots as asked for, and its parameter file has no place for a secret", async (t) => {
+  const home = temporaryHome(t);
+  const read = (file: string) => JSON.parse(readFileSync(join(home, "attestry-azure", file), "utf8"));
+  await run(["init", "--for", "azure", ...office, "--backup-keep", "720"], { home });
+  const { parameters, variables } = read("mainTemplate.json");
+  await t.test("snapshots", () => assert.equal(/--backup-keep (\d+)/.exec(variables.notaryScript)?.[1], "720"));
+  await t.test("secrets", () => {
+    const names = Object.keys(read("parameters.json").parameters);
+    assert.deepEqual(
+      names.filter((parameter) => parameters[parameter].type === "secureString"),
+      [],
+    );
+  });
+});
+
 test("a second run for Kubernetes takes no settings, since values.yaml has them", async (t) => {
   const home = temporaryHome(t);
   const init = (...args: string[]) => run(["init", "--for", "kubernetes", "--out", "k", ...args], { home });

@@ -139,6 +139,7 @@ async function buildAzureFiles(
   const office = {
     publicUrl: String(answers["publicUrl"]),
     settings: renderSettings(answers, ["name"]),
+    backupKeep: answers["backupKeep"] === undefined ? undefined : Number(answers["backupKeep"]),
     mail: mail.length === 0 ? undefined : Object.fromEntries(mail),
   };
   const parameters = join(out, "parameters.json");
@@ -164,9 +165,9 @@ async function buildAzureFiles(
   const steps = [
     "Put Attestry's package (.tgz) at an HTTPS address that needs no sign-in, such as a blob's with a shared access signature.",
     `Complete ${parameters}, and keep it for later deployments:
-     notaryName (3 to 20 lower-case letters and digits, unique across Azure), adminPublicKey (for SSH), packageUrl.`,
+     notaryName (3 to 20 lower-case letters and digits, unique across Azure) and adminPublicKey (for SSH).`,
     loadStep,
-    `Enter passphrase, databasePassword and tlsCertificate (paste the PEM file with chain and key)${office.mail?.["user"] ? ", and mailPassword" : ""}.
+    `Enter packageUrl, passphrase, databasePassword and tlsCertificate (paste the PEM file with chain and key)${office.mail?.["user"] ? ", and mailPassword" : ""}.
      ${passphraseAdvice}`,
     lastStep,
   ];
@@ -174,7 +175,7 @@ async function buildAzureFiles(
   return {
     files,
     link,
-    steps: [loadStep, "Enter the secrets that are new, and deploy. Those that you leave empty stay as they are."],
+    steps: [loadStep, "Enter new secrets, and packageUrl for an upgrade. What you leave empty stays as it is."],
   };
 }
 
@@ -193,7 +194,7 @@ function buildKubernetesFiles(answers: Answers, out: string): DeploymentFiles {
     `settings: |\n${renderSettings(allSettings, Object.keys(memberOptions)).replaceAll(/^(?=.)/gm, "  ")}`,
   ];
   const steps = [
-    `Choose a passphrase, and keep it in a safe: without it the keys are lost.\n     kubectl create secret generic notary --from-file=passphrase=FILE${hasPassword ? " --from-file=mail.secret=PASSWORD_FILE" : ""}`,
+    `Choose a passphrase, and keep it in a safe: without it the keys are lost.\n     tr -d '\\r\\n' < FILE | kubectl create secret generic notary --from-file=passphrase=/dev/stdin${hasPassword ? " --from-file=mail.secret=PASSWORD_FILE" : ""}`,
     "kubectl create secret tls notary-tls --cert=CHAIN_FILE --key=KEY_FILE",
     formatHelmCommand("install", out),
   ];

@@ -16,6 +16,8 @@ export interface PlayedKubernetes extends Sandbox {
   deploy(folder: string, values: Readonly<Record<string, string>>): Promise<Outcome>;
   /** Goes back to the last release that became ready, or replaces its pod. */
   startLastGood(): Promise<Outcome>;
+  /** `helm rollback`: the objects of the revision before the last one. */
+  rollBack(): Promise<Outcome>;
   exec(args: readonly string[]): Promise<Outcome>;
   loseVolume(name: string): Promise<void>;
 }
@@ -26,6 +28,7 @@ export async function playKubernetes(t: Scope): Promise<PlayedKubernetes> {
   const sandbox = await createSandbox(t);
   const { root, port } = sandbox;
   let lastGood: Json[] = [];
+  const revisions: Json[][] = [];
   const podOf = (objects: Json[], kind: string): Json => objects.find((one) => one.kind === kind)?.spec.template.spec;
 
   /** Returns a function that turns the container's paths and addresses into the sandbox's. */
@@ -100,13 +103,20 @@ export async function playKubernetes(t: Scope): Promise<PlayedKubernetes> {
       const options = Object.entries(values).flatMap(([name, value]) => ["--set-literal", `${name}=${value}`]);
       const args = ["template", "notary", "chart", "--kube-version", "1.34.0", "--values", "values.yaml", ...options];
       const text = execFileSync(helm, args, { cwd: folder, env: sandbox.env, encoding: "utf8" });
-      const objects = parseManifests(text) as Json[];
+      // To `helm template`, every revision is the first.
+      const objects = parseManifests(text.replace(/(?<=REVISION, value: ")1/, `${revisions.length + 1}`)) as Json[];
+      revisions.push(objects);
       sandbox.write("events", "");
       const hook = lastGood.length > 0 ? podOf(objects, "Job") : undefined;
       const checked = hook && (await runToEnd(hook, hook.containers, objects));
       return checked?.ok === false ? checked : replacePod(objects);
     },
     startLastGood: () => replacePod(lastGood),
+    rollBack() {
+      const objects = revisions.at(-2) ?? [];
+      revisions.push(objects);
+      return replacePod(objects);
+    },
     exec(args) {
       const [container] = podOf(lastGood, "StatefulSet").containers;
       return sandbox.run(["attestry", ...args], commandOf(container)[1]);

@@ -16,6 +16,8 @@ export interface OfficeSettings {
   readonly publicUrl: string;
   /** The text of `settings.yaml`, without the notices. */
   readonly settings: string;
+  /** How many snapshots to keep. Default: those of a week. */
+  readonly backupKeep?: number | undefined;
   /** The members of the notices' `mail`, without a password. */
   readonly mail?: Readonly<Record<string, string>> | undefined;
 }
@@ -93,7 +95,7 @@ export function createNotarySettings({ ledgerAccess, officeSettings }: NotaryOnA
     argumentsOf: (folder, secretsFolder, shouldAnchor) => [
       ...["up", "--data", folder, "--host", "0.0.0.0", "--public-url", placeholders.publicUrl],
       ...["--tls-cert", `${secretsFolder}/tls.pem`, "--tls-key", `${secretsFolder}/tls.pem`],
-      ...["--backup-to", placeholders.backups, "--backup-keep", "168"],
+      ...["--backup-to", placeholders.backups, "--backup-keep", String(officeSettings?.backupKeep ?? 168)],
       ...ledgerArguments(folder, shouldAnchor),
     ],
   };

@@ -89,6 +89,7 @@ const commonParameters = {
     emptyDefault,
   ),
   entraSecret: keptSecretParameter("The client secret of that application."),
+  startOptions: stringParameter("Further options of attestry up, such as --accept-lock-out.", emptyDefault),
   restore: stringParameter(
     "What to restore from the backups. machine: only the data disk. database: also the database. records: also the stored records, into that database.",
     { defaultValue: "no", allowedValues: ["no", "machine", "database", "records"] },

@@ -97,7 +97,7 @@ export function createNotaryResources(notary: NotaryOnAzure): object[] {
       region,
       dataDiskGib: 64,
       scriptExpression,
-      secretVariables: { PACKAGE_URL: "packageUrl", RESTORE_OPTIONS: "restoreOptions" },
+      secretVariables: { PACKAGE_URL: "packageUrl", RESTORE_OPTIONS: "restoreOptions", START_OPTIONS: "startOptions" },
       dependsOn: [
         ...["database", ...Object.keys(parameterBySecretOf(notary))].map((name) =>
           resourceIdOf("Microsoft.KeyVault/vaults/secrets", notaryNameExpression, name),

@@ -219,6 +219,7 @@ const createNotaryFormOutputs = ({ region, ledgerAccess, officeSettings }: Notar
   publicUrl: "[steps('notary').url]",
   database: "[steps('notary').database]",
   databaseName: "attestry",
+  startOptions: "",
   restore: "no",
   restoreOptions: "",
   backupContainer: "backups",

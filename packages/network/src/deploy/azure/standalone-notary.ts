@@ -26,13 +26,15 @@ export function standaloneNotaryFiles(officeSettings: OfficeSettings, region: st
   return { "mainTemplate.json": toJson(template), "createUiDefinition.json": toJson(createPortalForm(1, [], notary)) };
 }
 
-/** The parameter file that the operator completes once, and loads for every deployment. It is for no secret. */
+/**
+ * The parameter file that the operator completes once, and loads for every deployment. It is for no secret,
+ * and so not for `packageUrl`, whose signature also expires.
+ */
 export function formatParameterFile({ mail }: Pick<OfficeSettings, "mail">): string {
   const values = {
     notaryName: "",
     adminUsername: "attestry",
     adminPublicKey: "",
-    packageUrl: "",
     database: "postgresql",
     databaseName: "attestry",
     entraApplication: "",

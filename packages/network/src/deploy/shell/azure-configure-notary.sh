@@ -65,6 +65,8 @@ require_secret database databasePassword
 for name in passphrase database; do newest "$name" > "$release/$name.version"; done
 echo '@DATABASE_NAME@' > "$release/database.name"
 echo '@BACKUPS_URL@' > "$release/backups"
+read -ra start_options <<< "$START_OPTIONS"
+[ "$START_OPTIONS" = none ] || printf '%s\n' "${start_options[@]}" > "$release/options"
 passphrase=$(secret passphrase)
 has_keys || [ "${#passphrase}" -ge 12 ] || refuse "The passphrase needs 12 characters or more."
 
@@ -86,6 +88,9 @@ esac
 @IMAGE@
 accept_certificate || refuse "tlsCertificate cannot be used, or the package is older than 0.4.0."
 
+# Trying an image again that never became ready is no upgrade, and there may be nothing to back up yet.
+former=$releases/good
+[ -e "$former" ] || former=$releases/current
 snapshot=
 if [ "$restore" != no ]; then
   systemctl stop notary
@@ -100,7 +105,7 @@ elif ! has_keys; then
     found) refuse "The data disk is empty, and the backups have a notary. Set the parameter restore." ;;
     *) refuse "The backups cannot be read. $(describe_error)" ;;
   esac
-elif [ "$image" != "$(cat "$releases/good/image" 2>/dev/null)" ]; then
+elif [ "$image" != "$(cat "$former/image" 2>/dev/null)" ]; then
   # The first backup does the work while the notary runs. The second one lacks nothing.
   back_up 900 "$release" || refuse "There is no upgrade without a backup. $(describe_error)"
   systemctl stop notary
@@ -108,6 +113,8 @@ elif [ "$image" != "$(cat "$releases/good/image" 2>/dev/null)" ]; then
   echo "Snapshot $snapshot is from before the upgrade."
 fi
 
+# A start changes the providers of sign-in, which may have been edited.
+[ ! -e "$data/portal.json" ] || cp -p "$data/portal.json" "$release/portal.before"
 status=0
 switch_to "$release" || status=$?
 if [ "$status" = 0 ]; then
@@ -119,6 +126,8 @@ echo "The notary's last lines:" >&2
 journalctl --unit notary --lines 15 --output cat --no-pager >&2
 [ "$status" = 1 ] || fail "The notary runs, but registers nothing yet. attestry status says why."
 [ -e "$releases/good" ] || fail "The notary does not start."
+systemctl stop notary
+[ ! -e "$release/portal.before" ] || cp -p "$release/portal.before" "$data/portal.json"
 if switch_to "$releases/good" || [ $? = 2 ]; then
   fail "The notary did not start, so it runs again as before this deployment.${snapshot:+ Check its data: attestry audit}"
 fi

@@ -17,7 +17,7 @@ pull_image() {
 build_image() {
   local folder=$release/build
   curl -fsS --proto '=https' --location --retry 5 --output "$folder/attestry.tgz" "$PACKAGE_URL" ||
-    refuse "The machine cannot download packageUrl. It must be an HTTPS address that needs no sign-in."
+    refuse "The machine cannot download packageUrl. It must be an HTTPS address that needs no sign-in, and has not expired."
   tar -tzf "$folder/attestry.tgz" >/dev/null 2>&1 || refuse "packageUrl does not lead to a package (.tgz)."
   image=localhost/attestry:$(cat "$folder/Dockerfile" "$folder/attestry.tgz" | sha256sum | cut -c 1-16)
   if ! has_image "$image"; then

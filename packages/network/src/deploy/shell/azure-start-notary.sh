@@ -36,6 +36,7 @@ fi
 @FETCH_KEYS@
 set -- @ARGUMENTS@
 @FETCH_CONTRACT@
+[ ! -e "$release/options" ] || while read -r option; do set -- "$@" "$option"; done < "$release/options"
 chown -R 1000:1000 "$data" /run/notary
 exec docker run --name notary --no-healthcheck -p 443:8080 --add-host "${url#https://}:127.0.0.1" --env-file /run/notary/environment \
   @ADD_HOSTS@-v /run/notary:/run/notary:ro -v "$data":/data "$(cat "$release/image")" "$@"
