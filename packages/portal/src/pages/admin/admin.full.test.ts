@@ -354,8 +354,15 @@ test("an audit started from the page passes, and a later one reports tampering w
   await store(server, subject);
   await page.getByText("No audit has finished yet").waitFor();
   const first = await page.getByText("The next scheduled audit starts on").locator("time").getAttribute("datetime");
+  // A busy machine is slow to tell its state while it audits. The page shows at once that the audit has begun.
+  const stateAnswer = Promise.withResolvers<void>();
+  await page.route("**/v1/audit", async (route) => {
+    if (route.request().method() === "GET") await stateAnswer.promise;
+    await route.fallback();
+  });
   await page.getByRole("button", { name: "Run an audit" }).click();
   await page.locator(".running progress").waitFor();
+  stateAnswer.resolve();
   await checkAccessibility(page);
   await page.getByText("No inconsistencies").waitFor();
   const next = await page.getByText("The next scheduled audit starts on").locator("time").getAttribute("datetime");

@@ -1,6 +1,7 @@
 /** The audit of everything that the notary stores: starts it, and shows the last result, grouped by record. */
 import type { AuditFinding, AuditReport, AuditState } from "@attestry/core/client";
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { formatBytes } from "../../parts/format-bytes.ts";
@@ -19,14 +20,22 @@ type AuditWords = AdminWords["audit"];
 
 export function AuditSection({ context }: { readonly context: AdminContext }): VNode {
   const words = context.words.audit;
-  const { value, problem, reload } = useReloadable(
+  const {
+    value: fetchedState,
+    problem,
+    fetchedAt,
+    reload,
+  } = useReloadable(
     () => context.access.audit(),
     ({ running }) => (running === undefined ? 15_000 : 500),
   );
   const { busy, error, run } = useAction();
+  const [stateAtStart, setStateAtStart] = useState<AuditState>();
   const startAudit = async (): Promise<void> => {
-    if (await run(() => context.access.startAudit())) reload();
+    if (await run(async () => setStateAtStart(await context.access.startAudit()))) reload();
   };
+  // The next answer can take seconds while the audit runs. Until then the page shows the answer to the start.
+  const value = fetchedAt === undefined ? stateAtStart : fetchedState;
   const isRunning = value?.running !== undefined;
   return (
     <>

@@ -6,7 +6,7 @@ import { restore } from "./restore.ts";
 export const words = {
   title: "Administration",
   intro:
-    "Who may register and sign in, and how long records are kept. Every change is in the log before it takes effect.",
+    "Who may register and sign in, and how long records are kept. Every change is in the audit trail before it takes effect.",
   loading: "One moment…",
   signIn: "This page is for the agency’s administrators and auditors. Checking a file needs no account.",
   noSection: "There is no such section. Choose one from the list.",

@@ -74,7 +74,7 @@ export const checklist = {
     },
     officers: {
       title: "Officers of a register",
-      why: "Until two different people hold these offices, some applications cannot be decided.",
+      why: "Until a different person holds each office, some applications cannot be decided.",
     },
     witnesses: {
       title: "Witness",

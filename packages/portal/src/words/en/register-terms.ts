@@ -37,7 +37,7 @@ export const terms = {
     after: "Afterwards",
     endsBadge: "ends",
     newBadge: "new",
-    share: (share: string): string => `${share} of the whole`,
+    share: (share: string): string => (share === "1/1" ? "The whole" : `${share} of the whole`),
     from: "from",
     to: "to",
     rightsOf: "The rights of",

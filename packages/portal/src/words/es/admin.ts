@@ -7,7 +7,7 @@ import { restore } from "./restore.ts";
 export const words: typeof en = {
   title: "Administración",
   intro:
-    "Quién puede registrar, quién puede entrar y cómo se mantiene el servicio. Todo cambio hecho aquí está en la bitácora antes de hacerse.",
+    "Quién puede registrar, quién puede entrar y cómo se mantiene el sistema. Todo cambio hecho aquí está en el historial de auditoría antes de hacerse.",
   loading: "Un momento…",
   signIn: "Esta página es para los administradores y auditores del organismo. Verificar un archivo no requiere cuenta.",
   noSection: "No existe esa sección. Elija una de la lista.",

@@ -70,7 +70,7 @@ export const checklist: typeof en = {
     },
     officers: {
       title: "Cargos de un registro",
-      why: "Hasta que dos personas distintas ocupen estos cargos, algunas solicitudes no pueden resolverse.",
+      why: "Hasta que una persona distinta ocupe cada cargo, algunas solicitudes no pueden resolverse.",
     },
     witnesses: {
       title: "Testigo",

@@ -33,7 +33,7 @@ export const terms: typeof en = {
     after: "Después",
     endsBadge: "termina",
     newBadge: "nuevo",
-    share: (share) => `${share} del total`,
+    share: (share) => (share === "1/1" ? "La totalidad" : `${share} del total`),
     from: "de",
     to: "a",
     rightsOf: "Los derechos de",
