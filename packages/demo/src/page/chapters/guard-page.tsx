@@ -152,7 +152,8 @@ function Body(): VNode {
     </div>
   );
   const { hint } = texts;
-  const screen = <PortalScreen path="/guards" isForStaff revision={resultsByStep} />;
+  // The county has another guard, which comes first unless this one has an alarm.
+  const screen = <PortalScreen path="/guards" isForStaff scrollTo='[data-guard="assessor"]' revision={resultsByStep} />;
   return (
     <Scene screen={screen} illustration={picture}>
       <Step chapter={chapter} name="begin" {...texts.begin} renderOutcome={renderScanOutcome} />
