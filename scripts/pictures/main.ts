@@ -11,7 +11,7 @@ import { scenes } from "./scenes.ts";
 const folder = join(import.meta.dirname, "../../docs/pictures");
 const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(scenes);
 
-/** The package ships the pictures. With 256 colors, they have a third of the size. */
+/** The package ships the pictures. With 256 colors, they have less than half the size. */
 function savePicture(name: string, png: Uint8Array): void {
   const filter = "split[a][b];[a]palettegen=reserve_transparent=0[colors];[b][colors]paletteuse=dither=none";
   const args = ["-v", "error", "-y", "-i", "-", "-vf", filter, "-compression_level", "9", join(folder, `${name}.png`)];

@@ -52,7 +52,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
       { name: "deed.txt.proof", mimeType: "application/octet-stream", buffer: proof },
     ]);
     await page.getByRole("heading", { name: "Altered" }).waitFor();
-    return capture(page, page.locator(".file-drop"));
+    return capture(page, page.locator(".file-drop", { hasText: "Check another file" }));
   },
 
   async register(page) {
