@@ -136,11 +136,12 @@ test(`every route's longest values are stored or refused, and the notary starts 
     }
   }
 
+  // The first takes twice the room. The second is for routes that refuse it.
+  const alphabets = ["😀🏠𠮷𝔸🚓", "abcdefghijk"];
   const isEnding = ({ template }: Route): number => Number(endingPattern.test(template));
   for (const route of shuffled(routes, seed).sort((a, b) => isEnding(a) - isEnding(b)))
     for (const input of listTextInputs(route, () => validValues(route)))
-      // The first takes twice the room. The second is for routes that refuse it.
-      for (const alphabet of ["😀🏠𠮷𝔸🚓", "abcdefghijk"])
+      for (const alphabet of alphabets)
         if (acceptedLengths.get(input.name) !== input.lengths[0]) await sendLongest(route, input, [...alphabet]);
 
   t.diagnostic(`${requestCount} requests to ${routes.length} routes`);
