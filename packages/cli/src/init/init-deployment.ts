@@ -81,7 +81,7 @@ export async function initDeployment(
     writeFileAtomic(join(out, name), Buffer.from(text), { durable: true });
   output.printJson({ folder: out, files: Object.keys(files), address: address.origin, link });
   const lines = [
-    `✓ The files are in ${out}. They hold no secret.`,
+    `✓ The files are in ${out}. They hold no password or key.`,
     "",
     "Next:",
     ...steps.map((step, index) => `  ${index + 1}. ${step}`),
