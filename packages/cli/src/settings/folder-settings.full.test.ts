@@ -11,7 +11,7 @@ test("each option of up is a setting of the same name", () => {
   const up = new Command();
   configure(up);
   const names = new Set(up.options.map((option) => option.attributeName()));
-  assert.deepEqual([...names], ["data", ...settingsByName.keys(), "json"]);
+  assert.deepEqual([...names], ["data", ...settingsByName.keys(), "json", "check"]);
 });
 
 test("up takes its folder's settings, options win, and other commands find the notary and its passphrase", async (t) => {
