@@ -50,7 +50,8 @@ test("after the notary was killed during an import, the same command adds exactl
   const { values, code, stderr } = await importTo(second);
   const { imported, unchanged, refused } = values.at(-1);
   assert.deepEqual([code, imported + unchanged, refused], [0, count, []], stderr);
-  assert.ok(unchanged > 0 && imported > 0, `${unchanged} were there, and ${imported} were added`);
+  const recordsPerCommit = 125;
+  assert.ok(unchanged >= recordsPerCommit && imported > 0, `${unchanged} were there, and ${imported} were added`);
   await second.stop();
   const audit = await run(["audit", "--data", second.data], { home });
   assert.equal(audit.code, 0, audit.stdout + audit.stderr);
