@@ -47,10 +47,13 @@ export const restore = {
     heading: "2. What must be done again",
     text: "The registers stay closed to the public until you confirm this. After step 1, their staff can sign in and repeat:",
     kinds: [
+      "Before the counter records anything new: the lost documents, in order. Otherwise their numbers are given out again.",
       "Shielded names and blacked-out areas",
       "Sealed records, and erased names and files",
       "Revocations, holds and court orders",
       "Steps in the registers, and changes of rules and officers",
+      "Changes of fees, and of which kinds of document are withheld",
+      "Subscriptions to alerts: ask the public to subscribe again",
       "Replacements of the notary’s keys, and changes of its settings",
     ] as string[],
     known: "A later backup shows that these were erased or shielded. Record that again:",

@@ -49,10 +49,13 @@ export const restore: typeof en = {
     heading: "2. Qué hay que hacer de nuevo",
     text: "Los registros siguen cerrados al público hasta que confirme esto. Tras el paso 1, su personal puede entrar y repetir:",
     kinds: [
+      "Antes de inscribir nada nuevo en la ventanilla: los documentos perdidos, en orden. Si no, sus números se asignan otra vez.",
       "Nombres ocultados y partes tachadas",
       "Inscripciones reservadas, y nombres y archivos borrados",
       "Revocaciones, retenciones y órdenes judiciales",
       "Trámites en los registros, y cambios de reglas y de cargos",
+      "Cambios de tasas, y de qué tipos de documento se reservan",
+      "Suscripciones a avisos: pida al público que se suscriba de nuevo",
       "Sustituciones de las claves del servicio y cambios de su configuración",
     ],
     known: "Una copia posterior muestra que esto se borró o se ocultó. Hágalo constar de nuevo:",
