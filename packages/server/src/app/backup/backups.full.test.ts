@@ -58,6 +58,7 @@ test("a notary backs itself up when it is due, says when that fails, keeps the n
   rmSync(location, { recursive: true });
   await ended(access.startBackup());
   await waitUntil(async () => isLossTold());
+  await waitUntil(async () => readBackupState(data).trial === undefined); // it was of the backup that is gone
 });
 
 test("without a location nothing is started, and one in the data folder is refused", async (t) => {

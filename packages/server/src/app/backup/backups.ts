@@ -102,11 +102,14 @@ export function createBackups({
         options: { ...plan, ...notaryOptions, reread },
       });
       if (!signal.aborted) await saveResult(job, problem).finally(() => queuedJobs.delete(job));
-      if (isFirstSnapshot && lastBackupTime !== undefined) await reportEmptyLocation(plan.location, lastBackupTime);
+      if (isFirstSnapshot && lastBackupTime !== undefined) {
+        await reportEmptyLocation(plan.location, lastBackupTime);
+        await saveRestoreTrialResult(data, undefined); // it was a trial of the earlier backup
+      }
     }
   }
 
-  /** An emptied location is filled again, and every check stays green. But the older snapshots may be lost. */
+  /** An emptied location is filled again, and its check stays green. But the older snapshots may be lost. */
   async function reportEmptyLocation(location: string, lastBackupTime: number): Promise<void> {
     const lastTime = notices.formatTime(toIsoTime(lastBackupTime));
     const [place] = location.split("?"); // an address's query may be a secret

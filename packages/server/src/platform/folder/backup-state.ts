@@ -52,7 +52,8 @@ export function saveBackupFailure(folder: string, failure: BackupState["failure"
   return failure === undefined ? rm(path, { force: true }) : replacePrivateFile(path, JSON.stringify(failure));
 }
 
-/** @throws UNAVAILABLE_STORAGE, USAGE_FILE */
-export function saveRestoreTrialResult(folder: string, trial: NonNullable<BackupState["trial"]>): Promise<void> {
-  return replacePrivateFile(join(folder, restoreTrialFileName), JSON.stringify(trial));
+/** @param trial undefined forgets the last trial @throws UNAVAILABLE_STORAGE, USAGE_FILE */
+export function saveRestoreTrialResult(folder: string, trial: BackupState["trial"]): Promise<void> {
+  const path = join(folder, restoreTrialFileName);
+  return trial === undefined ? rm(path, { force: true }) : replacePrivateFile(path, JSON.stringify(trial));
 }
