@@ -1,9 +1,10 @@
 /** What was last seen of each channel for notices. It is kept in a file, so that it outlasts a restart. */
+import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { v } from "@attestry/core/internal/schema";
 import type { Logger } from "pino";
 import type { DataFolder } from "../../platform/folder/data-folder.ts";
 import { createJsonSaver, readSavedJson } from "../../platform/system/saved-file.ts";
-import type { NoticeChannel } from "./notice-config.ts";
+import type { NoticeChannel, NoticeConfig } from "./notice-config.ts";
 
 /** All times are in milliseconds of Unix time. */
 export interface DeliveryFailure {
@@ -13,6 +14,9 @@ export interface DeliveryFailure {
 }
 
 export interface ChannelRecord {
+  /** Whom the two times are about: see `hashReceivers`. */
+  readonly receiversHash?: string;
+  /** When a notice was last accepted for the people on duty. */
   readonly lastAcceptedAt?: number;
   /** When the mail server last took a login, with or without a mail. */
   readonly lastConnectedAt?: number;
@@ -30,6 +34,8 @@ export type FailureScope = "connection" | "sending" | "public" | `to:${string}`;
 
 export interface DeliveryRecorder {
   get(): DeliveryRecord;
+  /** Forgets the successes of each channel whose receivers have changed. */
+  setReceivers(config: NoticeConfig): void;
   noteSuccess(channel: NoticeChannel, time: "lastAcceptedAt" | "lastConnectedAt"): void;
   noteFailure(channel: NoticeChannel, scope: FailureScope, problem: string): void;
   endFailures(channel: NoticeChannel, hasEnded: (scope: string) => boolean): void;
@@ -46,6 +52,7 @@ interface StoredChannel extends Omit<ChannelRecord, "failure"> {
 type StoredRecord = Record<NoticeChannel, StoredChannel>;
 
 const channelSchema = v.object({
+  receiversHash: v.exactOptional(v.string()),
   lastAcceptedAt: v.exactOptional(v.number()),
   lastConnectedAt: v.exactOptional(v.number()),
   failures: v.record(v.string(), v.object({ since: v.number(), at: v.number(), problem: v.string() })),
@@ -61,6 +68,12 @@ function summarize({ mail, webhook }: StoredRecord): DeliveryRecord {
     return { ...times, ...(failure && { failure }) };
   };
   return { mail: toRecord(mail), webhook: toRecord(webhook) };
+}
+
+/** Stands for where a channel's notices go, without a webhook's secret. Undefined if the channel is not set up. */
+export function hashReceivers({ mail, webhook }: NoticeConfig, channel: NoticeChannel): string | undefined {
+  const receivers = channel === "mail" ? mail && [mail.host, mail.from, mail.to.toSorted()] : webhook?.href;
+  return receivers && encodeHex(sha256(encodeUtf8(JSON.stringify(receivers))));
 }
 
 export function readDeliveryRecord({ deliveries }: Pick<DataFolder, "deliveries">): DeliveryRecord {
@@ -82,6 +95,14 @@ export function loadDeliveryRecorder(
   };
   return {
     get: () => summarize(stored),
+    setReceivers(config) {
+      for (const channel of ["mail", "webhook"] as const) {
+        const receiversHash = hashReceivers(config, channel);
+        if (receiversHash === stored[channel].receiversHash) continue;
+        stored[channel] = { failures: stored[channel].failures };
+        update(channel, receiversHash === undefined ? {} : { receiversHash });
+      }
+    },
     noteSuccess: (channel, time) => update(channel, { [time]: nowMs() }),
     noteFailure(channel, scope, problem) {
       const { failures } = stored[channel];

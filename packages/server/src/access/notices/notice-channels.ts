@@ -97,7 +97,7 @@ export function createNoticeSender({ getConfig, sender, host, recorder }: Notice
     const isOnDuty = to.includes(result.address);
     const ownScope = isOnDuty ? (`to:${result.address}` as const) : "public";
     if (result.isAccepted) {
-      recorder?.noteSuccess("mail", "lastAcceptedAt");
+      if (isOnDuty) recorder?.noteSuccess("mail", "lastAcceptedAt");
       recorder?.endFailures("mail", (scope) => scope === "sending" || scope === ownScope);
     } else if (isOnDuty) recorder?.noteFailure("mail", ownScope, describeRefusal(result));
     else if (relayRefusalPattern.test(result.status)) {

@@ -110,7 +110,8 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
     recorder,
   });
 
-  function endFailuresOfRemoved(): void {
+  function forgetRemovedReceivers(): void {
+    recorder.setReceivers(config);
     const dutyScopes = config.mail?.to.map((address) => `to:${address}`);
     recorder.endFailures("mail", (scope) => !dutyScopes || (scope.startsWith("to:") && !dutyScopes.includes(scope)));
     recorder.endFailures("webhook", () => config.webhook === undefined);
@@ -147,7 +148,7 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
     return channelsOf(config).filter((channel) => to === undefined || channel === "mail");
   }
 
-  endFailuresOfRemoved();
+  forgetRemovedReceivers();
   const outbox = loadNoticeOutbox({ path: folder.outbox, delays, logger, deliver: deliverQueued });
   peers?.publish("outbox", outbox.listPending);
   peers?.onPeerEnded<NoticeBundle[]>("outbox", (bundles = []) => outbox.takeOver(bundles));
@@ -183,7 +184,7 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
     },
     async sendTest(requester, to) {
       config = await readNoticeConfig(folder.notices);
-      endFailuresOfRemoved();
+      forgetRemovedReceivers();
       const advice = "Nothing is wrong. The notary's notices will reach you this way.";
       const message = toMessage({ subject: "Attestry: a test notice", line: `Requested by ${requester}.`, advice });
       const results = await Promise.all(channelsFor(to).map((channel) => testChannel(channel, { ...message, to })));

@@ -1,5 +1,5 @@
 /** Whether the people on duty can be reached. Only what a receiver has lately accepted counts, not the settings. */
-import type { DeliveryRecord } from "../../access/notices/delivery-record.ts";
+import { type DeliveryRecord, hashReceivers } from "../../access/notices/delivery-record.ts";
 import { channelsOf } from "../../access/notices/notice-channels.ts";
 import type { NoticeChannel, NoticeConfig } from "../../access/notices/notice-config.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
@@ -17,8 +17,8 @@ export function checkDelivery(config: NoticeConfig, record: DeliveryRecord, now:
   if (failure !== undefined)
     return { code: "notices-stuck", time: toIsoTime(Math.floor(failure.since / 1000)), problem: failure.problem };
   const untried = names.filter((channel) => {
-    const { lastAcceptedAt, lastConnectedAt = 0 } = record[channel] ?? {};
-    if (lastAcceptedAt === undefined) return true;
+    const { receiversHash, lastAcceptedAt, lastConnectedAt = 0 } = record[channel] ?? {};
+    if (lastAcceptedAt === undefined || receiversHash !== hashReceivers(config, channel)) return true;
     return now - Math.max(lastAcceptedAt, lastConnectedAt) / 1000 > maxSilenceSeconds[channel];
   });
   return untried.length > 0 ? { code: "notices-untried", names: untried } : { code: "notices-on", names };

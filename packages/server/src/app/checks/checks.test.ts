@@ -63,6 +63,28 @@ test("mail is green only once it was accepted, and only staff are told that it f
   assert.equal((await fetch("/v1/checks")).status, 401);
 });
 
+test("mail is green only for the people on duty whom the settings name today", async (t) => {
+  const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
+  const start = () => startTestServer(t, { data, registers: [] });
+  const sendTest = (to?: string) => createAccessClient({ url: server.url, token: server.token }).sendTestNotice(to);
+  const readCode = async () => (await server.checks.list()).find(({ check }) => check === "notices")?.code;
+  smtp.configure(data);
+  let server = await start();
+  await sendTest("citizen@example.org");
+  assert.equal(await readCode(), "notices-untried");
+  await sendTest();
+  await server.close();
+  server = await start();
+  assert.equal(await readCode(), "notices-on");
+  smtp.configure(data, { to: ["successor@example.gov"] });
+  assert.equal(await readCode(), "notices-untried", "the running notary still writes to the one who left");
+  await server.close();
+  server = await start();
+  assert.equal(await readCode(), "notices-untried");
+  await sendTest();
+  assert.equal(await readCode(), "notices-on");
+});
+
 test("while the agency's certificate is missing, no paper is issued unsigned, and no credential under another root", async (t) => {
   const { notary, fetch } = await startTestServer(t, { pdfProblem: "agency.key cannot be read." });
   await assert.rejects(notary.signPdf(new Uint8Array()), { code: "UNAVAILABLE_KEYS" });
@@ -101,4 +123,5 @@ test("witnesses and ledgers are green only if they were seen to work", async () 
       ...["anchors-final", "funds-low", "anchors-waiting", "anchors-failing", "anchors-overdue"],
     ],
   );
+  assert.equal(items.at(-1)?.count, 5);
 });

@@ -4,6 +4,7 @@
  */
 import { type Schema, v } from "@attestry/core/internal/schema";
 import type { Notice } from "../../access/notices/notices.ts";
+import type { CodeDefinition } from "./codes/code-definition.ts";
 import { daySeconds } from "./expiry.ts";
 import { type CheckItem, definitionByCode } from "./finding.ts";
 
@@ -19,6 +20,7 @@ export interface ToldFinding {
   readonly host?: string | undefined;
   readonly code: string;
   readonly message: string;
+  readonly count?: number | undefined;
   /** When it was last told, in seconds of Unix time. */
   readonly toldAt: number;
 }
@@ -29,6 +31,7 @@ export const toldFindingSchema: Schema<ToldFinding> = v.object({
   host: v.optional(v.string()),
   code: v.string(),
   message: v.string(),
+  count: v.optional(v.number()),
   toldAt: v.number(),
 });
 
@@ -60,6 +63,10 @@ const lineOf = ({ host, message }: PlacedItem | ToldFinding): string => (host ? 
 const needsNotice = ({ result, code }: CheckItem): boolean =>
   result === "warn" || result === "fail" || code === "not-checked";
 
+/** Another version may have told a code that this one lacks. */
+const findDefinition = (code: string): CodeDefinition | undefined =>
+  Object.entries(definitionByCode).find(([known]) => known === code)?.[1];
+
 export function planNotices({ items, hosts, told, streaks, now }: NoticePlanInput): NoticePlan {
   const notices: Notice[] = [];
   const nextTold = new Map(told.map((finding) => [keyOf(finding), finding]));
@@ -73,14 +80,14 @@ export function planNotices({ items, hosts, told, streaks, now }: NoticePlanInpu
 
   const problems = new Map(items.filter(needsNotice).map((item) => [keyOf(item), item]));
   for (const [key, item] of problems) {
-    const { check, about, host, code, message } = item;
+    const { check, about, host, code, message, count } = item;
     const { runsBeforeNotice = defaultRuns, hasOwnNotice } = definitionByCode[code];
     const earlier = nextTold.get(key);
     const isNew = earlier?.code !== code;
     if (countRun(key, code) < (isNew ? runsBeforeNotice : 1)) continue;
     if (!isNew && !isReminderDue(item, earlier.toldAt, now)) continue;
     if (!isNew || !hasOwnNotice) notices.push(createNotice(item));
-    nextTold.set(key, { check, about, host, code, message, toldAt: now });
+    nextTold.set(key, { check, about, host, code, message, count, toldAt: now });
   }
 
   for (const [key, finding] of nextTold) {
@@ -98,8 +105,14 @@ export function planNotices({ items, hosts, told, streaks, now }: NoticePlanInpu
 }
 
 /** What was not seen to work is not over. */
-function isUndecided({ about, code }: ToldFinding, siblings: readonly CheckItem[]): boolean {
+function isUndecided({ about, code, count }: ToldFinding, siblings: readonly CheckItem[]): boolean {
   if (code === "not-checked") return false;
+  if (
+    findDefinition(code)?.endsWithHigherCount &&
+    count !== undefined &&
+    siblings.some((item) => item.about === about && (item.count ?? Number.POSITIVE_INFINITY) <= count)
+  )
+    return true;
   return siblings.some((item) => item.code === "not-checked" || (item.result === "unknown" && item.about === about));
 }
 
@@ -122,7 +135,7 @@ function createNotice(item: PlacedItem): Notice {
 }
 
 function createEndNotice(finding: ToldFinding, siblings: readonly CheckItem[]): Notice[] {
-  const definition = Object.entries(definitionByCode).find(([code]) => code === finding.code)?.[1];
+  const definition = findDefinition(finding.code);
   // Another warning may have taken its place, as when an address is set, but without HTTPS.
   const isReplaced = siblings.some((item) => needsNotice(item) && (item.about === undefined || !finding.about));
   if (definition === undefined || definition.endsSilently || isReplaced) return [];

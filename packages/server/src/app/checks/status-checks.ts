@@ -55,7 +55,8 @@ export const statusChecks: Checks<StatusSubject> = {
     const places = anchoring?.places ?? [];
     const findings = places.flatMap(({ name, kind, problem, isOverdue, fundedDays, finalSize: count }): Finding[] => {
       const about = describeSource({ ledger: name, kind });
-      if (problem !== undefined) return [{ code: isOverdue ? "anchors-overdue" : "anchors-failing", about, problem }];
+      if (problem !== undefined)
+        return [{ code: isOverdue ? "anchors-overdue" : "anchors-failing", about, problem, count }];
       if (name === "local") return [];
       if (fundedDays !== undefined && fundedDays < 14) return [{ code: "funds-low", about, count: fundedDays }];
       return [{ code: count === 0 ? "anchors-waiting" : "anchors-final", about, count }];

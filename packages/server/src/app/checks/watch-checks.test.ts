@@ -60,6 +60,18 @@ test("a warning is told once, also across a restart, and so is its end; one that
   assert.deepEqual(await told(5, second), ["No longer so: /data has 0.9 GB free. Now: /data has 90.0 GB free."]);
 });
 
+test("an overdue anchor is over when a newer one is final, not when a restart begins the wait anew", async (t) => {
+  const { start, told } = createOffice(t);
+  const path = join(temporaryFolder(t), "told.json");
+  const overdue: Finding = { code: "anchors-overdue", about: "l", count: 5, problem: "Late." };
+  assert.deepEqual(await told(2, start({ anchors: overdue }, { path })), ["l: Late."]);
+  const findings: Record<string, Finding> = { anchors: { code: "anchors-final", about: "l", count: 5 } };
+  const restarted = start(findings, { path });
+  assert.deepEqual(await told(3, restarted), []);
+  findings["anchors"] = { code: "anchors-final", about: "l", count: 6 };
+  assert.deepEqual(await told(3, restarted), ["No longer so: l: Late. Now: l covers the log up to size 6."]);
+});
+
 test("a deadline is told again as it nears, and a failure daily; what is not set up only once", async (t) => {
   const { clock, start, told } = createOffice(t);
   const expiresAt = clock.now + 40 * daySeconds;
@@ -136,7 +148,17 @@ test("the outside service is pinged, unless a failure cannot be told; its secret
   assert.doesNotMatch(JSON.stringify(await watch.list()), /s3cret/);
   findings["notices"] = { code: "notices-stuck" };
   await watch.run();
-  assert.equal(pings, 2);
+  assert.deepEqual([pings, (await watch.list()).at(-1)?.code], [2, "ping-failed"]);
+  status = 200;
+  findings["notices"] = { code: "notices-on" };
+  await watch.run();
+  findings["notices"] = { code: "notices-stuck" };
+  await watch.run();
+  assert.deepEqual(
+    [pings, (await watch.list()).at(-1)?.check],
+    [3, "notices"],
+    "a ping that is held back is not green",
+  );
 
   const overTls = start({}, { pingUrl: `https://127.0.0.1:${(service.address() as AddressInfo).port}/s3cret` });
   await overTls.run();

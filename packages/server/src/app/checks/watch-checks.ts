@@ -134,7 +134,8 @@ export function watchChecks(deps: CheckWatchDeps): CheckWatch {
     // If a failure cannot be told, silence tells the outside service.
     const failures = items.filter(({ result }) => result === "fail");
     const isUntold = hasChannel ? failures.some(({ check }) => check === "notices") : failures.length > 0;
-    if (pingUrl !== undefined && !isUntold) pingItems = [toCheckItem("ping", await ping(pingUrl))];
+    if (isUntold) pingItems = pingItems.filter(({ result }) => result !== "pass");
+    else if (pingUrl !== undefined) pingItems = [toCheckItem("ping", await ping(pingUrl))];
   }
 
   const help = "The worst result of each check: 0 passes, 1 is not known, 2 warns, 3 fails.";

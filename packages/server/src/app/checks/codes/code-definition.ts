@@ -29,6 +29,8 @@ export interface CodeDefinition {
   readonly hasOwnNotice?: true;
   /** It leaves the list with time, mended or not, so its end is no news. */
   readonly endsSilently?: true;
+  /** A restart hides it for a while. So it is over only when its check's `count` is higher than when it was told. */
+  readonly endsWithHigherCount?: true;
 }
 
 type Describe = CodeDefinition["describe"];

@@ -99,10 +99,14 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     ({ about, problem }) => [`${about}: ${problem}`, "See attestry anchors, and docs/ledgers.md."],
     afterHalfAnHour,
   ),
-  "anchors-overdue": warn("an anchor is overdue", ({ about, problem }) => [
-    `${about}: ${problem}`,
-    "Run attestry status. If the ledger or authority works, find out who locks or edits the stored anchors.",
-  ]),
+  "anchors-overdue": warn(
+    "an anchor is overdue",
+    ({ about, problem }) => [
+      `${about}: ${problem}`,
+      "Run attestry status. If the ledger or authority works, find out who locks or edits the stored anchors.",
+    ],
+    { endsWithHigherCount: true },
+  ),
   "funds-low": warn(
     "a ledger's account runs low",
     ({ about, count }) => [
