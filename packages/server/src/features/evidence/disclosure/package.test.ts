@@ -3,12 +3,32 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { decodeUtf8, encodeHex, parseTrustFile, sha256 } from "@attestry/core";
+import { decodeUtf8, encodeHex, encodeUtf8, parseTrustFile, sha256 } from "@attestry/core";
 import { judgeContent } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import { readZip } from "../../../../../portal/test-kit/zip.ts";
 import { startDiscloser, unpack, wishFor } from "../../../../test-kit/disclosure.ts";
 import { randomContent } from "../../../../test-kit/http/vault.ts";
+
+test("a stored message, as of a counter's scan, is named as one, and verifies by its own proof", async (t) => {
+  const server = await startDiscloser(t);
+  const headers = "MIME-Version: 1.0\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: binary";
+  const message = encodeUtf8(`Message-ID: <1@attestry.invalid>\r\n${headers}\r\n\r\n%PDF-1.7`);
+  const { id, hash } = await server.store(message, { subject: `scan ${"a".repeat(64)}`, type: "message/rfc822" });
+  const { key, exhibits, purpose } = wishFor([id]);
+  const made = await server.sender.export({ key, exhibits, purpose });
+  const zip = await (await server.ask("GET", `/v1/packages/${made.id}`)).bytes();
+  const files = await unpack(zip);
+  assert.deepEqual(files.get(`exhibit-001/001-${hash.slice(0, 16)}.eml`), Buffer.from(message));
+  const trust = parseTrustFile(decodeUtf8(files.get("trust.json") ?? assert.fail()));
+  const context = { trust, pins: { list: () => [], add() {} } };
+  const { contents } = await judgeContent({ name: made.name, digest: sha256(zip), content: contentOf(zip) }, context);
+  assert.ok(Array.isArray(contents));
+  assert.deepEqual(
+    contents.map(({ found }) => found?.answer.verdict),
+    Array(files.size / 2).fill("verified"),
+  );
+});
 
 test("a package has all that a court needs, verifies by itself, and has the same bytes in any range", async (t) => {
   let server = await startDiscloser(t);

@@ -51,6 +51,29 @@ test("a package", async (t) => {
     assert.equal(exhibit?.files[0]?.name, `001-${"x".repeat(56)}.txt`);
   });
 
+  await t.test("finds an ending for a file whose record number has none", async () => {
+    async function endingOf(start: string, contentType?: string, name?: string): Promise<string | undefined> {
+      const content = Buffer.concat([Buffer.from(start, "latin1"), randomBytes(20)]);
+      const object = await store(`scan ${randomBytes(32).toString("hex")}`, content, contentType);
+      if (name !== undefined) await vault.addLabel(object.id, { file: { name } });
+      const [exhibit] = await examineAll(object);
+      return exhibit?.files[0]?.name.replace(/^001-[0-9a-f]{16}/, "");
+    }
+    assert.deepEqual(
+      [
+        await endingOf("Message-ID: ", "message/rfc822", "deed.pdf"),
+        await endingOf("?", "audio/vnd.wave"),
+        await endingOf("?", undefined, "Flight over Doe's house.TLOG"),
+        await endingOf("%PDF-1.7"),
+        await endingOf("II*\0", "application/octet-stream"),
+        await endingOf("\0\0\0\x18ftypheic"),
+        await endingOf("\0\0\0\x18ftypisom"),
+        await endingOf("MZ", undefined, "deed.pdf.exe"),
+      ],
+      [".eml", ".wav", ".tlog", ".pdf", ".tif", ".heic", ".mp4", ".bin"],
+    );
+  });
+
   await t.test("does not take a recording because its sidecar was named", async () => {
     await assert.rejects(examineAll(report, track), { code: "MALFORMED_REQUEST" });
   });

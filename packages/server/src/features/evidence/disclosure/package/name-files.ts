@@ -1,6 +1,6 @@
 /** The names of an exhibit's files in a package. Players find a video's subtitles by its name, so the names match. */
 import { encodeHex } from "@attestry/core";
-import { downloadFileName } from "@attestry/core/internal/saved-name";
+import { downloadFileName, type FormatClues } from "@attestry/core/internal/saved-name";
 import type { VaultObject } from "../../../vault/vault.ts";
 import { isRecordNumber } from "./exhibit-title.ts";
 
@@ -9,10 +9,11 @@ type NamedObject = Pick<VaultObject, "subject" | "contentHash" | "contentType">;
 /**
  * Names that are safe on every file system, and differ only in their endings.
  * @param files the recording or document, and then its sidecars
+ * @param clues of the recording or document
  */
-export function nameFiles(number: string, [main, ...sidecars]: readonly NamedObject[]): string[] {
+export function nameFiles(number: string, [main, ...sidecars]: readonly NamedObject[], clues?: FormatClues): string[] {
   if (main === undefined) return [];
-  const [fullStem, extension] = splitName(main, main.contentType);
+  const [fullStem, extension] = splitName(main, main.contentType, clues);
   // File systems allow 255 bytes, and a letter takes up to four.
   const stem = [...fullStem.replace(new RegExp(`-${extension}$`, "i"), "")].slice(0, 56).join("");
   const endings = [extension, ...sidecars.map(endingOf)];
@@ -28,10 +29,14 @@ function endingOf(sidecar: NamedObject): string {
   return isSafe ? ownExtension : `${ownExtension}.bin`;
 }
 
-function splitName({ subject, contentHash }: NamedObject, contentType = ""): [stem: string, extension: string] {
+function splitName(
+  { subject, contentHash }: NamedObject,
+  contentType = "",
+  clues?: FormatClues,
+): [stem: string, extension: string] {
   const essence = contentType.toLowerCase().split(";")[0]?.trim() ?? "";
   const recordNumber = isRecordNumber(subject) ? subject : "";
   const [, stem = "", extension = ""] =
-    /^(.*)\.(\w+)$/.exec(downloadFileName(recordNumber, encodeHex(contentHash), essence)) ?? [];
+    /^(.*)\.(\w+)$/.exec(downloadFileName(recordNumber, encodeHex(contentHash), essence, clues)) ?? [];
   return [stem, extension];
 }
