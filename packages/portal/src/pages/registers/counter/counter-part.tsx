@@ -27,13 +27,15 @@ interface CounterPartProps {
   readonly register: string;
   /** Is shown as an instrument. */
   readonly record?: RegisterRecord;
+  /** Further actions on that instrument. */
+  readonly children?: ComponentChildren;
   /** Their numbers and fees are shown. With neither, the links to the counter's pages are. */
   readonly days?: DayBalanceProps["days"];
   /** The files of a register that is not made yet. Its counter's form is shown. */
   readonly sample?: Pick<CounterContext, "rules" | "profile">;
 }
 
-export function CounterPart({ register, record, days, sample }: CounterPartProps): VNode | null {
+export function CounterPart({ register, record, days, sample, children }: CounterPartProps): VNode | null {
   const { language } = useShell();
   const load = () =>
     Promise.all([
@@ -48,7 +50,12 @@ export function CounterPart({ register, record, days, sample }: CounterPartProps
   if (value === undefined) return problem ? <ProblemAlert error={problem} /> : null;
   const [{ Instrument }, { DayBalance }, { CounterNav }, { SampleFields }, { words }, session] = value;
   if (sample !== undefined) return <SampleFields words={words} {...sample} />;
-  if (record !== undefined) return <Instrument key={record.number} words={words} record={record} session={session} />;
+  if (record !== undefined)
+    return (
+      <Instrument key={record.number} words={words} record={record} session={session}>
+        {children}
+      </Instrument>
+    );
   if (days !== undefined) return <DayBalance words={words} register={register} days={days} />;
   return (
     <CounterNav words={words} register={register} isClerk={hasPermissionIn(session, register, "register:decide")} />

@@ -14,7 +14,7 @@ import {
   voidLinkKind,
 } from "@attestry/core/internal/register";
 import { parseMoney } from "@attestry/core/register";
-import type { VNode } from "preact";
+import { type ComponentChildren, Fragment, type VNode } from "preact";
 import { useState } from "preact/hooks";
 import { LabeledRows } from "../../../parts/labeled-rows.tsx";
 import { RecordBody } from "../../../parts/record-layout.tsx";
@@ -38,9 +38,11 @@ export interface InstrumentProps {
   readonly words: CounterWords;
   readonly record: RegisterRecord;
   readonly session: Session;
+  /** Further actions, if the paper was recorded. They start anew after a change, which outdates what they have issued. */
+  readonly children?: ComponentChildren;
 }
 
-export function Instrument({ words, record: initialRecord, session }: InstrumentProps): VNode {
+export function Instrument({ words, record: initialRecord, session, children }: InstrumentProps): VNode {
   const { register, number } = initialRecord;
   const [record, setRecord] = useState(initialRecord);
   const { value: context, problem } = useRemote(() => loadCounterContext(register, session), register);
@@ -96,6 +98,7 @@ export function Instrument({ words, record: initialRecord, session }: Instrument
               number={number}
               kinds={(Object.keys(availablePapers) as Paper[]).filter((kind) => availablePapers[kind])}
             />
+            {isRecorded && <Fragment key={record.version}>{children}</Fragment>}
           </>
         }
       >

@@ -66,7 +66,11 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
         </>
       )}
       {!record && !problem && <p role="status">{words.loading}</p>}
-      {record && hasCounter && <CounterPart register={register} record={record} />}
+      {record && hasCounter && (
+        <CounterPart register={register} record={record}>
+          {isStaff && <IssueExtract words={words} record={record} session={session} />}
+        </CounterPart>
+      )}
       {record && hasCounter === false && (
         <RecordDetails words={words} record={record} rules={rules} staffSession={isStaff ? session : undefined} />
       )}

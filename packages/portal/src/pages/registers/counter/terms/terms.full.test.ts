@@ -222,6 +222,10 @@ test("fees and withholding", { skip: noPdfText }, async (t) => {
     await citizen.goto(`${at}/records/${number}`);
     assert.match(await saved(citizen, counter.papers["certified-copy"]), new RegExp(`VOID[^]*${order}`));
     await look(citizen, "counter-void");
+    assert.equal(await citizen.getByRole("button", { name: "Issue an extract" }).count(), 0);
+    await press(clerk, "Issue an extract");
+    await clerk.getByRole("link", { name: "Extract (PDF)" }).waitFor();
+    await look(clerk, "counter-extract");
   });
 
   await t.test("the day book sums each fee, and the sums make the total", async () => {
