@@ -3,7 +3,7 @@
 export { beginsLikePdf, headerSearchBytes } from "./document/pdf-search.ts";
 export { listSeals } from "./document/sealed-pdf.ts";
 export { upgradeNoticeSubject } from "./document/upgrade-notice.ts";
-export { authorSubjects, type CopySource, copySubjects, sourcesOf } from "./statement/capacity.ts";
+export { authorSubjects, type CopySource, copySubjects, sourcesOf, voidSubject } from "./statement/capacity.ts";
 export { checkOperatorStatement, signOperatorStatement } from "./statement/operator-statement.ts";
 export { imitatesName, skeletonOf } from "./text/skeleton.ts";
 export { describeIssuer } from "./verify/issued-by.ts";

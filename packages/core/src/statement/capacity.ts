@@ -1,6 +1,6 @@
 /**
- * In which capacity the notary signed a register's PDF, and which sealed documents a copy was made from
- * (docs/format/authority.md). Both are subjects in the claim `also`, which earlier verifiers accept and pass over.
+ * In which capacity the notary signed a register's PDF, which sealed documents a copy was made from, and whether its
+ * instrument is void (docs/format/authority.md). All are subjects in the claim `also`, which earlier verifiers pass over.
  */
 import { decodeHex, encodeHex } from "../bytes.ts";
 import type { StatementClaims } from "./statement-claims.ts";
@@ -34,6 +34,16 @@ export function copySubjects(digest: Uint8Array, sources: readonly CopySource[])
       : `source:${source.index}:${encodeHex(source.digest)}:${encodeHex(source.sealedDigest)}`,
   );
   return [`copy:${encodeHex(digest)}`, ...new Set(sourceSubjects)];
+}
+
+/** @param order the number under which the court's order is recorded @param digest the paper's own */
+export function voidSubject(order: string, digest: Uint8Array): string {
+  return `void:${order}:${encodeHex(digest)}`;
+}
+
+/** The order that `voidSubject` names. */
+export function voidingOrderOf({ also = [] }: Pick<StatementClaims, "also">): string | undefined {
+  return also.flatMap((subject) => /^void:(.+):[0-9a-f]{64}$/s.exec(subject)?.[1] ?? [])[0];
 }
 
 /** @param claims of a statement that the notary signed */

@@ -168,6 +168,7 @@ export async function openRegisters({
     profiles: createProfileStore(access),
     checkKeyMayAct: async (id) => access?.principals.checkMayAct({ kind: "key", id }),
     issuer,
+    entryFinder: notary,
     earlierIssuers,
     otherSearchKeys: upgrade?.legacySearchKeys,
     notaryParty,

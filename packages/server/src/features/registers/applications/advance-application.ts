@@ -16,6 +16,7 @@ import {
   writeApproval,
 } from "@attestry/core/register";
 import type { AcceptedStep, LedgerStepRequest } from "../ledger/register-ledgers.ts";
+import { findOutdatedCopies } from "../records/outdated-copies.ts";
 import type { EncryptedSecret } from "../store/register-store.ts";
 import {
   type ApplicationStatus,
@@ -172,9 +173,10 @@ async function registerStep(
     orders: await findSupportingOrders(tx, step),
     entered: enteredAt,
   });
+  const outdatedCopies = await findOutdatedCopies(tx, application, decision.record);
   const courtEffects = await applyCourtStep(tx, { application, approvals, recordAfter: decision.record });
   const steps = [
-    { register, number, body, recordsAfter: updatedRecords, application },
+    { register, number, body, recordsAfter: updatedRecords, application, outdatedCopies },
     ...courtEffects.flatMap(({ newStep }) => newStep ?? []),
   ];
   const names = await findNamesToTransfer(tx, rules, step);

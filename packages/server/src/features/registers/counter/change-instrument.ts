@@ -1,13 +1,7 @@
 /** Corrects the index of a recorded instrument. The paper is never altered. */
 import { AttestryError, tidyText } from "@attestry/core";
 import type { IndexCorrection } from "@attestry/core/client";
-import {
-  accessOf,
-  findVoidingOrder,
-  parseWrongReferences,
-  referenceLinkKind,
-  voidLinkKind,
-} from "@attestry/core/internal/register";
+import { accessOf, parseWrongReferences, referenceLinkKind, voidLinkKind } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
 import { recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
@@ -19,7 +13,6 @@ import {
   toProtectedName,
 } from "./counter-steps.ts";
 import { type CounterContext, checkIndexInput, checkReferences, counterRefusalError } from "./record-instrument.ts";
-import { supersedeCopies } from "./supersede-copies.ts";
 
 /** Runs `apply` on the record under the write lock. @throws NOT_FOUND */
 export async function changeRecord(
@@ -105,9 +98,5 @@ export async function correctIndex(
       isRestricted: accessOf(counter.profile, kind, oldKind) === "entitled",
       fieldValues: { ...values, ...wrongField, note },
     });
-    const links = voidedBy === undefined ? record.links : [...record.links, { kind: voidLinkKind, record: voidedBy }];
-    const wasVoid = findVoidingOrder(record.links, storedValues["counter-wrong"]) !== undefined;
-    const isVoid = findVoidingOrder(links, JSON.stringify(wrongNumbers)) !== undefined;
-    if (isVoid !== wasVoid) await supersedeCopies(tx, counter.copyFinder, register, number);
   });
 }

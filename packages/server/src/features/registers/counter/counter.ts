@@ -34,7 +34,6 @@ import { createScanMemory, type RecordChanges } from "./scan-memory.ts";
 import { createScanStore } from "./scan-store.ts";
 import { releaseImage, shieldNames } from "./shield-instrument.ts";
 import { createStoredScans, type StoredScans } from "./stored-scans.ts";
-import type { CopyFinder } from "./supersede-copies.ts";
 
 /** Who makes a request, and at which register's counter. */
 export interface CounterRequest {
@@ -89,7 +88,7 @@ async function readPaperValues(
 
 export function createCounter(
   context: RegisterContext,
-  notary: PaperNotary & CopyFinder,
+  notary: PaperNotary,
   vault: DocumentVault,
   recordChanges: RecordChanges,
 ): Counter {
@@ -107,8 +106,7 @@ export function createCounter(
     accountName = "a member of the public",
   }: CounterRequest): Promise<CounterContext> {
     const profile = await readProfile(context, register);
-    if (hasCounter(profile))
-      return { context, register, profile, clerk: accountName, protectedNames, copyFinder: notary };
+    if (hasCounter(profile)) return { context, register, profile, clerk: accountName, protectedNames };
     const message = `The register "${register}" has no counter, since its profile lacks a stamp or fees.`;
     throw new AttestryError("NOT_FOUND", message);
   }
@@ -128,6 +126,7 @@ export function createCounter(
     request: CounterRequest,
     { number, kind, language }: { number: string; kind: PaperKind; language: CertificateLanguage },
     draw: (paperRequest: PaperRequest) => Promise<Uint8Array>,
+    readLatest = () => context.reader.readRecord(request.register, number),
   ): Promise<Uint8Array> {
     const { register, viewer, accountName, baseUrl } = request;
     const isClerk = viewer.roles.includes("officers") && accountName !== undefined;
@@ -153,7 +152,7 @@ export function createCounter(
         officer,
       });
       // Drawing takes seconds, in which a clerk may have shielded a name.
-      const isCurrent = (await context.reader.readRecord(register, number))?.version === storedRecord.version;
+      const isCurrent = (await readLatest())?.version === storedRecord.version;
       return isCurrent ? paper : buildPaper(counter);
     };
     // A paper shows names, so copies are public only where the rules make the names and the field `copy` public.
@@ -195,7 +194,13 @@ export function createCounter(
     shieldNames: (request, number, shielding) => asStaff(request, (counter) => shieldNames(counter, number, shielding)),
     releaseImage: (request, number, release) => asStaff(request, (counter) => releaseImage(counter, number, release)),
     renderPaper: (request, number, kind, language) =>
-      drawRecord(request, { number, kind, language }, (paperRequest) => renderPaper(paperRequest, kind)),
+      drawRecord(
+        request,
+        { number, kind, language },
+        (paperRequest) => renderPaper(paperRequest, kind),
+        // Under the lock, since a step that is under way may have listed the copies to supersede without this one.
+        () => context.transact((tx) => tx.reader.readRecord(request.register, number)),
+      ),
     renderPublicPage: (request, number, page) =>
       drawRecord(request, { number, kind: "certified", language: "en" }, (paperRequest) =>
         renderPublicPage(paperRequest, page),

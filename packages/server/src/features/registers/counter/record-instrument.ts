@@ -19,7 +19,6 @@ import { findNextInstrumentNumber, findReservedNumber, logNumberReservation } fr
 import type { ProtectedNames } from "./protected-names.ts";
 import { checkRepeated, type FirstStep } from "./repeated-step.ts";
 import type { Scan } from "./scan-store.ts";
-import type { CopyFinder } from "./supersede-copies.ts";
 
 /** A clerk at the counter of a register. */
 export interface CounterContext {
@@ -28,7 +27,6 @@ export interface CounterContext {
   readonly profile: Profile;
   readonly clerk: string;
   readonly protectedNames: ProtectedNames;
-  readonly copyFinder: CopyFinder;
 }
 
 export function counterRefusalError(message: string, fault: string): AttestryError {

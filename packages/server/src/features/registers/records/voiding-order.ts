@@ -1,16 +1,36 @@
 /** Finds the court's order that has struck an instrument. */
+import { voidSubject } from "@attestry/core/internal/proofs";
 import { findVoidingOrder, voidLinkKind } from "@attestry/core/internal/register";
-import type { RecordState } from "@attestry/core/register";
+import { isGranted, isPublicRegister, type RecordState, type Rules } from "@attestry/core/register";
+import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
-/** The number under which the order is recorded; undefined if the instrument is not void. @throws UNAVAILABLE_MISMATCH */
-export async function readVoidingOrder(context: ReadContext, record: RecordState): Promise<string | undefined> {
+/**
+ * The number under which the order is recorded; undefined if the instrument is not void.
+ * @param application for a record as it will be after this application's step
+ * @throws UNAVAILABLE_MISMATCH
+ */
+export async function readVoidingOrder(
+  context: ReadContext,
+  record: RecordState,
+  application?: RegisterApplication,
+): Promise<string | undefined> {
   if (!record.links.some(({ kind }) => kind === voidLinkKind)) return undefined;
   const digest = record.fields.find(({ name }) => name === "counter-wrong")?.digest;
   const wrongValue =
-    digest && (await (await context.loadSecrets()).decryptAll([digest], undefined, [record]))(digest)?.value;
+    digest && (await (await context.loadSecrets()).decryptAll([digest], application, [record]))(digest)?.value;
   return findVoidingOrder(record.links, wrongValue);
+}
+
+/** For the claim `also` of a paper's statement. The log is public, so it names only an order that everybody may see. */
+export function publicVoidSubjects(
+  rules: Pick<Rules, "visibility">,
+  order: string | undefined,
+  digest: Uint8Array,
+): string[] {
+  const isPublic = isPublicRegister(rules) && isGranted(rules.visibility.public, "links");
+  return order !== undefined && isPublic ? [voidSubject(order, digest)] : [];
 }
 
 /** The step that has linked the order; undefined if the instrument is not void. @throws UNAVAILABLE_MISMATCH */

@@ -33,6 +33,8 @@ export interface NewStep {
   readonly recordsAfter: readonly RecordState[];
   /** The step's application, with its latest approvals; undefined for an imported record, which has none. */
   readonly application?: RegisterApplication | undefined;
+  /** The papers that it supersedes besides its records' extracts. */
+  readonly outdatedCopies?: readonly LoggedPaper[];
 }
 
 export interface DraftContext {
@@ -63,8 +65,8 @@ export async function draftApplication(draft: RegisterDraft, application: Regist
 }
 
 /**
- * The log entries for steps. Each step is preceded by the entries that mark its records' extracts as outdated, so that
- * a crash cannot leave an old extract looking current.
+ * The log entries for steps. Each step is preceded by the entries that mark its records' papers as outdated, so that
+ * a crash cannot leave an old paper looking current.
  */
 export async function draftSteps(
   draftContext: DraftContext,
@@ -81,9 +83,10 @@ export async function draftSteps(
   let suppliedTags: Map<string, Uint8Array | undefined> | undefined; // most imports never need it
   const entries: DraftEntry[] = [];
   for (const step of steps) {
-    const { register, number, body, recordsAfter, application } = step;
+    const { register, number, body, recordsAfter, application, outdatedCopies = [] } = step;
     const recordsBefore = recordsAfter.flatMap(({ number: id }) => draft.get({ kind: "record", register, id }) ?? []);
     for (const record of recordsAfter) entries.push(...draftRecord(draft, record));
+    for (const copy of outdatedCopies) entries.push(createOutdatedEntry(copy));
     if (application !== undefined) {
       await draftApplication(draft, application);
       await draftSuccessorFollowers(draftContext, recordsAfter);

@@ -4,6 +4,7 @@ import { AttestryError } from "@attestry/core";
 import { isForOthers, parcelsIn, type RegisterParty, recordsOf, type Step } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
 import type { EarlierIssuer } from "../../../../access/register-key-replacements.ts";
+import type { Notary } from "../../../../notary/notary.ts";
 import type { RegisterLedgers } from "../../ledger/register-ledgers.ts";
 import type { LegacySearchKeys } from "../secrets/value-cipher.ts";
 import type { CheckedSecrets } from "./checked-secrets.ts";
@@ -27,6 +28,7 @@ export interface ReadContext {
   /** The remaining storage quota of strangers (people with no office and no right in the record). */
   readonly strangerQuota: StrangerQuota;
   readonly issuer: NotaryIssuer;
+  readonly entryFinder: Pick<Notary, "find" | "statusesOf">;
   /** Asked for each key that signs a request. @throws as `PrincipalCheck.checkMayAct` */
   checkKeyMayAct(party: RegisterParty): Promise<void>;
   readonly otherSearchKeys?: LegacySearchKeys | undefined;

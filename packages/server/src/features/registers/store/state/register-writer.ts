@@ -47,10 +47,8 @@ import type { BlindingSecret } from "./blinding.ts";
 import { draftValueStatuses, hashesOf } from "./checked-secrets.ts";
 import {
   createExpiredEntry,
-  createOutdatedEntry,
   draftApplication,
   draftSteps,
-  type LoggedPaper,
   listValueHashesToLock,
   type NewStep,
 } from "./draft-changes.ts";
@@ -118,8 +116,6 @@ export interface RegisterWriter {
   addExtract(extract: StoredExtract): Promise<void>;
   /** Revokes these papers of one record in the log, because it has expired. */
   revokeExtracts(extracts: readonly StoredExtract[]): Promise<void>;
-  /** Marks papers as out of date that no step supersedes by itself, such as a counter's copies. */
-  supersedePapers(papers: readonly LoggedPaper[]): Promise<void>;
   /** Begins subscriptions to alerts, or lets them follow further records. The write lock must cover those records. */
   addSubscriptions(register: string, requests: readonly FollowRequest[]): Promise<void>;
   /** Ends the subscription, if it has not ended already. The write lock must cover all registers. */
@@ -330,7 +326,6 @@ export function createRegisterWriter(
         return [...extracts.map(createExpiredEntry), createStateEntry(firstExtract.register, draft.takeChanges())];
       });
     },
-    supersedePapers: async (papers) => void (await write(async () => papers.map(createOutdatedEntry))),
     addSubscriptions: (register, requests) =>
       writeState(register, (draft) => draftSubscriptions({ draft, prover }, register, requests)),
     endSubscription: (register, id) => writeState(register, (draft) => draftUnsubscribe(draft, register, id)),

@@ -1,0 +1,46 @@
+/** A counter's copy says whether its instrument is void. A step that changes this supersedes the copy. */
+import { voidLinkKind } from "@attestry/core/internal/register";
+import { isPublicRegister, type RecordState, recordSubject } from "@attestry/core/register";
+import { findAllEntries } from "../../../log/find-entries.ts";
+import type { RegisterApplication } from "../store/state/application-state.ts";
+import type { LoggedPaper } from "../store/state/draft-changes.ts";
+import type { WriteLock } from "../store/state/register-context.ts";
+import { readVoidingOrder } from "./voiding-order.ts";
+
+/** Anybody can ask for copies, so a record may have any number. */
+const batchSize = 100;
+
+/**
+ * Call it before the application's step is registered. In a register that is not public, the log does not name a copy's
+ * record, so none is found.
+ */
+export async function findOutdatedCopies(
+  tx: WriteLock,
+  application: RegisterApplication,
+  recordAfter: RecordState,
+): Promise<LoggedPaper[]> {
+  const { register, number, links } = recordAfter;
+  if (!links.some(({ kind }) => kind === voidLinkKind) || !isPublicRegister(tx.ruleBook.current(register).rules))
+    return [];
+  const recordBefore = await tx.reader.readRecord(register, number);
+  const orderBefore = recordBefore && (await readVoidingOrder(tx, recordBefore));
+  if (orderBefore === (await readVoidingOrder(tx, recordAfter, application))) return [];
+  await tx.issuer.notaryState.log.refresh(); // another notary may have just made a copy
+  const subject = recordSubject(register, number);
+  const outdatedCopies: LoggedPaper[] = [];
+  for (const issuer of [tx.issuer.name, ...tx.earlierIssuers.map((earlier) => earlier.issuer)]) {
+    let beforeIndex: number | undefined;
+    do {
+      const entries = await findAllEntries(tx.entryFinder, { subject, issuer, beforeIndex }, batchSize);
+      const copies = entries.filter(
+        ({ statement }) => statement.contentType === "application/pdf" && statement.extract === undefined,
+      );
+      const statuses = await tx.entryFinder.statusesOf(copies);
+      for (const [position, { index, leafHash }] of copies.entries())
+        if (statuses[position] !== "superseded" && statuses[position] !== "revoked")
+          outdatedCopies.push({ register, record: number, entry: index, leafHash });
+      beforeIndex = entries[batchSize - 1]?.index;
+    } while (beforeIndex !== undefined);
+  }
+  return outdatedCopies;
+}
