@@ -45,17 +45,19 @@ function describeBasis({ signer, time }: VouchedBy, { notAfter, confirmedBy = []
 
 export const notCheckedLabel = "REVOCATION NOT CHECKED";
 
-function verdictLabelOf({ verdict, ownEntry, ownProof, unanswered, segments }: FileReport): string {
+function verdictLabelOf({ verdict, ownEntry, ownProof, unanswered, segments, issuedBy }: FileReport): string {
   if (verdict === "altered" && segments?.isRemux) return "ANOTHER CONTAINER";
-  if (verdict === "verified" && unanswered) return `${verdictLabels.verified}, ${notCheckedLabel}`;
+  const caveats = [...(issuedBy?.voidedBy ? ["but VOID"] : []), ...(unanswered ? [notCheckedLabel] : [])];
+  if (verdict === "verified" && caveats.length > 0) return [verdictLabels.verified, ...caveats].join(", ");
   return ownEntry === undefined && ownProof === undefined ? verdictLabels[verdict] : "HAS ANOTHER PROOF";
 }
 
 /** The verdict, its sentence and its basis, in one line. */
 export function formatVerdictLine(file: string, report: FileReport, output: Output): string {
-  const { verdict, vouchedBy, unanswered, currentAsOf } = report;
+  const { verdict, vouchedBy, unanswered, currentAsOf, issuedBy } = report;
   const isUncertain =
-    verdict === "incomplete" || (verdict === "verified" && (unanswered || vouchedBy?.signer === "nobody"));
+    verdict === "incomplete" ||
+    (verdict === "verified" && (unanswered || issuedBy?.voidedBy || vouchedBy?.signer === "nobody"));
   const certainColor = verdict === "verified" ? "green" : "red";
   const colour = isUncertain ? "yellow" : certainColor;
   const unverifiedSymbol = verdict === "incomplete" ? "?" : "✗";

@@ -51,7 +51,11 @@ export function createVerifySummary(hasTrustFile: boolean): VerifySummary {
   };
 }
 
-function* caveatsOf({ vouchedBy, checks, currentAsOf }: FileReport, hasTrustFile: boolean): Generator<string> {
+function* caveatsOf(
+  { vouchedBy, checks, currentAsOf, issuedBy }: FileReport,
+  hasTrustFile: boolean,
+): Generator<string> {
+  if (issuedBy?.voidedBy !== undefined) yield "a court has struck the instrument.";
   if (vouchedBy?.signer === "nobody")
     yield "the log's keys came from the proofs themselves, and anybody can make both. Use the agency's trust file (--trust).";
   else if (!hasTrustFile) yield "the log's keys are those pinned at first contact; no trust file confirms them.";

@@ -46,13 +46,6 @@ export function findVoidingOrder(
   return links.findLast(({ kind, record = "" }) => kind === voidLinkKind && !wrongNumbers.includes(record))?.record;
 }
 
-/** For papers. */
-export function describeVoid(order: string, language: string): string {
-  return language === "es"
-    ? `NULO por la orden judicial inscrita con el número ${order}`
-    : `VOID by the court order recorded as ${order}`;
-}
-
 interface PresentedInstrument extends Pick<FeeQuery, "day" | "price" | "exemptions"> {
   readonly pages: number;
   readonly lines: readonly { readonly role: string }[];

@@ -5,7 +5,6 @@ export {
   billFor,
   counterDataFields,
   counterFields,
-  describeVoid,
   findVoidingOrder,
   hasCounter,
   isIndexName,
@@ -15,6 +14,7 @@ export {
   stampSpecimenKind,
   voidLinkKind,
 } from "./counter-fields.ts";
+export { describeVoid } from "./describe-void.ts";
 export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
 export { needsNewVerifier } from "./needs-new-verifier.ts";
 export {

@@ -1,6 +1,6 @@
 /** Who stands behind a document. Nothing here affects the verdict. */
 import { parseThumbprintUri } from "../cose/cose-key.ts";
-import { type Capacity, capacityOf } from "../statement/capacity.ts";
+import { type Capacity, capacityOf, voidingOrderOf } from "../statement/capacity.ts";
 import type { Statement } from "../statement/statement.ts";
 import { namesLookAlike } from "../text/skeleton.ts";
 import { findNotaryKeySource, type OperatorKeys } from "./check-authority.ts";
@@ -19,11 +19,13 @@ export function issuedByOf(
     ...checks.filter(({ name }) => name === "authority"),
   ];
   if (origin === undefined || requiredChecks.some((check) => check?.status !== "pass")) return undefined;
-  if (findCheck("authority")?.facts?.["by"] === "history") return { role: "keeper", origin };
+  const voidedBy = voidingOrderOf(statement);
+  const voidMark = voidedBy !== undefined && { voidedBy };
+  if (findCheck("authority")?.facts?.["by"] === "history") return { role: "keeper", ...voidMark, origin };
   const namedKeyList = operators.keyLists.find(({ name }) => name !== undefined);
   const isNotary = findNotaryKeySource(statement, operators) !== undefined;
   const keyHeldFlag = statement.request !== undefined && ({ isKeyHeld: true } as const);
-  const capacity = isNotary && capacityFields(capacityOf(statement), statement.subject);
+  const capacity = isNotary && { ...capacityFields(capacityOf(statement), statement.subject), ...voidMark };
   const anonymousIssuedBy = { role: isNotary ? "notary" : "issuer", ...keyHeldFlag, ...capacity, origin } as const;
   if (signer === "nobody") return anonymousIssuedBy;
   if (isNotary)

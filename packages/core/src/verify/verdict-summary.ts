@@ -1,6 +1,7 @@
 /** Summarises a verdict in one or two readable sentences. */
 import type { AttestryError } from "../errors.ts";
 import { isWhole } from "../recording/recording.ts";
+import { describeVoid } from "../register/describe-void.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { SourceResult } from "./check-source.ts";
 import { describeAttestation } from "./describe-attestation.ts";
@@ -18,7 +19,11 @@ interface SummaryInput {
 /** @param problem the check that prevents a better verdict */
 export function summarizeVerdict(verdict: Verdict, problem: Check | undefined, input: SummaryInput): string {
   const finding = describeVerdict(verdict, problem, input);
-  return verdict === "verified" && input.issuedBy ? `${describeIssuer(input.issuedBy)}. ${finding}` : finding;
+  if (verdict !== "verified" || input.issuedBy === undefined) return finding;
+  const { voidedBy } = input.issuedBy;
+  const voidText =
+    voidedBy === undefined ? "" : `The instrument is ${describeVoid(voidedBy, "en")}, and has no effect. `;
+  return `${voidText}${describeIssuer(input.issuedBy)}. ${finding}`;
 }
 
 function describeVerdict(

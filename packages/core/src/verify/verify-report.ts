@@ -139,6 +139,8 @@ export interface IssuedBy {
   readonly capacity?: "copy" | "unknown";
   /** For a copy: the instrument's number, if the register is public. */
   readonly instrument?: string;
+  /** For a copy or extract that the signer marked as void: the number under which the court's order is recorded. */
+  readonly voidedBy?: string;
   /** The log that has the entry. */
   readonly origin: string;
 }

@@ -7,7 +7,7 @@ import { Icon, type IconName } from "./icons.tsx";
 import { signerLabelOf } from "./signer-label.ts";
 import { Time } from "./time.tsx";
 import { describeBasis } from "./verdict-basis.ts";
-import { verdictHeadlineOf } from "./verdict-headline.ts";
+import { verdictHeadlineOf, voidingOrderOf } from "./verdict-headline.ts";
 import { describeSigner } from "./verification-facts.tsx";
 
 export type VerdictWords = typeof verdicts;
@@ -32,6 +32,8 @@ const appearances: Readonly<Record<JudgeOutcome, { readonly tone: Tone; readonly
   untrusted: { tone: "caution", icon: "warning" },
   invalid: { tone: "bad", icon: "cross" },
 };
+
+const voidAppearance = { tone: "caution", icon: "warning" } as const;
 
 export interface VerdictBannerProps {
   readonly words: VerdictWords;
@@ -62,7 +64,8 @@ export function VerdictBanner({
   headingRef,
   children,
 }: VerdictBannerProps): VNode {
-  const { tone: defaultTone, icon } = appearances[outcome];
+  const { tone: defaultTone, icon } =
+    voidingOrderOf({ outcome, report }) === undefined ? appearances[outcome] : voidAppearance;
   const vouchedBy = outcome === "verified" || outcome === "registered" ? report?.vouchedBy : undefined;
   const tone = defaultTone === "good" && vouchedBy?.independent === false ? "fair" : defaultTone;
   const { title: defaultTitle, sentence: defaultSentence } = verdictHeadlineOf(words, { outcome, report, reason });

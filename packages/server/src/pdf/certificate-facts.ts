@@ -43,6 +43,8 @@ export interface CertificateFacts {
   readonly signingAgency: string | undefined;
   /** Set if it signed a copy of somebody else's paper. */
   readonly copy: Pick<IssuedBy, "instrument"> | undefined;
+  /** As `IssuedBy.voidedBy`. */
+  readonly voidedBy: string | undefined;
   readonly statement: Statement;
   readonly origin: string;
   readonly index: number;
@@ -152,6 +154,7 @@ export async function readCertificateFacts({
     issuerRevocation,
     signingAgency: report.issuedBy?.role === "notary" ? report.issuedBy.name : undefined,
     copy: report.issuedBy?.capacity === "copy" ? report.issuedBy : undefined,
+    voidedBy: report.issuedBy?.voidedBy,
     statement,
     origin,
     index,

@@ -10,6 +10,7 @@ import { createPaper } from "./paper.ts";
 import type { Letterhead, PaperNotice } from "./paper-heading.ts";
 import { paperMessages } from "./paper-messages.ts";
 import type { LabeledRow, PaperSection } from "./paper-sections.ts";
+import { voidNoticesOf } from "./void-notice.ts";
 
 export interface CertificateOptions extends EntryToCertify, TimeStyle {
   /** The notary's public address, without a trailing slash: `https://notary.example.gov`. */
@@ -74,7 +75,7 @@ interface CertificateFormatters {
 function buildNotices(
   facts: CertificateFacts,
   { messages, formatTime }: CertificateFormatters,
-  { now, sourceVerdict = "verified" }: CertificateOptions,
+  { now, language, sourceVerdict = "verified" }: CertificateOptions,
 ): PaperNotice[] {
   const { relation } = facts.statement;
   const boxes: PaperNotice[] = facts.laterStatements.map(
@@ -88,7 +89,8 @@ function buildNotices(
       };
     },
   );
-  const { verdict, issuerRevocation } = facts;
+  const { verdict, issuerRevocation, voidedBy } = facts;
+  if (verdict === "verified") boxes.push(...voidNoticesOf(voidedBy, language));
   if (verdict === "issuer_revoked" && issuerRevocation !== undefined) {
     const { heading, text } = messages.issuerRevoked;
     boxes.push({
@@ -98,9 +100,10 @@ function buildNotices(
     });
   } else if (verdict === "verified" && sourceVerdict !== "verified" && sourceVerdict !== "incomplete")
     boxes.push({ tone: "bad", ...messages.sourceWithdrawn });
-  else if (verdict === "verified" && sourceVerdict === "verified" && !facts.mayLackLaterStatements)
-    boxes.push({ tone: "good", heading: messages.inForce.heading, text: messages.inForce.text(formatTime(now)) });
-  else if (verdict === "verified" || verdict === "incomplete")
+  else if (verdict === "verified" && sourceVerdict === "verified" && !facts.mayLackLaterStatements) {
+    if (voidedBy === undefined)
+      boxes.push({ tone: "good", heading: messages.inForce.heading, text: messages.inForce.text(formatTime(now)) });
+  } else if (verdict === "verified" || verdict === "incomplete")
     boxes.push({ tone: "warn", ...(facts.mayLackLaterStatements ? messages.unconfirmed : messages.incomplete) });
   if (relation !== undefined) {
     const boxMessages = messages[relation.kind];

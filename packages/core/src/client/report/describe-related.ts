@@ -1,4 +1,5 @@
 /** Describes the records that a PDF seems to be a copy of, and its attachments. */
+import { describeVoid } from "../../register/describe-void.ts";
 import { describeIssuer } from "../../verify/issued-by.ts";
 import type { CopiedRecord } from "../judge/judge-types.ts";
 import type { FileReport } from "./file-report.ts";
@@ -22,7 +23,9 @@ export function describeCopies(copies: readonly CopiedRecord[]): string {
 function describeCopiedRecord({ subject, address, entries }: CopiedRecord): string {
   const sentences = entries.map(({ status, report: { entry, issuedBy, later } }) => {
     const issuerText = issuedBy === undefined ? "" : ` (${describeIssuer(issuedBy)})`;
-    return ` Its entry ${entry?.index}${issuerText} ${statusTexts[status]}${later[0] === undefined ? "" : `: ${later[0].reason}`}.`;
+    const order = status === "in_force" ? issuedBy?.voidedBy : undefined;
+    const statusText = order === undefined ? statusTexts[status] : `is marked ${describeVoid(order, "en")}`;
+    return ` Its entry ${entry?.index}${issuerText} ${statusText}${later[0] === undefined ? "" : `: ${later[0].reason}`}.`;
   });
   const status = sentences.join("") || ` Its status is not known here; the file names ${address} for it.`;
   return `It seems to be a copy of the record ${JSON.stringify(subject)}, or to contain one.${status}`;

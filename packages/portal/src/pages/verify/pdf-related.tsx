@@ -16,10 +16,15 @@ export function CopyOfRecord({ words, source: { subject, address, entries } }: C
   return (
     <section>
       <h3>{words.copyOfRecord.heading(subject)}</h3>
-      {entries.map(({ status, report: { entry, later, statement } }) => (
+      {entries.map(({ status, report: { entry, later, statement, issuedBy } }) => (
         <div key={entry?.index}>
           <p>
-            <strong>{words.copyOfRecord.statuses[status]}</strong> {words.copyOfRecord.entry(entry?.index ?? 0)}
+            <strong>
+              {status === "in_force" && issuedBy?.voidedBy
+                ? words.verdicts.struck.sentence(issuedBy.voidedBy)
+                : words.copyOfRecord.statuses[status]}
+            </strong>{" "}
+            {words.copyOfRecord.entry(entry?.index ?? 0)}
             {statement?.issuedAt !== undefined && (
               <>
                 , <Time at={statement.issuedAt} />

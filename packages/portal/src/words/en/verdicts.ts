@@ -61,6 +61,12 @@ export const verdicts = {
     sentence:
       "It was made with a newer version than this page knows. Nothing shows that it is false, but do not rely on it yet. Reload this page. If that does not help, use the verify page of the agency that it comes from.",
   },
+  struck: {
+    title: "Genuine, but void",
+    titleWithoutFile: "On record, but void",
+    sentence: (order: string): string =>
+      `A court has struck this document by the order recorded as ${order}. It has no effect.`,
+  },
   copy: {
     title: "Verified as a copy",
     sentence:

@@ -62,6 +62,12 @@ export const verdicts: typeof en = {
     sentence:
       "Se hizo con una versión más reciente que la de esta página. Nada indica que sea falso, pero no se fíe todavía de él. Vuelva a cargar esta página. Si no basta, use la página de verificación de la agencia de la que procede.",
   },
+  struck: {
+    title: "Auténtico, pero nulo",
+    titleWithoutFile: "Consta, pero es nulo",
+    sentence: (order) =>
+      `Un tribunal anuló este documento por la orden inscrita con el número ${order}. No tiene efecto.`,
+  },
   copy: {
     title: "Verificado como copia",
     sentence:

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { openSealedPdf, parseProofFile } from "@attestry/core";
 import { officeAt, paper, startInstruments } from "../../../../../server/test-kit/registers/counter.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
 import { words } from "../../../words/en/register-extract.ts";
 
-test("the page behind the QR code of a struck lien's extract says that it is void", async (t) => {
+test("every page that checks a struck lien's paper says that it is void, and by which order", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const { record, clerk } = officeAt(server.url, await startInstruments(server));
@@ -14,4 +15,22 @@ test("the page behind the QR code of a struck lien's extract says that it is voi
   await page.getByText(words.current.heading).waitFor();
   assert.match(await page.locator("main").innerText(), /Void\s.*order, 77.*still current/s);
   await look(page, "extract-void");
+
+  await page.goto(`${server.url}/registers/instruments/copies/${number}?version=2`);
+  await page.getByRole("link", { name: words.voiding.openOrder("77") }).waitFor();
+
+  const buffer = Buffer.from(await clerk.paper(number, "certified-copy"));
+  const banner = page.locator(".verdict");
+  await page.goto(server.url);
+  await page
+    .locator(".verify > .file-drop input")
+    .setInputFiles({ name: "copy.pdf", mimeType: "application/pdf", buffer });
+  assert.match(await banner.innerText(), /^Genuine, but void\s.*order recorded as 77/s);
+  assert.equal(await banner.getAttribute("class"), "verdict verdict--caution");
+  await look(page, "verify-void");
+
+  await page.goto(
+    `${server.url}/entry/${parseProofFile(openSealedPdf(buffer)?.proof ?? assert.fail()).receipts[0]?.index}`,
+  );
+  assert.match(await banner.innerText(), /^On record, but void\s.*order recorded as 77/s);
 });

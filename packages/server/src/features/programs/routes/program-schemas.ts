@@ -107,6 +107,9 @@ const signerSchema = (title: string): TSchema =>
       capacity: Type.Optional(
         Type.String({ description: "Absent for the author; `copy` if the agency only made a copy" }),
       ),
+      voidedBy: Type.Optional(
+        Type.String({ description: "The recorded order by which a court has struck the instrument" }),
+      ),
     },
     { title, ...allowsExtraMembers },
   );

@@ -34,3 +34,15 @@ test("a copy's certificate says that it is a copy, and falls with its sealed ori
   assert.match(after, /Its original is no longer in force/);
   assert.doesNotMatch(after, /In force/);
 });
+
+test("the certificate of a struck lien's copy says that it is void", { skip: noPdfText }, async (t) => {
+  const server = await startTestServer(t);
+  const { record, clerk } = officeAt(server.url, await startInstruments(server));
+  const { number } = await record(testPdf("Lien"), "lien", "PINE", "ACME");
+  await clerk.correct(number, { version: 1, note: "Struck", voidedBy: "77", refersOutside: true });
+  const copy = openSealedPdf(await clerk.paper(number, "stamped-copy")) ?? assert.fail();
+  const path = `/v1/entries/${parseProofFile(copy.proof).receipts[0]?.index}/certificate.pdf`;
+  const text = textOf(await (await server.fetch(path)).bytes());
+  assert.match(text, /VOID by the court order recorded as 77/);
+  assert.doesNotMatch(text, /In force/);
+});

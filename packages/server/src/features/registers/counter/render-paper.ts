@@ -11,6 +11,7 @@ import type { Notary } from "../../../notary/notary.ts";
 import { createScanError } from "../../../pdf/scan/scan-error.ts";
 import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
 import { parseStoredJson } from "../../../platform/system/stored-json.ts";
+import { publicVoidSubjects } from "../records/voiding-order.ts";
 import { findCopySources, withUpgradeNotice } from "./copy-sources.ts";
 import { toLocalTimeText } from "./counter-steps.ts";
 import { describeCopy } from "./describe-copy.ts";
@@ -53,7 +54,8 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
   if (stampedPdf === undefined) throw createScanError("damaged");
   const sources = findCopySources(receivedScan.pdf, notary.origin);
   const signedPdf = await notary.signPdf(await withUpgradeNotice(stampedPdf, sources));
-  const also = copySubjects(sha256(signedPdf), sources);
+  const digest = sha256(signedPdf);
+  const also = [...copySubjects(digest, sources), ...publicVoidSubjects(rules, request.voidedBy, digest)];
   const claims = { contentType: "application/pdf", subject: logSubjectOf(rules, number), also };
   return sealPdf(signedPdf, await notary.proofFile((await context.issuer.register(signedPdf, claims)).index));
 }

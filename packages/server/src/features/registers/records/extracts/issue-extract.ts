@@ -49,6 +49,7 @@ import { describeWholeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
 import { hasExpired } from "../record-expiry.ts";
 import { readRelatedSteps } from "../related-steps.ts";
+import { publicVoidSubjects, readVoidingOrder } from "../voiding-order.ts";
 
 export interface IssueExtractOptions {
   readonly notary: Pick<Notary, "find" | "extract" | "proofFile" | "origin" | "issuers">;
@@ -209,14 +210,12 @@ async function registerExtract(
   await checkCurrentOnLedger(tx, record);
   const history = await gatherHistory(tx, record, notary);
   const extract = { register, record: number, version, step: sha256(lastStep.step) };
-  const claims = {
-    contentType: "application/pdf",
-    subject: recordSubject(register, number),
-    extract,
-    also: [defaultSubject(factsDigest)],
-  };
+  const claims = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
+  const { rules } = tx.ruleBook.current(register);
+  const voidedBy = await readVoidingOrder(tx, record);
   const registerAndProve = async (file: Uint8Array, values: History["values"]): Promise<Uint8Array> => {
-    const { index, leafHash } = await issuer.register(file, claims);
+    const also = [defaultSubject(factsDigest), ...publicVoidSubjects(rules, voidedBy, sha256(file))];
+    const { index, leafHash } = await issuer.register(file, { ...claims, also });
     await tx.addExtract({ entry: index, leafHash, register, record: number, version });
     const { statement, evidence, receipts, later } = parseProofFile(await notary.proofFile(index));
     return encodeProofFile({
@@ -229,7 +228,7 @@ async function registerExtract(
   // A person who passes the PDF on cannot see the embedded proof, so that proof discloses only what is on the pages.
   const formerValues = shownRecord.steps.flatMap(({ changes = [] }) => changes.flatMap(({ from, to }) => [from, to]));
   const names = new Set([...[...shownRecord.holders, ...shownRecord.entries].map(({ name }) => name), ...formerValues]);
-  const lastDay = shownRecord.fields.find(({ name }) => name === tx.ruleBook.current(register).rules.expires);
+  const lastDay = shownRecord.fields.find(({ name }) => name === rules.expires);
   const printedValues = history.values.filter(
     ({ field, value }) => names.has(value) || (field === lastDay?.name && value === lastDay.value),
   );
