@@ -30,6 +30,18 @@ test("every command loads and has help", async (t) => {
     assert.ok(helps[at]?.stdout.startsWith(`Usage: attestry ${name}`), name);
 });
 
+test("a list of subcommands has the first sentence of each, and its own help has the rest", async (t) => {
+  const [list, own] = await runEach(
+    [
+      ["key", "replace", "--help"],
+      ["key", "replace", "log", "--help"],
+    ],
+    { home: temporaryHome(t) },
+  );
+  assert.match(list?.stdout ?? "", /\n {2}log +Replaces the log's keys\.\n/);
+  assert.match(own?.stdout ?? "", /Replaces the log's keys\. The old keys sign the new ones/);
+});
+
 test("a watched folder's file is notarized, and still verifies after the log's keys were replaced", async (t) => {
   const home = temporaryHome(t);
   mkdirSync(join(home, "in"));

@@ -42,7 +42,7 @@ Whoever has the file and its proof can verify it, without an account and, if nee
 Commands:
 ${sections.join("\n")}
 
-Each has examples: attestry COMMAND --help. Most take --json, for scripts.
+Each has examples: attestry COMMAND [SUBCOMMAND] --help. Most take --json, for scripts.
 Exit codes: 0 done or verified · 1 a negative verdict · 2 wrong usage · 3 unknown: try again later
 
 Settings (options take precedence):
@@ -51,6 +51,14 @@ Settings (options take precedence):
   ATTESTRY_PASSPHRASE  passphrase of encrypted keys
   ATTESTRY_TOKEN       your token for vault and administration (admin.token in the data folder)
 `;
+}
+
+/** Lists each subcommand by the first sentence of its description, unless it has a summary. Its own help has the rest. */
+export function summarizeSubcommands(command: Command): void {
+  for (const subcommand of command.commands) {
+    if (subcommand.summary() === "") subcommand.summary(subcommand.description().replace(/(?<=\.)\s.*/s, ""));
+    summarizeSubcommands(subcommand);
+  }
 }
 
 /** The examples under a command's help: pairs of a command line and what it does. */

@@ -7,7 +7,7 @@ import { AttestryError } from "@attestry/core/errors";
 import { Command, CommanderError, Help } from "commander";
 import type { CommandModule } from "./command.ts";
 import { asAttestryError } from "./file-errors.ts";
-import { formatMainHelp } from "./help.ts";
+import { formatMainHelp, summarizeSubcommands } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
 import { useProxyFromEnvironment } from "./settings/proxy.ts";
 import { createOutput, printError, sanitize, writeStdout } from "./terminal/output.ts";
@@ -231,6 +231,7 @@ export async function addCommand(program: Command, entry: CommandEntry): Promise
   (await entry.load()).configure(command);
   for (const subcommand of command.commands)
     subcommand.showHelpAfterError(`(attestry ${entry.name} ${subcommand.name()} --help shows how it is used)`);
+  summarizeSubcommands(command);
 }
 
 function reportError(thrown: unknown): number {

@@ -43,8 +43,7 @@ export function configure(command: Command): void {
     "Checks a notary's stored data. Derives every leaf hash, tile, root, checkpoint and index row from the entries again, " +
       "then every custody event, row and stored segment of the vault; replays registers by their rules; compares issuers, " +
       "tokens and record classes with the administrative actions in the log; and detects missing anchors and cosignatures. " +
-      "Each inconsistency is reported with the expected value. No data is changed, and the notary may be running. A passphrase " +
-      "is only needed to decrypt the vault's content. In a witness's folder it checks the cosigned checkpoints.",
+      "Each inconsistency is reported with the expected value. No data is changed, and the notary may be running. In a witness's folder it checks the cosigned checkpoints.",
   );
   addOptions(command, flags);
   addExamplesHelp(command, {

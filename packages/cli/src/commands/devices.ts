@@ -38,23 +38,15 @@ export function configure(command: Command): void {
     "Enrolls recorders and shows their status. An administrator creates a code. The device uses it to enroll a key that is generated there " +
       "and never leaves it. The device's name is public.",
   );
-  addExamplesHelp(command, {
-    "attestry devices add cam-7": "creates a code for one device, valid for a day",
-    "attestry devices enroll CODE --server https://notary.example.gov": "on the device: creates and enrolls its key",
-    "attestry devices": "shows last contact, backlog, disk and clock of each device",
-    "attestry devices revoke cam-7": "blocks further registrations and uploads; earlier entries stay valid",
-    "attestry devices revoke cam-7 --since 2026-12-18T16:00Z --reason stolen":
-      "also invalidates what it registered since then",
-  });
   const listCommand = addCommonOptions(
-    command.command("list", { isDefault: true }).description("Lists the devices and their status."),
+    command.command("list", { isDefault: true }).description("Lists the devices and their status. It is the default."),
   );
-  addExamplesHelp(listCommand, { "attestry devices list": "which recorders are late" });
+  addExamplesHelp(listCommand, { "attestry devices list": "last contact, backlog, disk and clock of each device" });
   setAction<Options>(listCommand, ({ output }, options) => listDevices(options, output));
   const addCommand = addCommonOptions(command.command("add").description("Creates a code that enrolls one device."));
   addCommand.argument("<name>", "the device's name: public, so no personal data");
   addCommand.option("--record-class <name>", "the class of everything that it stores (attestry vault classes)");
-  addExamplesHelp(addCommand, { "attestry devices add cam-7": "prints a code that enrolls it once" });
+  addExamplesHelp(addCommand, { "attestry devices add cam-7": "prints a code that enrolls it once, valid for a day" });
   setAction<Options>(addCommand, ({ output }, options, name) => addDevice(options, name as string, output));
   const setClassCommand = addCommonOptions(
     command.command("set-class").description("Sets the record class of what a device stores from now on."),

@@ -41,17 +41,7 @@ interface Options extends AdministratorOptions {
 }
 
 export function configure(command: Command): void {
-  command.description(
-    "Manages the issuers whose statements a notary registers. Adding and revoking requires the administrator's token, which is in " +
-      "admin.token in the notary's data folder.",
-  );
-  addExamplesHelp(command, {
-    "attestry issuer add --key clerk.pem --name https://clerk.example.gov":
-      "enrolls a key (its file, or its text from key list)",
-    "attestry issuer add --root agency-ca.pem": "enrolls everybody with a certificate under that root",
-    "attestry issuer list": "shows all issuers, including revoked ones",
-    "attestry issuer revoke ID --reason 'left the agency'": "ends an enrollment; registered statements remain",
-  });
+  command.description("Manages the issuers whose statements a notary registers.");
   const addCommand = addCommonOptions(
     command.command("add").description("Enrolls a key, or everybody with a certificate under a root."),
     true,
@@ -60,10 +50,14 @@ export function configure(command: Command): void {
   addCommand.option("--root <file>", "certificate of a root (PEM, DER or PKCS #7)");
   addCommand.option("--name <uri>", "name in the statements (default for a key: its thumbprint)", tidyText);
   addExamplesHelp(addCommand, {
+    "attestry issuer add --key clerk.pem --name https://clerk.example.gov": "enrolls a key",
     "attestry issuer add --root agency-ca.pem": "everybody with a certificate under that root may register",
   });
   setAction<Options>(addCommand, ({ output }, options) => addIssuer(options, output));
-  const listCommand = addCommonOptions(command.command("list").description("Lists the enrolled issuers."), false);
+  const listCommand = addCommonOptions(
+    command.command("list").description("Lists the enrolled issuers, including revoked ones."),
+    false,
+  );
   addExamplesHelp(listCommand, { "attestry issuer list": "who may register, with the ids that revoke takes" });
   setAction<Options>(listCommand, ({ output }, options) => listIssuers(options, output));
   const revokeCommand = addCommonOptions(command.command("revoke").description("Ends an enrollment."), true);

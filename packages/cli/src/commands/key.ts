@@ -38,16 +38,12 @@ export function configure(command: Command): void {
     "Creates, imports, lists and replaces signing keys. They are PKCS#8 files that only you can read (mode 0600), encrypted with a " +
       "passphrase unless --no-passphrase is given.",
   );
-  addExamplesHelp(command, {
-    "attestry key new": "creates your key for notarize; asks for a passphrase",
-    "attestry key new --no-passphrase --out device.pem": "a key for a machine that starts without a user",
-    "attestry key import old-key.pem": "imports a key, e.g. from openssl",
-    "attestry key list": "the keys in the data folder, each with the command to enroll it",
-    "attestry key replace log --data /srv/notary": "replaces the log keys of a stopped notary",
-  });
   const newCommand = addNewKeyOptions(command.command("new").description("Creates a key."));
   newCommand.option("--algorithm <name>", "ES256, ES384 or EdDSA", "ES256");
-  addExamplesHelp(newCommand, { "attestry key new --out officer.pem": "asks for a passphrase" });
+  addExamplesHelp(newCommand, {
+    "attestry key new --out officer.pem": "asks for a passphrase",
+    "attestry key new --no-passphrase --out device.pem": "a key for a machine that starts without a user",
+  });
   setAction<Options>(newCommand, ({ output }, options) => createKey(options, output));
   const importCommand = addNewKeyOptions(
     command.command("import").description("Imports a PEM private key (PKCS#8 or SEC 1)."),
@@ -63,7 +59,7 @@ export function configure(command: Command): void {
     .description("Lists the keys of the data folder, without decrypting them.");
   listCommand.option("--data <dir>", "data folder (default: $ATTESTRY_DATA or ~/.attestry)");
   listCommand.option("--json", "print one JSON object");
-  addExamplesHelp(listCommand, { "attestry key list": "the keys in the data folder" });
+  addExamplesHelp(listCommand, { "attestry key list": "each with the command to enroll it" });
   setAction<Options>(listCommand, ({ output }, options) => listKeys(options, output));
   configureReplace(command.command("replace"));
   configureAccept(command.command("accept"));

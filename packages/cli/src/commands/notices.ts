@@ -18,18 +18,16 @@ interface Options extends AdministratorOptions {
 }
 
 export function configure(command: Command): void {
-  const examples = { "attestry notices test": "sends a test notice by mail and to the webhook" };
   command.description(
-    "The notary tells the people on duty when stored data differs from its log, or an audit fails. " +
+    "The notary tells the people on duty when stored data differs from its log, or one of its checks warns. " +
       "The section notices in its settings says how (docs/notices.md).",
   );
-  addExamplesHelp(command, examples);
   const testCommand = addAdministratorOptions(command.command("test"))
     .description("Makes the notary read those settings again, and send a test notice.")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--to <address>", "mail this address instead, to try sending outside the agency")
     .option("--json", "print one JSON object with ok and results");
-  addExamplesHelp(testCommand, examples);
+  addExamplesHelp(testCommand, { "attestry notices test": "sends a test notice by mail and to the webhook" });
   addExitCodesHelp(testCommand, "0 every receiver accepted it · 1 one did not");
   setAction<Options>(testCommand, sendTest);
 }

@@ -45,11 +45,6 @@ export function configure(command: Command): void {
     "Covers proofs with a newer hash and a few new signatures, so that they still count when SHA-256, P-256 or an " +
       "authority's key has become weak. It must be done before that (docs/renew.md).",
   );
-  addExamplesHelp(command, {
-    "attestry renew key renewal.pem": "creates a key for renewals",
-    "attestry renew log --key renewal.pem --vault": "all entries of your notary, and its stored records",
-    "attestry renew files archive --key renewal.pem": "your files and their proofs; needs no notary",
-  });
   const addCommand = (name: string, description: string): Command =>
     command
       .command(name)
@@ -84,7 +79,7 @@ export function configure(command: Command): void {
     .option("--proof <dir>", "the folder of their proofs, if those are not beside them");
   addExamplesHelp(filesCommand, {
     "attestry renew files deeds/ --key renewal.pem --tsa https://tsa.example.gov=roots.pem":
-      "renews the proofs of a folder's files",
+      "renews the proofs of a folder's files; needs no notary",
   });
   addNotesHelp(filesCommand, filesNotes);
   setAction(filesCommand, renewPaths);

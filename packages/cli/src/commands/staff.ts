@@ -39,8 +39,8 @@ const rolesHelp =
 
 export function configure(command: Command): void {
   command.description(
-    "Staff sign in to the portal, and sign their approvals, with a passkey. Every change is recorded in the log. Requires " +
-      "the administrator's token, which is in admin.token in the notary's data folder. The page Administration, People does the same.",
+    "Staff sign in to the portal, and sign their approvals, with a passkey. Every change is recorded in the log. " +
+      "The page Administration, People does the same.",
   );
   const addCommand = (name: string, description: string, examples: Readonly<Record<string, string>>): Command => {
     const subcommand = command.command(name).description(description);

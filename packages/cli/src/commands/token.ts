@@ -42,17 +42,8 @@ const dayMs = 24 * 60 * 60 * 1000;
 export function configure(command: Command): void {
   command.description(
     "Tokens give programs access to a notary's vault and administration, each with its own roles; so do client certificates. Every " +
-      "change is recorded in the log. Requires the administrator's token, which is in admin.token in the notary's data folder.",
+      "change is recorded in the log.",
   );
-  addExamplesHelp(command, {
-    'attestry token add "Permit system" --role issuer': "lets a program notarize with JSON (docs/vendors.md)",
-    "attestry token add 'camera 7' --role creator": "creates a token, and shows it once",
-    "attestry token add gateway --role reader --certificate 'CN=gateway,O=Kent County'":
-      "gives access to a client certificate (attestry up --client-ca)",
-    "attestry token list": "all tokens, with last use and expiry",
-    "attestry token revoke ID": "ends its access",
-    "attestry token link": "a link that signs you in to the portal: valid once, for ten minutes",
-  });
   const addCommand = addCommonOptions(
     command.command("add").description("Creates a token, or enrolls a client certificate."),
   );
@@ -61,13 +52,16 @@ export function configure(command: Command): void {
   addCommand.option("--days <n>", "its lifetime", "365");
   addCommand.option("--certificate <name>", "its subject (CN=…,O=…), or DNS:…, URI:…, email:…");
   addExamplesHelp(addCommand, {
-    'attestry token add "Permit system" --role issuer --days 365': "for a vendor's program",
+    'attestry token add "Permit system" --role issuer --days 365':
+      "for a vendor's program (docs/vendors.md); the token is shown once",
+    "attestry token add gateway --role reader --certificate 'CN=gateway,O=Kent County'":
+      "gives access to a client certificate (attestry up --client-ca)",
   });
   setAction<Options>(addCommand, ({ output }, options, name) => addToken(options, name as string, output));
   const listCommand = addCommonOptions(
     command.command("list").description("Lists tokens and certificates, including revoked ones."),
   );
-  addExamplesHelp(listCommand, { "attestry token list": "names, roles and ids, but no secrets" });
+  addExamplesHelp(listCommand, { "attestry token list": "names, roles, ids, last use and expiry, but no secrets" });
   setAction<Options>(listCommand, ({ output }, options) => listTokens(options, output));
   const revokeCommand = addCommonOptions(command.command("revoke").description("Revokes a token or certificate."));
   revokeCommand.argument("<id>", "the id from `attestry token list`");
@@ -76,7 +70,7 @@ export function configure(command: Command): void {
   const linkCommand = addCommonOptions(
     command.command("link").description("Creates a link that opens the portal, signed in."),
   );
-  addExamplesHelp(linkCommand, { "attestry token link": "a link that signs you in to the portal" });
+  addExamplesHelp(linkCommand, { "attestry token link": "valid once, for ten minutes" });
   setAction<Options>(linkCommand, ({ output }, options) => makeLink(options, output));
 }
 

@@ -22,7 +22,6 @@ const disposeNotes: readonly string[] = [
   "A record whose class has no retention period never becomes due. Nor does an original, while a hold, an open case, " +
     "a disclosure or a longer retention keeps a redacted copy that was made at the portal.",
   "Days on which the notary was off may not count toward the seven (docs/operate.md).",
-  "attestry restore cancels all approvals, since a backup lacks later decisions.",
 ];
 
 export function configure(command: Command): void {
@@ -30,15 +29,6 @@ export function configure(command: Command): void {
     "Manages the notary's encrypted records, which attestry notarize --store puts there. Every action requires a purpose, and is in " +
       "the log before it is carried out: attestry custody shows it. Name a record by a file, a proof, a hash or an id.",
   );
-  addExamplesHelp(command, {
-    "attestry vault list --subject 2026-004711": "the objects of one record",
-    "attestry vault get deed.pdf.proof --out deed.pdf --purpose 'request 88'": "exports a copy, and checks its hash",
-    "attestry vault hold video.mp4 --order 'case 2026-1187' --purpose 'litigation'": "prevents erasure",
-    "attestry vault erase ID --order 'court order 12' --purpose 'sealed' --yes":
-      "permanently; the hash remains in the log",
-    "attestry vault set-class body-camera --keep 730": "what is stored there from now on is kept for two years",
-    "attestry vault rotate": "creates a new key-encryption key, and re-wraps every data key",
-  });
   configureReading(command);
   configureChanges(command);
   configureCases(command);
@@ -74,7 +64,7 @@ function configureReading(command: Command): void {
     .requiredOption("--out <file>", "the file to write; existing files are not replaced");
   getCommand.requiredOption("--purpose <text>", "for whom and why, for the custody record");
   addExamplesHelp(getCommand, {
-    'attestry vault get video.mp4.proof --out copy.mp4 --purpose "request 88"': "the export is recorded",
+    'attestry vault get video.mp4.proof --out copy.mp4 --purpose "request 88"': "exports a copy, and checks its hash",
   });
   setAction<VaultOptions>(getCommand, ({ output }, options, ref) => exportRecord(options, ref as string, output));
   const classesCommand = addCommonOptions(

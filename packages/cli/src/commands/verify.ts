@@ -71,8 +71,6 @@ const notes: readonly string[] = [
     "wrongly reports a copy with data tracks as different.",
   "A file that was registered over 1,024 times needs its proof. Of a PDF without a proof, the last eight revisions " +
     "are looked up too.",
-  "Encrypted or ambiguous archives are not opened. Files inside a PDF, or inside a mail or archive with a proof, " +
-    "get verdicts that do not change the outer file's (docs/format/archives.md).",
   'The unsigned custody report in a clip\'s folder does not affect the exit code. With --json it has "isCounted": false.',
   'With --json, a recording has "segments": what is missing, altered, moved, repeated or added, the gaps, and their ' +
     "unit; it may have isRemux and playback (docs/format/recording.md). A PDF with something appended has " +

@@ -59,11 +59,6 @@ export function configureReplace(command: Command): void {
   command
     .summary("Replaces a key of a stopped notary.")
     .description("Replaces a key of a notary. Stop the notary first, and back up its keys afterwards (docs/keys.md).");
-  addExamplesHelp(command, {
-    "attestry key replace log": "planned: pins, trust files and witnesses update automatically",
-    "attestry key replace log --stolen-since 2026-12-18": "after a theft: each of them confirms the new keys",
-    "attestry key replace passphrase --passphrase-file old": "asks for the new one",
-  });
   addNotesHelp(command, notes);
   const addCommand = (name: string, description: string): Command =>
     command
@@ -80,7 +75,10 @@ export function configureReplace(command: Command): void {
     .option("--stolen-since <time>", "the earliest time at which somebody else may have had the old keys")
     .option(...databaseOption)
     .option(...passphraseOption);
-  addExamplesHelp(logCommand, { "attestry key replace log --stolen-since 2026-12-18T16:00Z": "after a theft" });
+  addExamplesHelp(logCommand, {
+    "attestry key replace log": "planned: pins, trust files and witnesses update automatically",
+    "attestry key replace log --stolen-since 2026-12-18T16:00Z": "after a theft: each of them confirms the new keys",
+  });
   addNotesHelp(logCommand, logNotes);
   setAction<Options>(logCommand, runReplaceLogKeys);
   const custodyCommand = addCommand("custody", "Replaces the key that signs custody events, actions and registers.");

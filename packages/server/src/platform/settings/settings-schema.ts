@@ -138,7 +138,7 @@ const backupSettings: SettingGroup = {
     },
     backupKeep: {
       flags: "--backup-keep <n>",
-      description: "how many snapshots to keep (default: all)",
+      description: "how many snapshots to keep (default: all; init sets 168)",
       example: "168",
       format: wholeNumberFormat(1, 1_000_000),
     },
