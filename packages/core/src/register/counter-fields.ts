@@ -1,5 +1,6 @@
 /** What a register's counter expects of its rules and profile (docs/format/register.md). */
 import { type Bill, calculateFees, type FeeQuery } from "./profile/calculate-fees.ts";
+import { kindFields } from "./profile/document-access.ts";
 import { resolveChoices } from "./profile/profile-labels.ts";
 import type { FeeSchedule, Profile } from "./profile/register-profile.ts";
 
@@ -18,9 +19,9 @@ export const counterDataFields: readonly string[] = ["counter-scan", "counter-bi
 /** The fields that the counter fills in, and that no clerk enters. */
 export const counterFields: readonly string[] = ["recorded", "pages", "fee", "copy", "protected", "clerk", "reason", "note", ...counterDataFields]; // biome-ignore format: one list
 
-/** Whether a clerk types the field's value, which can therefore be shielded. */
+/** Whether a clerk types the field's value, which can therefore be shielded. A kind cannot: it decides what is public. */
 export function isTypedField(field: string): boolean {
-  return field === "reason" || (field !== "kind" && !counterFields.includes(field));
+  return field === "reason" || !(kindFields.includes(field) || counterFields.includes(field));
 }
 
 /** Whether the text can be a line of the index. "|" separates protected names. */

@@ -27,12 +27,13 @@ export {
 } from "./profile/calculate-fees.ts";
 export { isComparisonMet, isDateOperand, stateOfOperand } from "./profile/date-comparisons.ts";
 export { describeBill, parseBill } from "./profile/describe-bill.ts";
-export { accessOf, isRestrictedFieldPublic } from "./profile/document-access.ts";
+export { accessOf, accessOfRecord, isRestrictedFieldPublic, kindFields } from "./profile/document-access.ts";
 export { pruneFees } from "./profile/parse-fees.ts";
 export { checkCounterTerms, checkProfile, parseComparisons, parseProfile } from "./profile/parse-profile.ts";
 export {
   choiceLabel,
   humanizeName,
+  listKinds,
   listProfileFields,
   localize,
   profileHintOf,

@@ -31,9 +31,29 @@ test("the profile's word counts, also for a kind in capitals or as an initial", 
   );
 });
 
-test("an imported discharge is one, whatever kind it was given, unless that is a release", () => {
+test("an imported discharge is one, whatever kind it was given, unless it may be a release", () => {
   assert.equal(accessOf(profileWith({ other: "public" }), "other", "DD-214"), "entitled");
   assert.equal(accessOf(profileWith({ x: "image-withheld" }), "other", "DD-214"), "image-withheld");
   assert.equal(accessOf(profileWith({ x: "public", other: "entitled" }), "other", "DD-214"), "entitled");
   assert.equal(accessOf(profileWith(), "release", "DISCHARGE"), "public");
+});
+
+const profileOf = (labels: object, access?: object) =>
+  parseProfile(JSON.stringify({ register: "deeds", fields: { kind: { choices: labels } }, access }));
+
+test("a release may be called a discharge, and is withheld only if it is plainly a military one", () => {
+  const levels = ["Discharge", "Discharge of a Revenue Service lien", "Military discharge", "DD-214"].flatMap(
+    (name) => [accessOf(profileOf({ release: name }), "release"), accessOf(profileWith(), "release", name)],
+  );
+  assert.deepEqual(levels, [...Array(4).fill("public"), ...Array(4).fill("entitled")]);
+});
+
+test("making the discharges of debts public publishes no imported veteran", () => {
+  const profile = profileOf(
+    { release: "Discharge", discharge: "Discharge" },
+    { release: "public", discharge: "public" },
+  );
+  for (const kind of ["other", "discharge"]) assert.equal(accessOf(profile, kind, "DD-214"), "entitled", kind);
+  assert.equal(accessOf(profile, "discharge", "DISCH"), "public");
+  assert.equal(accessOf(profileWith({ x: "public", y: "entitled" }), "other", "DD-214"), "entitled");
 });

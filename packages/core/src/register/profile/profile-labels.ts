@@ -59,6 +59,14 @@ function findChoice(profile: Profile | undefined, field: string, value: string):
   return secondMatch === undefined ? match : undefined;
 }
 
+/** The kinds that records may have: those that the rules list, and retired ones, which keep their labels. */
+export function listKinds(
+  profile: Profile,
+  fields: Readonly<Record<string, { readonly of?: readonly string[] }>>,
+): string[] {
+  return [...new Set([...(fields["kind"]?.of ?? []), ...Object.keys(profile.fields["kind"]?.choices ?? {})])];
+}
+
 /** The values, with each choice written as the rules list it. */
 export function resolveChoices(profile: Profile, values: Readonly<Record<string, string>>): Record<string, string> {
   return Object.fromEntries(

@@ -2,7 +2,7 @@
 
 import type { RegisterRecord } from "@attestry/core/client";
 import {
-  accessOf,
+  accessOfRecord,
   isTypedField,
   parseWrongReferences,
   profileLabelOf,
@@ -185,7 +185,7 @@ export function ShieldForm({
         setReleased,
       );
   };
-  const hasPublicKind = accessOf(context.profile, fieldValues["kind"] ?? "", fieldValues["old-kind"]) === "public";
+  const hasPublicKind = accessOfRecord(context.profile, fieldValues) === "public";
   const mayRelease = scan !== undefined && hasPublicKind && copy === "withheld" && names.length === 0;
   return (
     <details class="counter__more" onToggle={(event) => setOpen(event.currentTarget.open)}>

@@ -4,6 +4,7 @@ import type { RegisterRecord } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import {
   accessOf,
+  accessOfRecord,
   choiceLabel,
   counterDataFields,
   findVoidingOrder,
@@ -51,7 +52,10 @@ export function Instrument({ words, record: initialRecord, session, children }: 
   const fieldValues = Object.fromEntries(record.fields.map(({ name, value }) => [name, value]));
   const isClerk = hasPermission(session, "register:decide");
   const isRecorded = record.state !== "rejected";
-  const access = accessOf(context.profile, fieldValues["kind"] ?? "", fieldValues["old-kind"]);
+  // Only to a clerk does a missing value mean that it was erased.
+  const access = isClerk
+    ? accessOfRecord(context.profile, fieldValues)
+    : accessOf(context.profile, fieldValues["kind"] ?? "", fieldValues["old-kind"]);
   const voidedBy = findVoidingOrder(record.links ?? [], fieldValues["counter-wrong"]);
   const isImageOpen = fieldValues["copy"] === "whole" || fieldValues["copy"] === "redacted";
   const availablePapers: Record<Paper, unknown> = {

@@ -1,7 +1,12 @@
 /** Corrects the index of a recorded instrument. The paper is never altered. */
 import { AttestryError, tidyText } from "@attestry/core";
 import type { IndexCorrection } from "@attestry/core/client";
-import { accessOf, parseWrongReferences, referenceLinkKind, voidLinkKind } from "@attestry/core/internal/register";
+import {
+  accessOfRecord,
+  parseWrongReferences,
+  referenceLinkKind,
+  voidLinkKind,
+} from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
 import { recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
@@ -86,7 +91,6 @@ export async function correctIndex(
       await registerCounterStep(tx, { ...stepHeader, version, name: "shield", fieldValues });
     }
     const addedReferences = refers.filter((referencedNumber) => !isLinked(referencedNumber, referenceLinkKind));
-    const { kind = "", "old-kind": oldKind } = { ...storedValues, ...values };
     await registerCounterStep(tx, {
       ...stepHeader,
       version: newNames.length > 0 ? version + 1 : version,
@@ -95,7 +99,7 @@ export async function correctIndex(
       indexLines,
       referencedRecords: addedReferences,
       voidedBy: voidedBy !== undefined && isLinked(voidedBy, voidLinkKind) ? undefined : voidedBy,
-      isRestricted: accessOf(counter.profile, kind, oldKind) === "entitled",
+      isRestricted: accessOfRecord(counter.profile, { ...storedValues, ...values }) === "entitled",
       fieldValues: { ...values, ...wrongField, note },
     });
   });

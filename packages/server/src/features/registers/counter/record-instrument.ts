@@ -2,7 +2,7 @@
 import { AttestryError, encodeHex, encodeUtf8, sha256, tidyText } from "@attestry/core";
 import type { CounterAnswer, HiddenArea, NewInstrument, NewRejection } from "@attestry/core/client";
 import {
-  accessOf,
+  accessOfRecord,
   billFor,
   counterFields,
   isIndexName,
@@ -170,7 +170,7 @@ export async function recordInstrument(
   const publicValues = withoutProtectedValues(counter, instrument);
   if ((await findReservedNumber(context, register, saltedHash)) === undefined)
     await counter.protectedNames.checkNoneExposed(register, instrument);
-  const access = accessOf(counter.profile, fieldValues["kind"] ?? "", fieldValues["old-kind"]);
+  const access = accessOfRecord(counter.profile, fieldValues);
   const protectedNames = [
     ...indexLines.flatMap(({ name, isProtected }) => (isProtected ? name : [])),
     ...(instrument.protectedFields ?? []).flatMap((field) => fieldValues[field] ?? []),

@@ -28,6 +28,7 @@ test("kinds of document", async (t) => {
   const search = async (text: string, viewer: Viewer = anonymousViewer) =>
     (await registers.search(register, text, viewer)).records;
   const numbersFor = async (text: string, viewer?: Viewer) => (await search(text, viewer)).map(({ number }) => number);
+  const alerts = () => JSON.stringify(letters.filter(({ unsubscribeUrl }) => unsubscribeUrl !== undefined));
   const publicCopyOf = (number: string) => counter.renderPaper(stranger, number, "certified", "en");
 
   async function assertNameWithheld(number: string, name: string): Promise<void> {
@@ -61,7 +62,6 @@ test("kinds of document", async (t) => {
     await assert.rejects(counter.releaseImage(clerk, number, { version: 2 }), { data: { fault: "restricted_kind" } });
     await counter.renderPaper(clerk, number, "certified", "en");
     const deed = await record("deed", "ZORN, VIC");
-    const alerts = () => JSON.stringify(letters.filter(({ unsubscribeUrl }) => unsubscribeUrl !== undefined));
     assert.equal((await eventually(alerts, (text) => text.includes(deed), 30_000)).includes(number), false);
   });
 
@@ -75,6 +75,34 @@ test("kinds of document", async (t) => {
     await assertNameWithheld(number, "YATES, AL");
     await assert.rejects(publicCopyOf(number), { code: "POLICY_FORBIDDEN" });
   });
+
+  const erase = (number: string, field: string) =>
+    registers.erase(register, number, { fields: [field], order: "a".repeat(64), logAction: async () => {} });
+
+  await t.test("its old kind cannot be shielded, and outweighs a corrected kind", async () => {
+    await assert.rejects(counter.shieldNames(clerk, "1968-17", { version: 1, names: ["DD-214"] }), {
+      data: { fault: "name" },
+    });
+    await counter.correctIndex(clerk, "1968-17", { version: 1, note: "Misread", values: { kind: "release" } });
+    await assertNameWithheld("1968-17", "QUILL, INEZ");
+  });
+
+  for (const [field, surname] of [
+    ["kind", "VANCE"],
+    ["old-kind", "WOLFE"],
+  ] as const)
+    await t.test(`an erased ${field} withholds the names, and alerts nobody of a new one`, async () => {
+      const [number, name] = [`1970-${surname.charCodeAt(0)}`, `${surname}, UMA`];
+      const fields = { kind: "other", [field]: field === "kind" ? "military-discharge" : "DD-214" };
+      const entries = [{ kind: "grantor", name }];
+      await registers.importRecords(register, { records: [{ number, holders: [], entries, fields }] });
+      await erase(number, field);
+      await assertNameWithheld(number, name);
+      const lines = [{ role: "grantee", name: "ZORN, VIC" }];
+      await counter.correctIndex(clerk, number, { version: 1, note: "Missed", lines });
+      const deed = await record("deed", `ZORN, VIC ${surname[0]}`);
+      assert.equal((await eventually(alerts, (text) => text.includes(deed), 30_000)).includes(number), false);
+    });
 
   await t.test("a kind whose image is withheld keeps its names public, also for what is recorded already", async () => {
     const number = await record("lease", "BIRCH, EVA");

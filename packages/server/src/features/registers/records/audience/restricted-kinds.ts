@@ -2,29 +2,31 @@
  * Withholds a counter's documents by their kinds. That is decided at each reading, so it also holds for what was recorded
  * before the kind was restricted, imported, or corrected to that kind.
  */
-import { type Access, accessOf, isRestrictedFieldPublic } from "@attestry/core/internal/register";
+import { type Access, accessOfRecord, isRestrictedFieldPublic, kindFields } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type RecordState, type Rules } from "@attestry/core/register";
 import type { ReadContext } from "../../store/state/register-context.ts";
 
 /** By the rules, and not by the profile: taking its stamp away must not publish anything. */
 export const hasCounterSteps = ({ steps }: Rules): boolean => "record" in steps && "shield" in steps;
 
-/** A kind that was erased counts as the strictest. @throws UNAVAILABLE_MISMATCH */
+/** @throws UNAVAILABLE_MISMATCH */
 export async function readAccess(context: ReadContext, record: RecordState): Promise<Access> {
   if (!hasCounterSteps(context.ruleBook.current(record.register).rules)) return "public";
-  const digests = ["kind", "old-kind"].map((field) => record.fields.find(({ name }) => name === field)?.digest);
+  const fields = record.fields.filter(({ name }) => kindFields.includes(name));
   const [profile, findOpening] = await Promise.all([
     context.profiles.readParsed(record.register),
     context.loadSecrets().then((secrets) =>
       secrets.decryptAll(
-        digests.flatMap((digest) => digest ?? []),
+        fields.map(({ digest }) => digest),
         undefined,
         [record],
       ),
     ),
   ]);
-  const [kind, oldKind] = digests.map((digest) => (digest === undefined ? "" : findOpening(digest)?.value));
-  return kind === undefined ? "entitled" : accessOf(profile, kind, oldKind);
+  return accessOfRecord(
+    profile,
+    Object.fromEntries(fields.map(({ name, digest }) => [name, findOpening(digest)?.value])),
+  );
 }
 
 /**
