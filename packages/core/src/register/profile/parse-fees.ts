@@ -56,17 +56,22 @@ export const feeScheduleSchema: Schema<FeeSchedule> = exactObject({
   later: v.optional(v.array(exactObject({ from: textMatching(isDay, "a day like 2027-01-01"), ...tableSchemas }))),
 });
 
-/** @throws MALFORMED_RULES */
-export function checkFees(fees: FeeSchedule, rules: Rules): void {
-  checkTable("fees", fees, rules);
+/** @param kinds the values of the field `kind`, with the retired ones. @throws MALFORMED_RULES */
+export function checkFees(fees: FeeSchedule, rules: Rules, kinds: readonly string[]): void {
+  checkTable("fees", fees, rules, kinds);
   for (const [index, table] of (fees.later ?? []).entries()) {
     if (table.from <= (fees.later?.[index - 1]?.from ?? ""))
       throw profileError(`fees.later[${index}].from`, "it must be after the first day of the table before it");
-    checkTable(`fees.later[${index}]`, table, rules);
+    checkTable(`fees.later[${index}]`, table, rules, kinds);
   }
 }
 
-function checkTable(tablePath: string, { items, exemptions = {} }: FeeTable, rules: Rules): void {
+function checkTable(
+  tablePath: string,
+  { items, exemptions = {} }: FeeTable,
+  rules: Rules,
+  kinds: readonly string[],
+): void {
   const { steps, certificates, fields } = rules;
   for (const [index, item] of items.entries()) {
     const path = `${tablePath}.items[${index}]`;
@@ -77,7 +82,7 @@ function checkTable(tablePath: string, { items, exemptions = {} }: FeeTable, rul
     checkNames(`${path}.for`, item.for, isService, "a step or a certificate");
     for (const condition of ["when", "unless"] as const)
       for (const [field, values] of Object.entries(item[condition] ?? {})) {
-        const isChoice = (value: string): unknown => fields[field]?.of.includes(value);
+        const isChoice = (value: string): unknown => (field === "kind" ? kinds : fields[field]?.of)?.includes(value);
         checkNames(`${path}.${condition}.${field}`, values, isChoice, "a choice of that field");
       }
     const isExemption = (name: string): boolean => Object.hasOwn(exemptions, name);

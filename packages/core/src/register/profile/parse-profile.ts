@@ -13,6 +13,7 @@ import {
 import { isGranted } from "../visibility.ts";
 import { comparisonsSchema, isDateOperand } from "./date-comparisons.ts";
 import { checkFees, feeScheduleSchema } from "./parse-fees.ts";
+import { listKinds } from "./profile-labels.ts";
 import { checkNames, localizedTextSchema, profileError, shortTextSchema } from "./profile-schemas.ts";
 import {
   accessLevels,
@@ -103,7 +104,8 @@ export function parseComparisons(text: string): NonNullable<Profile["comparisons
 }
 
 /**
- * Checks that the profile names only what the rules have. The rules may change later: readers then skip what is gone.
+ * Checks that the profile names only what the rules have, or a retired kind. The rules may change later: readers
+ * then skip what is gone.
  * @throws MALFORMED_RULES
  */
 export function checkProfile(profile: Profile, rules: Rules): void {
@@ -126,7 +128,7 @@ export function checkProfile(profile: Profile, rules: Rules): void {
   checkNames("texts", Object.keys(profile.texts), isText, `one of ${pageTextNames.join(", ")}`);
   checkNames("fields", Object.keys(profile.fields), (field) => isFieldOf(rules, field), "a field that a step may set");
   for (const [field, { choices }] of Object.entries(profile.fields)) {
-    const isChoice = (value: string): unknown => rules.fields[field]?.of.includes(value);
+    const isChoice = (value: string): unknown => field === "kind" || rules.fields[field]?.of.includes(value);
     checkNames(`fields.${field}.choices`, Object.keys(choices), isChoice, "a value that the rules list for it");
   }
   for (const [state, { next }] of Object.entries(profile.states)) {
@@ -193,8 +195,14 @@ function checkStamp({ stamp }: Profile, rules: Rules): void {
   );
 }
 
-/** Checks the parts that the recorder may change. @throws MALFORMED_RULES */
-export function checkCounterTerms({ fees, access = {} }: Profile, rules: Rules): void {
-  if (fees !== undefined) checkFees(fees, rules);
-  checkNames("access", Object.keys(access), (kind) => rules.fields["kind"]?.of.includes(kind), "a kind of document");
+/**
+ * Checks the parts that the recorder may change.
+ * @param unlabeledKinds further retired kinds
+ * @throws MALFORMED_RULES
+ */
+export function checkCounterTerms(profile: Profile, rules: Rules, unlabeledKinds: readonly string[] = []): void {
+  const kinds = [...listKinds(profile, rules.fields), ...unlabeledKinds];
+  if (profile.fees !== undefined) checkFees(profile.fees, rules, kinds);
+  const expectation = "a kind of document. A retired one needs its label in fields.kind.choices";
+  checkNames("access", Object.keys(profile.access ?? {}), (kind) => kinds.includes(kind), expectation);
 }

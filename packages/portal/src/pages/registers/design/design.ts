@@ -4,6 +4,8 @@ import {
   checkProfile,
   counterFields,
   hasCounter,
+  humanizeName,
+  listKinds,
   listProfileFields,
   type Profile,
   parseProfile,
@@ -59,7 +61,7 @@ function pruneProfile(profile: Design["profile"], rules: Rules): void {
   const fields = listProfileFields(rules, profile);
   retainKnown(profile.fields, (name) => fields.includes(name));
   for (const [field, { choices }] of Object.entries(profile.fields))
-    retainKnown(choices, (choice) => rules.fields[field]?.of.includes(choice));
+    retainKnown(choices, (choice) => field === "kind" || rules.fields[field]?.of.includes(choice));
   for (const [step, term] of Object.entries(profile.steps)) {
     term.fields &&= listProfileFields(rules, profile, step);
     term.omits = term.omits.filter((field) => fields.includes(field));
@@ -67,14 +69,19 @@ function pruneProfile(profile: Design["profile"], rules: Rules): void {
   pruneCounterTerms(profile, rules.fields);
 }
 
-/** Fees and withholding may name only the choices that there are. */
+/** Fees may name only the choices that there are. A retired kind still has records, so it keeps its access, and needs a label. */
 function pruneCounterTerms(
   profile: Design["profile"],
   fields: Readonly<Record<string, { readonly of?: readonly string[] }>>,
 ): void {
-  const isChoice = (field: string, value: string): boolean => fields[field]?.of?.includes(value) === true;
+  for (const kind of Object.keys(profile.access ?? {})) {
+    if (fields["kind"]?.of?.includes(kind)) continue;
+    profile.fields["kind"] ??= createBlankField();
+    profile.fields["kind"].choices[kind] ??= { en: humanizeName(kind) };
+  }
+  const isChoice = (field: string, value: string): boolean =>
+    (field === "kind" ? listKinds(profile, fields) : fields[field]?.of)?.includes(value) === true;
   if (profile.fees !== undefined) Object.assign(profile, { fees: pruneFees(profile.fees, isChoice) });
-  for (const kind of Object.keys(profile.access ?? {})) if (!isChoice("kind", kind)) delete profile.access?.[kind];
 }
 
 const createBlankField = (): Design["profile"]["fields"][string] => ({ choices: {}, search: false, long: false });

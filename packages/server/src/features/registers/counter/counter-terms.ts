@@ -15,7 +15,7 @@ export interface TermsEditor {
 
 /**
  * It is for administrators, and for the recorder: a registrar in an office that approves changes of the rules. A clerk
- * who takes the money does not set its amount.
+ * who takes the money does not set its amount. A retired kind keeps its access, unless that is given.
  * @throws POLICY_FORBIDDEN, NOT_FOUND, MALFORMED_RULES; CONFLICT_EXISTS if the profile has changed meanwhile
  */
 export async function changeCounterTerms(
@@ -35,13 +35,16 @@ export async function changeCounterTerms(
       "Only the recorder or an administrator changes fees and what is public.",
     );
   const current = await profiles.read(register);
-  if (!hasCounter(parseProfile(current.text)))
-    throw new AttestryError("NOT_FOUND", `The register "${register}" has no counter.`);
+  const profile = parseProfile(current.text);
+  if (!hasCounter(profile)) throw new AttestryError("NOT_FOUND", `The register "${register}" has no counter.`);
   if (current.version !== version)
     throw new AttestryError("CONFLICT_EXISTS", "The profile has changed meanwhile. Look at it again.");
+  const retiredAccess = Object.fromEntries(
+    Object.entries(profile.access ?? {}).filter(([kind]) => !rules.fields["kind"]?.of.includes(kind)),
+  );
   // Without indentation, since each year's table stays in a profile of limited length.
-  const text = `${JSON.stringify({ ...JSON.parse(current.text), fees, access })}\n`;
-  checkCounterTerms(parseProfile(text), rules);
+  const text = `${JSON.stringify({ ...JSON.parse(current.text), fees, access: { ...retiredAccess, ...access } })}\n`;
+  checkCounterTerms(parseProfile(text), rules, Object.keys(retiredAccess));
   await profiles.put(principal, register, text);
   return profiles.read(register);
 }

@@ -6,6 +6,7 @@ import {
   accessOf,
   choiceLabel,
   type FeeSchedule,
+  listKinds,
   type Profile,
   parseProfile,
   pruneFees,
@@ -63,10 +64,10 @@ function TermsForm({ words, session, context }: TermsProps & { readonly context:
   const { language } = useShell();
   const { rules, profile, client } = context;
   const { currency } = profile.fees as FeeSchedule;
-  const kinds = (rules.fields["kind"]?.of ?? []).map(
-    (kind) => [kind, choiceLabel(profile, "kind", kind, language)] as const,
-  );
-  const isChoice = (field: string, value: string): boolean => rules.fields[field]?.of.includes(value) === true;
+  const kindNames = [...new Set([...listKinds(profile, rules.fields), ...Object.keys(profile.access ?? {})])];
+  const kinds = kindNames.map((kind) => [kind, choiceLabel(profile, "kind", kind, language)] as const);
+  const isChoice = (field: string, value: string): boolean =>
+    (field === "kind" ? kindNames : rules.fields[field]?.of)?.includes(value) === true;
   const today = officeToday();
   const tablesOf = (source: Profile): readonly TableDraft[] =>
     toTableDrafts(pruneFees(source.fees as FeeSchedule, isChoice));
