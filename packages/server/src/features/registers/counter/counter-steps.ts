@@ -14,7 +14,7 @@ import type { IndexLine } from "@attestry/core/client";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
 import { referenceLinkKind, voidLinkKind } from "@attestry/core/internal/register";
 import { formatLocalTime } from "@attestry/core/internal/time-zone";
-import { type Change, type Hash, partyField, type RecordState, type Step } from "@attestry/core/register";
+import { type Change, type Hash, partyField, type RecordState, type Step, valuesIn } from "@attestry/core/register";
 import { findFollowedNameTargets } from "../alerts/name-alerts.ts";
 import { applyAsNotary } from "../applications/application-actions.ts";
 import type { ReadContext, WriteLock } from "../store/state/register-context.ts";
@@ -113,15 +113,33 @@ export async function registerCounterStep(
     throw new AttestryError("MALFORMED_REQUEST", `The register's rules do not allow this. ${application.message}`);
 }
 
-/** The values of a record's fields, whoever may see them. Erased ones are missing. */
+/**
+ * The values of a record's fields, whoever may see them. Erased ones are undefined.
+ * @param fields by default, as they are now
+ */
 export async function readFieldValues(
   context: ReadContext,
   record: RecordState,
+  fields: RecordState["fields"] = record.fields,
 ): Promise<Record<string, string | undefined>> {
   const findOpening = await (await context.loadSecrets()).decryptAll(
-    record.fields.map(({ digest }) => digest),
+    fields.map(({ digest }) => digest),
     undefined,
     [record],
   );
-  return Object.fromEntries(record.fields.map(({ name, digest }) => [name, findOpening(digest)?.value]));
+  return Object.fromEntries(fields.map(({ name, digest }) => [name, findOpening(digest)?.value]));
+}
+
+/** The values before any correction. Shielding and erasure remove every version of a value, so these too. */
+export async function readRecordedValues(
+  context: ReadContext,
+  record: RecordState,
+): Promise<Record<string, string | undefined>> {
+  const [firstStep] = await context.reader.readSteps(record.register, record.number);
+  if (firstStep === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
+  return readFieldValues(
+    context,
+    record,
+    valuesIn(firstStep.parsedStep.change).filter(({ of }) => of === "field"),
+  );
 }

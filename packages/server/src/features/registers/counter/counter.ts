@@ -23,7 +23,7 @@ import { readProfile } from "../store/state/profile-store.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import { createRegisterView, type RegisterView } from "../views/register-view.ts";
 import { correctIndex } from "./change-instrument.ts";
-import { readFieldValues } from "./counter-steps.ts";
+import { readFieldValues, readRecordedValues } from "./counter-steps.ts";
 import { findReservedNumber } from "./instrument-numbers.ts";
 import { createPdfWorker } from "./pdf-worker.ts";
 import { createProtectedNames } from "./protected-names.ts";
@@ -143,6 +143,7 @@ export function createCounter(
       const paper = await draw({
         ...counter,
         ...record,
+        recordedValues: await readRecordedValues(context, storedRecord),
         notary,
         scans,
         redrawnScans,

@@ -35,6 +35,8 @@ export type PaperRequest = CounterContext &
     readonly pdfWorker: PdfWorker;
     /** The record's. */
     readonly version: number;
+    /** A stamp and a receipt show these, and so match what the customer was handed. */
+    readonly recordedValues: PaperInput["fieldValues"];
   };
 
 const specimenMarks = { en: "SPECIMEN", es: "MUESTRA" } as const;
@@ -42,13 +44,14 @@ const specimenMarks = { en: "SPECIMEN", es: "MUESTRA" } as const;
 /** @throws NOT_FOUND if the record has no such paper, POLICY_FORBIDDEN for a public copy that is withheld */
 export async function renderPaper(request: PaperRequest, kind: PaperKind): Promise<Uint8Array> {
   const { context, rules, notary, pdfWorker, number, version } = request;
-  if (kind === "receipt") return pdfWorker.run("paper", describeReceipt(request));
+  const asRecorded = { ...request, fieldValues: request.recordedValues };
+  if (kind === "receipt") return pdfWorker.run("paper", describeReceipt(asRecorded));
   const { scan, receivedScan, hiddenAreas, redraw } = await loadRecordedScan(request, kind);
   const isRedacted = hiddenAreas.length > 0;
   const marks = request.voidedBy === undefined ? [] : [describeVoid(request.voidedBy, request.language)];
   const copy = kind === "certified" ? describeCopy(request, { version, pages: scan.pages, isRedacted }) : undefined;
   const certificate = copy && { ...copy, cover: await pdfWorker.run("paper", copy.cover) };
-  const endorsement = describeStamp(request, scan.pages, marks);
+  const endorsement = describeStamp(asRecorded, scan.pages, marks);
   const stamp = (pdf: Uint8Array) => pdfWorker.run("stamp", pdf, endorsement, certificate);
   const stampedPdf = (isRedacted ? undefined : await stamp(scan.pdf)) ?? (await stamp(await redraw()));
   if (stampedPdf === undefined) throw createScanError("damaged");
