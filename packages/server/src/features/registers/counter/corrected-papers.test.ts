@@ -42,7 +42,12 @@ test("after a correction", { skip: noPdfText }, async (t) => {
   await t.test("no paper shows what was since shielded or erased", async () => {
     await counter.shieldNames(clerk, number, { version: 2, names: ["Beta"] });
     assert.deepEqual(await find("stamped", typedValues), ["Deed"]);
-    await registers.erase(register, number, { fields: ["kind"], order: "a".repeat(64), logAction: async () => {} });
+    await registers.erase(register, number, {
+      fields: ["kind"],
+      order: "a".repeat(64),
+      reason: "Order",
+      logAction: async () => {},
+    });
     assert.deepEqual([await find("stamped", typedValues), await find("receipt", typedValues)], [null, null]);
   });
 });

@@ -77,7 +77,12 @@ test("kinds of document", async (t) => {
   });
 
   const erase = (number: string, field: string) =>
-    registers.erase(register, number, { fields: [field], order: "a".repeat(64), logAction: async () => {} });
+    registers.erase(register, number, {
+      fields: [field],
+      order: "a".repeat(64),
+      reason: "Order",
+      logAction: async () => {},
+    });
 
   await t.test("its old kind cannot be shielded, and outweighs a corrected kind", async () => {
     await assert.rejects(counter.shieldNames(clerk, "1968-17", { version: 1, names: ["DD-214"] }), {
