@@ -5,7 +5,7 @@
  */
 import { createHmac, randomBytes } from "node:crypto";
 import { type CustodyEvent, equalBytes } from "@attestry/core";
-import { filedIdsOf, vaultActionOf } from "@attestry/core/internal/orders";
+import { filedIdsOf } from "@attestry/core/internal/orders";
 import { normalizeCaseNumber } from "../../access/case-number.ts";
 import type { CustodyRecord } from "./custody-record.ts";
 import type { VaultCase } from "./vault-case.ts";
@@ -52,11 +52,21 @@ export interface Filing extends CustodyRecord {
   readonly caseFile: VaultCase;
 }
 
-/** @param records the events of one object, and `filings` those of its exhibit, each in the order of the log */
+/** The event that linked a redacted copy to its original, and the header of the copy's ciphertext. */
+export interface CopyLink {
+  readonly event: CustodyEvent;
+  readonly header: Uint8Array;
+}
+
+/**
+ * @param records the events of one object, and `filings` those of its exhibit, each in the order of the log
+ * @param link if the object is a redacted copy, or a part of one
+ */
 export function attributeEvents(
   records: readonly CustodyRecord[],
   header: Uint8Array,
   filings: readonly Filing[],
+  link: CopyLink | undefined,
 ): AttributedRecord[] {
   const allCases = distinctCases(filings.map(({ caseFile }) => caseFile));
   const attributionsByOrder = new Map<string, CaseAttribution>();
@@ -71,13 +81,13 @@ export function attributeEvents(
     );
   }
 
-  const markedCaseOf = ({ salt }: CustodyEvent): VaultCase | undefined =>
-    allCases.find(({ id }) => equalBytes(salt, markSalt(salt.subarray(0, nonceBytes), header, id)));
+  const markedCaseOf = ({ salt }: CustodyEvent, key = header): VaultCase | undefined =>
+    allCases.find(({ id }) => equalBytes(salt, markSalt(salt.subarray(0, nonceBytes), key, id)));
 
-  // One act stores a redacted copy and files it in each case of its original, all under the same purpose.
-  const link = records.find(({ event }) => vaultActionOf(event) === "linked")?.event;
-  const isPartOfCopying = ({ who, purpose }: CustodyEvent): boolean => who === link?.who && purpose === link.purpose;
-  const markedCopyCase = link && markedCaseOf(link);
+  // One act stores a redacted copy and its proof, and files it in each case of its original, all under one purpose.
+  const isPartOfCopying = ({ who, purpose }: CustodyEvent): boolean =>
+    who === link?.event.who && purpose === link.event.purpose;
+  const markedCopyCase = link && markedCaseOf(link.event, link.header);
   const copyCases = markedCopyCase
     ? [markedCopyCase]
     : filings.flatMap(({ event, caseFile }) => (isPartOfCopying(event) ? caseFile : []));
