@@ -20,6 +20,7 @@ import { type Shell, useShell } from "../../shell.ts";
 import { preparePackage } from "./clip-package.tsx";
 import { fileNameOf, readToBlob } from "./download-content.ts";
 import { type ClipRequest, type ExportedClip, exportClip } from "./export-clip.ts";
+import { useWorkingCopyWords } from "./player/working-copy/use-media.ts";
 import { OtherVehiclesNotice, PlanNotice } from "./route/position-notices.tsx";
 import type { VaultContext } from "./vault-context.ts";
 
@@ -116,7 +117,7 @@ export function ExportCopy({ context, object, mode, clip, purpose, onAccessed }:
       {stage.name === "bad" && <ErrorAlert text={words.hashMismatch} />}
       {stage.name === "broken off" && <ErrorAlert text={words.incomplete} />}
       {stage.name === "too large" && <ErrorAlert text={words.tooLarge} command={`attestry vault get ${object.hash}`} />}
-      {stage.name === "failed" && <FailureAlert words={context.words} error={stage.error} />}
+      {stage.name === "failed" && <RefusalAlert context={context} object={object} error={stage.error} />}
     </div>
   );
 }
@@ -124,6 +125,15 @@ export function ExportCopy({ context, object, mode, clip, purpose, onAccessed }:
 function describeClip({ span, isWidened }: ExportedClip, { words }: VaultContext, { language }: Shell): string {
   const summary = words.clip.verified(formatTimecode(span.from, language), formatTimecode(span.to, language));
   return isWidened ? `${summary} ${words.clip.widened}` : summary;
+}
+
+function RefusalAlert({
+  context,
+  object,
+  error,
+}: Pick<ExportCopyProps, "context" | "object"> & { readonly error: AttestryError }): VNode {
+  const unseenWords = { errors: { [error.code]: useWorkingCopyWords().unseen(object.subject) } };
+  return <FailureAlert words={error.data["fault"] === "unseen" ? unseenWords : context.words} error={error} />;
 }
 
 function ErrorAlert({ text, command }: { readonly text: string; readonly command?: string }): VNode {

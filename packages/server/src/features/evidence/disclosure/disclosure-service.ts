@@ -8,7 +8,7 @@ import { ownerKeyOf } from "../../../access/principal.ts";
 import { labelOf, type Principal } from "../../../access/roles.ts";
 import { hashSecret } from "../../../access/secrets.ts";
 import { leaderDuty } from "../../../notary/peers/peers.ts";
-import { checkWereShown } from "../redaction/check-were-shown.ts";
+import { checkWereShown } from "../../vault/check-were-shown.ts";
 import type { Disclosure } from "./disclosure-collections.ts";
 import { type DisclosureDeps, mapInBatches, notaryKeyIdOf } from "./disclosure-deps.ts";
 import { createDisclosures, type Disclosures } from "./disclosures.ts";

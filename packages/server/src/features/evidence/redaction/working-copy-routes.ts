@@ -28,6 +28,7 @@ export interface RedactionRouteContext extends VaultRouteContext {
 
 type CopyRequest = TrackChoice & { readonly purpose: string };
 type PartQuery = CopyRequest & { readonly digest: string };
+type PartRequest = FastifyRequest<{ Params: RefParams; Querystring: PartQuery }>;
 
 const config = { permission: "object:read", allowsCaseScope: true } as const;
 const channelSchema = Type.Integer({ minimum: 0, maximum: 1000, description: "A track's `channel`, or 0 for none" });
@@ -127,14 +128,18 @@ export async function workingCopyRoutes(app: FastifyInstance, context: Redaction
     },
   });
 
-  /** Records the access. Another notary of the database may have answered so far, so a missing copy is made first. */
-  async function openCopy(request: FastifyRequest<{ Params: RefParams; Querystring: PartQuery }>): Promise<StoredCopy> {
-    const { params, query } = request;
-    const { object } = await (vault as Vault).read(params.ref, actorOf(request, query.purpose), { start: 0, end: 0 });
+  /** Call it just before bytes leave, and only then: it counts as having been shown the object. */
+  const logAccess = (request: PartRequest, { id }: VaultObject): Promise<unknown> =>
+    vault.read(id, actorOf(request, request.query.purpose), { start: 0, end: 0 });
+
+  /** Another notary of the database may have answered so far, so a missing copy is made first. */
+  async function openCopy({ params, query }: PartRequest): Promise<StoredCopy & { readonly original: VaultObject }> {
+    checkCustodyText(query.purpose, "purpose");
+    const object = await readUnerased(vault as Vault, params.ref);
     if ((await copies.find(object, query)) === undefined) await copies.make(object, query);
     const copy = await copies.find(object, query);
     // A player must not mix the bytes of two copies, which different versions of ffmpeg have made.
-    if (copy?.media.facts.digest === query.digest) return copy;
+    if (copy?.media.facts.digest === query.digest) return { ...copy, original: object };
     throw new AttestryError("NOT_FOUND", "There is no such working copy. Ask for it again.");
   }
 
@@ -150,7 +155,8 @@ export async function workingCopyRoutes(app: FastifyInstance, context: Redaction
       querystring: partQuery,
     },
     async handler(request, reply) {
-      const { size, facts, read } = (await openCopy(request)).media;
+      const { media, original } = await openCopy(request);
+      const { size, facts, read } = media;
       const range = parseRange(request.headers.range, size);
       const extension = facts.contentType.split("/")[1];
       reply
@@ -159,6 +165,9 @@ export async function workingCopyRoutes(app: FastifyInstance, context: Redaction
       if (range === "unsatisfiable") return reply.code(416).header("content-range", `bytes */${size}`).send();
       const { start = 0, end = size } = range ?? {};
       const object = { size, contentType: facts.contentType, contentHash: decodeHex(facts.digest) };
+      if (request.method === "HEAD")
+        return sendContent(reply, { object, start: 0, end: size, content: Readable.from([]) });
+      await logAccess(request, original);
       return sendContent(reply, { object, start, end, content: read(start, end) }, range !== undefined);
     },
   });
@@ -173,8 +182,9 @@ export async function workingCopyRoutes(app: FastifyInstance, context: Redaction
       response: { 200: indexSchema },
     },
     async handler(request, reply) {
-      const { size, read } = (await openCopy(request)).index;
-      return reply.type("application/json").send(Readable.from(read(0, size), { objectMode: false }));
+      const { index, original } = await openCopy(request);
+      await logAccess(request, original);
+      return reply.type("application/json").send(Readable.from(index.read(0, index.size), { objectMode: false }));
     },
   });
 }

@@ -15,6 +15,7 @@ import type { Notary } from "../../../notary/notary.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { parseRange } from "../../../platform/http/range.ts";
 import { streamBody } from "../../../platform/http/raw-body.ts";
+import { checkShownForExport } from "../check-were-shown.ts";
 import type { Actor, ContentStream, Vault, VaultObject } from "../vault.ts";
 import {
   actingCaseIdOf,
@@ -179,8 +180,11 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
       params: refParams,
       body: exportBody,
     },
-    handler: async (request, reply) =>
-      sendContent(reply, await vault.export(request.params.ref, actorOf(request, request.body.purpose))),
+    async handler(request, reply) {
+      const object = await vault.readObject(request.params.ref);
+      await checkShownForExport(vault, object, principalOf(request));
+      return sendContent(reply, await vault.export(object.id, actorOf(request, request.body.purpose)));
+    },
   });
 
   app.get<{ Params: RefParams; Querystring: Static<typeof custodyQuery> }>("/v1/objects/:ref/custody", {

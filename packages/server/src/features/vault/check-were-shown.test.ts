@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CustodyRecord } from "../../vault/custody-record.ts";
-import type { Exhibit } from "../../vault/vault.ts";
+import type { CustodyRecord } from "./custody-record.ts";
+import type { Exhibit } from "./vault.ts";
 import { checkWereShown } from "./check-were-shown.ts";
 
 /** @param events each is an action and who did it */
@@ -20,6 +20,8 @@ test("a person's redacted copy is handed over only after its maker or its sender
   await assert.rejects(check([stored, ["held", "Lee"], ["read", "Kim"]]), refusal);
   await check([stored, ["read", "Lee"]]);
   await check([stored, ["read", "Sam"]]);
+  await check([stored, ["exported", "Lee"]]);
+  await assert.rejects(check([stored, ["exported", "Kim"]]), refusal);
   await check([stored], false);
   await check([["stored", "records system (token)"]]);
 });
