@@ -6,14 +6,15 @@ import { createCipheriv, randomBytes } from "node:crypto";
 import { open, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, type Content } from "@attestry/core";
+import { roomCheckIntervalBytes } from "../platform/folder/spare-room.ts";
 
 export interface ScratchFile extends AsyncDisposable {
   /** Stores one stream at a time. @throws UNAVAILABLE_STORAGE; the stream's errors */
   store(bytes: AsyncIterable<Uint8Array>): Promise<Content>;
 }
 
-/** @throws UNAVAILABLE_STORAGE */
-export async function openScratchFile(folder: string): Promise<ScratchFile> {
+/** @param checkRoom is awaited as the file grows, and may refuse @throws UNAVAILABLE_STORAGE */
+export async function openScratchFile(folder: string, checkRoom?: () => Promise<void>): Promise<ScratchFile> {
   const throwStorageError = (cause: NodeJS.ErrnoException): never => {
     const message = `Redacting needs room in ${folder}, which is full or cannot be written (${cause.code}).`;
     throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
@@ -23,6 +24,7 @@ export async function openScratchFile(folder: string): Promise<ScratchFile> {
   await rm(path).catch(throwStorageError);
   const key = randomBytes(32);
   let length = 0;
+  let checkedLength = 0;
 
   /** AES-CTR, which both encrypts and decrypts, from any position on. */
   function applyKeystream(bytes: Uint8Array, position: number): Buffer {
@@ -46,6 +48,10 @@ export async function openScratchFile(folder: string): Promise<ScratchFile> {
       for await (const chunk of bytes) {
         const position = length;
         length += chunk.length;
+        if (length > checkedLength) {
+          await checkRoom?.();
+          checkedLength = position + roomCheckIntervalBytes;
+        }
         await file.writeFile(applyKeystream(chunk, position)).catch(throwStorageError);
       }
       return { size: length - start, read: (from, to) => read(start + from, start + to) };

@@ -79,6 +79,13 @@ export function createCases(deps: CaseDeps): CaseActions & PendingFilings {
       await finishFiling(id);
     },
 
+    async whileUnerased(ref, actor, task) {
+      await custody.withExhibit(ref, actor, (_exhibit, target) => {
+        checkNotErased(target);
+        return task();
+      });
+    },
+
     listCases: async () => (await caseFiles.read()).list(),
 
     async setCase(number, isOpen, actor) {

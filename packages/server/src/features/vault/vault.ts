@@ -126,6 +126,8 @@ export interface CaseActions {
    * by its `commitUpload` or, after a crash, by the next `sweep`.
    */
   fileWithSource(id: string, sourceRef: string, actor: Actor): Promise<void>;
+  /** Runs the task while this notary can neither erase nor change the object's exhibit. @throws POLICY_ERASED */
+  whileUnerased(ref: string, actor: Actor, task: () => Promise<void>): Promise<void>;
 }
 
 export interface DisposalActions {

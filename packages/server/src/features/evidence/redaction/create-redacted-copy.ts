@@ -23,6 +23,7 @@ import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
 import { type RedactedCopy, render } from "../../../media/render.ts";
 import { openScratchFile } from "../../../media/scratch-file.ts";
 import type { Notary } from "../../../notary/notary.ts";
+import { checkRoom } from "../../../platform/folder/spare-room.ts";
 import type { Actor, CompleteUpload, Vault, VaultObject } from "../../vault/vault.ts";
 
 export interface RedactedCopyDeps {
@@ -38,6 +39,8 @@ export interface RedactedCopyRequest {
   readonly recipe: Recipe;
   readonly actor: Actor;
   readonly signal: AbortSignal;
+  /** Rejects if the maker may no longer redact the source. Hours may pass between the request and the filing. */
+  checkMayRedact(): Promise<void>;
   onProgress(fraction: number): void;
 }
 
@@ -53,14 +56,15 @@ export interface FiledCopy {
 export async function createRedactedCopy(deps: RedactedCopyDeps, request: RedactedCopyRequest): Promise<FiledCopy> {
   const { vault, notary, issuer } = deps;
   const { source, actor, signal } = request;
+  await request.checkMayRedact();
   const proof = await readSourceProof(deps, source, actor);
   if (proof.statement.redaction !== undefined)
     throw new AttestryError("USAGE", "This is a redacted copy already. Redact its original.", {
       data: { problem: "redacted" },
     });
-  await using scratch = await openScratchFile(deps.scratchFolder);
+  await using scratch = await openScratchFile(deps.scratchFolder, () => checkRoom(deps.scratchFolder));
   const redactedCopy = await render({
-    content: createContentReader(vault, source, actor, signal),
+    content: createContentReader(vault, request),
     proof,
     scratch,
     signal,
@@ -82,24 +86,29 @@ export async function createRedactedCopy(deps: RedactedCopyDeps, request: Redact
   };
   try {
     const fileUpload = await upload(redactedCopy.contentType, redactedCopy.bytes());
-    signal.throwIfAborted();
-    const subject = createRedactedCopyName(source, redactedCopy);
-    await vault.addLabel(fileUpload.id, {
-      file: { name: subject.split("/").at(-1)?.slice(-200).toWellFormed() ?? subject },
+    await vault.whileUnerased(source.id, actor, async () => {
+      signal.throwIfAborted();
+      await request.checkMayRedact();
+      const subject = createRedactedCopyName(source, redactedCopy);
+      await vault.addLabel(fileUpload.id, {
+        file: { name: subject.split("/").at(-1)?.slice(-200).toWellFormed() ?? subject },
+      });
+      const redaction = { source: leafHash(proof.statement.entry), subject: proof.statement.subject };
+      const { index } = await issuer.submit(
+        await sign(fileUpload, subject, { redaction, recipe: redactedCopy.recipe }),
+      );
+      const registeredProof = parseProofFile(await notary.proofFile(index));
+      const receipts = registeredProof.receipts.map((receipt) => withTreeEvidence(receipt, {}));
+      const proofUpload = await upload("application/cose", [
+        encodeProofFile({ ...registeredProof, receipts, source: { bytes: redactedCopy.source } }),
+      ]);
+      await vault.fileWithSource(fileUpload.id, source.id, actor);
+      await vault.commitUpload(proofUpload.id, await sign(proofUpload, `${subject}.proof`), actor);
+      await vault.commitUpload(fileUpload.id, { entryIndex: index }, actor);
     });
-    const redaction = { source: leafHash(proof.statement.entry), subject: proof.statement.subject };
-    const { index } = await issuer.submit(await sign(fileUpload, subject, { redaction, recipe: redactedCopy.recipe }));
-    const registeredProof = parseProofFile(await notary.proofFile(index));
-    const receipts = registeredProof.receipts.map((receipt) => withTreeEvidence(receipt, {}));
-    const proofUpload = await upload("application/cose", [
-      encodeProofFile({ ...registeredProof, receipts, source: { bytes: redactedCopy.source } }),
-    ]);
-    await vault.fileWithSource(fileUpload.id, source.id, actor);
-    await vault.commitUpload(proofUpload.id, await sign(proofUpload, `${subject}.proof`), actor);
-    const { id } = await vault.commitUpload(fileUpload.id, { entryIndex: index }, actor);
     const { recipe, skippedChannels = [] } = redactedCopy;
     return {
-      release: id,
+      release: fileUpload.id,
       ...(recipe.droppedSeconds !== undefined && { droppedSeconds: recipe.droppedSeconds }),
       ...(skippedChannels.length > 0 && { skippedChannels }),
     };
@@ -135,11 +144,13 @@ async function readSourceProof(
   return loggedProof;
 }
 
-function createContentReader(vault: Vault, { id, size }: VaultObject, actor: Actor, signal: AbortSignal): Content {
+function createContentReader(vault: Vault, { source, actor, signal, checkMayRedact }: RedactedCopyRequest): Content {
+  const { id, size } = source;
   return withBlockCache({
     size,
     async read(start, end) {
       signal.throwIfAborted();
+      await checkMayRedact();
       return Buffer.concat(await Array.fromAsync((await vault.read(id, actor, { start, end })).content));
     },
   });

@@ -6,6 +6,7 @@ import { runEvery } from "@attestry/core/internal/every";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
+import { principalOfPerson } from "../../../access/people/person.ts";
 import { ownerKeyOf } from "../../../access/principal.ts";
 import { hashSecret } from "../../../access/secrets.ts";
 import { normalizeRecipe } from "../../../media/render.ts";
@@ -62,6 +63,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
   forbidCaching(app);
   limitToCases(app, vault);
   const deps = { vault, notary, issuer: access.notaryIssuer, scratchFolder };
+  const { principals, people } = access;
   const queue = createWorkQueue(isStopping, app.log);
   const jobs = createRedactionJobs(vault, app.log);
   app.addHook("onClose", () => queue.close().then(jobs.idle));
@@ -73,8 +75,18 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
     checkCustodyText(actor.purpose, "purpose");
     const source = await readUnerased(deps.vault, request.params.ref);
     const recipe = normalizeRecipe(request.body.recipe, "MALFORMED_REQUEST");
+    const maker = principalOf(request);
+    // The work outlasts the maker's session, so it counts as a session of its own.
+    const sessionStart = Math.floor(Date.now() / 1000);
+    async function checkMayRedact(): Promise<void> {
+      await principals.checkMayAct({ ...maker, sessionStart });
+      const person = maker.kind === "person" ? await people.read(maker.id) : undefined;
+      await deps.vault.authorize(person ? principalOfPerson(person) : maker, config.permission, source.id);
+    }
     return () =>
-      queue.add((signal, onProgress) => createRedactedCopy(deps, { source, recipe, actor, signal, onProgress }));
+      queue.add((signal, onProgress) =>
+        createRedactedCopy(deps, { source, recipe, actor, signal, checkMayRedact, onProgress }),
+      );
   }
 
   app.post<RedactionRoute>("/v1/objects/:ref/redactions", {

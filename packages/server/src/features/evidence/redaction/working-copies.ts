@@ -8,6 +8,7 @@ import { createLock } from "@attestry/core/lock";
 import { type FileTrack, type MediaFile, openMediaFile } from "../../../media/media-file.ts";
 import { openScratchFile } from "../../../media/scratch-file.ts";
 import { makeWorkingCopy, type TrackChoice, type WorkingCopy } from "../../../media/working-copy.ts";
+import { checkRoom } from "../../../platform/folder/spare-room.ts";
 import type { Vault, VaultObject } from "../../vault/vault.ts";
 import type { Failure, Work, WorkQueue } from "./work-queue.ts";
 import type { WorkingFile, WorkingFiles } from "./working-files.ts";
@@ -94,7 +95,7 @@ export function createWorkingCopies({ vault, files, queue, scratchFolder }: Work
     onProgress: (fraction: number) => void,
   ) {
     if ((await find(object, choice)) !== undefined) return;
-    await using scratch = await openScratchFile(scratchFolder);
+    await using scratch = await openScratchFile(scratchFolder, () => checkRoom(scratchFolder, files.makeRoom));
     const job = { content: contentOf(object, signal), choice, scratch, signal };
     const { bytes, frameTimes, peaks, ...facts } = await makeWorkingCopy({
       ...job,

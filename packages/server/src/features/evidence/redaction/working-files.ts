@@ -4,11 +4,12 @@
  * database and in every copy of the disk, even before they are deleted.
  */
 import { randomBytes } from "node:crypto";
-import { mkdir, open, readdir, readFile, rename, rm, stat, statfs, utimes, writeFile } from "node:fs/promises";
+import { mkdir, open, readdir, readFile, rename, rm, stat, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { toBlocks } from "../../../media/ffmpeg.ts";
+import { checkRoom, roomCheckIntervalBytes } from "../../../platform/folder/spare-room.ts";
 import { decrypt, encrypt, encryptionOverheadBytes } from "../../../platform/keys/gcm.ts";
 import type { Vault } from "../../vault/vault.ts";
 
@@ -26,6 +27,8 @@ export interface WorkingFiles {
   /** @param getFacts is called once the bytes are read @throws UNAVAILABLE_STORAGE */
   store(id: string, name: string, bytes: AsyncIterable<Uint8Array>, getFacts: () => unknown): Promise<void>;
   remove(id: string): Promise<void>;
+  /** Deletes the files that nobody is playing. */
+  makeRoom(): Promise<void>;
   /** Deletes the files of erased objects, what a crash left, and what has gone unused for longest. */
   sweep(): Promise<void>;
 }
@@ -36,8 +39,6 @@ const maxUnusedMs = 14 * 24 * 3_600_000;
 const maxTotalBytes = 20e9;
 /** A file that was used since then may be playing. */
 const recentUseMs = 3_600_000;
-/** The log is on the same disk, and must not be stopped for a copy. */
-const minFreeBytes = 100e6;
 
 const isMissing = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === "ENOENT";
 
@@ -63,12 +64,9 @@ export function createWorkingFiles(folder: string, vault: Pick<Vault, "deriveKey
     return files.sort((a, b) => b.usedAt - a.usedAt);
   }
 
-  async function checkRoom(): Promise<void> {
-    const hasRoom = (): Promise<boolean> => statfs(folder).then(({ bavail, bsize }) => bavail * bsize > minFreeBytes);
-    if (await hasRoom()) return;
+  async function makeRoom(): Promise<void> {
     for (const { path, usedAt } of await listFiles())
       if (Date.now() - usedAt > recentUseMs && !pathsInProgress.has(path)) await removeFile(path);
-    if (!(await hasRoom())) throw new AttestryError("UNAVAILABLE_STORAGE", "The disk has no room for a working copy.");
   }
 
   async function writeSegments(path: string, key: Uint8Array, salt: string, bytes: AsyncIterable<Uint8Array>) {
@@ -76,7 +74,7 @@ export function createWorkingFiles(folder: string, vault: Pick<Vault, "deriveKey
     let size = 0;
     for await (const segment of toBlocks(bytes, segmentBytes)) {
       const index = size / segmentBytes;
-      if (index % 64 === 0) await checkRoom();
+      if (size % roomCheckIntervalBytes === 0) await checkRoom(folder, makeRoom);
       await file.writeFile(encrypt(key, segment, encodeUtf8(`${salt} ${index}`)));
       size += segment.length;
     }
@@ -102,6 +100,7 @@ export function createWorkingFiles(folder: string, vault: Pick<Vault, "deriveKey
   }
 
   return {
+    makeRoom,
     async find(id, name) {
       const key = await keyOf(id);
       const path = pathOf(id, name);

@@ -1,0 +1,16 @@
+/** The free space that temporary files and caches must leave: the log is on the same disk, and must not stop for them. */
+import { statfs } from "node:fs/promises";
+import { AttestryError } from "@attestry/core";
+
+const minFreeBytes = 100e6;
+
+/** How much may be written between two calls of `checkRoom`. */
+export const roomCheckIntervalBytes = 2 ** 24;
+
+/** @param makeRoom is called once if there is none @throws UNAVAILABLE_STORAGE */
+export async function checkRoom(folder: string, makeRoom?: () => Promise<void>): Promise<void> {
+  const hasRoom = (): Promise<boolean> => statfs(folder).then(({ bavail, bsize }) => bavail * bsize > minFreeBytes);
+  if (await hasRoom()) return;
+  await makeRoom?.();
+  if (!(await hasRoom())) throw new AttestryError("UNAVAILABLE_STORAGE", "The disk is too full to make this copy.");
+}
