@@ -7,17 +7,19 @@ import { Button } from "../../parts/button.tsx";
 import { Checkbox } from "../../parts/checkbox.tsx";
 import { LabeledRows } from "../../parts/labeled-rows.tsx";
 import { recordName } from "./describe-object.ts";
-import type { VaultWords } from "./vault-context.ts";
+import { ObjectLink } from "./related-objects.tsx";
+import type { VaultContext } from "./vault-context.ts";
 
 export interface ConfirmEraseDialogProps {
-  readonly words: VaultWords;
+  readonly context: VaultContext;
   readonly object: VaultObject;
   readonly values: { readonly input: string; readonly purpose: string };
   onErase(): void;
   onCancel(): void;
 }
 
-export function ConfirmEraseDialog({ words, object, values, onErase, onCancel }: ConfirmEraseDialogProps): VNode {
+export function ConfirmEraseDialog({ context, object, values, onErase, onCancel }: ConfirmEraseDialogProps): VNode {
+  const { words } = context;
   const { confirm, order, purpose } = words.actions;
   const [hasReadOrder, setHasReadOrder] = useState(false);
   const dialog = useRef<HTMLDialogElement>(null);
@@ -34,6 +36,16 @@ export function ConfirmEraseDialog({ words, object, values, onErase, onCancel }:
           { label: purpose, value: values.purpose },
         ]}
       />
+      {object.releases && (
+        <>
+          <p>{confirm.releases}</p>
+          <ul>
+            {object.releases.map((id) => (
+              <ObjectLink key={id} context={context} id={id} />
+            ))}
+          </ul>
+        </>
+      )}
       <p>
         <Checkbox class="confirm__read" label={confirm.orderRead} isChecked={hasReadOrder} onChange={setHasReadOrder} />
       </p>

@@ -39,7 +39,13 @@ export function RelatedObjects({
   );
 }
 
-function ObjectLink({ context: { vault, words }, id }: { readonly context: VaultContext; readonly id: string }): VNode {
+export function ObjectLink({
+  context: { vault, words },
+  id,
+}: {
+  readonly context: VaultContext;
+  readonly id: string;
+}): VNode {
   const { value } = useRemote(() => vault.object(id), id);
   return (
     <li>

@@ -118,7 +118,7 @@ export function VaultActionForm({ context, objects, action, onDone }: VaultActio
       )}
       {isConfirming && objects[0] && (
         <ConfirmEraseDialog
-          words={context.words}
+          context={context}
           object={objects[0]}
           values={values}
           onErase={execute}

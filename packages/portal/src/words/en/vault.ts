@@ -367,6 +367,7 @@ export const words = {
     },
     confirm: {
       parts: "Erased with it",
+      releases: "Its redacted copies are not erased with it. If the order covers them, erase each one too:",
       title: "Erase permanently?",
       text: "Nobody can restore it: neither the agency nor its IT staff.",
       orderRead: "I have read the order, and it names this record.",

@@ -380,6 +380,7 @@ export const words: typeof en = {
     },
     confirm: {
       parts: "Se borran con él",
+      releases: "Sus copias con partes ocultas no se borran con él. Si la orden las abarca, borre también cada una:",
       title: "¿Borrar para siempre?",
       text: "Nadie podrá recuperarlo: ni la agencia ni quien opera el sistema.",
       orderRead: "Tengo la orden delante y nombra este documento.",

@@ -1,0 +1,37 @@
+/** What the vault's page says about a redacted copy before it is exported, and before its original is erased. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createVaultClient } from "@attestry/core/client";
+import { withoutFfmpeg } from "../../../../agent/test-kit/videos.ts";
+import { startVaultServer } from "../../../../server/test-kit/http/vault.ts";
+import { builtPortal, checkAccessibility, openBrowser, openPage } from "../../../test-kit/browser.ts";
+import { createWav } from "../../../test-kit/media.ts";
+import { sessionOf } from "../../../test-kit/staff.ts";
+
+test("an unseen copy is not exported, and the erasure of its original names it", { skip: withoutFfmpeg }, async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startVaultServer(t, { portal: await builtPortal() });
+  const { id } = await server.store(createWav(2), { subject: "talk.wav", type: "audio/wav" });
+  const recipe = { boxes: [], mutes: [{ reason: "a name", from: 0, to: 1 }] };
+  const copy = await createVaultClient({ url: server.url, token: server.token }).redact(id, { purpose: "a", recipe });
+  const page = await openPage(t, `${server.url}/vault/${id}`, await sessionOf(server, "R. Diaz", "custodian"));
+  assert.ok(page);
+  const panel = page.locator(".act[data-act=erase]");
+  await panel.locator("summary").click();
+  await panel.getByLabel("Order").fill("order 77");
+  await panel.getByLabel("Purpose").fill("expungement");
+  await panel.locator("button[type=submit]").click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByText("Its redacted copies are not erased with it.").waitFor();
+  await page.locator(":focus", { hasText: /^Keep it$/ }).waitFor();
+  const link = dialog.getByRole("link", { name: /^talk\.redacted-/ });
+  await link.waitFor();
+  await checkAccessibility(page);
+  await link.click();
+  await page.waitForURL(`${server.url}/vault/${copy}`);
+  await dialog.waitFor({ state: "detached" });
+
+  await page.getByLabel("What do you need it for?").fill("to the press");
+  await page.getByRole("button", { name: "Export a copy" }).click();
+  await page.getByText("You have not looked at: talk.redacted-").waitFor();
+});
