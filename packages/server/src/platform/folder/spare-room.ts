@@ -5,7 +5,7 @@ import { AttestryError } from "@attestry/core";
 const minFreeBytes = 100e6;
 
 /** How much may be written between two calls of `checkRoom`. */
-export const roomCheckIntervalBytes = 2 ** 24;
+export const roomCheckIntervalBytes: number = 2 ** 24;
 
 /** @param makeRoom is called once if there is none @throws UNAVAILABLE_STORAGE */
 export async function checkRoom(folder: string, makeRoom?: () => Promise<void>): Promise<void> {
