@@ -1,20 +1,20 @@
-// Follows docs/register-new.md: a register of dog licences, with a certificate, from a template.
+// Follows docs/register-new.md: a register of dog licenses, with a certificate, from a template.
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
-test("a template becomes a register of dog licences by the manual's edits", async (t) => {
+test("a template becomes a register of dog licenses by the manual's edits", async (t) => {
   const [home, office] = [temporaryHome(t), temporaryHome(t)];
   const { url, data } = await startNotary(t, office, ["--no-ledger"]);
   const register = async (line: string): Promise<string> => {
     const { stdout, stderr } = await run(["register", ...line.split(" "), "--server", url, "--data", data], { home });
     return stdout + stderr;
   };
-  assert.match(await register("new dogs"), /no template "dogs".*licences/);
-  assert.match(await register("new dogs --template licences --out dogs"), /before version 0\.3.*must\s+upgrade/s);
-  assert.match(await register("new dogs --template licences --out dogs"), /may have your changes/);
+  assert.match(await register("new dogs"), /no template "dogs".*instruments, licenses, marriages\./);
+  assert.match(await register("new dogs --template licenses --out dogs"), /before version 0\.3.*must\s+upgrade/s);
+  assert.match(await register("new dogs --template licences --out dogs"), /may have your changes/); // the name in 0.3.0
   const page = readFileSync(join(import.meta.dirname, "../../../../docs/register-new.md"), "utf8");
   const edits = Array.from(page.matchAll(/```json\n(.*?)```/gs), ([, members]) => JSON.parse(`{${members}}`));
   for (const [at, name] of ["rules", "profile"].entries()) {

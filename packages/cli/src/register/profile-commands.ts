@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, encodeUtf8 } from "@attestry/core";
-import type { CertificateDraft, RegisterClient } from "@attestry/core/client";
+import type { CertificateDraft, RegisterClient, RegisterTemplate } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import {
   checkProfile,
@@ -43,6 +43,7 @@ interface Options extends RegisterOptions {
 type RegisterFiles = { readonly rules: string; readonly profile: string };
 
 const adminTokenDescription = "the administrator's token";
+const isOffered = ({ renamedTo }: RegisterTemplate): boolean => renamedTo === undefined;
 
 export function addProfiles(command: Command): void {
   const templatesCommand = addAdministratorOptions(addNotaryOptions(command.command("templates"))).description(
@@ -52,7 +53,7 @@ export function addProfiles(command: Command): void {
     "attestry register templates": "their names and steps",
   });
   setAction<Options>(templatesCommand, async ({ output }, options) => {
-    const templates = (await createReaderClient(options).templates()).map(({ name, rules }) => {
+    const templates = (await createReaderClient(options).templates()).filter(isOffered).map(({ name, rules }) => {
       const { title, steps } = parseRules(rules);
       return { name, title, steps: Object.keys(steps) };
     });
@@ -74,7 +75,7 @@ export function addProfiles(command: Command): void {
   addPreviewOptions(newCommand);
   addExamplesHelp(newCommand, {
     "attestry register new deaths": "a register of deaths, as it comes",
-    "attestry register new dogs --template licences --out dogs": "files to adapt",
+    "attestry register new dogs --template licenses --out dogs": "files to adapt",
     "attestry register new dogs --from dogs --preview specimen.pdf": "checks them, and shows the certificate",
     "attestry register new dogs --from dogs": "makes the register",
   });
@@ -153,7 +154,10 @@ async function loadTemplate(register: string, options: Options): Promise<Registe
   const { template = register } = options;
   const match = templates.find(({ name }) => name === template);
   if (match === undefined) {
-    const names = templates.map(({ name }) => name).join(", ");
+    const names = templates
+      .filter(isOffered)
+      .map(({ name }) => name)
+      .join(", ");
     throw new AttestryError("USAGE", `There is no template "${template}". Give --template with one of ${names}.`);
   }
   // Only the name is replaced, so that the file keeps its layout.

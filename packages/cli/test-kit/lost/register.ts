@@ -169,7 +169,7 @@ export const registerScenarios: Readonly<Record<string, Scenario>> = {
   },
 
   "register new": async (office, id) => ({
-    args: `${id} --template licences`,
+    args: `${id} --template licenses`,
     isDone: async () =>
       (await office.get(`/v1/registers/${id}/rules`)).register === id &&
       (await office.get(`/v1/registers/${id}/profile`)).version === 1,

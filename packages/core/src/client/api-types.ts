@@ -1415,6 +1415,8 @@ export interface RegisterTemplate {
   readonly rules: string;
   /** A profile (docs/format/register.md) */
   readonly profile: string;
+  /** Today's name, if this is a former one. Offer only that. */
+  readonly renamedTo?: string;
 }
 
 /** A value that a hash in a step stands for; `salt` has 16 bytes, base64url */

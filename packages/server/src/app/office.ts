@@ -1,7 +1,7 @@
 /** What an office chooses for itself: its time zone, and which registers it keeps. */
 import { AttestryError } from "@attestry/core";
 import type { Rules } from "@attestry/core/register";
-import { loadTemplates } from "../features/registers/store/state/templates.ts";
+import { loadTemplates, loadTemplatesWithFormerNames } from "../features/registers/store/state/templates.ts";
 
 /** What every page of the portal needs to know of the office. It is public. */
 export interface OfficeInfo {
@@ -53,7 +53,7 @@ function lookUpZone(timeZone: string): string | undefined {
 /** Names of shipped registers, each once. "none", alone, stands for the empty list. @throws USAGE */
 export function parseRegisters(names: readonly string[]): string[] {
   if (names.length === 1 && names[0] === "none") return [];
-  const unknownName = names.find((name) => !loadTemplates().has(name));
+  const unknownName = names.find((name) => !loadTemplatesWithFormerNames().has(name));
   if (unknownName === undefined) return [...new Set(names)];
   const choices = `Choose among ${[...loadTemplates().keys()].join(", ")}, or "none" alone.`;
   const customHint = "A register that was made from a rule file need not be listed.";

@@ -18,7 +18,7 @@ import {
   type World,
 } from "./world.ts";
 
-const register = "licences";
+const register = "licenses";
 
 interface Office extends Credential {
   readonly key: Key;

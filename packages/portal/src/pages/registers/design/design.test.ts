@@ -17,7 +17,7 @@ test("the fields that a counter fills in are its own, in a register that has one
     ["protected", "copy", "note", "kind"].map((field) => isCounterField(design, field)),
     [true, true, true, false],
   );
-  assert.equal(isCounterField(template("licences"), "note"), false);
+  assert.equal(isCounterField(template("licenses"), "note"), false);
 });
 
 test("a field that must be filled in is not demanded of a rejection, which has only a reason", () => {

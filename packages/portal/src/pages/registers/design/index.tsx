@@ -81,24 +81,26 @@ function TemplateChooser({ words }: { readonly words: DesignWords }): VNode {
       {problem && <FailureAlert words={words} error={problem} />}
       <h2>{words.templates}</h2>
       <ul class="found">
-        {templates.map(({ name, rules, profile: profileText }) => {
-          const { title, steps } = parseProfile(profileText);
-          return (
-            <li key={name} class="found__one">
-              <h3>
-                <a href={hrefOf({ template: name })}>
-                  {words.startFrom(localizeText(title) ?? parseRules(rules).title)}
-                </a>
-              </h3>
-              <p>
-                {Object.values(steps)
-                  .flatMap(({ label }) => localizeText(label) ?? [])
-                  .slice(0, 6)
-                  .join(" · ")}
-              </p>
-            </li>
-          );
-        })}
+        {templates
+          .filter(({ renamedTo }) => renamedTo === undefined)
+          .map(({ name, rules, profile: profileText }) => {
+            const { title, steps } = parseProfile(profileText);
+            return (
+              <li key={name} class="found__one">
+                <h3>
+                  <a href={hrefOf({ template: name })}>
+                    {words.startFrom(localizeText(title) ?? parseRules(rules).title)}
+                  </a>
+                </h3>
+                <p>
+                  {Object.values(steps)
+                    .flatMap(({ label }) => localizeText(label) ?? [])
+                    .slice(0, 6)
+                    .join(" · ")}
+                </p>
+              </li>
+            );
+          })}
       </ul>
       {existingRegisters.length > 0 && <h2>{words.existingRegisters}</h2>}
       {existingRegisters.map((register) => (

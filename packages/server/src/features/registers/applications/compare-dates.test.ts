@@ -100,7 +100,7 @@ test("a correction cannot put a birth after its registration", async (t) => {
 
 test("a profile replaces a template's comparison, and may name only dates", async (t) => {
   const own = { earlier: "state active", later: "valid-until", otherwise: "refuse", text: "Too long." };
-  const { admin, step } = await start(t, "licences", { "end-after-issue": { ...own, atMost: { years: 1 } } });
+  const { admin, step } = await start(t, "licenses", { "end-after-issue": { ...own, atMost: { years: 1 } } });
   const issue = (day: string) => step("issue-at-counter", { name: "Rex", "valid-until": day }, clerk, [opening]);
   await assert.rejects(issue("2027-06-02"), /Too long/);
   assert.equal((await issue("2027-06-01")).state, "registered");

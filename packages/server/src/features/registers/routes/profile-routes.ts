@@ -7,7 +7,7 @@ import { principalOf } from "../../../access/access-hook.ts";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import type { Registers } from "../registers.ts";
-import { loadTemplates } from "../store/state/templates.ts";
+import { loadTemplatesWithFormerNames } from "../store/state/templates.ts";
 import { counterTermsSchema } from "./counter-schemas.ts";
 import { previewCertificate } from "./preview-certificate.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
@@ -35,6 +35,7 @@ const templateSchema = defineResource("RegisterTemplate", "A register that comes
   name: nameSchema,
   rules: rulesTextSchema,
   profile: profileTextSchema,
+  renamedTo: Type.Optional(Type.String({ description: "Today's name, if this is a former one. Offer only that." })),
 });
 
 const draftSchema = Type.Object(
@@ -98,7 +99,7 @@ export function addProfileRoutes(app: FastifyInstance, registers: Registers, con
       summary: "List the templates of registers",
       response: { 200: Type.Object({ templates: Type.Array(templateSchema) }) },
     },
-    handler: async () => ({ templates: [...loadTemplates().values()] }),
+    handler: async () => ({ templates: [...loadTemplatesWithFormerNames().values()] }),
   });
 
   app.post<{ Body: CertificateDraft }>("/v1/register-previews", {

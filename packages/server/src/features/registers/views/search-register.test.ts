@@ -10,20 +10,20 @@ import { createValueCipher } from "../store/secrets/value-cipher.ts";
 test("the public finds and browses by a field that is public and searched, and by no other", async (t) => {
   const { url, token } = await startTestServer(t);
   const [admin, anybody] = [createRegisterClient({ url, token }), createRegisterClient({ url })];
-  const { rules = "", profile = "" } = (await admin.templates()).find(({ name }) => name === "licences") ?? {};
+  const { rules = "", profile = "" } = (await admin.templates()).find(({ name }) => name === "licenses") ?? {};
   const searchedProfile = JSON.parse(profile);
   searchedProfile.fields.contact.search = true;
-  await admin.proposeRules("licences", rules, JSON.stringify(searchedProfile));
+  await admin.proposeRules("licenses", rules, JSON.stringify(searchedProfile));
   const fields = { name: "Mc Gee's Cafe, L.L.C.", premises: "Lot 2, Block 7", contact: "Ada Quill", "valid-until": "2099-01-01" }; // biome-ignore format: one line
-  await admin.importRecords("licences", { records: [{ number: "L1", holders: [], fields }] });
+  await admin.importRecords("licenses", { records: [{ number: "L1", holders: [], fields }] });
   await admin.importRecords("births", { records: [{ number: "B1", holders: [], fields: { name: "Ana Diaz" } }] });
 
   const counts = { "McGees Cafe Inc": [1, 1], "Lot 2 Blk 7": [1, 1], "Lot 7 Blk 2": [0, 0], Quill: [0, 1] };
   for (const [text, expected] of Object.entries(counts)) {
-    const results = await Promise.all([anybody, admin].map((client) => client.search("licences", text)));
+    const results = await Promise.all([anybody, admin].map((client) => client.search("licenses", text)));
     assert.deepEqual(results.map(({ length }) => length), expected, text); // biome-ignore format: one line
   }
-  assert.deepEqual(await anybody.browseNames("licences", "A"), { before: [], after: [fields.premises, fields.name] });
+  assert.deepEqual(await anybody.browseNames("licenses", "A"), { before: [], after: [fields.premises, fields.name] });
   assert.deepEqual(await anybody.browseNames("births", "A"), { before: [], after: [] });
   assert.deepEqual(await admin.browseNames("births", "D"), { before: ["Ana Diaz"], after: ["Diaz, Ana"] });
 });

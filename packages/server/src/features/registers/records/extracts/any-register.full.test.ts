@@ -40,21 +40,21 @@ test("a licence expires at the agency's midnight: on its page, its papers, their
 }, async (t) => {
   const [time, data] = [{ ahead: 0 }, temporaryFolder(t)];
   const options = { data, timeZone: "America/Los_Angeles", clock: () => Date.now() + time.ahead };
-  const { server, admin, anybody, apply } = await startWith(t, "licences", options);
+  const { server, admin, anybody, apply } = await startWith(t, "licenses", options);
   const dayOf = (at: number): string => new Date(at).toLocaleDateString("sv", { timeZone: options.timeZone });
   const lastDay = dayOf(Date.now() + 3_600_000);
   await apply(
-    { about: ["licences", "L1", "apply"], change: [opening, entitled], set: { name: "Café Sol" } },
+    { about: ["licenses", "L1", "apply"], change: [opening, entitled], set: { name: "Café Sol" } },
     owner,
     clerk,
   );
   const own = clientOf(server, owner);
-  await assert.rejects(own.certificate("licences", "L1"), /L1 is applied: no certificates/);
-  await apply({ about: ["licences", "L1", "issue"], set: { "valid-until": lastDay, contact: "555-0100" } }, officer);
-  await assert.rejects(clientOf(server, stranger).certificate("licences", "L1"), { code: "POLICY_FORBIDDEN" });
-  const certificate = await own.certificate("licences", "L1");
+  await assert.rejects(own.certificate("licenses", "L1"), /L1 is applied: no certificates/);
+  await apply({ about: ["licenses", "L1", "issue"], set: { "valid-until": lastDay, contact: "555-0100" } }, officer);
+  await assert.rejects(clientOf(server, stranger).certificate("licenses", "L1"), { code: "POLICY_FORBIDDEN" });
+  const certificate = await own.certificate("licenses", "L1");
   assert.match(textOf(certificate), /^(?!.*555).*License.*Café Sol Valid until/);
-  const credential = await (await createWallet().accept((await own.walletOffer("licences", "L1")).offer))();
+  const credential = await (await createWallet().accept((await own.walletOffer("licenses", "L1")).offer))();
   const judge = (bytes: Uint8Array) =>
     judgeContent(
       { digest: sha256(bytes), content: contentOf(bytes) },
@@ -68,9 +68,9 @@ test("a licence expires at the agency's midnight: on its page, its papers, their
     const { uri, idx } = partOf(credential).status.status_list;
     const bits = inflateSync(Buffer.from(partOf(await (await fetch(uri)).text()).status_list.lst, "base64url"));
     return [
-      (await anybody.record("licences", "L1")).state,
-      (await anybody.search("licences", "L1"))[0]?.state,
-      (await anybody.versionStatus("licences", "L1", 2)).standing,
+      (await anybody.record("licenses", "L1")).state,
+      (await anybody.search("licenses", "L1"))[0]?.state,
+      (await anybody.versionStatus("licenses", "L1", 2)).standing,
       (await judge(certificate)).verdict,
       ((bits[idx >> 3] ?? 0) >> (idx & 7)) & 1,
     ];
@@ -79,21 +79,21 @@ test("a licence expires at the agency's midnight: on its page, its papers, their
 
   time.ahead = (endOfDay(lastDay, options.timeZone) + 1) * 1000 - Date.now();
   assert.deepEqual(await standing(), ["expired", "expired", "expired", "revoked", 1]);
-  await assert.rejects(admin.certificate("licences", "L1"), /L1 is expired/);
-  const { pdf } = await admin.extract("licences", "L1");
+  await assert.rejects(admin.certificate("licenses", "L1"), /L1 is expired/);
+  const { pdf } = await admin.extract("licenses", "L1");
   assert.match(textOf(pdf), /^(?!.*In force).*Not in force: Expired/);
 
-  await apply({ about: ["licences", "L1", "renew"], set: { "valid-until": "2999-01-01" } }, clerk);
-  assert.match(textOf(await admin.certificate("licences", "L1", "es")), /Válida hasta 1 de enero de 2999/);
+  await apply({ about: ["licenses", "L1", "renew"], set: { "valid-until": "2999-01-01" } }, clerk);
+  assert.match(textOf(await admin.certificate("licenses", "L1", "es")), /Válida hasta 1 de enero de 2999/);
   await server.close();
   assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
 });
 
 test("the verdict on an extract of a licence that had expired says so", { skip }, async (t) => {
-  const { server, admin } = await startWith(t, "licences");
+  const { server, admin } = await startWith(t, "licenses");
   const fields = { name: "Café Sol", "valid-until": "2020-06-30" };
-  await admin.importRecords("licences", { records: [{ number: "L1", holders: [], fields }] });
-  const { pdf, proof } = await admin.extract("licences", "L1");
+  await admin.importRecords("licenses", { records: [{ number: "L1", holders: [], fields }] });
+  const { pdf, proof } = await admin.extract("licenses", "L1");
   const { checks } = await verify({ proof, digest: sha256(pdf), trust: trustIn(server.notary) });
   assert.match(checks.find(({ name }) => name === "register")?.detail ?? "", /L1, expired after 2020-06-30\./);
 });

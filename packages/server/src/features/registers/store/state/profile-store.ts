@@ -11,7 +11,7 @@ import {
   defineDerivedCollection,
 } from "../../../../log/state/derived-collection.ts";
 import { batchCalls } from "../../../../platform/system/batch-calls.ts";
-import { loadTemplates } from "./templates.ts";
+import { loadTemplatesWithFormerNames } from "./templates.ts";
 
 export const profileRows: DerivedCollection<AccessRow<"profiles">> = defineDerivedCollection({
   schema: accessSchema,
@@ -40,7 +40,8 @@ export function createProfileStore(access: Pick<AccessControl, "sources" | "acti
   const cache = new Map<string, { readonly text: string; readonly profile: Profile }>();
 
   async function read(register: string): Promise<{ readonly version: number; readonly text: string }> {
-    const defaultText = (): string => loadTemplates().get(register)?.profile ?? `${JSON.stringify({ register })}\n`;
+    const defaultText = (): string =>
+      loadTemplatesWithFormerNames().get(register)?.profile ?? `${JSON.stringify({ register })}\n`;
     const row = await rows?.read({ register });
     return { version: row?.version ?? 0, text: row?.content ?? defaultText() };
   }

@@ -18,7 +18,7 @@ import {
 } from "@attestry/core/register";
 import { omitDefaultMembers } from "./default-members.ts";
 import type { RuleFiles } from "./rule-files.ts";
-import { loadTemplates } from "./templates.ts";
+import { loadTemplatesWithFormerNames } from "./templates.ts";
 
 export interface RuleFile {
   readonly rules: Rules;
@@ -92,7 +92,9 @@ export async function loadRuleBook(
   notaryParty: RegisterParty,
   passkeyOrigin?: string | undefined,
 ): Promise<RuleBook & RuleWriter> {
-  const offeredTemplates = new Map([...loadTemplates()].filter(([register]) => chosenRegisters.includes(register)));
+  const offeredTemplates = new Map(
+    [...loadTemplatesWithFormerNames()].filter(([register]) => chosenRegisters.includes(register)),
+  );
   const shippedFiles = new Map<string, RuleFile>();
   const ledgers = new Map<string, LedgerAddress>();
   const frozenOriginRegisters = new Set<string>();
@@ -138,7 +140,7 @@ export async function loadRuleBook(
   }
 
   const listRegisterNames = (): string[] =>
-    [...new Set([...loadTemplates().keys(), ...files.keys()])].filter(
+    [...new Set([...loadTemplatesWithFormerNames().keys(), ...files.keys()])].filter(
       (name) => offeredTemplates.has(name) || files.has(name),
     );
 

@@ -1,11 +1,12 @@
 /** The registers that come with Attestry: each folder of `templates/` has a profile, and a rule file unless `core` has it. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import type { RegisterTemplate } from "@attestry/core/client";
-import { type Profile, parseComparisons } from "@attestry/core/internal/register";
+import { type Profile, parseComparisons, renameRules } from "@attestry/core/internal/register";
 import { parseRules, type Rules, shippedRules } from "@attestry/core/register";
 
 const templatesFolder = new URL("../../../../../templates/", import.meta.url);
 let cachedTemplates: ReadonlyMap<string, RegisterTemplate> | undefined;
+let cachedWithFormerNames: ReadonlyMap<string, RegisterTemplate> | undefined;
 
 /** By name; first those that an office keeps by default. */
 export function loadTemplates(): ReadonlyMap<string, RegisterTemplate> {
@@ -19,6 +20,22 @@ export function loadTemplates(): ReadonlyMap<string, RegisterTemplate> {
   };
   cachedTemplates = new Map([...shippedRules.keys(), ...folderNames.sort()].map((name) => [name, read(name)]));
   return cachedTemplates;
+}
+
+/** The same, and each renamed template under its released name too, by which offices keep registers. */
+export function loadTemplatesWithFormerNames(): ReadonlyMap<string, RegisterTemplate> {
+  if (cachedWithFormerNames !== undefined) return cachedWithFormerNames;
+  const newNames: Record<string, string> = JSON.parse(
+    readFileSync(new URL("former-names.json", templatesFolder), "utf8"),
+  );
+  const templates = new Map(loadTemplates());
+  for (const { name: renamedTo, rules, profile } of loadTemplates().values())
+    for (const name of Object.keys(newNames).filter((formerName) => newNames[formerName] === renamedTo)) {
+      const renamedProfile = profile.replace(`"register": "${renamedTo}"`, `"register": "${name}"`);
+      templates.set(name, { name, rules: renameRules(rules, name), profile: renamedProfile, renamedTo });
+    }
+  cachedWithFormerNames = templates;
+  return templates;
 }
 
 type Comparisons = NonNullable<Profile["comparisons"]>;
