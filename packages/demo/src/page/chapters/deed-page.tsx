@@ -54,6 +54,10 @@ function Body(): VNode {
   const renderOutcome = (lines: readonly CommandLineResult[]): VNode => (
     <VerdictOutcome commandResults={lines} verified={texts.verified} altered={texts.altered} />
   );
+  function begin(step: string, nextPrice: string | undefined): void {
+    chapter.clearResults(step); // they are about the earlier file, also if the step fails
+    setShownPrice(() => nextPrice);
+  }
   const shownResults = resultsByStep[shownPrice === undefined ? "verify" : "change"];
   const files = shownResults ? [shownPrice === undefined ? "deed.txt" : "changed.txt", "deed.txt.proof"] : [];
   const picture = (
@@ -83,14 +87,14 @@ function Body(): VNode {
         name="verify"
         {...texts.verify}
         renderOutcome={renderOutcome}
-        onRun={() => setShownPrice(() => undefined)}
+        onRun={() => begin("verify", undefined)}
       />
       <Step
         chapter={chapter}
         name="change"
         {...texts.change}
         renderOutcome={renderOutcome}
-        onRun={() => setShownPrice(() => price)}
+        onRun={() => begin("change", price)}
       >
         <label class="field">
           {texts.price}

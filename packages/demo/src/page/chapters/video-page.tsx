@@ -80,6 +80,10 @@ function Body(): VNode {
       describeSpan={describeSpan}
     />
   );
+  function begin(step: typeof shownStep): void {
+    chapter.clearResults(step); // they are about the earlier file, also if the step fails
+    setShownStep(() => step);
+  }
   const shownResults = chapter.resultsByStep[shownStep];
   const files = shownResults ? [shownStep === "cut" ? "cut.mp4" : "body-camera.mp4", "body-camera.mp4.proof"] : [];
   return (
@@ -89,15 +93,9 @@ function Body(): VNode {
         name="verify"
         {...texts.verify}
         renderOutcome={renderOutcome}
-        onRun={() => setShownStep(() => "verify")}
+        onRun={() => begin("verify")}
       />
-      <Step
-        chapter={chapter}
-        name="cut"
-        {...texts.cut}
-        renderOutcome={renderOutcome}
-        onRun={() => setShownStep(() => "cut")}
-      >
+      <Step chapter={chapter} name="cut" {...texts.cut} renderOutcome={renderOutcome} onRun={() => begin("cut")}>
         <ThumbnailStrip missingSpans={missingSpansOf(cutResult)} selectedSpan={selection} durationSeconds={seconds} />
         <label class="field field--range">
           {texts.from} {describeSpan(selection)}

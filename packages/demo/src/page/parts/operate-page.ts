@@ -6,10 +6,15 @@ export function whenPresent<Found extends HTMLElement>(
   selector: string,
   signal?: AbortSignal,
 ): Promise<Found> {
+  return whenFound(page, () => page.querySelector<Found>(selector), signal);
+}
+
+/** The same for anything that a change of the page may bring about. */
+export function whenFound<Found>(page: Document, find: () => Found | null, signal?: AbortSignal): Promise<Found> {
   return new Promise((resolve) => {
     const observer = new MutationObserver(check);
     function check(): void {
-      const found = page.querySelector<Found>(selector);
+      const found = find();
       if (found === null && !signal?.aborted) return;
       observer.disconnect();
       if (found !== null && !signal?.aborted) resolve(found);

@@ -5,15 +5,23 @@
 import type { RefObject, VNode } from "preact";
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { LanguageContext, useTexts } from "./language.ts";
-import { offerFiles, whenPresent } from "./operate-page.ts";
+import { offerFiles, whenFound, whenPresent } from "./operate-page.ts";
 import { StaffLink } from "./portal-links.tsx";
 import { useTour } from "./tour-client.ts";
 
-const en = { live: "The county’s portal, live", open: "Open this page", stopped: "The server is stopped." };
+const en = {
+  live: "The county’s portal, live",
+  open: "Open this page",
+  stopped: "The server is stopped.",
+  waiting: "Waiting for the file.",
+  failed: "The file could not be checked here. Take the step again.",
+};
 const es: typeof en = {
   live: "El portal del condado, en vivo",
   open: "Abrir esta página",
   stopped: "El servidor está detenido.",
+  waiting: "A la espera del archivo.",
+  failed: "No se pudo comprobar el archivo aquí. Repita el paso.",
 };
 
 export interface PortalScreenProps {
@@ -26,6 +34,14 @@ export interface PortalScreenProps {
   readonly files?: readonly string[] | undefined;
   /** Whenever this is another object, the files are dropped again, or a page without files is loaded again. */
   readonly revision?: unknown;
+}
+
+/** The last attempt to drop files on a page. */
+interface Drop {
+  readonly page: Document;
+  readonly names: string;
+  readonly revision: unknown;
+  readonly hasFailed: boolean;
 }
 
 export function PortalScreen({ path, isForStaff = false, scrollTo, files, revision }: PortalScreenProps): VNode {
@@ -47,13 +63,24 @@ export function PortalScreen({ path, isForStaff = false, scrollTo, files, revisi
     setPage(undefined);
     setSource((previous) => ({ url: wanted[0], key: (previous?.key ?? 0) + 1 }));
   }, [canLoad, path, language, revision]);
+  const [drop, setDrop] = useState<Drop>();
+  const names = files?.join() ?? "";
   useEffect(() => {
     if (page === undefined) return undefined;
     const controller = new AbortController();
-    // harmless: optional; the step's own result says the same
-    operate(page, files ?? [], scrollTo, controller.signal).catch(() => {});
+    const { signal } = controller;
+    const finish = (hasFailed: boolean): void => {
+      if (!signal.aborted) setDrop({ page, names, revision, hasFailed });
+    };
+    if (files?.length)
+      dropFiles(page, files, signal).then(
+        () => finish(false),
+        () => finish(true),
+      ); // harmless: reported
+    if (scrollTo !== undefined) void scrollPage(page, scrollTo, signal);
     return () => controller.abort();
-  }, [page, files?.join(), scrollTo, revision]);
+  }, [page, names, scrollTo, revision]);
+  const notice = page && findNotice(drop?.page === page ? drop : undefined, names, revision);
   function showPage(loadedPage: Document | undefined): void {
     if (loadedPage?.location.pathname === "/tour") {
       // The server stopped just before, and the demo answered with the tour. The page is loaded once it runs again.
@@ -69,31 +96,41 @@ export function PortalScreen({ path, isForStaff = false, scrollTo, files, revisi
         {isForStaff ? <StaffLink href={path}>{texts.open}</StaffLink> : <a href={path}>{texts.open}</a>}
       </figcaption>
       <div class="screen__glass">
-        {source === undefined ? (
-          demoState?.isRunning === false && <p>{texts.stopped}</p>
-        ) : (
+        {source !== undefined && (
           <iframe
             key={source.key}
             src={source.url}
             title={texts.live}
             data-staff={isForStaff}
             inert
+            style={{ visibility: notice ? "hidden" : "visible" }}
             onLoad={({ currentTarget }) => showPage(currentTarget.contentDocument ?? undefined)}
           />
         )}
+        <p role="status">
+          {source === undefined ? demoState?.isRunning === false && texts.stopped : notice && texts[notice]}
+        </p>
       </div>
     </figure>
   );
 }
 
-async function operate(
-  page: Document,
-  names: readonly string[],
-  scrollTo: string | undefined,
-  signal: AbortSignal,
-): Promise<void> {
-  if (names.length > 0) await offerFiles(page, await Promise.all(names.map(fetchFile)), signal);
-  if (scrollTo === undefined) return;
+/** What is shown in place of a page whose verdict would be about other files. */
+function findNotice(drop: Drop | undefined, names: string, revision: unknown): "waiting" | "failed" | undefined {
+  if (drop === undefined) return undefined;
+  if (drop.names !== names || drop.revision !== revision) return "waiting";
+  return drop.hasFailed ? "failed" : undefined;
+}
+
+/** Resolves once the page has taken down its earlier verdict. */
+async function dropFiles(page: Document, names: readonly string[], signal: AbortSignal): Promise<void> {
+  const files = await Promise.all(names.map(fetchFile));
+  const earlierVerdict = page.querySelector(".verdict");
+  await offerFiles(page, files, signal);
+  await whenFound(page, () => (earlierVerdict?.isConnected ? null : page), signal);
+}
+
+async function scrollPage(page: Document, scrollTo: string, signal: AbortSignal): Promise<void> {
   const { top } = (await whenPresent(page, scrollTo, signal)).getBoundingClientRect();
   // Not `scrollIntoView`, which would scroll the tour too.
   page.defaultView?.scrollBy({ top: top - 24, behavior: "instant" });
