@@ -84,7 +84,7 @@ export function parseHistory(encoded: Uint8Array): History {
 }
 
 /** As `parseHistory`, but sets unknown members aside, so that the known ones are still checked. */
-function readHistory(encoded: Uint8Array): History & { readonly unknownFeature: UnknownFeature | undefined } {
+export function readHistory(encoded: Uint8Array): History & { readonly unknownFeature: UnknownFeature | undefined } {
   const members = asMap(decodeCbor(encoded, { code: stepErrorCode }), "The history", stepErrorCode);
   const isKnown = (name: unknown): boolean => Object.hasOwn(memberCodecs, String(name));
   return {

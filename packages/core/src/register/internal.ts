@@ -15,6 +15,7 @@ export {
   voidLinkKind,
 } from "./counter-fields.ts";
 export { describeVoid } from "./describe-void.ts";
+export { readHistory } from "./extract-history.ts";
 export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
 export { needsNewVerifier } from "./needs-new-verifier.ts";
 export {

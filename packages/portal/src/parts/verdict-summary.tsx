@@ -30,11 +30,9 @@ const captions: { readonly [outcome in JudgeOutcome]?: "ofProof" | "claims" } = 
 };
 
 /** The record and version that an extract from a register shows, if the check of its history passed. */
-export function extractOf(
-  report: VerifyResult["report"],
-): [register: string, record: string, version: string] | undefined {
+export function extractOf(report: VerifyResult["report"]): [record: string, version: string] | undefined {
   const facts = report?.checks.find(({ name, status }) => name === "register" && status === "pass")?.facts;
-  return facts && [String(facts["register"]), String(facts["record"]), String(facts["version"])];
+  return facts && [String(facts["record"]), String(facts["version"])];
 }
 
 export function VerdictSummary({ words, result, file, proofName }: VerdictSummaryProps): VNode {
@@ -60,7 +58,11 @@ export function VerdictSummary({ words, result, file, proofName }: VerdictSummar
                 {describeSigner(facts, { ...report, ...(result.registeredBy && { issuedBy: result.registeredBy }) })}
               </dd>
               <dt>{summary.record}</dt>
-              <dd>{extract === undefined ? (record ?? summary.noRecord) : words.extract.of(...extract)}</dd>
+              <dd>
+                {extract === undefined
+                  ? (record ?? summary.noRecord)
+                  : words.extract.of(...extract, result.registerTitle)}
+              </dd>
               <dt>{facts.existedBy}</dt>
               <dd>{report.notAfter === undefined ? facts.noTime : <Time at={report.notAfter.time} />}</dd>
             </dl>

@@ -14,6 +14,7 @@ import {
   reachNotary,
   type NotaryWarning as Told,
 } from "@attestry/core/client/judge";
+import { humanizeName } from "@attestry/core/internal/register";
 import { checkFirstContact } from "./check-first-contact.ts";
 import { contentOf } from "./file-content.ts";
 import type { EntryLink, Pin, VerifyInput, VerifyResult, VerifyWarning } from "./verify-messages.ts";
@@ -74,6 +75,7 @@ export async function verifyInput(
   const pinnedAt = pins.find(({ origin }) => origin === report?.entry?.origin)?.firstSeen;
   const isLogUnknown = report !== undefined && pinnedAt === undefined;
   const isSigned = verdict !== "invalid" && verdict !== "untrusted";
+  const isExtract = report?.checks.some(({ name, status }) => name === "register" && status === "pass");
   const connection = await connectionPromise;
   const pinBasis = isLogUnknown ? "nothing" : "noted";
   return {
@@ -81,6 +83,10 @@ export async function verifyInput(
     basis: parsedTrustFile !== undefined ? "trust_file" : pinBasis,
     pinnedAt: parsedTrustFile === undefined ? pinnedAt : undefined,
     record: judged.behindSteps?.[0]?.record ?? (report && recordNameOf(report)),
+    registerTitle:
+      isExtract && judged.proof
+        ? (await import("./read-register-title.ts")).readRegisterTitle(judged.proof)
+        : undefined,
     recording:
       isSigned && proof && segments
         ? await (await import("./describe-recording.ts")).describeRecording(proof, segments)
@@ -101,7 +107,7 @@ function recordNameOf({ statement, issuedBy }: Report): string | undefined {
   // Only the notary's own entries are a register's: anybody can write such a subject.
   const [, register, number] =
     (issuedBy?.role === "notary" && /^register:([^/]+)\/(.+)$/s.exec(statement.subject)) || [];
-  return issuedBy?.instrument ?? (register ? `${number} (${register})` : statement.subject);
+  return issuedBy?.instrument ?? (register ? `${number} (${humanizeName(register)})` : statement.subject);
 }
 
 function warningOf(notice: Told): readonly VerifyWarning[] {

@@ -57,6 +57,8 @@ export interface VerifyResult extends Omit<Judged, "warnings"> {
   readonly pinnedAt?: string | undefined;
   /** The issuer's own name for the record; absent if it is only the file's hash. */
   readonly record?: string | undefined;
+  /** For an extract whose history is proven: the title in its register's rules. */
+  readonly registerTitle?: string | undefined;
   /** Which parts of a recording the file contains, if the proof lists its segments. */
   readonly recording?: RecordingReport | undefined;
   /** How many entries the notary's log has. */

@@ -273,7 +273,7 @@ async function freeze(day: Day, extract: readonly TestFile[]): Promise<void> {
   await look(page, "extract-phone");
   await verify(day, extract, "superseded");
   assert.equal(await page.locator(".verdict h2").innerText(), "No longer current");
-  assert.match(await page.locator(".summary").innerText(), /4711 of the register “land”, version 4/);
+  assert.match(await page.locator(".summary").innerText(), /4711 \(Land register\), version 4/);
 }
 
 /** An heir loses his phone. The returned function continues the scenario once the notice period is over. */

@@ -138,10 +138,10 @@ function CredentialClaims({
   words: VerifyWords;
   credential: NonNullable<VerifyResult["credential"]>;
 }): VNode {
-  const { register, record, version, claims, hidden, binding } = credential;
+  const { record, version, claims, hidden, binding } = credential;
   return (
     <section>
-      <h3>{words.credential.heading(register, record, version)}</h3>
+      <h3>{words.credential.heading(record, version)}</h3>
       <dl class="compared">
         {claims.map(({ name, value }) => (
           <Fragment key={name}>

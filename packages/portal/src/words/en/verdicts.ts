@@ -221,8 +221,8 @@ export const verdicts = {
     },
   },
   extract: {
-    of: (register: string, record: string, version: string): string =>
-      `${record} of the register “${register}”, version ${version}`,
+    of: (record: string, version: string, title: string | undefined): string =>
+      `${record}${title ? ` (${title})` : ""}, version ${version}`,
     outdated: {
       title: "No longer current",
       sentence: "This extract was right when it was issued. The record has changed since: ask for a new extract.",

@@ -224,7 +224,7 @@ export const verdicts: typeof en = {
     },
   },
   extract: {
-    of: (register, record, version) => `${record} del registro «${register}», versión ${version}`,
+    of: (record, version, title) => `${record}${title ? ` (${title})` : ""}, versión ${version}`,
     outdated: {
       title: "Ya no está al día",
       sentence: "Este extracto era correcto cuando se expidió. Después hubo cambios: pida un extracto nuevo.",

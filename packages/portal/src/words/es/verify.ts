@@ -35,7 +35,7 @@ export const words: typeof en = {
     none: "sin valor",
   },
   credential: {
-    heading: (register, record, version) => `Lo que se muestra de ${register} ${record}, versión ${version}`,
+    heading: (record, version) => `Lo que se muestra de la inscripción ${record}, versión ${version}`,
     hidden: (count) => (count === 1 ? "Una parte está oculta." : `${count} partes están ocultas.`),
     anybody: "Nada muestra que quien la presenta sea su titular.",
     holder: "Su titular firmó esta presentación. Puede ser copia de una anterior.",
