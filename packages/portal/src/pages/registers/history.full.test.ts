@@ -64,6 +64,11 @@ test("a deed is known, a former owner is found, and the day book is saved, by co
     ...(await sessionOf(server, "Olga", "registrar")),
   });
   if (page === undefined) return;
+  await page.getByLabel("Register", { exact: true }).selectOption("births");
+  await page.getByText(/Also searched: Child’s full name, Date of birth, .*Mother’s full name/).waitFor();
+  await look(page, "search-hint");
+  await page.getByLabel("Register", { exact: true }).selectOption("land");
+  await page.getByText("A surname or part of an address is enough. Also searched: Place, Address.").waitFor();
   await page.locator("#record").fill("Diaz");
   await page.getByText("Narrow the search").click();
   await page.getByLabel("Role of the name").selectOption("holder");

@@ -1,14 +1,17 @@
 /** The page `registers`: finds a record by its number, its parcel or its place. The address holds the whole search. */
 
 import type { RegisterSummary } from "@attestry/core/client";
+import { type Profile, profileLabelOf, searchableFieldsOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { currentLanguage } from "../../language.ts";
 import { acceptsApplications, staffedRegisters } from "../../office.ts";
 import type { PageProps } from "../../page-props.ts";
 import { SubmitButton } from "../../parts/button.tsx";
 import { EmptyState } from "../../parts/empty-state.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
+import { loadProfiles } from "../../profiles.ts";
 import { fetchSession, hasPermissionIn } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { useOfferedSteps } from "../../use-profiles.ts";
@@ -100,6 +103,7 @@ function SearchForm({ words: registerWords, registerList, initialValues, isStaff
   const hasCounter = useHasCounter(values.register);
   const { register, filter } = values;
   const { value: rules } = useRemote(() => fetchRules(register), register);
+  const { value: profiles } = useRemote(() => loadProfiles([register]), register);
   const submit = (event: Event): void => {
     event.preventDefault();
     const isEmpty = values.text.trim() === "" && Object.keys(filter).length === 0;
@@ -120,7 +124,14 @@ function SearchForm({ words: registerWords, registerList, initialValues, isStaff
       <TextField
         id="record"
         label={isStaff || hasCounter ? words.textForStaff : words.text}
-        hint={isStaff ? words.hintForStaff : words.hint}
+        hint={
+          isStaff
+            ? describeStaffSearch(
+                words,
+                profiles?.find((profile) => profile.register === register),
+              )
+            : words.hint
+        }
         value={values.text}
         onInput={(text) => setValues({ ...values, text })}
       />
@@ -133,6 +144,12 @@ function SearchForm({ words: registerWords, registerList, initialValues, isStaff
       <SubmitButton label={words.submit} />
     </form>
   );
+}
+
+function describeStaffSearch(words: RegisterWords["search"], profile: Profile | undefined): string {
+  const fields = profile === undefined ? [] : searchableFieldsOf(profile);
+  const labels = fields.map((field) => profileLabelOf(profile, "fields", field, currentLanguage()));
+  return labels.length === 0 ? words.hintForStaff : `${words.hintForStaff} ${words.alsoSearched(labels.join(", "))}`;
 }
 
 interface RegisterListProps {
