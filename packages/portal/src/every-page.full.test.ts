@@ -50,6 +50,12 @@ function findNamesakes(stop: Stop, earlierStops: readonly Stop[]): string[] {
   ];
 }
 
+/** A page's heading has the words of its item in the menu. Only the home page greets instead. */
+function findOtherName({ shape, menuText, headings: [heading = ""] }: Stop): string[] {
+  if (menuText === undefined || shape === "/staff" || heading.includes(menuText)) return [];
+  return [`is "${menuText}" in the menu, and is headed "${heading}"`];
+}
+
 /** The message of a check that fails, so that one walk reports every fault. */
 async function failureOf(check: (page: Page) => Promise<void>, page: Page): Promise<string[]> {
   try {
@@ -107,7 +113,8 @@ test("every page, with every role", async (t) => {
         const found = [
           ...findNamesakes(stop, stops),
           ...(role === "public" && !expertPath.test(stop.url.pathname) ? findMachinery(stop) : []),
-          ...(stop.isInMenu && isRefused ? ["is in the menu, and refuses"] : []),
+          ...(stop.menuText !== undefined && isRefused ? ["is in the menu, and refuses"] : []),
+          ...findOtherName(stop),
           ...(await failureOf(checkNoSideways, page)),
           ...(isExamined ? await failureOf(checkAccessibility, page) : []),
         ];

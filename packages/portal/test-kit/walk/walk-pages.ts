@@ -14,8 +14,8 @@ export interface Stop {
   readonly mainText: string;
   /** The same, with header and footer. */
   readonly text: string;
-  /** Whether the menu leads here. */
-  readonly isInMenu: boolean;
+  /** The text of the menu's item that leads here, if one does. */
+  readonly menuText: string | undefined;
 }
 
 function shapeOf({ pathname, searchParams }: URL): string {
@@ -41,7 +41,7 @@ export async function* walkPages(page: Page, starts: readonly string[]): AsyncGe
       shapes.add(shapeOf(link));
       urls.push(link);
     }
-    yield { url, shape: shapeOf(url), route, ...view, isInMenu: menu.includes(url.href) };
+    yield { url, shape: shapeOf(url), route, ...view, menuText: menu[url.href] };
   }
 }
 
@@ -57,15 +57,16 @@ async function openInPlace(href: string): Promise<void> {
 
 /** Runs in the page. */
 function readPage() {
-  const hrefsOf = (selector: string): string[] =>
-    [...document.querySelectorAll<HTMLAnchorElement>(selector)].map(({ href }) => href);
+  const linksOf = (selector: string): HTMLAnchorElement[] => [
+    ...document.querySelectorAll<HTMLAnchorElement>(selector),
+  ];
   return {
     headings: [...document.querySelectorAll("h1")].map(({ innerText }) => innerText),
     tab: document.title,
     mainText: document.querySelector("main")?.innerText ?? "",
     text: document.body.innerText,
-    links: hrefsOf("a[href]:not([download])"),
-    menu: hrefsOf(".site-header__nav a"),
+    links: linksOf("a[href]:not([download])").map(({ href }) => href),
+    menu: Object.fromEntries(linksOf(".site-header__nav a").map(({ href, text }) => [href, text])),
   };
 }
 

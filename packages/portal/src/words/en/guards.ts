@@ -2,7 +2,7 @@
 const unseen = "so a change that was undone may have gone unseen.";
 
 export const words = {
-  title: "Guards",
+  title: "Database monitoring",
   intro:
     "A guard watches one of the agency’s existing databases, and reports what changed. The rows themselves stay with the guard.",
   loading: "One moment…",

@@ -4,7 +4,7 @@ import type { words as en } from "../en/guards.ts";
 const unseen = "así que un cambio que se deshizo pudo pasar inadvertido.";
 
 export const words: typeof en = {
-  title: "Vigilantes",
+  title: "Vigilancia de bases de datos",
   intro:
     "Un vigilante observa una base de datos que el organismo ya tiene, e informa de lo que cambió. Las filas mismas no salen del vigilante.",
   loading: "Un momento…",

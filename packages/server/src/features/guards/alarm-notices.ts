@@ -6,7 +6,7 @@ import type { Notice } from "../../access/notices/notices.ts";
 import type { GuardIdentity, NewAlarm } from "./guard-actions.ts";
 
 const acknowledgeHint =
-  "An officer then acknowledges it, in the portal under Guards or with attestry guard acknowledge.";
+  "An officer then acknowledges it, in the portal under Database monitoring or with attestry guard acknowledge.";
 
 const maxLines = 8;
 
