@@ -1,9 +1,10 @@
-/** `@attestry/core/internal/proofs`: what only our own packages need of statements and seals. Not a stable API. */
+/** `@attestry/core/internal/proofs`: what only our own packages need of statements, seals and audits. Not a stable API. */
 
 export { beginsLikePdf, headerSearchBytes } from "./document/pdf-search.ts";
 export { listSeals } from "./document/sealed-pdf.ts";
 export { upgradeNoticeSubject } from "./document/upgrade-notice.ts";
 export { authorSubjects, type CopySource, copySubjects, sourcesOf, voidSubject } from "./statement/capacity.ts";
 export { checkOperatorStatement, signOperatorStatement } from "./statement/operator-statement.ts";
+export { type AuditLimitTexts, describeAuditLimit, translateAuditLimit } from "./text/audit-limits.ts";
 export { imitatesName, skeletonOf } from "./text/skeleton.ts";
 export { describeIssuer } from "./verify/issued-by.ts";

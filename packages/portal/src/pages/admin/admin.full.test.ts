@@ -395,6 +395,10 @@ test("an audit started from the page passes, and a later one reports tampering w
   await page.locator(".verdict").waitFor();
   writeFileSync(join(server.data, "vault.json"), "{");
   await page.goto(`${server.url}/admin/audit?lang=es`);
+  const limits = page.locator('h3:text-is("Lo que no abarcó") + ul');
+  assert.match(await limits.innerText(), /Testigos: no se consultó a ninguno/);
+  assert.equal(await limits.locator('[lang="en"]').count(), 0);
+  await look(page, "admin-audit-spanish");
   await page.getByRole("button", { name: "Hacer una auditoría" }).click();
   await page.getByText("La auditoría no llegó a su fin").waitFor();
   assert.ok(!(await page.locator("main").innerText()).includes(server.data), "no path leaves the machine");

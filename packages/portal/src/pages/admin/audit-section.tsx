@@ -1,5 +1,6 @@
 /** The audit of everything that the notary stores: starts it, and shows the last result, grouped by record. */
 import type { AuditFinding, AuditReport, AuditState } from "@attestry/core/client";
+import { translateAuditLimit } from "@attestry/core/internal/proofs";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
@@ -136,10 +137,15 @@ function AuditReportView({ words, report }: { readonly words: AuditWords; readon
       {limits.length > 0 && (
         <>
           <h3>{words.limits}</h3>
-          <ul lang="en">
-            {limits.map((limit) => (
-              <li key={limit}>{limit}</li>
-            ))}
+          <ul>
+            {limits.map((limit) => {
+              const text = translateAuditLimit(limit, words.limitTexts);
+              return (
+                <li key={limit} lang={text === undefined ? "en" : undefined}>
+                  {text ?? limit}
+                </li>
+              );
+            })}
           </ul>
         </>
       )}

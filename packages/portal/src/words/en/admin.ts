@@ -1,4 +1,5 @@
 /** English words of the page `admin`. */
+import { limitTexts } from "./admin-limits.ts";
 import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
 import { restore } from "./restore.ts";
@@ -310,6 +311,7 @@ export const words = {
     expected: "Expected",
     found: "Found",
     limits: "Not checked",
+    limitTexts: limitTexts as typeof limitTexts,
     partly: "No inconsistencies in what could be compared",
     partlyText:
       "Some stored data cannot be compared with anything. It is at the top of the list of what was not checked.",

@@ -1,5 +1,6 @@
 /** Spanish words of the page `admin`. */
 import type { words as en } from "../en/admin.ts";
+import { limitTexts } from "./admin-limits.ts";
 import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
 import { restore } from "./restore.ts";
@@ -313,6 +314,7 @@ export const words: typeof en = {
     expected: "Se esperaba",
     found: "Se encontró",
     limits: "Lo que no abarcó",
+    limitTexts,
     partly: "Todo lo que se pudo comparar es válido",
     partlyText:
       "De algunas cosas guardadas nada dice si son correctas. Son las primeras de la lista de lo que no abarcó.",

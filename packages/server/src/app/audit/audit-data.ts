@@ -4,6 +4,7 @@
  */
 
 import { custodyContentType, encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { actionContentType } from "../../access/action-event.ts";
 import type { RegistersAuditSummary } from "../../features/registers/audit/audit-registers.ts";
 import type { VaultAuditSummary } from "../../features/vault/audit/audit-vault.ts";
@@ -284,15 +285,12 @@ async function* auditSideData(
   yield* findings;
   return {
     unknown: [...settings.uncheckable, ...uncheckable],
-    limits: [describeAnchorLimit(anchorCounts), settingsLimit],
+    limits: [describeAnchorLimit(anchorCounts), describeAuditLimit("sessions")],
   };
 }
 
-const settingsLimit =
-  "Open sessions, and copies of admin.token or of the data folder's keys: the log does not record them.";
-
 function describeAnchorLimit(anchors: AnchorCounts): string {
   const count = [...(anchors?.values() ?? [])].reduce((sum, anchorCount) => sum + anchorCount, 0);
-  if (count === 0) return "Anchors: none are stored, so no ledger and no authority confirms the log's age.";
-  return `Ledgers and authorities were not asked: stored anchors and time stamps (${count}) were checked offline only.`;
+  if (count === 0) return describeAuditLimit("no-anchors");
+  return describeAuditLimit("anchors-offline", { count });
 }

@@ -1,6 +1,7 @@
 /** Audits the declared collections, and the retention periods in `vault.json`, against the administrative actions. */
 
 import { setTimeout as sleep } from "node:timers/promises";
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { accessSchema } from "../../access/access-schema.ts";
 import { actionContentType, actionSubject, type RecordedAction } from "../../access/action-event.ts";
 import { type AccessSources, readRecordedActions, withHistory } from "../../access/collections/recorded-actions.ts";
@@ -101,11 +102,9 @@ async function compareWithActions(options: SettingsAuditOptions, count: number):
     accessStorage.isShared ? [] : findings,
   );
   const uncheckable = [
-    foreignCount > 0 &&
-      `Whether administrators created all tokens: ${foreignCount} stored actions are signed by no key of this notary. Review attestry token list.`,
+    foreignCount > 0 && describeAuditLimit("foreign-actions", { count: foreignCount }),
     ...(await describeUnproved(sources, unrecordedIssuers, accessStorage.isShared)),
-    unrecordedClasses.length > 0 &&
-      `Whether these record classes are as the operator wrote them into vault.json, which no action records: ${formatNameList(unrecordedClasses)}.`,
+    unrecordedClasses.length > 0 && describeAuditLimit("record-classes", { names: formatNameList(unrecordedClasses) }),
   ];
   return { findings, uncheckable: uncheckable.filter((sentence) => sentence !== false), actions: history.actions };
 }

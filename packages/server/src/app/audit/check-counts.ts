@@ -2,9 +2,11 @@
  * Audits data whose deletion can be detected only by counting it: anchors, cosigned checkpoints, heads, and
  * `notary.mark` itself. Their counts are recorded in that signed file and in each administrative action.
  */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { PublicKey } from "@attestry/core";
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import type { RecordedAction } from "../../access/action-event.ts";
 import { type MarkerCounts, type NotaryMarker, readNotaryMarker } from "../../access/notary-marker.ts";
 import type { Finding } from "../../log/audit/finding.ts";
@@ -63,9 +65,7 @@ export async function checkCounts(options: CountsAuditOptions, findings: Finding
   const recordedCounts = [...(marker ? [marker] : []), ...actionCounts];
   if (anchorCounts !== undefined) checkAnchors(anchorCounts, recordedCounts, findings);
   if (recordedCounts.length === 0 && anchorCounts?.size === 0 && existsSync(join(folder.folder, "ledger", "contract")))
-    uncheckable.push(
-      "No anchors are stored, although this notary has a ledger to anchor on: an earlier version did not record their number.",
-    );
+    uncheckable.push(describeAuditLimit("anchors-uncounted"));
   await checkCosigned(log, recordedCounts, findings);
   if (options.isLogIntact)
     await checkHeadRanges(

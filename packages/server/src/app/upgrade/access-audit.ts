@@ -1,5 +1,6 @@
 /** What the audit and the repair must know of the access data of earlier versions, which proves less than today's. */
 
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { listIssuers } from "../../access/collections/issuer-rows.ts";
 import { type AccessSources, readRecordedActions } from "../../access/collections/recorded-actions.ts";
 import { sealedContentOfIssuer } from "../../access/state/prove-issuer.ts";
@@ -27,15 +28,16 @@ export async function describeUnproved(
   const legacyTokens = [...history.expectedSettings.tokens.values()].filter(
     ({ key, isKeyBackfilled, revokedAtEntry }) => (!key || isKeyBackfilled) && revokedAtEntry === undefined,
   );
-  const reason = sources.storage.isShared
-    ? "a program may have, or another notary whose actions are still in its own data folder"
-    : "an earlier version did not record enrollments by programs";
   return [
     onOtherNotariesCount > 0 &&
-      `Administrative actions that are not ${isMoved ? "in the database" : "in this data folder"}: ${onOtherNotariesCount}. Another notary of this database has them in its own folder, until it starts with this version.`,
+      describeAuditLimit(isMoved ? "actions-not-in-database" : "actions-not-in-folder", {
+        count: onOtherNotariesCount,
+      }),
     unrecordedIssuers.length > 0 &&
-      `Whether an administrator enrolled these issuers (${reason}): ${formatNameList(unrecordedIssuers)}. Revoke the unknown ones.`,
+      describeAuditLimit(sources.storage.isShared ? "issuers-shared" : "issuers-unrecorded", {
+        names: formatNameList(unrecordedIssuers),
+      }),
     legacyTokens.length > 0 &&
-      `Whether these tokens still have their original secrets (an earlier version created them): ${formatNameList(legacyTokens.map(({ name }) => name))}.`,
+      describeAuditLimit("legacy-tokens", { names: formatNameList(legacyTokens.map(({ name }) => name)) }),
   ];
 }

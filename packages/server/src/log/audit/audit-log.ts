@@ -3,6 +3,7 @@
  * signature, and reports each stored value that differs. Memory use does not depend on the log's size.
  */
 
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import type { SignedHead } from "../store/log-store.ts";
 import type { AuditContext, AuditOptions } from "./audit-context.ts";
 import { checkTileRows, checkUnexpectedEntries } from "./check-extra-rows.ts";
@@ -19,10 +20,7 @@ export interface AuditSummary {
   readonly limits: readonly string[];
 }
 
-const auditLimitations: readonly string[] = [
-  "An older copy of the whole data folder is consistent with itself. Compare with witnesses, anchors or receipts.",
-  "Statements' own signatures are checked at registration and when a proof is verified, not by this audit.",
-];
+const auditLimitations: readonly string[] = [describeAuditLimit("older-copy"), describeAuditLimit("signatures")];
 
 /**
  * Yields each finding at once, and returns the summary. The log may grow meanwhile: it is audited up to its size at the

@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { equalBytes, sha256 } from "@attestry/core";
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { v } from "@attestry/core/internal/schema";
 import { parseStoredJson } from "../../platform/system/stored-json.ts";
 import { hashHeadsFile, listSuccessions } from "../log-succession.ts";
@@ -45,7 +46,7 @@ export async function* auditPredecessors(options: PredecessorsOptions): AsyncGen
       continue;
     }
     const { headsHash } = parseStoredJson(content.toString(), successionSchema, successionFile);
-    if (headsHash === undefined) limitations.push(`${headsFile}: the version that wrote it recorded no hash of it.`);
+    if (headsHash === undefined) limitations.push(describeAuditLimit("predecessor-heads", { file: headsFile }));
     // harmless: reported
     else if (headsHash !== (await hashHeadsFile(join(dataFolder, headsFile)).catch(() => undefined)))
       yield createFinding(headsFile);

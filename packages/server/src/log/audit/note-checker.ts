@@ -1,5 +1,7 @@
 /** Checks the signed notes of checkpoints: the log's signatures, and the cosignatures of witnesses with known keys. */
+
 import { AttestryError, type Checkpoint, equalBytes, parseNote, type VerifierKey } from "@attestry/core";
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { findInvalidSignatures } from "../cosigned-notes.ts";
 import type { HeadVerifier } from "../head-signer.ts";
 
@@ -29,10 +31,10 @@ export function createNoteChecker(verifier: HeadVerifier, witnessKeys: readonly 
     listLimitations(): string[] {
       if (uncheckedNames.size > 0) {
         const names = [...uncheckedNames].slice(0, 8).join(", ");
-        return [`Cosignatures of ${names} were not checked, since their keys were not given. Add each: --witness VKEY`];
+        return [describeAuditLimit("witness-keys", { names })];
       }
       if (witnessKeys.length > 0) return [];
-      return ["Witnesses: none was asked, and no witness key was given. --witness VKEY checks its cosignatures."];
+      return [describeAuditLimit("no-witness")];
     },
   };
 }

@@ -2,8 +2,10 @@
  * Audits the stored renewals: each proof against the sealed root and the log's entry, and that each renewal covers the
  * one before it.
  */
+
 import { existsSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { checkDatabaseFile } from "../../log/audit/check-database-files.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
@@ -43,7 +45,7 @@ export async function* auditRenewals(dataDir: string, store: LogStore): AsyncGen
     try {
       const { seal, sealers } = await checkRenewalFile(`${folder}/${renewalNumber}.db`, store, sealToCover);
       previousSeal = seal;
-      uncheckedNotes.push(`Whether ${file} was sealed by whom it should be. It names ${sealers.join(" and ")}.`);
+      uncheckedNotes.push(describeAuditLimit("renewal-sealers", { file, names: sealers.join(" and ") }));
     } catch (error) {
       if (!isAttestryError(error)) throw error;
       yield { record: "storage", problem: "changed", at: { file }, message: error.message };

@@ -2,8 +2,10 @@
  * Checks each rule file against its predecessor, so that the notary's operator cannot change the rules or the office
  * holders unnoticed.
  */
+
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { checkAmendment, checkApprovals, parseRules, type Rules, readApproval } from "@attestry/core/register";
 import { type AccessTables, accessSchema } from "../../../access/access-schema.ts";
 import { createAccessStore } from "../../../access/sql-access-store.ts";
@@ -40,9 +42,7 @@ export async function* auditAmendments(
         if (!isAttestryError(error)) throw error;
         const isRecovery = isRecordedRecovery(previousFile.text, text, sources);
         if (await isRecovery.catch(fallbackIf(isAttestryError, false))) {
-          recoveries.push(
-            `In version ${parseRules(text).version} of the rules of "${register}", the operator replaced an officer's passkey without its approval. Ask that officer whether it was lost.`,
-          );
+          recoveries.push(describeAuditLimit("replaced-passkey", { version: parseRules(text).version, register }));
           continue;
         }
         const message = `The rules of the register "${register}" were changed against themselves: ${error.message}`;

@@ -2,7 +2,9 @@
  * Audits the registers. Every table must be as the log has it, and replaying each record's steps under the rules then in
  * force must give the stored record.
  */
+
 import { isAttestryError } from "@attestry/core";
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { parseErasure, rulesContentType } from "@attestry/core/register";
 import { type AuditBookmarks, runBookmarked } from "../../../log/audit/bookmarks.ts";
 import type { Finding } from "../../../log/audit/finding.ts";
@@ -142,12 +144,10 @@ async function* auditStore(
     steps: totals.steps + ruleFiles.length,
     limits: [...recoveries, ...limits],
   });
-  const uncheckedData = "Applications, orders and names in registers";
-  if (!options.isLogIntact) return createSummary(`${uncheckedData} were not checked, since the log is damaged.`);
+  if (!options.isLogIntact) return createSummary(describeAuditLimit("registers-damaged-log"));
   const rules = await createRuleFileReader(notaryState, store)([...storedRegisters]);
   const legacyFormats = await options.upgrade.inspect(store, notaryState, rules);
-  if (legacyFormats.lacksFacts)
-    return createSummary(`${uncheckedData}: the log has no facts about them until this version has started once.`);
+  if (legacyFormats.lacksFacts) return createSummary(describeAuditLimit("registers-not-upgraded"));
 
   const secretsOrError = await loadExistingSecrets({ folder, passphrase: options.passphrase }, store).catch(
     (error: unknown) => {
@@ -169,9 +169,9 @@ async function* auditStore(
   if ((await blinding.findFactStore().catch(() => "lost")) === "lost") return createSummary(); // harmless: reported
   yield* auditItems(inspector);
   return createSummary(
-    "Unsigned applications are not in the log: a deleted one is not noticed.",
+    describeAuditLimit("unsigned-applications"),
     ...(secretsOrError instanceof Error && !isDamaged
-      ? [`The names in registers were not decrypted: ${secretsOrError.message}`]
+      ? [describeAuditLimit("registers-names", { reason: secretsOrError.message })]
       : []),
   );
 }

@@ -4,6 +4,7 @@
  * on the vault's size, unless events are damaged.
  */
 
+import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { type AuditBookmarks, runBookmarked } from "../../../log/audit/bookmarks.ts";
 import type { Finding } from "../../../log/audit/finding.ts";
 import { checkStorage } from "../../../log/audit/scan-store.ts";
@@ -31,12 +32,6 @@ export interface VaultAuditSummary {
   readonly limits: readonly string[];
 }
 
-const generalLimitations = [
-  "The stored segments of uploads without a statement are not checked, and an upload or preview that was deleted is not missed.",
-];
-const noKeysLimitation =
-  "No content was decrypted, since the keys were not given; changed segments are not detected without them.";
-
 const contentBookmarkKey = "vault content";
 /** The last object that was checked, and the counts up to it. */
 type ContentBookmark = Partial<Record<"objects" | "events" | "bytes" | "retained", number> & { after: string }>;
@@ -61,11 +56,10 @@ export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Fi
     totals.findings += 1;
     yield finding;
   }
-  const retainedLimitation = `Erased records whose encrypted content is kept until the storage's retention policy ends: ${audit.retainedCount}.`;
   const limits = [
-    ...generalLimitations,
-    ...(audit.keys === undefined ? [noKeysLimitation] : []),
-    ...(audit.retainedCount > 0 ? [retainedLimitation] : []),
+    describeAuditLimit("uploads"),
+    ...(audit.keys === undefined ? [describeAuditLimit("vault-keys")] : []),
+    ...(audit.retainedCount > 0 ? [describeAuditLimit("retained", { count: audit.retainedCount })] : []),
   ];
   return { ...totals, bytes: audit.checkedBytes, limits };
 }

@@ -1,0 +1,72 @@
+/**
+ * What an audit did not or cannot check. A report holds these sentences, and its hash is in the log, so a stored report
+ * cannot gain codes. The portal therefore finds the code by the sentence; one that is reworded here shows in English
+ * in earlier reports.
+ */
+export const auditLimitTemplates = {
+  "no-witness": "Witnesses: none was asked, and no witness key was given. --witness VKEY checks its cosignatures.",
+  "witness-keys": "Cosignatures of {names} were not checked, since their keys were not given. Add each: --witness VKEY",
+  "no-anchors": "Anchors: none are stored, so no ledger and no authority confirms the log's age.",
+  "anchors-offline":
+    "Ledgers and authorities were not asked: stored anchors and time stamps ({count}) were checked offline only.",
+  "anchors-uncounted":
+    "No anchors are stored, although this notary has a ledger to anchor on: an earlier version did not record their number.",
+  sessions: "Open sessions, and copies of admin.token or of the data folder's keys: the log does not record them.",
+  "older-copy":
+    "An older copy of the whole data folder is consistent with itself. Compare with witnesses, anchors or receipts.",
+  signatures: "Statements' own signatures are checked at registration and when a proof is verified, not by this audit.",
+  uploads:
+    "The stored segments of uploads without a statement are not checked, and an upload or preview that was deleted is not missed.",
+  "vault-keys":
+    "No content was decrypted, since the keys were not given; changed segments are not detected without them.",
+  retained: "Erased records whose encrypted content is kept until the storage's retention policy ends: {count}.",
+  "unsigned-applications": "Unsigned applications are not in the log: a deleted one is not noticed.",
+  "registers-damaged-log": "Applications, orders and names in registers were not checked, since the log is damaged.",
+  "registers-not-upgraded":
+    "Applications, orders and names in registers: the log has no facts about them until this version has started once.",
+  "registers-names": "The names in registers were not decrypted: {reason}",
+  "replaced-passkey":
+    'In version {version} of the rules of "{register}", the operator replaced an officer\'s passkey without its approval. Ask that officer whether it was lost.',
+  "renewal-sealers": "Whether {file} was sealed by whom it should be. It names {names}.",
+  "predecessor-heads": "{file}: the version that wrote it recorded no hash of it.",
+  "foreign-actions":
+    "Whether administrators created all tokens: {count} stored actions are signed by no key of this notary. Review attestry token list.",
+  "record-classes":
+    "Whether these record classes are as the operator wrote them into vault.json, which no action records: {names}.",
+  "actions-not-in-database":
+    "Administrative actions that are not in the database: {count}. Another notary of this database has them in its own folder, until it starts with this version.",
+  "actions-not-in-folder":
+    "Administrative actions that are not in this data folder: {count}. Another notary of this database has them in its own folder, until it starts with this version.",
+  "issuers-shared":
+    "Whether an administrator enrolled these issuers (a program may have, or another notary whose actions are still in its own data folder): {names}. Revoke the unknown ones.",
+  "issuers-unrecorded":
+    "Whether an administrator enrolled these issuers (an earlier version did not record enrollments by programs): {names}. Revoke the unknown ones.",
+  "legacy-tokens": "Whether these tokens still have their original secrets (an earlier version created them): {names}.",
+} as const;
+
+export type AuditLimitCode = keyof typeof auditLimitTemplates;
+
+type NamesIn<Template> = Template extends `${string}{${infer Name}}${infer Rest}` ? Name | NamesIn<Rest> : never;
+type ValueNames<Code extends AuditLimitCode> = NamesIn<(typeof auditLimitTemplates)[Code]>;
+
+/** Every limit in one language. */
+export type AuditLimitTexts = {
+  readonly [Code in AuditLimitCode]: (values: Readonly<Record<ValueNames<Code>, string>>) => string;
+};
+
+export function describeAuditLimit<Code extends AuditLimitCode>(
+  code: Code,
+  ...[values]: [ValueNames<Code>] extends [never] ? [] : [Readonly<Record<ValueNames<Code>, string | number>>]
+): string {
+  return auditLimitTemplates[code].replaceAll(/\{(\w+)\}/g, (_, name: ValueNames<Code>) => String(values?.[name]));
+}
+
+/** Undefined for a sentence that is not among the templates. */
+export function translateAuditLimit(sentence: string, texts: AuditLimitTexts): string | undefined {
+  for (const [code, template] of Object.entries(auditLimitTemplates)) {
+    const pattern = template.replaceAll(/[.*+?^$()|[\]\\]/g, "\\$&").replaceAll(/\{(\w+)\}/g, "(?<$1>.*)");
+    const match = new RegExp(`^${pattern}$`, "s").exec(sentence);
+    if (match !== null) return texts[code as AuditLimitCode]({ ...match.groups } as never);
+  }
+  return undefined;
+}
