@@ -13,7 +13,7 @@ export const words: typeof en = {
     text: "Hace falta el rol de registrador. Pregunte a quien gestiona los accesos en su organismo.",
   },
   terms,
-  workList: "Lista de trabajo",
+  workList: "Pendientes",
   name: "Nombre",
   nameHint: "Con solo el apellido encuentra también otras formas del nombre.",
   search: "Buscar",

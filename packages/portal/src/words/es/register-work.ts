@@ -5,13 +5,13 @@ import { additions } from "./register-additions.ts";
 import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
-  title: "Lista de trabajo",
+  title: "Pendientes",
   intro: "Solicitudes que esperan, con lo que hay que mirar antes de aprobarlas.",
   loading: "Cargando…",
   signIn:
-    "La lista de trabajo es para registradores. Consultar una inscripción y aprobar una solicitud no requieren cuenta.",
+    "La lista de pendientes es para registradores. Consultar una inscripción y aprobar una solicitud no requieren cuenta.",
   forbidden: {
-    heading: "Su cuenta no abre la lista de trabajo",
+    heading: "Su cuenta no abre la lista de pendientes",
     text: "Hace falta el rol registrar o auditor. Pídalo a quien administra los accesos en su agencia.",
   },
   terms,

@@ -41,7 +41,7 @@ export const words: typeof en = {
     uncounted: "Algunas de sus inscripciones, o todas, no son públicas",
     empty: "Todavía sin inscripciones",
     parcels: (numbers) => `Parcela ${numbers}`,
-    workList: "Lista de trabajo",
+    workList: "Pendientes",
     passkey: "¿Compra, vende o presta?",
     passkeyText:
       "Usted aprueba con una llave de acceso en su teléfono: sin cuenta y sin contraseña. Cree una y vea qué espera su respuesta.",
