@@ -5,11 +5,11 @@ export const limitTexts: AuditLimitTexts = {
   "no-witness": () => "Testigos: no se consultó a ninguno. attestry audit --witness comprueba sus firmas.",
   "witness-keys": ({ names }) => `Las firmas de los testigos ${names}. attestry audit --witness las comprueba.`,
   "no-anchors": () =>
-    "La antigüedad del historial de auditoría: no la confirma ninguna cadena de bloques ni autoridad de sellado de tiempo.",
+    "La antigüedad del historial de auditoría: no la confirma ningún libro mayor ni autoridad de sellado de tiempo.",
   "anchors-offline": ({ count }) =>
-    `No se consultó a cadenas de bloques ni autoridades: los anclajes y sellos de tiempo guardados (${count}) solo se comprobaron sin conexión.`,
+    `No se consultó a libros mayores ni autoridades: los anclajes y sellos de tiempo guardados (${count}) solo se comprobaron sin conexión.`,
   "anchors-uncounted": () =>
-    "No hay anclajes guardados, aunque el sistema tiene una cadena de bloques: una versión anterior no anotó cuántos eran.",
+    "No hay anclajes guardados, aunque el sistema tiene un libro mayor: una versión anterior no anotó cuántos eran.",
   sessions: () =>
     "Las sesiones abiertas y las copias de admin.token o de las claves de la carpeta de datos: no constan en el historial de auditoría.",
   "older-copy": () =>
