@@ -25,17 +25,19 @@ export function loadTemplates(): ReadonlyMap<string, RegisterTemplate> {
 /** The same, and each renamed template under its released name too, by which offices keep registers. */
 export function loadTemplatesWithFormerNames(): ReadonlyMap<string, RegisterTemplate> {
   if (cachedWithFormerNames !== undefined) return cachedWithFormerNames;
-  const newNames: Record<string, string> = JSON.parse(
-    readFileSync(new URL("former-names.json", templatesFolder), "utf8"),
-  );
   const templates = new Map(loadTemplates());
   for (const { name: renamedTo, rules, profile } of loadTemplates().values())
-    for (const name of Object.keys(newNames).filter((formerName) => newNames[formerName] === renamedTo)) {
+    for (const name of readFormerNames(renamedTo)) {
       const renamedProfile = profile.replace(`"register": "${renamedTo}"`, `"register": "${name}"`);
       templates.set(name, { name, rules: renameRules(rules, name), profile: renamedProfile, renamedTo });
     }
   cachedWithFormerNames = templates;
   return templates;
+}
+
+function readFormerNames(name: string): readonly string[] {
+  const file = new URL(`${name}/former-names.json`, templatesFolder);
+  return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : [];
 }
 
 type Comparisons = NonNullable<Profile["comparisons"]>;
