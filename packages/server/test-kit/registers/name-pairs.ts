@@ -40,7 +40,9 @@ export const namePairs: Readonly<Record<NameMatch | "none", readonly Pair[]>> = 
     02 022 005 | 02.022.005
     10-000-20 | 1000020
     14-r-203 | 14R203
-    1234-05-06 | 1234.5.6`),
+    1234-05-06 | 1234.5.6
+    Leilani Kaahumanu | KAʻAHUMANU, LEILANI
+    Pat OʼBrien | O'BRIEN, PAT`),
   spelling: pairsOf(`
     Acme Holdings Inc | ACME HOLDINGS LLC
     Acme Holdings Limited Liability Company | ACME HOLDINGS
@@ -51,6 +53,7 @@ export const namePairs: Readonly<Record<NameMatch | "none", readonly Pair[]>> = 
     Acme & Co | ACME INC
     Lark Bank, N.A. | LARK BANK NATIONAL ASSOCIATION
     Citylark, N.A. | CITYLARK
+    Doe Family Trust | DOE FAMILY TR
     Lark Bros | LARK BROTHERS
     Brask and Fenn | BRASKANDFENN
     First Lark Bank | 1ST LARK BANK
@@ -101,7 +104,46 @@ export const namePairs: Readonly<Record<NameMatch | "none", readonly Pair[]>> = 
     Jane Doe Revocable Trust | DOE, JANE
     Jane Alexandra Doe | DOE, JOHN B & JANE A
     John Brian Doe | JOHN B AND JANE A DOE
-    Jane Alexandra Doe | DOE, JANE A ET AL`),
+    Jane Alexandra Doe | DOE, JANE A ET AL
+    Jane Alexandra Doe | DOE, JANE SUCCESSOR TRUSTEE
+    Jane Alexandra Doe | DOE, JANE CO-TRUSTEE
+    Jane Alexandra Doe | DOE, JANE LIFE ESTATE
+    Jane Alexandra Doe | DOE, JANE ATTORNEY-IN-FACT
+    Jane Alexandra Doe | DOE JANE PERS REP
+    Jane Alexandra Doe | DOE JANE REV LIV TR
+    Jane Alexandra Doe | DOE, JANE F/K/A JANE ROE
+    Jane Alexandra Doe | DOE, JANE, BUYER IN POSSESSION
+    Jane Alexandra Doe | DOE, JANE DULY APPOINTED GUARDIAN
+    Jane Alexandra Doe | DOE JANE DYNASTY TRUST
+    Jane Alexandra Doe | DOE ESTATE, JANE A
+    Jane Alexandra Doe | DOE, MRS JANE
+    Jane Alexandra Doe | JANE DOE SPECIAL NEEDS TRUST
+    Jane Alexandra Doe | JANE DOE QUALIFIED PERSONAL RESIDENCE TRUST
+    Jane Alexandra Doe | JANE A DOE, A SINGLE WOMAN
+    Jane Alexandra Doe | JANE DOE, A NEVADA RESIDENT
+    Jane Alexandra Doe | JANE A DOE, WHO ACQUIRED TITLE UNDER HER MAIDEN NAME
+    Jane Alexandra Doe | JANE DOE AN UNMARRIED WOMAN AS HER SOLE AND SEPARATE PROPERTY
+    Jane Alexandra Doe | ROE, JOHN BY JANE A DOE HIS AGENT
+    Jane Alexandra Doe | JOHN B ROE, JANE A DOE
+    Jane Alexandra Doe | DOE JOHN AND JANE
+    Jane Alexandra Doe | DOE JOHN B & MARY & JANE H/W
+    Jane Alexandra Doe | DOE JOHN ET UX JANE
+    Jane Alexandra Doe | DOE, JOHN OR JANE
+    Jane Alexandra Doe | JOHN DOE AND WIFE, JANE
+    Jane Alexandra Doe | JANE AND JOHN DOE, HUSBAND AND WIFE
+    Jane Alexandra Doe | JANE AND JOHN DOE JOINT TENANTS
+    Jane Alexandra Doe | JANE OR JOHN DOE
+    Ana Maria Garcia | GARCIA LOPEZ ANA M
+    Jane Doe, a single woman | DOE, JANE A
+    Dr. Jane Doe | DOE, JANE A
+    Ana Garcia Lopez | GARCIA, ANA LIFE ESTATE
+    Jane Alexandra Minor | JANE A MINOR, A WIDOW
+    John Edward Senior | SENIOR, JOHN E
+    John E Senior | JOHN EDWARD SENIOR
+    Maria Elena Co | CO, MARIA E
+    Paul Alan Garcia Lopez | GARCIA LOPEZ, P A
+    Mary Diane Garcia Lopez | GARCIA LOPEZ M D
+    Jack Robert Smith | SMITH, JR`),
   words: pairsOf(`
     McDonald | MC DONALD, RONAN
     Brien | O'BRIEN, PAT
@@ -155,18 +197,36 @@ export const namePairs: Readonly<Record<NameMatch | "none", readonly Pair[]>> = 
     14-R-203 | 203-R-14
     A-12-B | B-12-A
     Lot 2 Blk 7 | LOT 7, BLOCK 2
-    Lot A Block B | LOT B BLOCK A`),
+    Lot A Block B | LOT B BLOCK A
+    Jane Alexandra Doe | DOE, JANE BETH TRUSTEE
+    Jane Alexandra Doe | DOE, JANE B SUCCESSOR TRUSTEE
+    Jane Alexandra Doe | DOE JANE BETH REVOCABLE TRUST
+    Jane Alexandra Doe | DOE JANE B DYNASTY TRUST
+    Jane Alexandra Doe | JANE B DOE, A SINGLE WOMAN
+    Jane Alexandra Doe | JANE ALEXANDRA ROE TRUST
+    Jane Alexandra Doe | JANE ALEXANDRA MINOR
+    Jane Alexandra Doe | DOE JOHN AND JANE B
+    Jane Alexandra Doe | DOE JOHN AND ROE JANE
+    Jane Alexandra Doe | DOE, JOHN BY JANE ROE
+    Alice Doe | JOHN DOE, A SINGLE MAN
+    Martin Jose Lopez | MARTIN LOPEZ, ANA
+    John Quincy Taylor | DOE, JOHN TAYLOR
+    John Senior | DOE, JOHN
+    Nancy Lark | LARK BANK, N.A.
+    Acme Holdings, L.P. | ACME, H`),
 };
 
 const givenNames = ["Jane", "Janet", "J", "J.", "Mary Ann", "Maryann", "Ann", "A", "Joe", "Al", "JP", "Émile"];
 const surnames = ["Doe", "Doering", "Mc Donald", "McDonald", "O'Hara", "O Hara", "de la Cruz", "Delacruz", "Cruz"];
-const moreSurnames = ["Cruz-Doe", "Cruz Doe", "Müller", "Mueller", "St. Clair", "Saint Clair", "Li", "Co"];
+const moreSurnames = ["Cruz-Doe", "Cruz Doe", "Müller", "Mueller", "St. Clair", "Saint Clair", "Li", "Co", "Senior"];
+const plainForms = ["G S", "G S", "S, G", "S, G", "S G", "G S Jr.", "S III, G"];
+const vestedForms = ["G S Living Trust", "Estate of G S", "G S Dynasty Trust", "G S, a widow", "S Al and G"];
 
 /** Whole names of people, from so few words that many are alike. */
 export const personArbitrary: fc.Arbitrary<string> = fc
   .tuple(
     fc.array(fc.constantFrom(...givenNames), { minLength: 1, maxLength: 2 }).map((names) => names.join(" ")),
     fc.constantFrom(...surnames, ...moreSurnames),
-    fc.constantFrom("G S", "G S", "S, G", "S, G", "S G", "G S Jr.", "S III, G", "G S Living Trust", "Estate of G S"),
+    fc.constantFrom(...plainForms, ...vestedForms),
   )
   .map(([given, surname, form]) => form.replace(/\b[GS]\b/g, (part) => (part === "G" ? given : surname)));

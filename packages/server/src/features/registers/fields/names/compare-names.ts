@@ -3,6 +3,7 @@
  * toward a match. `name-keys.ts` finds its candidates, and must follow every change here.
  */
 
+import { guessPersons } from "./guess-persons.ts";
 import { identifiersIn, isSameIdentifier, keepsNumbersInPlace } from "./identifiers.ts";
 import { withoutEndings } from "./name-endings.ts";
 import {
@@ -17,7 +18,15 @@ import {
   splitName,
   type WordRun,
 } from "./name-words.ts";
-import { commaIn, countSurnames, isSamePerson, type PersonName, readPersons, splitPersons } from "./person-names.ts";
+import {
+  commaIn,
+  countSurnames,
+  findStretches,
+  isSamePerson,
+  type PersonName,
+  personsIn,
+  readPersons,
+} from "./person-names.ts";
 
 /**
  * How a stored name matches a typed one, the closest first.
@@ -39,9 +48,13 @@ export interface Name {
   readonly isCompany: boolean;
   /** The readings of each person in it. */
   readonly persons: readonly PersonName[];
+  /** Those of them in which what looks like an ending is a surname or initials. */
+  readonly personsWithEnding: readonly PersonName[];
+  /** The people that it may also name. They are found, but not searched for. */
+  readonly guessedPersons: readonly PersonName[];
   /** Whether `persons` are readings of the whole name, and so may be searched for. */
   readonly isOnePerson: boolean;
-  /** What looks like an ending may be a surname or initials: "Maria Co", "DOE, N A". */
+  /** Without what looks like its ending, it would be no whole name: "Maria Co", "DOE, N A". */
   readonly mayLackEnding: boolean;
 }
 
@@ -51,16 +64,23 @@ const maxPairingAttempts = 1000;
 export function parseName(text: string): Name {
   const allWords = splitName(text);
   const { words, isCompany } = withoutEndings(allWords);
-  const ending = allWords.slice(words.length);
-  const mayLackEnding =
-    countSurnames(words) < 2 &&
-    ((ending.length === 2 && ending.every(isInitial)) || ["co", "na", "pa"].includes(joinWords(ending)));
-  const persons = splitPersons(mayLackEnding ? allWords : words);
   const allRuns = runsOf(allWords);
+  const runs = words.length === allWords.length ? allRuns : runsOf(words);
+  const ending = allWords.slice(words.length);
+  const surnameCount = countSurnames(words);
+  const isName =
+    (ending.length === 2 && ending.every(isInitial)) || /^(co|na|pa|senior|junior)$/.test(joinWords(ending));
+  const mayLackEnding = isName && surnameCount < 2;
+  const mayBeName =
+    (isName && (!isCompany || (surnameCount <= 2 && words.at(-1)?.text !== "bank"))) ||
+    (surnameCount < 2 && /^(jr|sr|md)$/.test(joinWords(ending)));
+  const stretches = mayLackEnding ? findStretches(allWords, allRuns) : findStretches(words, runs);
+  const persons = personsIn(stretches);
+  const personsWithEnding = mayBeName ? readPersons(personsIn(findStretches(allWords, allRuns))) : [];
   return {
-    ...{ allWords, allRuns, words, isCompany, mayLackEnding },
-    runs: words.length === allWords.length ? allRuns : runsOf(words),
-    persons: readPersons(persons),
+    ...{ allWords, allRuns, words, runs, isCompany, mayLackEnding, personsWithEnding },
+    persons: [...(mayLackEnding ? [] : readPersons(persons)), ...personsWithEnding],
+    guessedPersons: mayLackEnding ? guessPersons(allWords, allRuns, stretches) : guessPersons(words, runs, stretches),
     isOnePerson: persons.length === 1 && !words.some(isNumber) && words.length - (persons[0]?.length ?? 0) < 5,
   };
 }
@@ -79,8 +99,9 @@ export function compareNames(typed: Name, stored: Name): NameMatch | undefined {
   const hasWords = hasEachWord(words, runs, stored.allRuns, shareSpelling);
   if (hasWords && hasEachWord(stored.words, stored.runs, typed.allRuns, shareSpelling)) return "spelling";
   if (hasWords && stored.words.some(isNumber)) return "words";
-  const mayBePerson = typed.isOnePerson && (!typed.isCompany || typed.mayLackEnding || stored.isCompany);
-  if (mayBePerson && typed.persons.some((person) => stored.persons.some((other) => isSamePerson(person, other))))
+  const persons = !typed.isCompany || stored.isCompany ? typed.persons : typed.personsWithEnding;
+  const others = [...stored.persons, ...stored.guessedPersons];
+  if (typed.isOnePerson && persons.some((person) => others.some((other) => isSamePerson(person, other))))
     return "initials";
   if (hasWords) return "words";
   const begins = (run: WordRun, storedRun: WordRun): boolean => {

@@ -54,14 +54,14 @@ export function filingsOf(text: string, { allWords, words, isCompany }: Name): N
 }
 
 export function nameKeysOf(text: string, name: Name): Set<string> {
-  const { allWords, allRuns, persons } = name;
+  const { allWords, allRuns, persons, guessedPersons } = name;
   const identifiers = allWords.some(isNumber) ? [allWords, ...identifiersIn(allWords)] : [];
   return new Set([
     ...filingsOf(text, name).map(({ key }) => key),
     ...allRuns.flatMap((run) =>
       run.spellings.map((spelling) => (isFoundByPrefix(allWords, run) ? "" : "+") + spelling),
     ),
-    ...persons.flatMap((person) => personKeysOf(person, firstNamesOf(person))),
+    ...[...persons, ...guessedPersons].flatMap((person) => personKeysOf(person, firstNamesOf(person))),
     ...identifiers.map((parts) => `#${identifierKeyOf(parts)}`),
   ]);
 }

@@ -33,7 +33,7 @@ const abbreviations: ReadonlyMap<string, string> = new Map(
   [
     "saint st,mount mt,fort ft,street st,avenue ave,road rd,block blk,lot lt,lots lot,section sec,apartment apt",
     "association assn,brothers bros,department dept,international intl,national natl,manufacturing mfg,mortgage mtg",
-    "company co,corporation corp,incorporated inc,limited ltd",
+    "company co,corporation corp,incorporated inc,limited ltd,trust tr",
     "one 1,two 2,three 3,four 4,five 5,six 6,seven 7,eight 8,nine 9,ten 10,eleven 11,twelve 12",
     "first 1st,second 2nd,third 3rd,fourth 4th,fifth 5th,sixth 6th,seventh 7th,eighth 8th,ninth 9th,tenth 10th",
   ].flatMap((line) => line.split(",").map((pair) => pair.split(" ") as [string, string])),
@@ -52,6 +52,7 @@ export const shareSpelling = (a: Pick<WordRun, "spellings">, b: Pick<WordRun, "s
 
 export function splitName(name: string): NameWord[] {
   const plain = toPlainLetters(name)
+    .replace(/[ʹ-ʿꞌ]/g, "'") // Unicode counts the ʻokina and its like as letters
     .replace(/[&+]/g, " and ")
     .replace(/(?<![\d,])\d{1,3}(,000)+(?!\d)/g, (number) => number.replaceAll(",", ""));
   const tokens = [...plain.matchAll(/([^\p{L}\p{N}]*)(\p{L}+|\p{N}+)|[^\p{L}\p{N}]+/gu)].filter(([, , text]) => text);

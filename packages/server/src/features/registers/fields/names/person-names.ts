@@ -3,6 +3,7 @@
  * may be missing (1 Texas Administrative Code § 95.503). Half of a double surname finds it, and a person finds their trust
  * or estate (North Carolina's indexing standards of 2012).
  */
+import { isCapacity } from "./capacities.ts";
 import {
   isInitial,
   isNumber,
@@ -21,26 +22,46 @@ export interface PersonName {
   /** The spellings of those parts of it that may stand alone. */
   readonly surnameParts: readonly string[];
   readonly givenNames: readonly NameWord[];
+  /** Those spellings that are of the surname if the name is written as usual: it is last, or precedes a comma. */
+  readonly usualSurname: readonly string[];
+  /** The real surname may be among the words that were left out, as in "MARY ANN" for "MARY ANN MINOR". */
+  readonly isGuess?: boolean;
 }
 
-/** Words that stand beside a person's name, and are no part of it. */
-const capacities: ReadonlySet<string> = new Set(
-  [
-    "trust trusts trustee trustees tr ttee revocable irrevocable living family testamentary dated dtd agreement",
-    "estate est of the as deceased decd heirs executor executrix administrator guardian aka fka nka dba",
-  ].flatMap((line) => line.split(" ")),
-);
+/** Neighboring words, without "and" or a capacity between them. */
+export interface Stretch {
+  readonly start: number;
+  /** The position after its last word. */
+  readonly end: number;
+  readonly words: readonly NameWord[];
+}
+
 const maxPersonWords = 8;
 
-/** The stretches of words that may each be one person: "JOHN AND JANE DOE, TRUSTEES" has two. */
-export function splitPersons(words: readonly NameWord[]): NameWord[][] {
-  const persons: NameWord[][] = [[]];
-  for (const word of words) {
-    const isName = !capacities.has(word.text) && !isNumber(word);
-    if (!isName || word.separator === "and") persons.push([]);
-    if (isName) persons.at(-1)?.push(word);
+/** Each may be one person: "JOHN AND JANE DOE, TRUSTEES" has two. */
+export function findStretches(words: readonly NameWord[], runs: readonly WordRun[]): Stretch[] {
+  const capacities = runs.filter(isCapacity);
+  const spans: { start: number; end: number }[] = [];
+  for (const [index, word] of words.entries()) {
+    if (isNumber(word) || capacities.some(({ start, end }) => start <= index && index < end)) continue;
+    const last = spans.at(-1);
+    if (last?.end === index && word.separator !== "and") last.end++;
+    else spans.push({ start: index, end: index + 1 });
   }
-  return persons.filter(({ length }) => length > 0 && length <= maxPersonWords);
+  return spans.map(({ start, end }) => ({ start, end, words: words.slice(start, end) }));
+}
+
+/** The words of those stretches that are short enough to be one person. */
+export const personsIn = (stretches: readonly Stretch[]): NameWord[][] =>
+  stretches.map(({ words }) => withoutTitle(words)).filter(({ length }) => length <= maxPersonWords);
+
+/** "DOE, MRS JANE" is "DOE, JANE". In "DOE, DR" they are initials. */
+function withoutTitle(words: readonly NameWord[]): NameWord[] {
+  const at = Math.max(0, commaIn(words));
+  const [title, next] = words.slice(at);
+  if (words.length < 3 || title === undefined || next === undefined || !/^(mrs?|ms|dr)$/.test(title.text))
+    return [...words];
+  return words.toSpliced(at, 2, { ...next, separator: title.separator });
 }
 
 /** The readings of each person, also with the surname that a couple shares. */
@@ -65,20 +86,22 @@ export const countSurnames = (words: readonly NameWord[]): number =>
   words.filter((word, index) => !isParticle(word) && (index === 0 || word.separator !== "mark")).length;
 
 /** The surname precedes the comma. Without one it is at either end, and the likeliest reading comes first. */
-function readPerson(words: readonly NameWord[]): PersonName[] {
+export function readPerson(words: readonly NameWord[]): PersonName[] {
   const comma = commaIn(words);
-  if (comma > 0) return toReading(words.slice(0, comma), words.slice(comma), () => true);
+  if (comma > 0) return toReading(words.slice(0, comma), words.slice(comma), () => true, "any");
   const cuts = [...words.keys()].filter((cut) => cut > 0 && (words[cut]?.separator !== "mark" || isInitial(words[cut - 1] as NameWord))); // biome-ignore format: one line
   const surnameLast = cuts.toReversed().flatMap((cut) => {
     const surname = words.slice(cut);
     const count = countSurnames(surname);
     // "Ana Garcia Lopez" may be "GARCIA, ANA". As "LOPEZ, ANA", she has a middle name, which must not conflict.
     const mayStandAlone = ({ start }: WordRun): boolean => count < 2 || start === 0;
-    return count > 2 ? [] : toReading(surname, words.slice(0, cut), mayStandAlone);
+    return count > 2 ? [] : toReading(surname, words.slice(0, cut), mayStandAlone, count < 2 ? "any" : "whole");
   });
   const surnameFirst = cuts.flatMap((cut) => {
     const count = countSurnames(words.slice(0, cut));
-    return count > 2 ? [] : toReading(words.slice(0, cut), words.slice(cut), () => count < 2);
+    // The last initial shows that "GARCIA LOPEZ ANA M" begins with the surname.
+    const isSurname = count < 2 || (!isInitial(words[cut] as NameWord) && isInitial(words.at(-1) as NameWord));
+    return count > 2 ? [] : toReading(words.slice(0, cut), words.slice(cut), () => isSurname, "none");
   });
   return [...surnameLast, ...surnameFirst];
 }
@@ -87,17 +110,14 @@ function toReading(
   surname: readonly NameWord[],
   givenNames: readonly NameWord[],
   mayStandAlone: (run: WordRun) => boolean,
+  usual: "any" | "whole" | "none",
 ): PersonName[] {
   if (surname.every(isInitial)) return [];
   const isName = (word: NameWord): boolean => !isInitial(word) && !isParticle(word);
   const parts = runsOf(surname).filter((run) => mayStandAlone(run) && surname.slice(run.start, run.end).some(isName));
-  return [
-    {
-      surname: spellingsOf(surname),
-      surnameParts: parts.flatMap(({ spellings }) => spellings),
-      givenNames: givenNames.flatMap(splitInitials),
-    },
-  ];
+  const [whole, surnameParts] = [spellingsOf(surname), parts.flatMap(({ spellings }) => spellings)];
+  const usualSurname = usual === "none" ? [] : [...whole, ...(usual === "any" ? surnameParts : [])];
+  return [{ surname: whole, surnameParts, usualSurname, givenNames: givenNames.flatMap(splitInitials) }];
 }
 
 /** Two consonants are two initials: "JP". */
@@ -107,12 +127,15 @@ function splitInitials(word: NameWord): NameWord[] {
     : [word];
 }
 
-export function isSamePerson(a: PersonName, b: PersonName): boolean {
+export function isSamePerson(typed: PersonName, stored: PersonName): boolean {
   const hasSurnameOf = (one: PersonName, other: PersonName): boolean =>
     other.surname.some((spelling) => one.surname.includes(spelling) || one.surnameParts.includes(spelling));
-  if (!hasSurnameOf(a, b) && !hasSurnameOf(b, a)) return false;
-  const [runsOfA, runsOfB] = [runsOf(a.givenNames), runsOf(b.givenNames)];
-  return hasGivenNames(runsOfA, runsOfB) || hasGivenNames(runsOfB, runsOfA);
+  if (!hasSurnameOf(typed, stored) && !hasSurnameOf(stored, typed)) return false;
+  const isStored = (spelling: string): boolean =>
+    stored.surname.includes(spelling) || stored.surnameParts.includes(spelling);
+  if (stored.isGuess && !typed.usualSurname.some(isStored)) return false;
+  const [typedRuns, storedRuns] = [runsOf(typed.givenNames), runsOf(stored.givenNames)];
+  return hasGivenNames(typedRuns, storedRuns) || hasGivenNames(storedRuns, typedRuns);
 }
 
 /** Whether `whole` begins with the first name of `part`, and has its other names in their order. */
