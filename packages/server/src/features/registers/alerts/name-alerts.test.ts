@@ -77,6 +77,23 @@ test("a recorder's index", async (t) => {
     assert.deepEqual((await browse(registrarViewer)).before, ["Ana Dorn", "DOBBS, ZED", "DOE, J"]);
   });
 
+  await t.test("lets staff, and nobody else, find each of an instrument's protected people", async () => {
+    const number = await record(line("MARSH, JOHN R", true), line("TILLER, JANE A", true));
+    for (const [typed, name] of [
+      ["John Robert Marsh", "MARSH, JOHN R"],
+      ["Jane Alexandra Tiller", "TILLER, JANE A"],
+    ] as const) {
+      const { records } = await registers.search(register, typed, registrarViewer);
+      assert.deepEqual(
+        records.map((found) => [found.number, found.matches]),
+        [[number, [{ name, role: "protected" }]]],
+      );
+      assert.deepEqual(await search(typed), []);
+    }
+    const { after } = await registers.browseNames(register, { from: "Tiller" }, registrarViewer);
+    assert.deepEqual(after, ["TILLER, JANE A"]);
+  });
+
   await t.test("warns of another spelling of a protected name", async () => {
     await assert.rejects(record(line("Z. Dobbs")), { message: /is like what is protected/ });
   });

@@ -9,14 +9,9 @@ import {
 } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
+import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
 import { recordNotFoundError, type WriteLock } from "../store/state/register-context.ts";
-import {
-  nameSeparator,
-  parseProtectedNames,
-  readFieldValues,
-  registerCounterStep,
-  toProtectedName,
-} from "./counter-steps.ts";
+import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
 import { type CounterContext, checkIndexInput, checkReferences, counterRefusalError } from "./record-instrument.ts";
 
 /** Runs `apply` on the record under the write lock. @throws NOT_FOUND */

@@ -33,14 +33,6 @@ export interface CounterStep extends Pick<Step, "register" | "record" | "version
   readonly instruments?: readonly Hash[];
 }
 
-/** Separates the names in the field `protected`. */
-export const nameSeparator = " | ";
-
-export const parseProtectedNames = (value: string | undefined): string[] => value?.split(nameSeparator) ?? [];
-
-/** A name, or a field's value, as the field `protected` keeps it. */
-export const toProtectedName = (text: string): string => tidyText(text).replaceAll("|", "/");
-
 /** The clock in the agency's zone, with its offset: 2026-12-28T22:04:00-08:00. */
 export function toLocalTimeText(seconds: number, zone: string | undefined): string {
   const clock = formatLocalTime(seconds, zone ?? "UTC");

@@ -3,10 +3,11 @@ import { AttestryError } from "@attestry/core";
 import type { NewInstrument } from "@attestry/core/client";
 import { recordsOf } from "@attestry/core/register";
 import { compareNames, type Name, parseName } from "../fields/names/compare-names.ts";
+import { parseProtectedNames } from "../fields/protected-field.ts";
 import { indexKeyOf, prefixRange } from "../store/index/index-keys.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import { parseProtectedNames, readFieldValues } from "./counter-steps.ts";
+import { readFieldValues } from "./counter-steps.ts";
 
 type TypedIndex = Partial<Pick<NewInstrument, "lines" | "values" | "protectedFields" | "publicNames">>;
 

@@ -12,8 +12,9 @@ import {
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { writeMoney } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
+import { nameSeparator, toProtectedName } from "../fields/protected-field.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
-import { nameSeparator, registerCounterStep, toLocalTimeText, toProtectedName } from "./counter-steps.ts";
+import { registerCounterStep, toLocalTimeText } from "./counter-steps.ts";
 import { stampFormatMark } from "./describe-stamp.ts";
 import { findNextInstrumentNumber, findReservedNumber, logNumberReservation } from "./instrument-numbers.ts";
 import type { ProtectedNames } from "./protected-names.ts";

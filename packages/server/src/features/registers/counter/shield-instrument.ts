@@ -6,16 +6,11 @@ import { encodeHex, equalBytes, sha256 } from "@attestry/core";
 import type { HiddenArea, ImageRelease, Shielding } from "@attestry/core/client";
 import { isTypedField } from "@attestry/core/internal/register";
 import { encodeErasure, type Hash, partiesIn, type RecordState, valuesIn } from "@attestry/core/register";
+import { nameSeparator, parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
 import { changeRecord, checkVersion } from "./change-instrument.ts";
-import {
-  nameSeparator,
-  parseProtectedNames,
-  readFieldValues,
-  registerCounterStep,
-  toProtectedName,
-} from "./counter-steps.ts";
+import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
 import {
   type CounterContext,
   checkAreas,

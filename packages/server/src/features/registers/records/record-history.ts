@@ -1,4 +1,5 @@
 /** The names and values of a record's history, as far as they are granted. */
+
 import type { StepChange } from "@attestry/core/client";
 import { counterDataFields } from "@attestry/core/internal/register";
 import {
@@ -14,6 +15,7 @@ import {
   type Rules,
 } from "@attestry/core/register";
 import { isFieldGranted, isOutlineField } from "../fields/place-fields.ts";
+import { splitFieldValue } from "../fields/protected-field.ts";
 import { holdsName } from "../fields/search-words.ts";
 import type { ValueOpening } from "../store/secrets/secrets.ts";
 import { importedHashesOf, importStepName } from "../store/state/imported-step.ts";
@@ -102,7 +104,11 @@ export async function decryptMentions(
       (hash) => (source === "field" ? values.readField(hash) : values.readName([hash])) ?? [],
     );
     const visibleTexts = history.length === 0 ? texts.slice(0, 1) : texts;
-    return visibleTexts.map((text, index): MentionText => ({ source, role, text, isFormer: isFormer || index > 0 }));
+    return visibleTexts.flatMap((value, index) =>
+      (source === "field" ? splitFieldValue(role, value) : [value]).map(
+        (text): MentionText => ({ source, role, text, isFormer: isFormer || index > 0 }),
+      ),
+    );
   });
   const byRoleAndText = Map.groupBy(mentionTexts.sort((a, b) => Number(a.isFormer) - Number(b.isFormer)), ({ role, text }) => `${role} ${text}`); // biome-ignore format: one line
   return Array.from(byRoleAndText.values(), ([first]) => first as MentionText);

@@ -7,6 +7,7 @@ import { type IsAwaited, yieldToRequests } from "../../../platform/system/yield-
 import { parseName } from "../fields/names/compare-names.ts";
 import { nameKeysOf } from "../fields/names/name-keys.ts";
 import { isLocationField } from "../fields/place-fields.ts";
+import { splitFieldValue } from "../fields/protected-field.ts";
 import { numberWordsOf, searchableWordsOf } from "../fields/search-words.ts";
 import { dayField, findSetDigest, kindField, listMentions, type Mention } from "../records/mentions.ts";
 import { documentKey, indexKeyOf, linkKey, timeKey, valueKey } from "../store/index/index-keys.ts";
@@ -132,7 +133,8 @@ function* keysOfRecord(
     const isPrivate = isLocationField(role) && record.parcels.length === 0;
     const section = source === "field" ? (`${isPrivate ? "private" : "field"} ${role}` as const) : "name";
     if (source !== "field") yield indexKeyOf(register, "role", role);
-    for (const text of hashes.flatMap((hash) => textOf(hash) ?? [])) {
+    const values = hashes.flatMap((hash) => textOf(hash) ?? []);
+    for (const text of source === "field" ? values.flatMap((value) => splitFieldValue(role, value)) : values) {
       const words = searchableWordsOf(text).slice(0, maxWordsPerValue);
       const mayBeName = source !== "field" || (words.length <= maxNameFieldWords && !isDay(text.slice(0, 10)));
       for (const word of mayBeName ? [...words, ...nameKeysOf(text, parseName(text))] : words)
