@@ -95,7 +95,9 @@ export function Instrument({ words, record: initialRecord, session, children }: 
         actions={
           <>
             {isRecorded && access === "public" && !availablePapers["certified-copy"] && <p>{words.noCopy}</p>}
-            {isClerk && access === "public" && fieldValues["copy"] === "withheld" && <p>{words.awaitsRelease}</p>}
+            {isClerk && access === "public" && fieldValues["counter-scan"] && !isImageOpen && (
+              <p>{words.awaitsRelease}</p>
+            )}
             <PaperButtons
               words={words}
               context={context}

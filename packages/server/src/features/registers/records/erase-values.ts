@@ -5,6 +5,7 @@
 
 import { AttestryError, encodeHex } from "@attestry/core";
 import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
+import { isTypedField } from "@attestry/core/internal/register";
 import {
   encodeErasure,
   type Hash,
@@ -12,10 +13,12 @@ import {
   isNameField,
   isPublicRegister,
   partiesOf,
+  type RecordState,
   type RegisterParty,
   valuesIn,
 } from "@attestry/core/register";
 import { requireComplete } from "../../../log/map/incomplete.ts";
+import { parseProtectedNames, protectedField, toProtectedName } from "../fields/protected-field.ts";
 import type { CheckedSecrets } from "../store/state/checked-secrets.ts";
 import { importedHashesOf, importStepName } from "../store/state/imported-step.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
@@ -23,7 +26,10 @@ import type { ReadContext, RegisterContext } from "../store/state/register-conte
 /** @param logAction called first; the erasure happens only after it resolves */
 export type EraseValuesRequest = ErasureRequest & { readonly logAction: () => Promise<void> };
 
-/** @throws NOT_FOUND for an unknown record, or one without any of the values to erase; as `RegisterContext.transact` */
+/**
+ * @throws NOT_FOUND for an unknown record, or one without any of the values to erase; POLICY_FORBIDDEN for a name that
+ * is shielded together with one that stays; as `RegisterContext.transact`
+ */
 export async function eraseValues(
   context: RegisterContext,
   register: string,
@@ -81,20 +87,24 @@ async function findDigestsToErase(
   const importedHashes = steps.flatMap(({ parsedStep }) =>
     parsedStep.name === importStepName ? importedHashesOf(parsedStep.change) : [],
   );
-  const lostHashes = await secrets.findLostValues(
-    allHashes,
-    await reader.readRecords(register, [number]),
-    importedHashes,
-  );
+  const records = await reader.readRecords(register, [number]);
+  const lostHashes = await secrets.findLostValues(allHashes, records, importedHashes);
   const hashes = allHashes.filter((hash) => !lostHashes.has(hash));
   const findOpening = await secrets.decryptAll(hashes);
+  const fieldOf = (hash: Hash): string | undefined => valuesIn(changes).find(({ digest }) => digest === hash)?.name;
   // A missing name cannot be compared with the requested names, so it counts as a match.
   const matchingHashes = [...lostHashes].filter((hash) => {
-    const field = valuesIn(changes).find(({ digest }) => digest === hash)?.name;
-    return (
-      erasesAll || (field === undefined || isNameField(field) ? requestedNameKeys.size > 0 : fields?.includes(field))
-    );
+    const field = fieldOf(hash);
+    const isName = field === undefined || isNameField(field) || field === protectedField;
+    return erasesAll || (isName && requestedNameKeys.size > 0) || (field !== undefined && fields?.includes(field));
   });
+  const protectedNameKeys = new Set(holders?.map(toProtectedName).map(searchKeyOf));
+  function protectsRequestedNames(value: string): boolean {
+    const keys = new Set(parseProtectedNames(value).map(searchKeyOf));
+    if (keys.isDisjointFrom(protectedNameKeys)) return false;
+    if (keys.isSubsetOf(protectedNameKeys)) return true;
+    throw createShieldedTogetherError();
+  }
   const sharedNameHashes: Hash[] = [];
   for (const hash of hashes) {
     const opening = findOpening(hash);
@@ -104,11 +114,30 @@ async function findDigestsToErase(
     const isRequested =
       isShared || isNameField(opening.field)
         ? requestedNameKeys.has(searchKeyOf(opening.value))
-        : fields?.includes(opening.field) === true;
+        : fields?.includes(opening.field) ||
+          (opening.field === protectedField && protectsRequestedNames(opening.value));
     if (erasesAll && isShared) sharedNameHashes.push(hash);
     else if (erasesAll || isRequested) matchingHashes.push(hash);
   }
-  return [...matchingHashes, ...(await findPartiesOnlyInRecord(context, [register, number], sharedNameHashes))];
+  const mayBeInImage = matchingHashes.map(fieldOf).some((field) => field === undefined || isTypedField(field));
+  const imageHashes = (mayBeInImage ? records.flatMap(findImageAccessHash) : []).filter(
+    (hash) => lostHashes.has(hash) || (findOpening(hash)?.value ?? "withheld") !== "withheld",
+  );
+  const parties = await findPartiesOnlyInRecord(context, [register, number], sharedNameHashes);
+  return [...new Set([...matchingHashes, ...imageHashes, ...parties])];
+}
+
+/** Without the value of `copy`, the public gets no image of an instrument until a clerk releases it again. */
+function findImageAccessHash({ fields }: RecordState): Hash[] {
+  const hasScan = fields.some(({ name }) => name === "counter-scan");
+  return fields.flatMap(({ name, digest }) => (hasScan && name === "copy" ? digest : []));
+}
+
+/** One value holds all shielded names, and an erasure must not take more than its order names. */
+function createShieldedTogetherError(): AttestryError {
+  const message =
+    'Nothing was erased: that name is shielded together with other names or values. Name those too, or also erase the field "protected" and have a clerk add them again, shielded, under Correct the index.';
+  return new AttestryError("POLICY_FORBIDDEN", message);
 }
 
 /**
