@@ -1,4 +1,4 @@
-/** What papers and verdicts say of an instrument that a court has struck. */
+/** What papers and reports say of an instrument that a court has struck. */
 
 /** @param order the number under which the court's order is recorded */
 export function describeVoid(order: string, language: string): string {

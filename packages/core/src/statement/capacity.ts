@@ -43,7 +43,7 @@ export function voidSubject(order: string, digest: Uint8Array): string {
 
 /** The order that `voidSubject` names. */
 export function voidingOrderOf({ also = [] }: Pick<StatementClaims, "also">): string | undefined {
-  return also.flatMap((subject) => /^void:(.+):[0-9a-f]{64}$/s.exec(subject)?.[1] ?? [])[0];
+  return also.find((subject) => subject.startsWith("void:"))?.slice(5, -65);
 }
 
 /** @param claims of a statement that the notary signed */

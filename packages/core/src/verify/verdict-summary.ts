@@ -1,7 +1,6 @@
 /** Summarises a verdict in one or two readable sentences. */
 import type { AttestryError } from "../errors.ts";
 import { isWhole } from "../recording/recording.ts";
-import { describeVoid } from "../register/describe-void.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { SourceResult } from "./check-source.ts";
 import { describeAttestation } from "./describe-attestation.ts";
@@ -21,8 +20,7 @@ export function summarizeVerdict(verdict: Verdict, problem: Check | undefined, i
   const finding = describeVerdict(verdict, problem, input);
   if (verdict !== "verified" || input.issuedBy === undefined) return finding;
   const { voidedBy } = input.issuedBy;
-  const voidText =
-    voidedBy === undefined ? "" : `The instrument is ${describeVoid(voidedBy, "en")}, and has no effect. `;
+  const voidText = voidedBy === undefined ? "" : `The instrument is VOID by the court order recorded as ${voidedBy}. `;
   return `${voidText}${describeIssuer(input.issuedBy)}. ${finding}`;
 }
 
