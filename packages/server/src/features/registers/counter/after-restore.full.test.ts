@@ -15,7 +15,7 @@ test("before the public is let in, clerks record a lost instrument again, or imp
   const [location, data] = [join(home, "backup"), join(home, "copy")];
   const first = await startTestServer(t, { clock });
   const token = await startInstruments(first);
-  const recordAt = async (url, name) =>
+  const recordAt = async (url: string, name: string) =>
     (await officeAt(url, token).record(await paper(name), "deed", name, "OAK, ANN")).number;
   await recordAt(first.url, "KEPT");
   await backUp({ data: first.data, location });
