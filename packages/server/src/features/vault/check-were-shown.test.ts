@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { checkWereShown } from "./check-were-shown.ts";
 import type { CustodyRecord } from "./custody-record.ts";
 import type { Exhibit } from "./vault.ts";
-import { checkWereShown } from "./check-were-shown.ts";
 
 /** @param events each is an action and who did it */
 function check(events: readonly (readonly [string, string])[], isCopy = true): Promise<void> {
