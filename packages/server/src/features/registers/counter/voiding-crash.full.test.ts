@@ -33,7 +33,7 @@ test("after a crash, a lien is struck and its copies are superseded, or neither"
         await counter.correctIndex(clerk, number, { version: 1, note: "Order", voidedBy: "77", refersOutside: true });
         isAnswered = true;
       } catch (error) {
-        assert.match(String((error as { code?: string }).code), /^UNAVAILABLE_/);
+        assert.equal((error as { code?: string }).code, "UNAVAILABLE_STORAGE");
       }
     });
     room = Number.POSITIVE_INFINITY;

@@ -235,7 +235,9 @@ export function createRegisterWriter(
       const [loggedItem] = await prover.readItems("application", register, [String(number)]);
       if (nextApplication.state === "received" && loggedItem?.value === undefined) {
         const row = encodeApplication(nextApplication);
-        await putUnsignedApplication(store, row, await issuer.seal(unsignedSealContentOf(row)), secrets);
+        const seal = await issuer.seal(unsignedSealContentOf(row));
+        // A full disk may refuse the rows only at the commit. Whoever read them back would take that for tampering.
+        await store.durably(() => putUnsignedApplication(store, row, seal, secrets));
       } else await writeState(register, (draft) => draftApplication(draft, nextApplication), number);
       return nextApplication;
     },
