@@ -23,19 +23,21 @@ export interface VideoWriter {
 
 /** Yields the file in pieces of about a mebibyte. @param writer has planned the same frames */
 export async function* writeFrames(writer: VideoWriter, frames: AsyncIterable<Frame>): AsyncGenerator<Uint8Array> {
-  let chunks = [concatBytes(...writer.encodeHeader())];
+  const chunks = [concatBytes(...writer.encodeHeader())];
   let length = 0;
   for await (const frame of frames) {
     const bytes = concatBytes(...writer.write(frame));
     chunks.push(bytes);
     length += bytes.length;
     if (length < 2 ** 20 && chunks.length < 4096) continue;
-    yield concatBytes(...chunks);
-    chunks = [];
+    yield takeAll(chunks);
     length = 0;
   }
-  yield concatBytes(...chunks);
+  yield takeAll(chunks);
 }
+
+/** Joins the chunks and empties the list, so that they are not held while a slow reader has the piece. */
+const takeAll = (chunks: Uint8Array[]): Uint8Array => concatBytes(...chunks.splice(0));
 
 /**
  * When to decode each frame of a track: at the display times in ascending order, all moved just early enough that no

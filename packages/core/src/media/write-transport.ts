@@ -34,6 +34,7 @@ export function createTransportWriter({ tracks }: TransportVideo): VideoWriter {
     encodeHeader() {
       const usedTracks = [...displayTimes.keys()].sort((a, b) => a - b);
       for (const [track, times] of displayTimes) decodeTimesByTrack.set(track, computeDecodingTimes(times).values());
+      displayTimes.clear();
       clockTrack = usedTracks.find((track) => tracks[track]?.kind === "picture") ?? (usedTracks[0] as number);
       const streams = usedTracks.flatMap((track) => {
         const { streamType, descriptors } = tracks[track] as TransportTrack;
