@@ -14,7 +14,6 @@ import {
   reachNotary,
   type NotaryWarning as Told,
 } from "@attestry/core/client/judge";
-import { humanizeName } from "@attestry/core/internal/register";
 import { checkFirstContact } from "./check-first-contact.ts";
 import { contentOf } from "./file-content.ts";
 import type { EntryLink, Pin, VerifyInput, VerifyResult, VerifyWarning } from "./verify-messages.ts";
@@ -75,18 +74,17 @@ export async function verifyInput(
   const pinnedAt = pins.find(({ origin }) => origin === report?.entry?.origin)?.firstSeen;
   const isLogUnknown = report !== undefined && pinnedAt === undefined;
   const isSigned = verdict !== "invalid" && verdict !== "untrusted";
-  const isExtract = report?.checks.some(({ name, status }) => name === "register" && status === "pass");
+  const named = report?.statement?.subject.startsWith("register:")
+    ? (await import("./name-register-record.ts")).nameRegisterRecord(report, judged.proof)
+    : undefined;
   const connection = await connectionPromise;
   const pinBasis = isLogUnknown ? "nothing" : "noted";
   return {
     ...judged,
     basis: parsedTrustFile !== undefined ? "trust_file" : pinBasis,
     pinnedAt: parsedTrustFile === undefined ? pinnedAt : undefined,
-    record: judged.behindSteps?.[0]?.record ?? (report && recordNameOf(report)),
-    registerTitle:
-      isExtract && judged.proof
-        ? (await import("./read-register-title.ts")).readRegisterTitle(judged.proof)
-        : undefined,
+    record: judged.behindSteps?.[0]?.record ?? (report && recordNameOf(report, named?.record)),
+    registerTitle: named?.registerTitle,
     recording:
       isSigned && proof && segments
         ? await (await import("./describe-recording.ts")).describeRecording(proof, segments)
@@ -102,12 +100,9 @@ function recordOf(link: EntryLink | undefined): number | Uint8Array | undefined 
   return "index" in link ? link.index : decodeHex(link.hash);
 }
 
-function recordNameOf({ statement, issuedBy }: Report): string | undefined {
+function recordNameOf({ statement, issuedBy }: Report, nameInRegister: string | undefined): string | undefined {
   if (statement === undefined || statement.subject === defaultSubject(statement.digest)) return undefined;
-  // Only the notary's own entries are a register's: anybody can write such a subject.
-  const [, register, number] =
-    (issuedBy?.role === "notary" && /^register:([^/]+)\/(.+)$/s.exec(statement.subject)) || [];
-  return issuedBy?.instrument ?? (register ? `${number} (${humanizeName(register)})` : statement.subject);
+  return issuedBy?.instrument ?? nameInRegister ?? statement.subject;
 }
 
 function warningOf(notice: Told): readonly VerifyWarning[] {
