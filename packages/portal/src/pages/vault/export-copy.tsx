@@ -17,10 +17,11 @@ import { Icon } from "../../parts/icons.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { formatTimecode } from "../../parts/recording/positions.ts";
 import { type Shell, useShell } from "../../shell.ts";
+import { workingCopy as en } from "../../words/en/working-copy.ts";
+import { workingCopy as es } from "../../words/es/working-copy.ts";
 import { preparePackage } from "./clip-package.tsx";
 import { fileNameOf, readToBlob } from "./download-content.ts";
 import { type ClipRequest, type ExportedClip, exportClip } from "./export-clip.ts";
-import { useWorkingCopyWords } from "./player/working-copy/use-media.ts";
 import { OtherVehiclesNotice, PlanNotice } from "./route/position-notices.tsx";
 import type { VaultContext } from "./vault-context.ts";
 
@@ -132,7 +133,8 @@ function RefusalAlert({
   object,
   error,
 }: Pick<ExportCopyProps, "context" | "object"> & { readonly error: AttestryError }): VNode {
-  const unseenWords = { errors: { [error.code]: useWorkingCopyWords().unseen(object.subject) } };
+  const { unseen } = { en, es }[useShell().language];
+  const unseenWords = { errors: { [error.code]: unseen(object.subject) } };
   return <FailureAlert words={error.data["fault"] === "unseen" ? unseenWords : context.words} error={error} />;
 }
 
