@@ -149,7 +149,7 @@ export function ShieldForm({
 }: AmendInstrumentProps): VNode {
   const { busy, error, run } = useAction();
   const [names, setNames] = useState<string[]>([]);
-  const { "counter-scan": scan, copy } = fieldValues;
+  const { "counter-scan": scan, copy = "withheld" } = fieldValues; // an erasure of a name also erases `copy`
   const [arrangement, setArrangement] = useState<Arrangement>(() => ({
     pages: recordedPagesOf(fieldValues),
     areas: JSON.parse(fieldValues["counter-hidden"] ?? "[]"),
