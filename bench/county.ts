@@ -79,7 +79,17 @@ const numberOf = (index: number): string => `T${String(index).padStart(6, "0")}`
 
 /** A lot of 80 by 120 feet with eight outline points, rotated against the grid as real streets are. */
 function featureOf(index: number): object {
-  const corners = [[0, 0], [0.5, 0], [1, 0], [1, 0.5], [1, 1], [0.5, 1], [0, 1], [0, 0.5], [0, 0]] as const; // biome-ignore format: one line
+  const corners = [
+    [0, 0],
+    [0.5, 0],
+    [1, 0],
+    [1, 0.5],
+    [1, 1],
+    [0.5, 1],
+    [0, 1],
+    [0, 0.5],
+    [0, 0],
+  ] as const;
   const ring = corners.map(([x, y]) => {
     const east = 80 * ((index % parcelsPerRow) + x);
     const north = 120 * (Math.floor(index / parcelsPerRow) + y);

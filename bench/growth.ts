@@ -40,7 +40,6 @@ export const benchGrowth: Bench = async ({ folder, quick }) => {
       [notaries[0], signerSmall],
       [notaries[1], signerLarge],
     ] as const) {
-      // biome-ignore format: one line
       await registerBatches(notary, await makeStatements(signer, count)); // warm-up
     }
     for (let round = 0; round < rounds; round++) {

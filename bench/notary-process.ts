@@ -39,7 +39,13 @@ export async function startNotary(
   const url = `http://127.0.0.1:${port}`;
   for (;;) {
     if (child.exitCode !== null) throw new Error(`the notary ended with code ${child.exitCode}`);
-    if (await fetch(`${url}/readyz`).then((response) => response.ok, () => false)) break; // biome-ignore format: one line
+    if (
+      await fetch(`${url}/readyz`).then(
+        (response) => response.ok,
+        () => false,
+      )
+    )
+      break;
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
   return {

@@ -44,7 +44,11 @@ export const benchRegisterLedger: Bench = async ({ quick }) => {
         createSale(rules, String(index), [ana, ben, officer, logSigner]),
       ),
     );
-    await ledger.adopt(rules, sales.flatMap(({ before }) => before), logSigner); // biome-ignore format: one line
+    await ledger.adopt(
+      rules,
+      sales.flatMap(({ before }) => before),
+      logSigner,
+    );
     await ledger.send(rules, sales.slice(0, 100), logSigner); // warm-up
     const rest = sales.slice(100);
     const chainStartSeconds = processorSecondsOf(chain.pid);

@@ -60,7 +60,13 @@ export function titleOf(index: number): Title {
 
 /** Lots of about 25 by 33 m, a thousand in a row. */
 function outlineOf(index: number): string {
-  const corners = [[0, 0], [1, 0], [1, 1], [0, 1], [0, 0]] as const; // biome-ignore format: one line
+  const corners = [
+    [0, 0],
+    [1, 0],
+    [1, 1],
+    [0, 1],
+    [0, 0],
+  ] as const;
   const column = index % 1000;
   const row = Math.floor(index / 1000);
   const ring = corners.map(([x, y]) => [(-750_000 + 3 * (column + x)) / 1e4, (400_000 + 3 * (row + y)) / 1e4]);

@@ -36,7 +36,9 @@ const syllables = "ber cal dor fin gar hol jan kel lor man".split(" ");
 
 /** Each person is on four instruments, however large the register is. One in a hundred is called Smith. */
 function nameOf(person: number): string {
-  const surname = String(person).padStart(6, "0").replace(/\d/g, (digit) => syllables[Number(digit)] ?? ""); // biome-ignore format: one line
+  const surname = String(person)
+    .padStart(6, "0")
+    .replace(/\d/g, (digit) => syllables[Number(digit)] ?? "");
   return `${givenNames[person % 10]} ${person % 100 === 7 ? "Smith" : surname}`;
 }
 
@@ -55,7 +57,13 @@ export const benchRegisterSearch: Bench = async ({ folder, quick }) => {
   figures.push(...(await importMissing(largeData, maxCount)));
   const smallTimes = await measureSearches(smallData, maxCount / 10);
   const largeTimes = await measureSearches(largeData, maxCount);
-  const ratioFigure = (name: string, value: number, limit: NonNullable<Figure["limit"]>): Figure => ({ name, value, unit: "ms", limit, target: { of: "ratio", atMost: 3 } }); // biome-ignore format: one line
+  const ratioFigure = (name: string, value: number, limit: NonNullable<Figure["limit"]>): Figure => ({
+    name,
+    value,
+    unit: "ms",
+    limit,
+    target: { of: "ratio", atMost: 3 },
+  });
   const firstSearchFigure = (name: string, { first, second }: typeof smallTimes): Figure => ({
     name,
     value: first,
@@ -107,7 +115,9 @@ function importMissing(data: string, count: number): Promise<Figure[]> {
       while ((await client.lookUp(register, "Nobody")).incomplete) await pause(250);
     });
     const rates = { import: missingCount / importSeconds, indexing: missingCount / indexSeconds };
-    return missingCount <= 0 ? [] : Object.entries(rates).map(([phase, value]) => ({ name: `${phase} up to ${count}`, value, unit: "records/s" })); // biome-ignore format: one line
+    return missingCount <= 0
+      ? []
+      : Object.entries(rates).map(([phase, value]) => ({ name: `${phase} up to ${count}`, value, unit: "records/s" }));
   });
 }
 

@@ -111,21 +111,51 @@ async function queryTitles(client: RegisterClient, count: number): Promise<Figur
   const parcelNumberOf = ({ parcels }: Title): string => parcels[0].number;
   return [
     ...(await buildIndex(client, "land")),
-    ...(await timeQuery("a record's page", async ({ number }) => (await client.record("land", number)).number === number)),
+    ...(await timeQuery(
+      "a record's page",
+      async ({ number }) => (await client.record("land", number)).number === number,
+    )),
     ...(await timeQuery("the index map", async ({ number }) => (await client.neighbours("land", number)).length >= 3)),
-    ...(await timeQuery("search by number", expectTitle(({ number }) => number))),
-    ...(await timeQuery("search by the beginning of a parcel's number", expectTitle((title) => parcelNumberOf(title).slice(0, -1)))),
-    ...(await timeQuery("search by a parcel's number without dashes", expectTitle((title) => parcelNumberOf(title).replaceAll("-", "")))),
+    ...(await timeQuery(
+      "search by number",
+      expectTitle(({ number }) => number),
+    )),
+    ...(await timeQuery(
+      "search by the beginning of a parcel's number",
+      expectTitle((title) => parcelNumberOf(title).slice(0, -1)),
+    )),
+    ...(await timeQuery(
+      "search by a parcel's number without dashes",
+      expectTitle((title) => parcelNumberOf(title).replaceAll("-", "")),
+    )),
     ...(await timeQuery("search by a holder's whole name", expectHits(holderNameOf))),
-    ...(await timeQuery("search by the name of who holds 1 % of the titles", expectHits(() => largeOwner))),
-    ...(await timeQuery("search by a holder's surname", expectHits((title) => holderNameOf(title).replace(/.* /, "")))),
-    ...(await timeQuery("search by the most common surname", expectHits(() => "Smith"))),
-    ...(await timeQuery("search by a rare surname that begins like it", expectHits(() => rareSurname))),
+    ...(await timeQuery(
+      "search by the name of who holds 1 % of the titles",
+      expectHits(() => largeOwner),
+    )),
+    ...(await timeQuery(
+      "search by a holder's surname",
+      expectHits((title) => holderNameOf(title).replace(/.* /, "")),
+    )),
+    ...(await timeQuery(
+      "search by the most common surname",
+      expectHits(() => "Smith"),
+    )),
+    ...(await timeQuery(
+      "search by a rare surname that begins like it",
+      expectHits(() => rareSurname),
+    )),
     ...(await timeQuery("search by that common surname, with an initial that nobody has", expectNoHits("Q. Smith"))),
-    ...(await timeQuery("search by house number and street", expectTitle(({ fields }) => fields.address.replace(/ \w+$/, "")))),
-    ...(await timeQuery("search by the most common word", expectHits(() => "Lane"))),
+    ...(await timeQuery(
+      "search by house number and street",
+      expectTitle(({ fields }) => fields.address.replace(/ \w+$/, "")),
+    )),
+    ...(await timeQuery(
+      "search by the most common word",
+      expectHits(() => "Lane"),
+    )),
     ...(await timeQuery("search by common words that no record has together", expectNoHits("Lane Street"))),
-  ]; // biome-ignore format: one line for each
+  ];
 }
 
 async function queryBirths(client: RegisterClient, count: number): Promise<Figure[]> {
@@ -138,10 +168,16 @@ async function queryBirths(client: RegisterClient, count: number): Promise<Figur
   };
   return [
     ...(await buildIndex(client, "births")),
-    ...(await timeQuery(`search among ${count} births by the child's name`, expectHits(({ name }) => name))),
-    ...(await timeQuery(`search among ${count} births by the mother's name`, expectHits(({ mother }) => mother))),
+    ...(await timeQuery(
+      `search among ${count} births by the child's name`,
+      expectHits(({ name }) => name),
+    )),
+    ...(await timeQuery(
+      `search among ${count} births by the mother's name`,
+      expectHits(({ mother }) => mother),
+    )),
     ...(await timeQuery(`search among ${count} births by date`, isFoundByDate)),
-  ]; // biome-ignore format: one line for each
+  ];
 }
 
 /** Whether the search finds records, and each of them contains the last word of the search text. */

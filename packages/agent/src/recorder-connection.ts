@@ -90,7 +90,10 @@ export async function openConnection(options: ConnectionOptions): Promise<Record
     if (performance.now() - lastClockCheck > clockCheckIntervalMs) {
       lastClockCheck = performance.now();
       // harmless: optional
-      client.status().then((status) => compareClocks(status, true), () => {}); // biome-ignore format: one line
+      client.status().then(
+        (status) => compareClocks(status, true),
+        () => {},
+      );
     }
     return registrations;
   });

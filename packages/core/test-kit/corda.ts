@@ -31,7 +31,9 @@ export interface NotarisedSample {
 const hex = (text: string): Uint8Array => Uint8Array.fromHex(text);
 
 export function notarisedSample(): NotarisedSample {
-  const { notary, members, expect, transaction } = JSON.parse(new TextDecoder().decode(sample("corda/anchor.json"))) as Sample; // biome-ignore format: one line
+  const { notary, members, expect, transaction } = JSON.parse(
+    new TextDecoder().decode(sample("corda/anchor.json")),
+  ) as Sample;
   const parties: CordaParty[] = [notary, ...members].map((key, at) => ({
     name: `O=${["Notary", "County", "Court"][at]}, L=Albany, C=US`,
     key: hex(key),

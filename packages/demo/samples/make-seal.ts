@@ -17,7 +17,14 @@ function blossom(x: number, y: number, size: number): string {
   return `<g transform="translate(${x} ${y}) scale(${size})" fill="#4a50c4">${petals.join("")}<circle r="3.5" fill="#fff"/></g>`;
 }
 
-const blossoms = [[-15, 12, 1], [15, 2, 1], [-11, -16, 0.85], [10, -26, 0.75], [-4, -41, 0.6], [2, -54, 0.4]] as const; // biome-ignore format: one line
+const blossoms = [
+  [-15, 12, 1],
+  [15, 2, 1],
+  [-11, -16, 0.85],
+  [10, -26, 0.75],
+  [-4, -41, 0.6],
+  [2, -54, 0.4],
+] as const;
 
 const seal = `<svg xmlns="http://www.w3.org/2000/svg" width="256" height="256" viewBox="-128 -128 256 256">
   <circle r="124" fill="#162e51" stroke="#c2850c" stroke-width="6"/><circle r="78" fill="#faf3d1" stroke="#c2850c" stroke-width="4"/>

@@ -128,7 +128,10 @@ test("anchors of the first release are read, and get the kind that their names i
   const db = new DatabaseSync(path);
   const kept = db.prepare("SELECT * FROM anchor ORDER BY ledger, size").all();
   const kinds = ["ledger", "ledger", "authority", "authority"];
-  assert.deepEqual(kept, rows.map((row, at) => Object.assign(row, { kind: kinds[at], seal: null }))); // biome-ignore format: one line
+  assert.deepEqual(
+    kept,
+    rows.map((row, at) => Object.assign(row, { kind: kinds[at], seal: null })),
+  );
   const version = db.prepare("PRAGMA user_version").get();
   assert.deepEqual({ ...version }, { user_version: 3 }, "earlier versions take 1, and refuse what is newer");
   db.close();

@@ -72,7 +72,11 @@ export function createMemoryRegisterLedger(contract: string = "5a".repeat(20)): 
       inForce = rules;
     },
     async send(rules, steps) {
-      await ledger.adopt(rules, steps.flatMap(({ before }) => before), undefined as never); // biome-ignore format: one line
+      await ledger.adopt(
+        rules,
+        steps.flatMap(({ before }) => before),
+        undefined as never,
+      );
       for (const sent of steps) {
         admitted.push({ rules, sent });
         take({ rules, sent });

@@ -32,7 +32,9 @@ function adapt(schema: Schema, closed: boolean): Schema {
     if (typeof copy[bound] === "boolean") delete copy[bound];
   if (typeof copy["$ref"] === "string") copy["$ref"] = copy["$ref"].replace("http:", "https:");
   const isOpen = !["additionalProperties", "allOf", "oneOf", "anyOf"].some((name) => name in copy);
-  return closed && copy["type"] === "object" && copy["properties"] && isOpen ? { ...copy, additionalProperties: false } : copy; // biome-ignore format: one line
+  return closed && copy["type"] === "object" && copy["properties"] && isOpen
+    ? { ...copy, additionalProperties: false }
+    : copy;
 }
 
 export interface ArmSchemas {

@@ -148,7 +148,9 @@ export async function startQbft(
     const vote = known?.vote;
     const item: Hex[] = vote === undefined ? [] : [vote.subject as Hex, vote.join ? "0xff" : "0x"];
     const extraData = toRlp([`0x${"00".repeat(32)}`, (known?.validators ?? validators) as Hex[], item, "0x", []]);
-    return { result: { ...block, miner: vote?.voter ?? validators[Number(block["number"]) % validators.length], extraData } }; // biome-ignore format: one line
+    return {
+      result: { ...block, miner: vote?.voter ?? validators[Number(block["number"]) % validators.length], extraData },
+    };
   };
 
   const servers = new Map<string, Server>();

@@ -99,12 +99,24 @@ export async function encodeVideo(page: Page, seconds: number, padding: number):
 }
 
 function muxWebm(frames: readonly Uint8Array[], padding: number): Uint8Array {
-  const header = element(0x1a45dfa3, element(0x4282, Buffer.from("webm")), element(0x4287, uint(2)), element(0x4285, uint(2))); // biome-ignore format: EBML, DocType, its versions
+  const header = element(
+    0x1a45dfa3,
+    element(0x4282, Buffer.from("webm")),
+    element(0x4287, uint(2)),
+    element(0x4285, uint(2)),
+  );
   const duration = Buffer.alloc(8);
   duration.writeDoubleBE(frames.length * 1000);
   const info = element(0x1549a966, element(0x2ad7b1, uint(1_000_000)), element(0x4489, duration)); // a tick is a millisecond
   const size = element(0xe0, element(0xb0, uint(320)), element(0xba, uint(180)));
-  const track = element(0xae, element(0xd7, uint(1)), element(0x73c5, uint(1)), element(0x83, uint(1)), element(0x86, Buffer.from("V_VP8")), size); // biome-ignore format: one track
+  const track = element(
+    0xae,
+    element(0xd7, uint(1)),
+    element(0x73c5, uint(1)),
+    element(0x83, uint(1)),
+    element(0x86, Buffer.from("V_VP8")),
+    size,
+  );
   const tracks = element(0x1654ae6b, track);
   const block = (frame: Uint8Array): Uint8Array => Buffer.concat([Buffer.of(0x81, 0, 0, 0x80), frame]); // track 1, a key frame
   const clusters = frames.map((frame, second) =>

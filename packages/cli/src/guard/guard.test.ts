@@ -80,7 +80,12 @@ test("chosen columns of a row verify offline as of any scan, and an edited proof
   await guard.fails(1, /had no row 1,3/, "prove", table, "1,3", "--out", "row.json");
   await guard.call("prove", ...which, "--columns", column, "--scan", "1");
   const row = readRow();
-  const values = [["book", "9007199254740993"], ["page", "\\x00ff"], [column, "é\0z"], ["__proto__", null]]; // biome-ignore format: one line
+  const values = [
+    ["book", "9007199254740993"],
+    ["page", "\\x00ff"],
+    [column, "é\0z"],
+    ["__proto__", null],
+  ];
   const verified = await verdictOf(row);
   assert.deepEqual(
     [verified.verdict, Object.entries(verified.row.values), verified.row.hidden],

@@ -24,7 +24,11 @@ test("rows are read in a snapshot with quoted names; what could block writers or
   const server = { snapshots: "OFF", mayView: "1", policies: [] as string[][], isAway: false, texts: [] as string[] };
   const select =
     "SELECT CONVERT(nvarchar(max), [id]), CONVERT(nvarchar(max), [own]]er]), CONVERT(nvarchar(max), [signed], 126) FROM [dbo].[de]]eds]";
-  const columns = [["id", "int(4,10,0)", "1"], ["own]er", "nvarchar(80,0,0)", "0"], ["signed", "datetime2(8,27,7)", "0"]]; // biome-ignore format: one line
+  const columns = [
+    ["id", "int(4,10,0)", "1"],
+    ["own]er", "nvarchar(80,0,0)", "0"],
+    ["signed", "datetime2(8,27,7)", "0"],
+  ];
   const objects = [
     ["7", "dbo", "de]eds", "U", ""],
     ["8", "dbo", "inner", "V", "CREATE VIEW [inner] AS SELECT * FROM dbo.[de]]eds]"],

@@ -24,7 +24,9 @@ test("network up names the command that installs its program, and then uses that
     mkdirSync(join(home, "content", file, ".."), { recursive: true });
     writeFileSync(join(home, "content", file), text, { mode: 0o755 });
     execFileSync("tar", ["-czf", name, "content"], { cwd: home });
-    const digest = createHash("sha256").update(readFileSync(join(home, name))).digest("hex"); // biome-ignore format: one line
+    const digest = createHash("sha256")
+      .update(readFileSync(join(home, name)))
+      .digest("hex");
     writeFileSync(join(home, `${name}.sha256`), `${digest}  ${name}\n`);
   };
   const java = java25ReleaseOf(requirePlatform());

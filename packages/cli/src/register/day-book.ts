@@ -48,8 +48,14 @@ async function printDayBook(register: string, options: DayBookOptions, output: O
     : waitForIndex(() => client.counts(register, { ...days, per }), output));
   const lines =
     "lines" in response
-      ? response.lines.map(({ day, application, record, kind, changes }) => [day, application, record, kind, changes.map(formatStepChange).join("; ")])
-      : response.counts.map(({ period, kind, count }) => [period, kind, count]); // biome-ignore format: one line for each
+      ? response.lines.map(({ day, application, record, kind, changes }) => [
+          day,
+          application,
+          record,
+          kind,
+          changes.map(formatStepChange).join("; "),
+        ])
+      : response.counts.map(({ period, kind, count }) => [period, kind, count]);
   if (out !== undefined)
     writeFileAtomic(out, encodeUtf8("lines" in response ? formatDayBookTable(response) : formatCountsTable(response)));
   output.printJson(response);

@@ -24,7 +24,10 @@ test("people are called by their names, and a name that does not match its hash 
   );
   const [clerk, officer, senior] = [{ as: "clerk" }, { as: "officer" }, { as: "senior" }];
   const { areAlternatives } = formatApplication([], [], undefined, [["clerk", "officer"], ["senior"]]);
-  assert.deepEqual([areAlternatives(officer, clerk), areAlternatives(senior, officer), areAlternatives(clerk, undefined)], [true, false, false]); // biome-ignore format: one line
+  assert.deepEqual(
+    [areAlternatives(officer, clerk), areAlternatives(senior, officer), areAlternatives(clerk, undefined)],
+    [true, false, false],
+  );
   assert.match(
     formatApplication([], [], undefined, [], ["officer"]).describeMissing(officer),
     /^somebody else .* the applicant cannot/,

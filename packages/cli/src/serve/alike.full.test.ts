@@ -184,7 +184,10 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
     }
     const guards = createGuardClient(contact);
     const seen = (await thrice(guards.list)).flat();
-    assert.deepEqual(seen.map(({ scans, openAlarms }) => `${scans.length} ${openAlarms}`), ["3 1", "3 1", "3 1"]); // biome-ignore format: one line
+    assert.deepEqual(
+      seen.map(({ scans, openAlarms }) => `${scans.length} ${openAlarms}`),
+      ["3 1", "3 1", "3 1"],
+    );
     await guards.acknowledge(seen[0]?.alarms.map(({ id }) => id) ?? [], "a correction");
     for (const [guard] of await thrice(guards.list)) assert.equal(guard?.openAlarms, 0);
   });
@@ -240,7 +243,10 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
     for (const name of ["leader", "tokens", "audit"])
       assert.equal(checked.find(({ check }) => check === name)?.result, "pass", name);
     for (const folder of [data, second, leader.data])
-      assert.deepEqual(readdirSync(folder).filter((name) => name.endsWith(".db")), ["map.db"]); // biome-ignore format: one line
+      assert.deepEqual(
+        readdirSync(folder).filter((name) => name.endsWith(".db")),
+        ["map.db"],
+      );
   });
 });
 

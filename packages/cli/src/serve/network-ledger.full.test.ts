@@ -37,7 +37,10 @@ test("a plan is made, and each obstacle to running it is reported with its remed
 /** The contents of all files in a folder, as text. */
 function contentOf(folder: string): string {
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name));
-  return names.filter((name) => statSync(name).isFile()).map((name) => readFileSync(name, "latin1")).join("\n"); // biome-ignore format: one line
+  return names
+    .filter((name) => statSync(name).isFile())
+    .map((name) => readFileSync(name, "latin1"))
+    .join("\n");
 }
 
 test("a notary anchors while nodes die, a disk is lost, the network is split, a member joins and another leaves", {
@@ -154,5 +157,9 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
   await anchorOne();
 
   const all = await eventually(anchors, (found) => found.every(({ state }) => state === "final"));
-  assert.deepEqual(all.map(({ size }) => size), [7, 6, 5, 4, 3, 2, 1], "no anchor is lost"); // biome-ignore format: one line
+  assert.deepEqual(
+    all.map(({ size }) => size),
+    [7, 6, 5, 4, 3, 2, 1],
+    "no anchor is lost",
+  );
 });

@@ -47,9 +47,22 @@ export function formatDayBookTable({ lines, timeZone }: DayBook): string {
     }));
     const rowChanges: readonly RowChange[] = changes.length === 0 ? [{}] : [...changes, ...fees];
     // A spreadsheet would read "1/2" as a date.
-    return rowChanges.map((change) => [...stepCells, change.verb, change.role, change.from, change.to, change.share?.replace("/", " of "), formatAmount(change), change.currency, change.text]); // biome-ignore format: one line
+    return rowChanges.map((change) => [
+      ...stepCells,
+      change.verb,
+      change.role,
+      change.from,
+      change.to,
+      change.share?.replace("/", " of "),
+      formatAmount(change),
+      change.currency,
+      change.text,
+    ]);
   });
-  return encodeTable(["day,time,application,record,step,kind,change,role,from,to,share,amount,currency,text".split(","), ...rows]); // biome-ignore format: one line
+  return encodeTable([
+    "day,time,application,record,step,kind,change,role,from,to,share,amount,currency,text".split(","),
+    ...rows,
+  ]);
 }
 
 function formatAmount({ amount, currency }: RowChange): string | undefined {

@@ -92,7 +92,13 @@ test("refuses every non-canonical encoding of a value (RFC 8949 §4.2.1)", () =>
 
 test("map keys may be in any order if the caller allows it", () => {
   const bytes = Uint8Array.fromHex("a202010102");
-  assert.deepEqual(decodeCbor(bytes, { keyOrder: "any" }), new Map([[2, 1], [1, 2]])); // biome-ignore format: one line reads better
+  assert.deepEqual(
+    decodeCbor(bytes, { keyOrder: "any" }),
+    new Map([
+      [2, 1],
+      [1, 2],
+    ]),
+  );
   refuses("a201010102", { keyOrder: "any" });
 });
 

@@ -47,7 +47,11 @@ const part = { number: "1b", parcels: [{ number: "P1b", area: 260 }] };
 
 test("a split passes the parties' names on to the successors, and each successor has its own fields", () => {
   const buyer = { name: nameFieldOf(ben), digest: digest(5) };
-  const sold = { ...part, holders: [{ party: ben, share: [1, 1] }] as const, fields: [buyer, { name: "place", digest: digest(6) }] }; // biome-ignore format: one line
+  const sold = {
+    ...part,
+    holders: [{ party: ben, share: [1, 1] }] as const,
+    fields: [buyer, { name: "place", digest: digest(6) }],
+  };
   const found = look(title, whole, sold);
   assert.ok(found.decision === "possible", JSON.stringify(found));
   const [first, second] = found.others;

@@ -43,6 +43,9 @@ test("an amount is formatted in the reader's language, and in one fixed format f
   assert.equal(formatMoney(sum, "es").replace(/\s/g, " "), "250.000,07 €");
   assert.equal(formatMoney({ ...sum, currency: "USD" }, "en").replace(/\s/g, " "), "USD 250,000.07");
   assert.equal(formatMoney({ amount: 25_000_007 }, "en"), "25,000,007", "as it stands where no currency was said");
-  assert.deepEqual([5, 250].map((amount) => writeMoney({ amount, currency: "EUR" })), ["0.05 EUR", "2.50 EUR"]); // biome-ignore format: one line
+  assert.deepEqual(
+    [5, 250].map((amount) => writeMoney({ amount, currency: "EUR" })),
+    ["0.05 EUR", "2.50 EUR"],
+  );
   assert.equal(writeMoney({ amount: 250, currency: "JPY" }), "250 JPY");
 });

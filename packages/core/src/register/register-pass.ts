@@ -30,7 +30,10 @@ const maxSigners = 2;
  * @param until seconds of Unix time
  */
 export function passHash(origin: string, until: number): Hash {
-  const members = new Map<string, CborValue>([["pass", origin], ["until", until]]); // biome-ignore format: one line
+  const members = new Map<string, CborValue>([
+    ["pass", origin],
+    ["until", until],
+  ]);
   return encodeHex(sha256(encodeCbor(members)));
 }
 

@@ -238,7 +238,16 @@ test("a weak or broken key beside a statement is refused", async () => {
   const point = signer.publicKey.bytes;
   const ec = (y: Uint8Array): CborMap => new Map<number, CborValue>([[1, 2], [-1, 1], [-2, point.subarray(1, 33)], [-3, y]]); // biome-ignore format: a table
   assert.throws(withKey(ec(new Uint8Array(32))), has("MALFORMED_KEY"));
-  assert.throws(withKey(new Map<number, CborValue>([[1, 1], [-1, 6], [-2, new Uint8Array(32)]])), has("MALFORMED_KEY")); // biome-ignore format: a table
+  assert.throws(
+    withKey(
+      new Map<number, CborValue>([
+        [1, 1],
+        [-1, 6],
+        [-2, new Uint8Array(32)],
+      ]),
+    ),
+    has("MALFORMED_KEY"),
+  );
   assert.throws(withKey(ec(point.subarray(33)).set(3, -35)), has("MALFORMED_KEY"));
   assert.doesNotThrow(withKey(ec(point.subarray(33)).set(3, -7)));
 });

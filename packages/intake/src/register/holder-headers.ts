@@ -33,7 +33,9 @@ const ordinals: Readonly<Record<string, number>> = {
   primary: 1, main: 1, first: 1, "1st": 1, a: 1, second: 2, secondary: 2, "2nd": 2, b: 2, third: 3, "3rd": 3, c: 3,
   fourth: 4, d: 4, co: 0, joint: 0, mit: 0, additional: 0, addl: 0, add: 0, other: 0,
 }; // biome-ignore format: a table; 0 is a further holder without a number
-const ordinalWords = Object.keys(ordinals).filter(({ length }) => length > 1).join("|"); // biome-ignore format: one line
+const ordinalWords = Object.keys(ordinals)
+  .filter(({ length }) => length > 1)
+  .join("|");
 
 const holderHeaderPattern = new RegExp(
   `^(?:nameof(?:the)?)?(?<before>(?!firstname)(?:${ordinalWords}))?(?:${qualifierWords})?(?<noun>${holderHeaderWords}|${shortWords})?s?(?<inner>\\d{1,2})?(?:${nameWords})?(?<part>${namePartWords})?(?<after>\\d{1,2})?$`,

@@ -54,7 +54,10 @@ test("a unit in a column's header applies to its numbers", () => {
   };
   const county =
     "Parcel ID;Owner Name;Ownership %;Price per acre;Acres\n1;Ana;99;9;0,72\n1;Ben;1;9;0,72\n2;Eva;100;9;50 m2\n";
-  assert.deepEqual(read(county), [[["99/100", "1/100"], 2914], [["1/1"], 50]]); // biome-ignore format: one line
+  assert.deepEqual(read(county), [
+    [["99/100", "1/100"], 2914],
+    [["1/1"], 50],
+  ]);
   assert.deepEqual(read("Nr;Name;Anteil %;Fläche (ha)\n1;Ana;0,5;1,5\n1;Ben;0,5;1,5\n"), [[["1/2", "1/2"], 15_000]]);
   assert.deepEqual(read("no,owner,LotSqFt\n1,Ana,1000\n", { area: ["LotSqFt"] }), [[["1/1"], 93]]);
 });
@@ -157,7 +160,10 @@ test("values that are repeated in a title's rows count once", () => {
 test("holders hold jointly if they share a row, or have the same text in the joint column", () => {
   const holders = (text: string) =>
     gather(text).records[0]?.holders.map(({ name, share, joint }) => [name, share.join("/"), joint !== undefined]);
-  const expected = [["Ana", "1/2", true], ["Ben", "1/2", true]]; // biome-ignore format: one line
+  const expected = [
+    ["Ana", "1/2", true],
+    ["Ben", "1/2", true],
+  ];
   assert.deepEqual(holders("Title Number,Proprietor Name (1),Proprietor Name (2)\nZ1,Ana,Ben\n"), expected);
   assert.deepEqual(holders("number,holder,share,joint\n1,Ana,1/2,a\n1,Ben,1/2,a\n"), expected);
 });

@@ -13,7 +13,8 @@ function nodeWith(limit: number, history = { from: 0, deployed: 0 }): Rpc {
     if (method === "eth_blockNumber") return { result: `0x${newest.toString(16)}` };
     const { fromBlock, toBlock, address } = filter as Record<string, string>;
     const [from, to] = [Number(fromBlock), Number(toBlock)];
-    if (to - from > limit) return { error: { code: -32005, message: "Requested range exceeds maximum RPC range limit" } }; // biome-ignore format: one line
+    if (to - from > limit)
+      return { error: { code: -32005, message: "Requested range exceeds maximum RPC range limit" } };
     if (from < history.from) return { error: { code: 4444, message: "pruned history unavailable" } };
     const granted = (block: number, sender: string): object[] =>
       block >= from && block <= to ? [{ topics: ["0x", "0x", "0x", `0x${"0".repeat(24)}${sender.slice(2)}`] }] : [];

@@ -24,7 +24,10 @@ import { createPlan } from "../read-plan.ts";
 import { readBridgeToken } from "./bridge-process.ts";
 import { findCordaPrograms } from "./corda-programs.ts";
 
-const skip = await findCordaPrograms().then(() => false as const, (error: Error) => error.message); // biome-ignore format: one line
+const skip = await findCordaPrograms().then(
+  () => false as const,
+  (error: Error) => error.message,
+);
 
 describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () => {
   const path = join(mkdtempSync(join(tmpdir(), "attestry-corda-")), "network");
@@ -120,7 +123,10 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
   test("the others can anchor while one member is down", async () => {
     const police = await findRunningProcess(networkPathsOf(path).nodeFolder("police-1"));
     process.kill(police?.pid ?? 0, "SIGKILL");
-    await eventually(() => readStatus(path), (nodes) => nodes[2]?.healthy === false); // biome-ignore format: one line
+    await eventually(
+      () => readStatus(path),
+      (nodes) => nodes[2]?.healthy === false,
+    );
     const ledger = createCordaLedger({ name: "Corda", ...access });
     const target = { origin: "other.example.gov", size: 1, rootHash: rootOf(1) };
     await ledger.submitAnchor(target, { signForLedger: createLogSigner(), save: async () => {} });
@@ -128,7 +134,10 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
     const { proof } = await ledger.collectProof(target, place);
     const { signers } = await checkAnchor(proof, target, [await trustOf(bridge)]);
     assert.equal(signers?.["members"]?.length, 2);
-    assert.deepEqual((await readStatus(path)).map(({ healthy }) => healthy), [true, true, false]); // biome-ignore format: one line
+    assert.deepEqual(
+      (await readStatus(path)).map(({ healthy }) => healthy),
+      [true, true, false],
+    );
   });
 });
 

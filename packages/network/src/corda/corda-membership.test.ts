@@ -123,7 +123,11 @@ test("on real machines status is healthy only after a test anchor through the br
   await once(bridge, "listening");
   const send = async (rpc?: string, patienceMs?: number): Promise<boolean> => {
     const { plan } = await loadNetworkFolder(founders);
-    const placed = withNodes(plan, (node) => ({ ...node, host: `${node.name}.invalid`, rpc: node.name === "county-1" ? rpc : undefined })); // biome-ignore format: one line
+    const placed = withNodes(plan, (node) => ({
+      ...node,
+      host: `${node.name}.invalid`,
+      rpc: node.name === "county-1" ? rpc : undefined,
+    }));
     return sendTestAnchor({ path: founders, plan: placed }, findPlannedNode(placed, "county-1"), patienceMs);
   };
   await assert.rejects(send(), { code: "USAGE_FILE", message: /where this machine reaches its bridge/ });

@@ -28,17 +28,37 @@ function random(seed: number): (below: number) => number {
   };
 }
 
-const regionNames = ["usgovvirginia", "usgovarizona", "usgovtexas", "usdodeast", "usdodcentral", "eastus", "westus", "centralus", "northeurope", "uksouth"]; // biome-ignore format: one line
+const regionNames = [
+  "usgovvirginia",
+  "usgovarizona",
+  "usgovtexas",
+  "usdodeast",
+  "usdodcentral",
+  "eastus",
+  "westus",
+  "centralus",
+  "northeurope",
+  "uksouth",
+];
 
 function planOf(members: number, nodes: number, regions: number): NetworkPlan {
   const names = Array.from({ length: members }, (_, at) => `member-${at}`);
-  return createPlan({ kind: "quorum", members: names, nodes, regions: regionNames.slice(0, regions), settings: { chainId: 4711 } }); // biome-ignore format: one line
+  return createPlan({
+    kind: "quorum",
+    members: names,
+    nodes,
+    regions: regionNames.slice(0, regions),
+    settings: { chainId: 4711 },
+  });
 }
 
 function withHosts(plan: NetworkPlan): NetworkPlan {
   let at = 0;
   const host = (): string => `node-${++at}.example.gov`;
-  return { ...plan, members: plan.members.map((one) => ({ ...one, nodes: one.nodes.map((node) => ({ ...node, host: host() })) })) }; // biome-ignore format: one line
+  return {
+    ...plan,
+    members: plan.members.map((one) => ({ ...one, nodes: one.nodes.map((node) => ({ ...node, host: host() })) })),
+  };
 }
 
 /** No keys are generated: they take time, and no deployment file contains them. */
@@ -62,7 +82,11 @@ function allFiles(plan: NetworkPlan): Record<string, string> {
     systemd: generateSystemdFiles(real),
     azure: generateAzureFiles(bare, plan, { withNotary: true }),
   };
-  return Object.fromEntries(Object.entries(made).flatMap(([target, { files }]) => Object.entries(files).map(([name, text]) => [`${target}/${name}`, String(text)]))); // biome-ignore format: one line
+  return Object.fromEntries(
+    Object.entries(made).flatMap(([target, { files }]) =>
+      Object.entries(files).map(([name, text]) => [`${target}/${name}`, String(text)]),
+    ),
+  );
 }
 
 /** The maximum length of a virtual machine's start-up script, in bytes before encoding. */

@@ -97,7 +97,9 @@ const skip = !existsSync(validators) && "no validators of compose and Kubernetes
 
 test("third-party validators accept the Compose and Kubernetes files", { skip }, () => {
   const inFolder = { cwd: folder, encoding: "utf8" } as const;
-  const projects = namesIn("compose").filter((name) => name.endsWith("compose.yaml")).map((name) => join("compose", name)); // biome-ignore format: one line
+  const projects = namesIn("compose")
+    .filter((name) => name.endsWith("compose.yaml"))
+    .map((name) => join("compose", name));
   assert.equal(projects.length, 4);
   const compose = ["--builtin-schema", "vendor.compose-spec", "trial/compose.yaml", ...projects];
   execFileSync(join(validators, "check-jsonschema"), compose, inFolder);

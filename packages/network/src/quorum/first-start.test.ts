@@ -21,7 +21,12 @@ import { publicMethods } from "./operator-auth.ts";
 import { createQbftGenesis } from "./qbft-genesis.ts";
 
 /** county-1 and county-3 are in Virginia, county-2 is in Texas; for court's nodes the regions are swapped. */
-const plan = createPlan({ kind: "quorum", members: ["county", "court"], nodes: 3, regions: ["usgovvirginia", "usgovtexas"] }); // biome-ignore format: one line
+const plan = createPlan({
+  kind: "quorum",
+  members: ["county", "court"],
+  nodes: 3,
+  regions: ["usgovvirginia", "usgovtexas"],
+});
 const cards = plan.members.map(({ name, nodes }) => ({
   name,
   account: `0x${"11".repeat(20)}`,
@@ -127,7 +132,8 @@ test("Besu is stopped for a restart when a name that was unknown at its start be
 }, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-names-"));
   t.after(() => rmSync(folder, { recursive: true }));
-  const program = (name: string, text: string) => writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 }); // biome-ignore format: one line
+  const program = (name: string, text: string) =>
+    writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   program("getent", `[ "$2" != court-1.example.gov ] || [ -e ${folder}/published ] || ! echo unknown >&2`);
   program("sleep", "exec /bin/sleep 0.02");
   program("besu", 'echo "started $1"; exec cat');

@@ -108,7 +108,10 @@ for (const program of ["besu", "goquorum"] as const) {
     assert.equal(last.decided, false, "two of four are not more than half");
     assert.deepEqual(last.votes, [votes(2, 3)("health-1"), votes(2, 3)("health out of the anchors' contract")]);
     const status = await readStatus(at("county"));
-    assert.deepEqual(status.map(({ name }) => name), ["county-1", "court-1", "police-1", "health-1"]); // biome-ignore format: one line
+    assert.deepEqual(
+      status.map(({ name }) => name),
+      ["county-1", "court-1", "police-1", "health-1"],
+    );
 
     assert.equal(status[0]?.problem, null);
     chain.restart([...chain.urls.keys()][0] ?? "");
@@ -159,7 +162,8 @@ test("a long chain within Besu's default limits", { timeout: 180_000 }, async (t
   });
 
   await t.test("status is healthy only if its test anchor becomes final", async () => {
-    const tested = async (patienceMs?: number) => (await readStatus(at("court"), { sendsAnchors: true, patienceMs }))[1]?.problem; // biome-ignore format: one line
+    const tested = async (patienceMs?: number) =>
+      (await readStatus(at("court"), { sendsAnchors: true, patienceMs }))[1]?.problem;
     assert.equal(await tested(), null);
     chain.faults.dropsTransactions = true;
     assert.equal(await problem(), null, "nothing else shows this fault");

@@ -65,7 +65,10 @@ test("no statement of a running notary needs a privilege that the list lacks", (
     .flatMap(({ text }) => [...text.matchAll(/\b(update|delete)(?: top \(@\d\))?(?: from)? attestry\.(\w+)/gi)]);
   assert.ok(changes.length > 50);
   const lacking = changes.filter(([, verb = "", table = ""]) => !rights.get(table)?.includes(verb.toUpperCase()));
-  assert.deepEqual(lacking.map(([text]) => text), []); // biome-ignore format: one line
+  assert.deepEqual(
+    lacking.map(([text]) => text),
+    [],
+  );
 });
 
 test("on SQL Server, one transaction grants exactly what the list declares", async () => {
@@ -82,8 +85,14 @@ test("on SQL Server, one transaction grants exactly what the list declares", asy
     "GRANT VIEW DEFINITION TO [audit]",
   ];
   const transaction = ["BEGIN TRANSACTION", ...grants, "COMMIT TRANSACTION"];
-  assert.deepEqual(sent.filter((text) => !text.startsWith("SELECT")), transaction); // biome-ignore format: one line
-  assert.deepEqual(script, ["SET XACT_ABORT ON", ...transaction].map((text) => `${text};`)); // biome-ignore format: one line
+  assert.deepEqual(
+    sent.filter((text) => !text.startsWith("SELECT")),
+    transaction,
+  );
+  assert.deepEqual(
+    script,
+    ["SET XACT_ABORT ON", ...transaction].map((text) => `${text};`),
+  );
   assert.doesNotMatch(script.join("\n"), /attestry\.(entry|head) /);
 });
 

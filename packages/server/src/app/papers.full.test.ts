@@ -17,7 +17,13 @@ import { loadTemplates } from "../features/registers/store/state/templates.ts";
 import { finishDocument } from "../pdf/pdf-document.ts";
 
 const agency = { name: "Kent County", seal: extractOf([]).agency?.seal as { type: string; bytes: Buffer } };
-const corners = [[-101.895, 44.7985], [-101.895, 44.7981], [-101.8946, 44.7982], [-101.8945, 44.7985], [-101.895, 44.7985]]; // biome-ignore format: one line
+const corners = [
+  [-101.895, 44.7985],
+  [-101.895, 44.7981],
+  [-101.8946, 44.7982],
+  [-101.8945, 44.7985],
+  [-101.895, 44.7985],
+];
 const outline = JSON.stringify({ type: "Polygon", coordinates: [corners] });
 const machineText =
   /[{}]|[0-9a-f]{16}|\b(register|urn|ni):\S|USD|UTC|\b(notary|log|issuer|checkpoint|hash|sha-256|ledger|attestry|bitácora|emisor)\b/i;

@@ -53,7 +53,13 @@ test("the log continues after a restart, and registered statements are still kno
   assert.deepEqual(second.notary.verifierKeys, first.notary.verifierKeys);
   assert.equal(second.token, first.token);
   const { entries } = await second.batch([statement, await second.issuer.statement()]);
-  assert.deepEqual(entries.map((entry) => [entry.get("index"), entry.get("isNew")]), [[0, false], [2, true]]); // biome-ignore format: one line reads better
+  assert.deepEqual(
+    entries.map((entry) => [entry.get("index"), entry.get("isNew")]),
+    [
+      [0, false],
+      [2, true],
+    ],
+  );
 });
 
 test("on loopback the local user's key is created and enrolled, and the data is private", async (t) => {

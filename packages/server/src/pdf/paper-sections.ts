@@ -116,7 +116,15 @@ function drawRow(writer: TaggedPdfWriter, table: StructureElement, row: LabeledR
   ensureSpace(measureRow(doc, row));
   const top = doc.y;
   const tableRow = beginGroup(table, "TR");
-  drawTagged(tableRow, "TH", () => useLabelFont(doc, row).fillColor(colour.muted).text(row.label, pageSize.left, top + 2, { width: labelWidth - 8 }), { scope: "Row" }); // biome-ignore format: one line
+  drawTagged(
+    tableRow,
+    "TH",
+    () =>
+      useLabelFont(doc, row)
+        .fillColor(colour.muted)
+        .text(row.label, pageSize.left, top + 2, { width: labelWidth - 8 }),
+    { scope: "Row" },
+  );
   const labelBottom = doc.y;
   drawTagged(tableRow, "TD", () => {
     useValueFont(doc, row)

@@ -79,7 +79,10 @@ export async function createPaper(paper: Paper): Promise<Uint8Array> {
 function drawBordersAndFooters({ doc, drawArtifact }: TaggedPdfWriter, paper: Paper): void {
   const { count } = doc.bufferedPageRange();
   const drawBorder = (inset: number, lineWidth: number, lineColour: string): void =>
-    void doc.rect(inset, inset, pageSize.width - 2 * inset, pageSize.height - 2 * inset).lineWidth(lineWidth).stroke(lineColour); // biome-ignore format: one line
+    void doc
+      .rect(inset, inset, pageSize.width - 2 * inset, pageSize.height - 2 * inset)
+      .lineWidth(lineWidth)
+      .stroke(lineColour);
   for (let index = 0; index < count; index++) {
     doc.switchToPage(index);
     doc.page.margins.bottom = 0;

@@ -25,11 +25,21 @@ export function drawParcel(
   const legendLeft = pageSize.left + width * pointsPerMetre + 24;
   const textOptions = { width: pageSize.left + contentWidth - legendLeft };
   const draw = (): void => {
-    doc.save().translate(pageSize.left + 1, top).scale(pointsPerMetre); // biome-ignore format: one line
-    doc.path(path).lineWidth(1 / pointsPerMetre).lineJoin("round").fillAndStroke("#d9e8f6", colour.navy, "even-odd"); // biome-ignore format: one line
+    doc
+      .save()
+      .translate(pageSize.left + 1, top)
+      .scale(pointsPerMetre);
+    doc
+      .path(path)
+      .lineWidth(1 / pointsPerMetre)
+      .lineJoin("round")
+      .fillAndStroke("#d9e8f6", colour.navy, "even-odd");
     doc.restore();
     doc.rect(legendLeft, top + 2, barFeet * metresPerFoot * pointsPerMetre, 2).fill(colour.ink);
-    doc.font("regular").fontSize(8.2).text(formatFeet(barFeet), legendLeft, top + 7, textOptions); // biome-ignore format: one line
+    doc
+      .font("regular")
+      .fontSize(8.2)
+      .text(formatFeet(barFeet), legendLeft, top + 7, textOptions);
   };
   const alt = messages.alt(formatFeet(width / metresPerFoot), formatFeet(height / metresPerFoot));
   drawTagged(section, "Figure", draw, { alt });

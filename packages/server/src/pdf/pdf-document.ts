@@ -89,7 +89,13 @@ export function createTaggedWriter(doc: PdfKitDocument): TaggedPdfWriter {
 /** A line between the margins, at the document's current position. */
 export function drawRule({ doc, drawArtifact }: TaggedPdfWriter, lineColour: string, lineWidth: number): void {
   const { y } = doc;
-  drawArtifact(() => doc.moveTo(pageSize.left, y).lineTo(pageSize.left + contentWidth, y).lineWidth(lineWidth).stroke(lineColour)); // biome-ignore format: one line
+  drawArtifact(() =>
+    doc
+      .moveTo(pageSize.left, y)
+      .lineTo(pageSize.left + contentWidth, y)
+      .lineWidth(lineWidth)
+      .stroke(lineColour),
+  );
 }
 
 export async function createPdfDocument({

@@ -47,15 +47,28 @@ export function testSharedRegisters(kind: string, createDatabase: () => Promise<
     assert.deepEqual([version, holders[0]?.party, steps.length], [3, buyer.party, 3]);
 
     // Concurrent imports at both notaries give every record its own number.
-    const titles = (from: number) => Array.from({ length: 40 }, (_, at) => ({ number: `T${from + at}`, holders: [{ name: "B. Diaz", share: [1, 1] as const }] })); // biome-ignore format: one line
+    const titles = (from: number) =>
+      Array.from({ length: 40 }, (_, at) => ({
+        number: `T${from + at}`,
+        holders: [{ name: "B. Diaz", share: [1, 1] as const }],
+      }));
     const registrar = createRegisterClient({ url: server.url, token: server.token });
-    const imports = [registrar.importRecords("land", { records: titles(0) }), there.importRecords("land", { records: titles(40) })]; // biome-ignore format: one line
-    assert.deepEqual((await Promise.all(imports)).map(({ imported }) => imported), [40, 40]); // biome-ignore format: one line
+    const imports = [
+      registrar.importRecords("land", { records: titles(0) }),
+      there.importRecords("land", { records: titles(40) }),
+    ];
+    assert.deepEqual(
+      (await Promise.all(imports)).map(({ imported }) => imported),
+      [40, 40],
+    );
     assert.equal((await there.find("land", { holder: "B. DIAZ" })).length, 80);
 
     const { pdf, proof } = await there.extract("land", "4711");
     const report = await verify({ proof, digest: sha256(pdf), trust: trustIn(server.notary) });
-    assert.deepEqual([report.verdict, report.checks.find(({ name }) => name === "register")?.status], ["verified", "pass"]); // biome-ignore format: one line
+    assert.deepEqual(
+      [report.verdict, report.checks.find(({ name }) => name === "register")?.status],
+      ["verified", "pass"],
+    );
 
     const audit = auditData({ data: other.data, database });
     const findings: string[] = [];

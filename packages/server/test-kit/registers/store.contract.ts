@@ -253,7 +253,11 @@ export function testRegisterStore(
     ...pending: NewPendingEntry[]
   ): Promise<readonly PendingEntry[]> => {
     const added = await addPendingEntries(store, pending, []);
-    await commitPending(store, added, added.map((_, at) => entry + at)); // biome-ignore format: one line
+    await commitPending(
+      store,
+      added,
+      added.map((_, at) => entry + at),
+    );
     return added;
   };
 
@@ -352,7 +356,10 @@ export function testRegisterStore(
         [8, encodeHex(erased)],
       ],
     );
-    assert.deepEqual((await scanEntries(store, 5, 1)).map(({ entry }) => entry), [6]); // biome-ignore format: one line
+    assert.deepEqual(
+      (await scanEntries(store, 5, 1)).map(({ entry }) => entry),
+      [6],
+    );
     assert.deepEqual({ ...(await listRules(store))[0] }, { register, text: "{ü}", entry: 5 });
     assert.deepEqual([...(await readSecrets(store, [hash("a"), hash("b")])).keys()], [hash("b")]);
     assert.deepEqual(
@@ -371,7 +378,11 @@ export function testRegisterStore(
     const old = await putWrappedKey(store, new Uint8Array(40));
     const wrappedKey = new Uint8Array(40).fill(1);
     const of = { register, number: 1 };
-    await addPendingEntries(store, [], names.map((name) => sampleSecret(name, "old"))); // biome-ignore format: one line
+    await addPendingEntries(
+      store,
+      [],
+      names.map((name) => sampleSecret(name, "old")),
+    );
     await putApplication(store, sampleApplication(1, "1"), [sampleSecret("applied")]);
     await follow(store, "f", "");
     assert.deepEqual(
@@ -533,7 +544,11 @@ export function testRegisterStore(
       const secrets = born.flatMap(({ number }, at) =>
       [["Ana", "Eva", "2026"], ["Ana", "Eva", "2025"], ["Ana", "Ida", "2024"]][at]?.map((value) => sampleSecret(number + value, value)) ?? [],
     ); // biome-ignore format: a table
-      const pending = await addPendingEntries(store, born.map((record, at) => pendingStep(at + 1, record)), secrets); // biome-ignore format: one line
+      const pending = await addPendingEntries(
+        store,
+        born.map((record, at) => pendingStep(at + 1, record)),
+        secrets,
+      );
       await commitPending(store, pending, [0, 1, 2]);
       assert.deepEqual(await findDuplicates(store, register, "1", 99), ["2"]);
       assert.deepEqual(await findDuplicates(store, register, "3", 99), []);

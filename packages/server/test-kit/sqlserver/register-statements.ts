@@ -197,7 +197,12 @@ export async function callAll(store: RegisterStore, isFound: boolean): Promise<v
     addPendingEntries: () => addPendingEntries(store, [pending], [secret]),
     listPendingEntries: () => listPendingEntries(store),
     listPendingIds: () => listPendingIds(store),
-    commitPending: () => commitPending(store, (["step", "rules", "erasure", "outdated"] as const).map((kind) => ({ ...pending, kind })), [1, 2, 3, 4]), // biome-ignore format: one line
+    commitPending: () =>
+      commitPending(
+        store,
+        (["step", "rules", "erasure", "outdated"] as const).map((kind) => ({ ...pending, kind })),
+        [1, 2, 3, 4],
+      ),
     withdrawPending: () => withdrawPending(store, [pending]),
     readSecrets: () => readSecrets(store, [hash], { register, number }),
     findSecretDigests: () => findSecretDigests(store, [bytes, bytes]),

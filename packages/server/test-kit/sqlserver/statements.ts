@@ -119,7 +119,13 @@ async function accessStatements(made: Map<string, NamedStatement>): Promise<void
 }
 
 /** A database in which no update matches a row, so that the inserts run too. */
-const withoutRows = (name: string, made: Map<string, NamedStatement>) => recordingDatabase(name, made, () => [], () => 0); // biome-ignore format: one line
+const withoutRows = (name: string, made: Map<string, NamedStatement>) =>
+  recordingDatabase(
+    name,
+    made,
+    () => [],
+    () => 0,
+  );
 
 async function anchorStatements(made: Map<string, NamedStatement>): Promise<void> {
   const store = createSqlAnchorStore(createSharedTables(await withoutRows("anchors", made), anchorsSchema));

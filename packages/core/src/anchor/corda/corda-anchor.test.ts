@@ -12,7 +12,9 @@ import type { CordaLedger } from "./corda-ledger.ts";
 import type { TornTransaction } from "./corda-transaction.ts";
 
 const skip = lacksEvidence;
-const { transaction, checkpoint, id, ledger, trusted } = skip ? ({} as ReturnType<typeof notarisedSample>) : notarisedSample(); // biome-ignore format: one line
+const { transaction, checkpoint, id, ledger, trusted } = skip
+  ? ({} as ReturnType<typeof notarisedSample>)
+  : notarisedSample();
 const proof = skip ? new Uint8Array() : encodeCordaAnchor(transaction);
 
 test("an anchor that a real network notarised verifies under the keys of its notary and members", {
@@ -53,14 +55,20 @@ test("a quorum of the members is enough, and less is not", { skip }, async () =>
 test("each kind of damage has its own code", { skip }, async () => {
   const flip = (bytes: Uint8Array, at = bytes.length - 1): Uint8Array => bytes.with(at, (bytes.at(at) ?? 0) ^ 1);
   const refuses = async (change: Partial<TornTransaction>, code: string): Promise<void> => {
-    await assert.rejects(async () => {
-      await checkAnchor(encodeCordaAnchor({ ...transaction, ...change }), checkpoint, [ledger]);
-    }, { code }); // biome-ignore format: one line
+    await assert.rejects(
+      async () => {
+        await checkAnchor(encodeCordaAnchor({ ...transaction, ...change }), checkpoint, [ledger]);
+      },
+      { code },
+    );
   };
   const { groups, signatures } = transaction;
   const [hidden, first] = [groups[0] as Uint8Array, signatures[0] as (typeof signatures)[0]];
   await refuses({ groups: groups.with(0, flip(hidden)) }, "VERIFY_ANCHOR_TRANSACTION");
-  await refuses({ signatures: signatures.with(0, { ...first, signature: flip(first.signature) }) }, "VERIFY_ANCHOR_SIGNATURE"); // biome-ignore format: one line
+  await refuses(
+    { signatures: signatures.with(0, { ...first, signature: flip(first.signature) }) },
+    "VERIFY_ANCHOR_SIGNATURE",
+  );
   await refuses({ signatures: signatures.slice(0, 2) }, "VERIFY_ANCHOR_NOTARY");
   await refuses({ signatures: signatures.slice(1) }, "VERIFY_ANCHOR_MEMBERS");
   await refuses({ groups: groups.with(1, hidden) }, "MALFORMED_ANCHOR");

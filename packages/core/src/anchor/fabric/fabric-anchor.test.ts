@@ -106,7 +106,10 @@ test("more than half of the organizations must have endorsed, with certificates 
   await refuses(judge(by(0, 1)), "VERIFY_ANCHOR_ENDORSEMENTS");
   await refuses(judge(by(0, 0, 0, 1)), "VERIFY_ANCHOR_ENDORSEMENTS");
   await refuses(judge({ as: "client" }), "VERIFY_ANCHOR_ENDORSEMENTS");
-  await refuses(judge({ endorsers: Array.from({ length: 101 }, (_, at) => by(at % 4).endorsers).flat() }), "VERIFY_ANCHOR_TRANSACTION"); // biome-ignore format: one line
+  await refuses(
+    judge({ endorsers: Array.from({ length: 101 }, (_, at) => by(at % 4).endorsers).flat() }),
+    "VERIFY_ANCHOR_TRANSACTION",
+  );
   const impostor = { ...(await createTestMember("County")), name: "County" };
   await refuses(judge({ endorsers: [impostor, ...by(1, 2).endorsers] }), "VERIFY_ANCHOR_ENDORSEMENTS");
   await refuses(judge({ sender: impostor }), "VERIFY_ANCHOR_TRANSACTION");
@@ -221,7 +224,15 @@ test("a large anchor is packed, and its pieces may copy only earlier bytes, up t
   assert.deepEqual(parse([start, [1, 2], [0, 5]]), Uint8Array.of(1, 2, 3, 2, 3, 1, 2, 3, 2, 3));
   const doubling = (times: number) => [start, ...Array.from({ length: times }, (_, at) => [0, 3 * 2 ** at])];
   assert.equal(parse(doubling(22))?.length, 12 * 2 ** 20);
-  for (const pieces of [[start, [1, 3]], [start, [-1, 1]], [start, [0, 0]], [start, [0, 1, 1]], ["text"], start, doubling(23)]) // biome-ignore format: one line
+  for (const pieces of [
+    [start, [1, 3]],
+    [start, [-1, 1]],
+    [start, [0, 0]],
+    [start, [0, 1, 1]],
+    ["text"],
+    start,
+    doubling(23),
+  ])
     assert.throws(() => parse(pieces), { code: "MALFORMED_ANCHOR" });
   assert.throws(() => parse([start], "fabric"), { code: "MALFORMED_ANCHOR" });
 });

@@ -256,7 +256,10 @@ function reportWithoutProof(
         `${noProofText}, and ${serverLabel} cannot tell yet whether its registers have this paper. Try again in a few minutes.`,
       );
     case "step_unproven":
-      return incompleteReport(`${describeSteps(behindSteps)} That is the word of ${serverLabel}: the proof shows the whole step, which is not public. A party gets it with --key, the office with --token-file.`, serverLabel); // biome-ignore format: one line
+      return incompleteReport(
+        `${describeSteps(behindSteps)} That is the word of ${serverLabel}: the proof shows the whole step, which is not public. A party gets it with --key, the office with --token-file.`,
+        serverLabel,
+      );
     case "needs_source":
       return incompleteReport(
         "This is a track's table or map. It is checked against the signed file whose name lacks its last extension. Put that file and its proof beside it.",

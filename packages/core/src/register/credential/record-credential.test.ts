@@ -35,7 +35,10 @@ test("a credential can show a birth before 2008 without revealing the date", asy
     hidden: 3,
     signer: encodeHex(keyThumbprint(notary.publicKey)),
   });
-  const text = shown.split(/[.~]/).map((part) => new TextDecoder().decode(decodeBase64Url(part))).join(); // biome-ignore format: one line
+  const text = shown
+    .split(/[.~]/)
+    .map((part) => new TextDecoder().decode(decodeBase64Url(part)))
+    .join();
   assert.doesNotMatch(text, /2007-05|Díaz/);
   assert.deepEqual(signedPart(shown), signedPart(whole), "the log has the hash of the same bytes");
   await assert.rejects(discloseOnly(shown, ["name"]), { code: "MALFORMED_CREDENTIAL" });

@@ -155,7 +155,12 @@ export function checkProfile(profile: Profile, rules: Rules): void {
   }
   for (const [kind, { headline, labels }] of Object.entries(profile.certificates)) {
     const isPrinted = (field: string): unknown => rules.certificates[kind]?.fields.includes(field);
-    checkNames(`certificates.${kind}`, [...headline, ...Object.keys(labels)], isPrinted, "a field that the rules let it print"); // biome-ignore format: one line
+    checkNames(
+      `certificates.${kind}`,
+      [...headline, ...Object.keys(labels)],
+      isPrinted,
+      "a field that the rules let it print",
+    );
   }
   const isCertifiedFact = (fact: string): boolean => certificationPlaceholders.some((name) => name === fact);
   const usedFacts = placeholdersIn(Object.values(profile.papers ?? {}));

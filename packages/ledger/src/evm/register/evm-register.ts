@@ -179,7 +179,11 @@ export async function openRegisterLedger(
       await awaitFinal(hash);
     },
     async send(rules, steps, signer) {
-      await backfillRecords(rules, steps.flatMap(({ before }) => before), signer); // biome-ignore format: one line
+      await backfillRecords(
+        rules,
+        steps.flatMap(({ before }) => before),
+        signer,
+      );
       // The next batch is prepared while the node executes this one.
       const inFlight: Promise<void>[] = [];
       for (let offset = 0; offset < steps.length; offset += stepBatchSize) {

@@ -27,7 +27,7 @@ function makeFiles(
   regions = ["usgovvirginia", "usgovarizona", "usgovtexas"],
 ): Record<string, { parameters: Schema; resources: Resource[]; outputs: object }> {
   const members = ["county", "court"];
-  const plan = createPlan({ kind: "quorum", members, nodes: 3, regions, settings: { chainId: 4711 } }); // biome-ignore format: one line
+  const plan = createPlan({ kind: "quorum", members, nodes: 3, regions, settings: { chainId: 4711 } });
   const cards = plan.members.map(({ name, nodes }) => ({
     name,
     account: `0x${"11".repeat(20)}`,
@@ -74,7 +74,10 @@ function checkElements({ basics, steps, outputs }: Schema): void {
     ...steps.flatMap(({ name, elements }: Schema) => elements.map((one: Schema) => `steps('${name}').${one.name}`)),
   ]);
   const used = JSON.stringify(outputs).match(/(basics\('\w+'\)|steps\('\w+'\)\.\w+)/g) ?? [];
-  assert.deepEqual(used.filter((one) => !known.has(one)), []); // biome-ignore format: one line
+  assert.deepEqual(
+    used.filter((one) => !known.has(one)),
+    [],
+  );
 }
 
 test("every reference in a template is to a resource, variable or parameter that it has", () => {
@@ -86,12 +89,25 @@ test("every reference in a template is to a resource, variable or parameter that
       ["variables", template.variables],
     ] as const) {
       const used = [...text.matchAll(new RegExp(`${kind}\\('([^']+)'\\)`, "g"))].map(([, name]) => name ?? "");
-      assert.deepEqual(used.filter((name) => !(name in names)), [], kind); // biome-ignore format: one line
-      assert.deepEqual(Object.keys(names).filter((name) => !used.includes(name)), [], `unused ${kind}`); // biome-ignore format: one line
+      assert.deepEqual(
+        used.filter((name) => !(name in names)),
+        [],
+        kind,
+      );
+      assert.deepEqual(
+        Object.keys(names).filter((name) => !used.includes(name)),
+        [],
+        `unused ${kind}`,
+      );
     }
-    const types = new Set(template.resources.map(({ type }: Resource) => type).concat("Microsoft.Network/virtualNetworks/subnets")); // biome-ignore format: one line
+    const types = new Set(
+      template.resources.map(({ type }: Resource) => type).concat("Microsoft.Network/virtualNetworks/subnets"),
+    );
     const named = [...text.matchAll(/resourceId\('(Microsoft[^']+)'/g)].map(([, type]) => type ?? "");
-    assert.deepEqual(named.filter((type) => !types.has(type)), []); // biome-ignore format: one line
+    assert.deepEqual(
+      named.filter((type) => !types.has(type)),
+      [],
+    );
     assert.doesNotMatch(text, /usgovcloudapi|windows\.net|azure\.com/, "the cloud is known when it is deployed");
   }
 });

@@ -75,14 +75,17 @@ test("no two nodes have the same backup slot, and a node keeps its slot when oth
 const snapshots = new Map<string, Schema>();
 const server = createServer(async (request, response) => {
   const { pathname, searchParams } = new URL(request.url ?? "", "http://127.0.0.1");
-  const [, name] = /^\/apis\/snapshot\.storage\.k8s\.io\/v1\/namespaces\/ledger\/volumesnapshots(?:\/(.+))?$/.exec(pathname) ?? assert.fail(pathname); // biome-ignore format: one line
+  const [, name] =
+    /^\/apis\/snapshot\.storage\.k8s\.io\/v1\/namespaces\/ledger\/volumesnapshots(?:\/(.+))?$/.exec(pathname) ??
+    assert.fail(pathname);
   if (request.headers.authorization !== "Bearer granted") return void response.writeHead(403).end();
   if (request.method === "POST") {
     const made: Schema = await json(request);
     snapshots.set(made.metadata.name, { ...made, status: { readyToUse: true } });
   }
   if (request.method === "DELETE") snapshots.delete(name ?? "");
-  const selected = ({ metadata }: Schema) => searchParams.get("labelSelector") === `ledger-backup=${metadata.labels["ledger-backup"]}`; // biome-ignore format: one line
+  const selected = ({ metadata }: Schema) =>
+    searchParams.get("labelSelector") === `ledger-backup=${metadata.labels["ledger-backup"]}`;
   response.end(JSON.stringify(snapshots.get(name ?? "") ?? { items: [...snapshots.values()].filter(selected) }));
 });
 await once(server.listen(0, "127.0.0.1"), "listening");
@@ -126,7 +129,10 @@ for (const [target, script] of Object.entries(scripts)) {
       write(join(root, "calls"), "");
       const env = { PATH: `${root}/bin:${process.env["PATH"]}`, ROOT: root, FREE: "9000000000", ...variables };
       const ran = promisify(execFile)("sh", ["backup.sh", ...words], { cwd: root, env });
-      const error = await ran.then(() => "", ({ stderr }) => `failed: ${stderr}`); // biome-ignore format: one line
+      const error = await ran.then(
+        () => "",
+        ({ stderr }) => `failed: ${stderr}`,
+      );
       return `${readFileSync(join(root, "calls"), "utf8").replaceAll("\n", " ")}${error}`;
     };
     const daily = ["--daily", "to"];
@@ -142,7 +148,7 @@ for (const [target, script] of Object.entries(scripts)) {
     execFileSync("flock", ["0"], { stdio: [lock] });
     assert.match(await run(["to"]), /^failed: .* another one runs/);
     closeSync(lock);
-    assert.deepEqual([list("to"), list("metrics")], [[byHand, ...week], [`${backupMetrics.started}.prom`]]); // biome-ignore format: one line
+    assert.deepEqual([list("to"), list("metrics")], [[byHand, ...week], [`${backupMetrics.started}.prom`]]);
 
     assert.equal(await run(daily), "stop start ");
     assert.deepEqual(list("to").slice(0, -1), [byHand, ...week.slice(1)]);

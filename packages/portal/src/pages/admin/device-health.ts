@@ -46,7 +46,11 @@ function findReportedProblems({ report, clockAhead = 0 }: DeviceState): DevicePr
     { kind: "sources", amount: sources - recording, applies: recording < sources },
     { kind: "unregistered", amount: waitedFor, applies: waitedFor > problemAfterSeconds },
     { kind: "disk", amount: 0, applies: diskFree < minFreeDiskRatio * diskSize },
-    { kind: clockAhead > 0 ? "ahead" : "behind", amount: Math.abs(clockAhead), applies: Math.abs(clockAhead) >= clockToleranceSeconds }, // biome-ignore format: one line each
+    {
+      kind: clockAhead > 0 ? "ahead" : "behind",
+      amount: Math.abs(clockAhead),
+      applies: Math.abs(clockAhead) >= clockToleranceSeconds,
+    },
   ];
   return candidates.filter(({ applies }) => applies);
 }

@@ -3,14 +3,24 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { createNetworkPlanner } from "../../../../cli/src/serve/network-planner.ts";
-import { checkAccessibility, checkNoSideways, openBrowser, openPage, screenshot, startPortal } from "../../../test-kit/browser.ts"; // biome-ignore format: one line
+import {
+  checkAccessibility,
+  checkNoSideways,
+  openBrowser,
+  openPage,
+  screenshot,
+  startPortal,
+} from "../../../test-kit/browser.ts";
 
 const node = { member: "county", region: "east", height: 4711, peers: 3, healthy: true, problem: null };
 const stopped = { ...node, height: null, peers: null, healthy: false, problem: "It does not run. Start it." };
 
 test("the form says which failures a planned network survives, and offers its files", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  const status = async () => [{ ...node, name: "county-1" }, { ...stopped, name: "court-1" }]; // biome-ignore format: one line
+  const status = async () => [
+    { ...node, name: "county-1" },
+    { ...stopped, name: "court-1" },
+  ];
   const server = await startPortal(t, { networks: { ...createNetworkPlanner(undefined), status } });
   const page = await openPage(t, server.makePortalLink());
   assert.ok(page);

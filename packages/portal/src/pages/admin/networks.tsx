@@ -226,7 +226,11 @@ function AdviceSummary({ words, advice }: { readonly words: Words; readonly advi
   );
 }
 
-const splitList = (text: string): string[] => text.split(",").map((part) => part.trim()).filter((part) => part !== ""); // biome-ignore format: one line
+const splitList = (text: string): string[] =>
+  text
+    .split(",")
+    .map((part) => part.trim())
+    .filter((part) => part !== "");
 
 function requestNetwork({ csrf = "" }: Session, path: string, body?: object): Promise<Response> {
   const headers = { "content-type": "application/json", "x-attestry-csrf": csrf };

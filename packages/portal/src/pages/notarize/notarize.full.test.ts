@@ -145,7 +145,14 @@ test("no script can read the key, and it survives a reload", async (t) => {
     const { privateKey } = await new Promise<{ privateKey: CryptoKey }>((resolve) => {
       reading.onsuccess = () => resolve(reading.result);
     });
-    const exported = await Promise.all(["pkcs8", "jwk"].map((format) => crypto.subtle.exportKey(format as "jwk", privateKey).then(() => "exported", () => "refused"))); // biome-ignore format: one line
+    const exported = await Promise.all(
+      ["pkcs8", "jwk"].map((format) =>
+        crypto.subtle.exportKey(format as "jwk", privateKey).then(
+          () => "exported",
+          () => "refused",
+        ),
+      ),
+    );
     return { extractable: privateKey.extractable, exported };
   });
   assert.deepEqual(kept, { extractable: false, exported: ["refused", "refused"] });

@@ -31,7 +31,10 @@ test("a deed is known, a former owner is found, and the day book is saved, by co
   await county.apply({ about: ["court-orders", "C-1", "make"], change, instrument: paper("order.txt") }, judge);
 
   writeFileSync(join(home, "token"), server.token);
-  const [at, token] = [["--server", server.url], ["--token-file", "token"]]; // biome-ignore format: one line
+  const [at, token] = [
+    ["--server", server.url],
+    ["--token-file", "token"],
+  ];
   for (const [args, code, said] of [
     [["verify", "first.txt"], 0, /Registered on land 1, on .* has\s+ended\s+its\s+effect/s],
     [["verify", "order.txt"], 3, /Registered on court-orders C-1/],

@@ -16,7 +16,10 @@ const day = 86_400_000;
 async function choose(page: Page, words: typeof en, record: string, step: string): Promise<void> {
   const link = (name: string): Locator => page.getByRole("link", { name, exact: true });
   const apply = link(words.apply.title);
-  await apply.or(link(words.record(record))).first().waitFor(); // biome-ignore format: one line
+  await apply
+    .or(link(words.record(record)))
+    .first()
+    .waitFor();
   if (!(await apply.isVisible())) await link(words.record(record)).click();
   await apply.click();
   await link(step).click();
@@ -127,7 +130,9 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
       for (const reason of ["It is number 4", undefined]) {
         await bank.locator("summary", { hasText: reason ? "I object" : "Withdraw your objection" }).click();
         await bank.getByLabel("Reason").fill(reason ?? "I had the wrong house");
-        await bank.getByRole("button", { name: reason ? "Object with your passkey" : "Take it back with your passkey" }).click(); // biome-ignore format: one line
+        await bank
+          .getByRole("button", { name: reason ? "Object with your passkey" : "Take it back with your passkey" })
+          .click();
         await bank
           .getByRole("heading", { name: "Somebody objects" })
           .waitFor({ state: reason ? "visible" : "detached" });

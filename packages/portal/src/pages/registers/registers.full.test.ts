@@ -34,14 +34,23 @@ async function look(page: Page, name: string): Promise<void> {
 /** Two neighbours' titles, as an older register had them. */
 async function startLand(t: TestContext): Promise<TestServer> {
   const server = await startPortal(t);
-  const corners = [[7.4391, 46.9512], [7.4397, 46.9514], [7.4399, 46.9509], [7.4395, 46.9507], [7.4391, 46.9512]]; // biome-ignore format: one line
+  const corners = [
+    [7.4391, 46.9512],
+    [7.4397, 46.9514],
+    [7.4399, 46.9509],
+    [7.4395, 46.9507],
+    [7.4391, 46.9512],
+  ];
   const geometry = JSON.stringify({ type: "Polygon", coordinates: [corners] });
   const half = [1, 2] as const;
   await createRegisterClient({ url: server.url, token: server.token }).importRecords("land", {
     records: [
       {
         number: "KT4711",
-        holders: [{ name: "A. Moreau", share: half }, { name: "<img src=x>", share: half }], // biome-ignore format: one line
+        holders: [
+          { name: "A. Moreau", share: half },
+          { name: "<img src=x>", share: half },
+        ],
         parcels: [{ number: "02-022-003", area: 1847 }],
         fields: { geometry, place: "Mill Lane 3" },
       },
@@ -97,7 +106,10 @@ test("anybody finds a title by its number or parcel, and sees its current state;
 test("an objection gives a reason and blocks the application, and a registrar ends both", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   let late = 25 * 86_400_000; // until it is reset, applications are dated weeks ago
-  const { server, ownTitle, apply, surveyor } = await startRegister(t, { portal: await builtPortal(), clock: () => Date.now() - late }); // biome-ignore format: one line
+  const { server, ownTitle, apply, surveyor } = await startRegister(t, {
+    portal: await builtPortal(),
+    clock: () => Date.now() - late,
+  });
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const signer = signerOf(privateKey);
   const owner = { party: partyOf(signer.publicKey), sign: (hash: string) => signApproval(hash, signer) };
@@ -160,7 +172,10 @@ test("when the record changes under an open form, the form keeps what was typed 
   const owner = { party: partyOf(signer.publicKey), sign: (hash: string) => signApproval(hash, signer) };
   const [buyer, other] = [createPerson(), createPerson()];
   const half = [1, 2] as const;
-  const holders = [{ name: "Ben Diaz", share: half }, { name: "Ana Moreau", key: owner.party, share: half }]; // biome-ignore format: one line
+  const holders = [
+    { name: "Ben Diaz", share: half },
+    { name: "Ana Moreau", key: owner.party, share: half },
+  ];
   await registrar.importRecords("land", { records: [{ number: "KT1", holders }] });
 
   const site = server.url.replace("127.0.0.1", "localhost");

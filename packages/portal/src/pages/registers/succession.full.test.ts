@@ -28,7 +28,13 @@ async function look(page: Page, name: string): Promise<void> {
 }
 
 const square = (east: number, width: number): object => {
-  const corners = [[0, 0], [width, 0], [width, 20], [0, 20], [0, 0]].map(([x = 0, y = 0]) => [2_600_000 + east + x, 1_200_000 + y]); // biome-ignore format: one line
+  const corners = [
+    [0, 0],
+    [width, 0],
+    [width, 20],
+    [0, 20],
+    [0, 0],
+  ].map(([x = 0, y = 0]) => [2_600_000 + east + x, 1_200_000 + y]);
   return { type: "Polygon", coordinates: [corners] };
 };
 /** A survey file as an office would supply it: the office has chosen the name of the parcel number's property. */

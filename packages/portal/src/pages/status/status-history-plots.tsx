@@ -52,7 +52,11 @@ function Plots({ history, words }: { readonly history: StatusHistory; readonly w
   const { span, step, sizes, latency, anchors } = history;
   const startSeconds = Date.parse(history.from) / 1000;
   const times = latency.count.map((_, index) => startSeconds + index * step);
-  const formatCount = (value: number): string => new Intl.NumberFormat(language, { maximumFractionDigits: 1, notation: value >= 1e5 ? "compact" : "standard" }).format(value); // biome-ignore format: one line
+  const formatCount = (value: number): string =>
+    new Intl.NumberFormat(language, {
+      maximumFractionDigits: 1,
+      notation: value >= 1e5 ? "compact" : "standard",
+    }).format(value);
   const formatSeconds = (value: number): string => formatDuration(value, language);
   const formatMilliseconds = (value: number): string => formatSeconds(value / 1000);
   const commonProps = {
@@ -127,7 +131,9 @@ function toDisplayUnit(seconds: number): readonly [amount: number, unit: string]
 function formatDuration(seconds: number, language: string): string {
   const [amount, unit] = toDisplayUnit(seconds);
   const maximumFractionDigits = amount < 10 && unit !== "millisecond" ? 1 : 0;
-  return new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "short", maximumFractionDigits }).format(amount); // biome-ignore format: one line
+  return new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "short", maximumFractionDigits }).format(
+    amount,
+  );
 }
 
 function formatAxisTime(time: number, span: HistorySpan, language: string): string {

@@ -70,7 +70,11 @@ async function openOffice(t: TestContext) {
       const report = { startedAt: time, endedAt: time, by: "schedule", findings: 0, named: [], limits: [] };
       fs.writeFileSync(join(data, "audit.json"), JSON.stringify(report));
       await office.server.checks.run();
-      await poll(() => readOutbox(join(data, "outbox.json")), (waiting) => smtp.isDown || waiting.length === 0, 10); // biome-ignore format: one line
+      await poll(
+        () => readOutbox(join(data, "outbox.json")),
+        (waiting) => smtp.isDown || waiting.length === 0,
+        10,
+      );
       const mails = smtp.received.slice(readCount);
       readCount += mails.length;
       return mails.map(

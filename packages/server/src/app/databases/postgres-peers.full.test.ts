@@ -101,10 +101,16 @@ test("a stolen, replaced log key cannot end alarms, stop anchoring or trigger an
   mismatches.report({ part: "vault", kind: "object", id: "4711" });
   const isShared = async () => (await sql("SELECT 1 FROM attestry.note WHERE content LIKE '%4711%'")).length > 0;
   await waitUntil(isShared);
-  assert.deepEqual(mismatches.list().map(describeStoredItem), ["the stored record 4711"]); // biome-ignore format: one line
+  assert.deepEqual(mismatches.list().map(describeStoredItem), ["the stored record 4711"]);
   assert.deepEqual(await findingsOf(options), [], "the notes from before the change are no edit");
 
-  const forged = { ledger: stamping.name, kind: "authority", origin, rootHash: new Uint8Array(32), submittedAt: 0 } as const; // biome-ignore format: one line
+  const forged = {
+    ledger: stamping.name,
+    kind: "authority",
+    origin,
+    rootHash: new Uint8Array(32),
+    submittedAt: 0,
+  } as const;
   await createSqlAnchorStore(anchors).put(await sealAnchor(signer, { ...forged, size: 10 ** 9, state: "submitted" }));
   await waitUntil(() => mismatches.list().some(({ part }) => part === "anchors"));
   await waitUntil(() => server.notary.status.anchoring.places[0]?.newestFinal !== undefined);

@@ -160,7 +160,10 @@ test("the granted privileges are sufficient for a notary and an audit, and allow
     "UPDATE part SET version = 9",
     "TRUNCATE seen",
   ]) {
-    const error = await notary.query(forbidden).then(() => undefined, (error) => error.data.sqlState); // biome-ignore format: one line
+    const error = await notary.query(forbidden).then(
+      () => undefined,
+      (error) => error.data.sqlState,
+    );
     assert.equal(error, "42501", forbidden);
   }
 

@@ -98,7 +98,10 @@ async function checkShared(store: LogStore, writers: readonly Writer[]): Promise
     assert.equal(leaves[index], leafHash, `entry ${index}`);
     assert.ok(index < size && rootAt.has(size), `head ${size}`);
   }
-  const paths = await reader.inclusionPaths(answers.map(({ index }) => index), newest.size); // biome-ignore format: one line
+  const paths = await reader.inclusionPaths(
+    answers.map(({ index }) => index),
+    newest.size,
+  );
   for (const [at, { index, leafHash }] of answers.entries()) {
     const proof = {
       index,

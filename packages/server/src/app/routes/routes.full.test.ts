@@ -130,9 +130,21 @@ test("invalid queries and indexes are refused, and missing entries are not found
   const server = await startTestServer(t);
   await server.batch([await server.issuer.statement()]);
   const malformed = [
-    "hash=12", `hash=${"A".repeat(64)}`, "limit=0", "limit=501", "limit=x", "cursor=-1", "cursor=01", "cursor=1e3",
-    "from=yesterday", "to=2026-13-01", "subject=", "unknown=1", `issuer=${"x".repeat(8193)}`, "hash=1&hash=2",
-  ]; // biome-ignore format: one line reads better
+    "hash=12",
+    `hash=${"A".repeat(64)}`,
+    "limit=0",
+    "limit=501",
+    "limit=x",
+    "cursor=-1",
+    "cursor=01",
+    "cursor=1e3",
+    "from=yesterday",
+    "to=2026-13-01",
+    "subject=",
+    "unknown=1",
+    `issuer=${"x".repeat(8193)}`,
+    "hash=1&hash=2",
+  ];
   for (const query of malformed) {
     const response = await server.fetch(`/v1/entries?${query}`);
     assert.equal(response.status, 400, query);
@@ -263,7 +275,23 @@ test("tlog-tiles: the checkpoint is signed, tiles and bundles are exact, full on
     ...parseEntryBundle(await read(entriesPath(1, 44)), 44),
   ];
   assert.deepEqual(bundle.map(leafHash), leaves);
-  const missing = ["tile/0/001", "tile/0/001.p/45", "tile/1/000.p/2", "tile/1/000", "tile/2/000.p/1", "tile/0/002.p/1", "tile/0/1", "tile/00/000", "tile/0/000.p/0", "tile/0/000.p/256", "tile/64/000", "tile/entries/001", "tile/x/y", "tile/", "else"]; // biome-ignore format: one line reads better
+  const missing = [
+    "tile/0/001",
+    "tile/0/001.p/45",
+    "tile/1/000.p/2",
+    "tile/1/000",
+    "tile/2/000.p/1",
+    "tile/0/002.p/1",
+    "tile/0/1",
+    "tile/00/000",
+    "tile/0/000.p/0",
+    "tile/0/000.p/256",
+    "tile/64/000",
+    "tile/entries/001",
+    "tile/x/y",
+    "tile/",
+    "else",
+  ];
   for (const path of missing) assert.equal((await server.fetch(`/log/${path}`)).status, 404, path);
 });
 

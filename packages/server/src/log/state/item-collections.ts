@@ -170,7 +170,11 @@ export function withItemScan<TSources extends ItemSources>(
           rows.set(serializeKey(rowKeyOf(collection, row)), row);
       const references = values.flatMap((value) => Object.entries(items[kind]?.references?.(value) ?? {}));
       for (const [referencedKind, lists] of Map.groupBy(references, ([name]) => name))
-        await visit(referencedKind, register, lists.flatMap(([, list]) => list)); // biome-ignore format: one line
+        await visit(
+          referencedKind,
+          register,
+          lists.flatMap(([, list]) => list),
+        );
     }
 
     for (const register of await sources.listRegisters())
@@ -185,7 +189,11 @@ export function withItemScan<TSources extends ItemSources>(
         for (const tables of copies)
           for await (const page of readPages(tables, itemTable))
             for (const [register, registerRows] of await groupByRegister(page, sources))
-              await visit(kind, register, registerRows.map((row) => itemIdOf(itemTable, row))); // biome-ignore format: one line
+              await visit(
+                kind,
+                register,
+                registerRows.map((row) => itemIdOf(itemTable, row)),
+              );
     return missingRows;
   });
 

@@ -127,7 +127,11 @@ export function createWriteQueue<Write, P extends JournalEntry>(deps: WriteQueue
   /** Waits for what is pending, and returns whether it was finished. */
   async function finishPending(): Promise<boolean> {
     // harmless: tried again
-    if (sharedQueue === undefined) return flushPending().then(() => true, () => false); // biome-ignore format: one line
+    if (sharedQueue === undefined)
+      return flushPending().then(
+        () => true,
+        () => false,
+      );
     if (await waitForOtherWriters(sharedQueue.listIds)) return true;
     sharedQueue.onStillPending();
     return false;

@@ -433,7 +433,10 @@ test("a damaged anchor is logged, and proofs use the next one", async (t) => {
   await putAnchors(data, [{ ...first, proof: first.proof.with(-40, (first.proof.at(-40) ?? 0) ^ 1) }, second]);
   const { server, logged } = await startLogged(t, data);
   const proof = await readProof(server, 0);
-  assert.deepEqual(proof.anchors.map((bytes) => parseEvmAnchor(bytes).size), [2]); // biome-ignore format: one line reads better
+  assert.deepEqual(
+    proof.anchors.map((bytes) => parseEvmAnchor(bytes).size),
+    [2],
+  );
   const report = await judge(proof, { ...trustIn(server.notary), ledgers: [testLedger().trusted] });
   assert.deepEqual([report.verdict, statuses(report, "anchors")], ["verified", ["pass"]]);
   assert.match(logged.join(""), /a stored anchor is damaged/);

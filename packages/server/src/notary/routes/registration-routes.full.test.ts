@@ -70,7 +70,14 @@ test("registering the same statement again gives the first entry, within a batch
   const server = await startTestServer(t);
   const statement = await server.issuer.statement();
   const first = await server.batch([await server.issuer.statement(), statement, statement]);
-  assert.deepEqual(first.entries.map((entry) => [entry.get("index"), entry.get("isNew")]), [[0, true], [1, true], [1, false]]); // biome-ignore format: one line reads better
+  assert.deepEqual(
+    first.entries.map((entry) => [entry.get("index"), entry.get("isNew")]),
+    [
+      [0, true],
+      [1, true],
+      [1, false],
+    ],
+  );
   await server.batch([await server.issuer.statement()]);
   const bare = parseStatement(statement).entry;
   const again = await server.batch([bare]);

@@ -273,7 +273,13 @@ test("with one of three witnesses down, answers and proofs have the quorum's cos
   const status = (await (await server.fetch("/v1/status")).json()) as {
     witnesses: { healthy: boolean; lastSize: number }[];
   };
-  assert.deepEqual(status.witnesses.slice(0, 2).map(({ healthy, lastSize }) => [healthy, lastSize]), [[true, 1], [true, 1]]); // biome-ignore format: one line reads better
+  assert.deepEqual(
+    status.witnesses.slice(0, 2).map(({ healthy, lastSize }) => [healthy, lastSize]),
+    [
+      [true, 1],
+      [true, 1],
+    ],
+  );
 
   // Cosigned checkpoints survive a restart, and an early entry's proof still uses the early checkpoint.
   await server.close();

@@ -17,7 +17,13 @@ async function sketch(pdf: Uint8Array, page = 1): Promise<string> {
   const [width, height, rows] = [png.readUInt32BE(16), png.readUInt32BE(20), inflateSync(png.subarray(41, -16))];
   const at = ([x = 0, y = 0]: number[]): number =>
     rows[Math.floor(y * height) * (width + 1) + 1 + Math.floor(x * width)] ?? -1;
-  const points = [[0.4, 0.1], [0.9, 0.1], [0.1, 0.9], [0.9, 0.9], [0.5, 0.5]]; // biome-ignore format: one line
+  const points = [
+    [0.4, 0.1],
+    [0.9, 0.1],
+    [0.1, 0.9],
+    [0.9, 0.9],
+    [0.5, 0.5],
+  ];
   return `${Math.round((width / 120) * 2) / 2}x${Math.round(height / 120)} ${points.map((point) => (at(point) < 40 ? "#" : at(point) > 215 ? "." : "?")).join("")}`;
 }
 

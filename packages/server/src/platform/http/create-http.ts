@@ -98,7 +98,10 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): HttpServer {
 
 /** Long work waits for the request, but not while the client is still sending it, or receiving the answer. */
 function putBeforeLongWork(request: IncomingMessage, response: ServerResponse): void {
-  response.once("close", trackRequest(() => request.complete && !response.headersSent)); // biome-ignore format: one line
+  response.once(
+    "close",
+    trackRequest(() => request.complete && !response.headersSent),
+  );
 }
 
 /** Closes an idle connection, unless the client has sent its whole request and is waiting for the answer to begin. */

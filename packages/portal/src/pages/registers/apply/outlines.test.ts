@@ -3,7 +3,14 @@ import { test } from "node:test";
 import type { RegisterRecord } from "@attestry/core/client";
 import { featuresOf, findOutline, readFeatures } from "./outlines.ts";
 
-const ring = (at: number): number[][][] => [[[at, 0], [at + 1, 0], [at + 1, 1], [at, 0]]]; // biome-ignore format: one line
+const ring = (at: number): number[][][] => [
+  [
+    [at, 0],
+    [at + 1, 0],
+    [at + 1, 1],
+    [at, 0],
+  ],
+];
 const polygon = (at: number): object => ({ type: "Polygon", coordinates: ring(at) });
 
 test("parcels are found in a survey by their numbers, whatever the office calls them", () => {

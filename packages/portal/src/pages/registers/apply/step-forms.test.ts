@@ -66,7 +66,10 @@ test("a custom register gets its forms from its rule file alone", () => {
     record: car,
     applicant: ana,
   });
-  assert.deepEqual([errors.size, values.length, change[0]], [0, 1, { verb: "move", from: { party: ana }, to: { party: ben }, share: [1, 1] }]); // biome-ignore format: one line
+  assert.deepEqual(
+    [errors.size, values.length, change[0]],
+    [0, 1, { verb: "move", from: { party: ana }, to: { party: ben }, share: [1, 1] }],
+  );
 });
 
 test("every shipped rule file has forms for a new record, and each of them opens one", () => {
@@ -110,8 +113,10 @@ test("when a joint owner dies, the others get the share; an invalid fraction is 
     ["half", true],
     ["", true],
   ] as const) {
-    // biome-ignore format: one line
-    const { errors } = readDraft({ ...emptyDraft, giverIndex: "2", share, recipient: { code: ben, name: "" } }, { ...given, form: transfer }); // biome-ignore format: one line
+    const { errors } = readDraft(
+      { ...emptyDraft, giverIndex: "2", share, recipient: { code: ben, name: "" } },
+      { ...given, form: transfer },
+    );
     assert.equal(errors.has("share"), isWrong, share);
   }
   const bank = { ...emptyDraft, entryKind: "mortgage", entryHolder: { code: "", name: "Bank" }, amount: "12,5 Mio" };

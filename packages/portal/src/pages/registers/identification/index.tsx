@@ -136,7 +136,10 @@ function IdentificationForm({ words, register, session, rules, parties }: Identi
   /** The applications so far, by record, so that a second attempt resumes where the first one stopped. */
   const [applicationsByRecord, setApplicationsByRecord] = useState<ReadonlyMap<string, number>>(new Map());
   const [refusalMessage, setRefusalMessage] = useState<string>();
-  const partiesByRecord = Map.groupBy(parties.filter(({ party }) => selectedParties.includes(party)), ({ record }) => record); // biome-ignore format: one line
+  const partiesByRecord = Map.groupBy(
+    parties.filter(({ party }) => selectedParties.includes(party)),
+    ({ record }) => record,
+  );
   const applicant = readParty(code);
   const send = async (applicantKey: RegisterParty): Promise<void> => {
     const identity = {
@@ -145,7 +148,11 @@ function IdentificationForm({ words, register, session, rules, parties }: Identi
     };
     const client = createRegistersClient(session);
     const submittedByRecord = new Map(applicationsByRecord);
-    const officials = new Set(Object.values(rules.officials).flat().filter((party) => party !== applicantKey)); // biome-ignore format: one line
+    const officials = new Set(
+      Object.values(rules.officials)
+        .flat()
+        .filter((party) => party !== applicantKey),
+    );
     for (const [number, recordParties] of partiesByRecord) {
       if (submittedByRecord.has(number)) continue;
       const record = recordStateOf(await client.record(register, number));

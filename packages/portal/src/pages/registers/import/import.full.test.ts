@@ -100,7 +100,10 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await page.getByLabel(words.parts.parcel, { exact: true }).selectOption("APN");
   await page.getByText("02-022-001, 1.23 acres (4,994 m²)").waitFor();
   await page.getByLabel(words.parts.address, { exact: true }).selectOption("ADDRESS");
-  await page.locator("dt", { hasText: /^Address$/ }).first().waitFor(); // biome-ignore format: one line
+  await page
+    .locator("dt", { hasText: /^Address$/ })
+    .first()
+    .waitFor();
   await look(page, "register-import");
   await assert.rejects(notary.record("land", "4711"), { code: "NOT_FOUND" }, "a preview changes nothing");
 

@@ -25,7 +25,9 @@ export function describeChange({ terms, history }: RegisterWords, change: StepCh
   const enteredText = share === undefined ? "" : labels.entered;
   const partiesText = names.filter(Boolean).join(" ") || (verb === "move" ? labels.moved : enteredText);
   if (share !== undefined) return `${labels.share(share)} ${partiesText}`.trim();
-  const amountText = amount !== undefined && (currency ? formatAmount({ amount, currency }, language) : terms.amount(amount.toLocaleString(language))); // biome-ignore format: one line
+  const amountText =
+    amount !== undefined &&
+    (currency ? formatAmount({ amount, currency }, language) : terms.amount(amount.toLocaleString(language)));
   const summary = [`${formatTerm(terms.entries, role)} ${partiesText}`.trim(), amountText, text]
     .filter(Boolean)
     .join(", ");

@@ -32,8 +32,14 @@ export function IndexMap({ words, record }: { readonly words: Terms["map"]; read
         <svg width={side} height={side} viewBox={`${left} ${top} ${side} ${side}`}>
           {neighbours.map((neighbour) => {
             const { path, points } = drawing.project(neighbour.outline);
-            const [west, east] = clampedRange(points.map(([x]) => x), left); // biome-ignore format: one line
-            const [north, south] = clampedRange(points.map(([, y]) => y), top); // biome-ignore format: one line
+            const [west, east] = clampedRange(
+              points.map(([x]) => x),
+              left,
+            );
+            const [north, south] = clampedRange(
+              points.map(([, y]) => y),
+              top,
+            );
             const labelFits = east - west > (neighbour.number.length * 2.2 + 2) * unit && south - north > 6 * unit;
             return (
               <a key={neighbour.number} class="parcel-map__other" href={recordHref(register, neighbour.number)}>

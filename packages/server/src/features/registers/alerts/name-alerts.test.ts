@@ -35,7 +35,11 @@ test("whatever a search finds for a person's whole name, an alert for that name 
   const others = fc.sample(personArbitrary, { seed: seed + 1, numRuns: 3 * Math.max(8, runs(40)) });
   const recorded = ["DOE, JANE A", ...followed, ...others];
   for (const [index, name] of followed.entries()) {
-    await registers.mailAlerts.request(register, { address: `${index}@example.org`, language: "en", name }, anonymousViewer); // biome-ignore format: one line
+    await registers.mailAlerts.request(
+      register,
+      { address: `${index}@example.org`, language: "en", name },
+      anonymousViewer,
+    );
     await registers.mailAlerts.confirm(/#confirm=([\w:-]+)/.exec(JSON.stringify(letters.at(-1)))?.[1] ?? "");
   }
   for (let offset = 0; offset < recorded.length; offset += 3)
@@ -63,8 +67,12 @@ test("a recorder's index", async (t) => {
   await t.test("lists the closest match first, and makes no name of two parties' words", async () => {
     assert.deepEqual(
       (await search("Jane Doe")).map(({ number, matchedBy }) => [number, matchedBy]),
-      [[exact, "exact"], [initials, "initials"], [beginning, "beginning"]],
-    ); // biome-ignore format: one line
+      [
+        [exact, "exact"],
+        [initials, "initials"],
+        [beginning, "beginning"],
+      ],
+    );
     assert.equal((await search("Jane Doe", 1))[0]?.number, exact);
   });
 

@@ -236,7 +236,11 @@ function decideWaitForSecondOfficial(input: DecisionInput): Decision {
   const offices = (rules.steps[step.name]?.needs.flat() ?? []).filter((approver) =>
     Object.hasOwn(rules.officials, approver),
   );
-  return createWaitDecision(input, "SECOND_OFFICIAL", offices.map((as) => ({ as }))); // biome-ignore format: one line
+  return createWaitDecision(
+    input,
+    "SECOND_OFFICIAL",
+    offices.map((as) => ({ as })),
+  );
 }
 
 /** The step waits for these approvals until its time is over. */

@@ -82,7 +82,11 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
       // The end of the range is found with ===, not <, since the database may sort differently from JavaScript.
       const endIndex = scanned.findIndex(({ record }) => record === to);
       const page = endIndex < 0 ? scanned : scanned.slice(0, endIndex + 1);
-      const readPrefetched = await prefetchSteps(store, register, page.map(({ record }) => record)); // biome-ignore format: one line
+      const readPrefetched = await prefetchSteps(
+        store,
+        register,
+        page.map(({ record }) => record),
+      );
       // Checking the records concurrently makes them pass through each phase (parsing, signatures, rules) together,
       // which uses the processor's caches better.
       const pageFindings = await Promise.all(

@@ -6,7 +6,10 @@ import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
 import type { ImportedStep } from "./import-step.ts";
 import { registerImportedSteps } from "./register-imported-steps.ts";
 
-const signer = { publicKey: publicKey("EdDSA", Uint8Array.of(0x58, ...new Array(31).fill(0x66))), sign: async () => new Uint8Array(64) }; // biome-ignore format: one line
+const signer = {
+  publicKey: publicKey("EdDSA", Uint8Array.of(0x58, ...new Array(31).fill(0x66))),
+  sign: async () => new Uint8Array(64),
+};
 
 /** A transaction whose commits end when the test says so. */
 function heldTransaction() {

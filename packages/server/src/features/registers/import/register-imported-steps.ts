@@ -49,7 +49,10 @@ export async function registerImportedSteps(
     while (isBlocked()) await runningCommits.shift()?.ended;
     await yieldToRequests();
     if (errors.length > 0) throw errors[0];
-    const commit = tx.registerSteps(steps, importedSteps.flatMap(({ secrets }) => secrets)); // biome-ignore format: one line
+    const commit = tx.registerSteps(
+      steps,
+      importedSteps.flatMap(({ secrets }) => secrets),
+    );
     runningCommits.push({ items, ended: commit.catch((error: unknown) => errors.push(error)) });
   }
 

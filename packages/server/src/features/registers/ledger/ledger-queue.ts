@@ -121,7 +121,11 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
     const unsentSteps = steps.filter((_, index) => versions[index] === undefined);
     if (unsentSteps.length > 0) {
       await ledger
-        .send(rules, unsentSteps.map(({ approvedStep }) => approvedStep), signer) // biome-ignore format: one line
+        .send(
+          rules,
+          unsentSteps.map(({ approvedStep }) => approvedStep),
+          signer,
+        )
         .finally(() => markAsSent(unsentSteps));
     }
     let isAnyEarly = false;

@@ -98,7 +98,13 @@ export async function decryptMentions(
   const mentions = listMentions(record, history).filter(({ source, role }) =>
     source === "field" ? fields.has(role) && isFieldGranted(record, role, grants) : isGranted(grants, "names"),
   );
-  const values = await decryptHistoryValues(context, record, history, grants, mentions.flatMap(({ hashes }) => hashes)); // biome-ignore format: one line
+  const values = await decryptHistoryValues(
+    context,
+    record,
+    history,
+    grants,
+    mentions.flatMap(({ hashes }) => hashes),
+  );
   const mentionTexts = mentions.flatMap(({ source, role, hashes, isFormer }) => {
     const texts = hashes.flatMap(
       (hash) => (source === "field" ? values.readField(hash) : values.readName([hash])) ?? [],
@@ -110,7 +116,10 @@ export async function decryptMentions(
       ),
     );
   });
-  const byRoleAndText = Map.groupBy(mentionTexts.sort((a, b) => Number(a.isFormer) - Number(b.isFormer)), ({ role, text }) => `${role} ${text}`); // biome-ignore format: one line
+  const byRoleAndText = Map.groupBy(
+    mentionTexts.sort((a, b) => Number(a.isFormer) - Number(b.isFormer)),
+    ({ role, text }) => `${role} ${text}`,
+  );
   return Array.from(byRoleAndText.values(), ([first]) => first as MentionText);
 }
 
@@ -165,10 +174,19 @@ export async function describeChanges(
         if (!isGranted(grants, "holders")) return [];
         const role = holderRole;
         if (operation.verb === "open")
-          return operation.holders.map(({ party, share }) => ({ verb: "add", role, to: nameOf(party), share: share.join("/") })); // biome-ignore format: one line
+          return operation.holders.map(({ party, share }) => ({
+            verb: "add",
+            role,
+            to: nameOf(party),
+            share: share.join("/"),
+          }));
         if (operation.verb !== "move") return [];
         const names = { from: nameOf(operation.from.party), to: nameOf(operation.to.party) };
-        return [rule?.replaces ? { verb: "rekey", role, ...names } : { verb: "move", role, ...names, share: operation.share.join("/") }]; // biome-ignore format: one line
+        return [
+          rule?.replaces
+            ? { verb: "rekey", role, ...names }
+            : { verb: "move", role, ...names, share: operation.share.join("/") },
+        ];
       });
       if (!rule?.checks.includes("assigns") || entries === undefined) return changes.map(omitUndefined);
       const ended = changes.find(({ verb }) => verb === "end");
@@ -204,7 +222,8 @@ async function traceEntries(
       const assigned = rule?.checks.includes("assigns") ? added.get(endedIds[0] ?? "") : undefined;
       for (const id of endedIds) ended.add(id);
       for (const [index, operation] of parsedStep.change.entries()) {
-        if (operation.verb === "add") added.set(`${number}.${index}`, { amount: assigned?.amount, currency: assigned?.currency, ...operation }); // biome-ignore format: one line
+        if (operation.verb === "add")
+          added.set(`${number}.${index}`, { amount: assigned?.amount, currency: assigned?.currency, ...operation });
         if (operation.verb !== "move" || !rule?.replaces) continue;
         for (const [id, entry] of added)
           if (entry.party === operation.from.party && !ended.has(id))

@@ -139,7 +139,10 @@ async function matchRecord(
   const kindAndDay = { kind: textOf(kindField), day: textOf(dayField)?.slice(0, 10) };
   if (!matchesFilter(search, kindAndDay, history, context.timeZone)) return undefined;
 
-  const searchedMentions = mentions.filter((mention) => (mention.source !== "field" || fields.includes(mention.role)) && (role ?? mention.role) === mention.role); // biome-ignore format: one line
+  const searchedMentions = mentions.filter(
+    (mention) =>
+      (mention.source !== "field" || fields.includes(mention.role)) && (role ?? mention.role) === mention.role,
+  );
   const { matching, matchedBy } =
     text === ""
       ? { matching: searchedMentions.filter(() => role !== undefined), matchedBy: undefined }
@@ -192,7 +195,11 @@ export async function findRecordsByPartyKeys(
 ): Promise<{ readonly records: RecordState[]; readonly isComplete: boolean }> {
   const { reader, searchIndex } = context;
   const isComplete = await searchIndex.catchUp();
-  const { knownItems: heldNumbers } = await reader.findRecords(register, parties.map((party) => `party:${party}`), limit); // biome-ignore format: one line
+  const { knownItems: heldNumbers } = await reader.findRecords(
+    register,
+    parties.map((party) => `party:${party}`),
+    limit,
+  );
   const candidates = new Set(heldNumbers);
   const keyCondition = parties.map((party) => exactRange(indexKeyOf(register, "key", party)));
   for await (const numbers of findCandidates(context, [keyCondition])) {

@@ -29,7 +29,12 @@ const filterProperties = {
   ...dayRangeProperties,
   most: Type.Optional(Type.Integer({ minimum: 1, maximum: 1000, description: "How many records; default: 50" })),
 };
-defineResource("SearchFilter", "Narrows a search. The days are those of a record's field `recorded`, or else of its steps", filterProperties, strict); // biome-ignore format: one line
+defineResource(
+  "SearchFilter",
+  "Narrows a search. The days are those of a record's field `recorded`, or else of its steps",
+  filterProperties,
+  strict,
+);
 
 export const searchQuery: TSchema = Type.Object(
   {

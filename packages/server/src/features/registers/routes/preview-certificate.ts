@@ -33,7 +33,13 @@ export function previewCertificate(
     `[${profileLabelOf(profile, group, name, language)}]`;
   const sampleValueOf = (name: string): string => {
     const { type = "text", of: choices = [] } = rules.fields[name] ?? {};
-    const samples = { text: placeholderFor("fields", name), date: today, time: `${formatLocalTime(now, "UTC")}Z`, number: "123", choice: choices[0] ?? "" }; // biome-ignore format: one line
+    const samples = {
+      text: placeholderFor("fields", name),
+      date: today,
+      time: `${formatLocalTime(now, "UTC")}Z`,
+      number: "123",
+      choice: choices[0] ?? "",
+    };
     return Object.hasOwn(values, name) ? String(values[name]) : samples[type];
   };
   const kind = requestedKind ?? Object.keys(rules.certificates)[0] ?? stampSpecimenKind;

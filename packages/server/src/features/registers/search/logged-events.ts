@@ -149,7 +149,10 @@ function parseIfEvent(entry: Uint8Array): Statement | undefined {
 
 /** A row is written after its entry, so one that is lost here may be on its way. */
 export async function readEventRows(store: RegisterStore, events: readonly LoggedEvent[]): Promise<EventRows> {
-  const storedSteps = await readStepsAt(store, events.flatMap(({ entryIndex, kind }) => (kind === "step" ? entryIndex : []))); // biome-ignore format: one line
+  const storedSteps = await readStepsAt(
+    store,
+    events.flatMap(({ entryIndex, kind }) => (kind === "step" ? entryIndex : [])),
+  );
   const stepsByEntry = Map.groupBy(storedSteps, ({ entry }) => Number(entry));
   const steps: StoredStep[] = [];
   const erasures: Uint8Array[] = [];

@@ -27,5 +27,9 @@ test("during an import a search does not wait for its records to be indexed, and
   await registers.importRecords("births", { records: [birthOf(100)], onBeforeCommit: search });
   await search();
   await registers.importRecords("births", { records: [birthOf(101)], onBeforeCommit: search });
-  assert.deepEqual(answers, [[false, true], [true, undefined], [true, undefined]]); // biome-ignore format: one line
+  assert.deepEqual(answers, [
+    [false, true],
+    [true, undefined],
+    [true, undefined],
+  ]);
 });

@@ -164,7 +164,12 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
       lostAfterIndexing.delete(entry);
       mismatches.clear(rowItemAt(entry));
     }
-    await reindex(segments, secrets, rows.erasures, lostEntries.filter((entry) => restoredEntries.has(entry))); // biome-ignore format: one line
+    await reindex(
+      segments,
+      secrets,
+      rows.erasures,
+      lostEntries.filter((entry) => restoredEntries.has(entry)),
+    );
   }
 
   /** Undefined while there is nothing to index. */
@@ -295,4 +300,5 @@ export async function openSearchIndex(deps: SearchIndexDeps): Promise<SearchInde
 }
 
 const rowItemAt = (entry: number): StoredItem => ({ part: "registers", kind: "rows", id: String(entry) });
-const parseSteps = (rows: readonly StoredStep[]): HistoryStep[] => rows.flatMap((row) => emptyIfThrows(() => [parseHistoryStep(row)])); // biome-ignore format: one line
+const parseSteps = (rows: readonly StoredStep[]): HistoryStep[] =>
+  rows.flatMap((row) => emptyIfThrows(() => [parseHistoryStep(row)]));

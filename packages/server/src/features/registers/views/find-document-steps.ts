@@ -92,7 +92,9 @@ async function describeStep(
       day: formatLocalDay(registeredStep.entered, context.timeZone ?? "UTC"),
     });
     // The proof is of the step's bytes, which show all its parts, and any court order behind it.
-    const seesWholeStep = [grants, ...otherGrants].every(grantsWholeStep) && (step.registeredStep.orders.length === 0 || view.viewer.roles.length > 0); // biome-ignore format: one line
+    const seesWholeStep =
+      [grants, ...otherGrants].every(grantsWholeStep) &&
+      (step.registeredStep.orders.length === 0 || view.viewer.roles.length > 0);
     const voidingStep = isGranted(grants, "links") ? await findVoidingStep(context, record, history) : undefined;
     const ending = voidingStep
       ? { step: voidingStep, isPartial: false }

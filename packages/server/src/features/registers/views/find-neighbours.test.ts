@@ -7,7 +7,13 @@ import { startTestServer } from "../../../../test-kit/notary.ts";
 
 /** @param size degrees; 0.0005 is about 50 m */
 function lot(number: string, x: number, y: number, size = 0.0005): OldRecord {
-  const corners = [[0, 0], [1, 0], [1, 1], [0, 1], [0, 0]] as const; // biome-ignore format: one line
+  const corners = [
+    [0, 0],
+    [1, 0],
+    [1, 1],
+    [0, 1],
+    [0, 0],
+  ] as const;
   const ring = corners.map(([east, north]) => [x + east * size, 40 + y + north * size]);
   const outline = JSON.stringify({ type: "Polygon", coordinates: [ring] });
   return { number, holders: [{ name: "Ana", share: [1, 1] }], parcels: [{ number }], fields: { outline } };

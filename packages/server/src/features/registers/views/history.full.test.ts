@@ -414,7 +414,11 @@ test("neither a verdict nor a count denies a step whose row was deleted or chang
   const second = "(SELECT number FROM steps WHERE register = 'land' ORDER BY entry LIMIT 1 OFFSET 1)";
   const isSale = `register = 'land' AND number = ${second}`;
   const putBack = "INSERT OR REPLACE INTO steps SELECT * FROM taken";
-  const outcomeOf = (asked: Promise<unknown>) => asked.then(() => "told", ({ code }: { code: string }) => code); // biome-ignore format: one line
+  const outcomeOf = (asked: Promise<unknown>) =>
+    asked.then(
+      () => "told",
+      ({ code }: { code: string }) => code,
+    );
   const answersOf = async (server: TestServer) => [
     (await verify(server, "first deed")).verdict,
     (await verify(server, "unknown")).verdict,

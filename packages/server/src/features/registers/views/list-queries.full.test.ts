@@ -12,7 +12,17 @@ test("anybody finds a title and its applications; only users with a role find a 
   const server = await startTestServer(t);
   const registrar = createRegisterClient({ url: server.url, token: server.token });
   const anybody = createRegisterClient({ url: server.url });
-  const square = { type: "Polygon", coordinates: [[[0, 0], [0, 1], [1, 1], [0, 0]]] }; // biome-ignore format: one line
+  const square = {
+    type: "Polygon",
+    coordinates: [
+      [
+        [0, 0],
+        [0, 1],
+        [1, 1],
+        [0, 0],
+      ],
+    ],
+  };
   const holders = [{ name: "A. Moreau", share: [1, 1] }] as const;
   await registrar.importRecords("land", {
     records: [

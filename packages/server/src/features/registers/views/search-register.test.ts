@@ -14,14 +14,23 @@ test("the public finds and browses by a field that is public and searched, and b
   const searchedProfile = JSON.parse(profile);
   searchedProfile.fields.contact.search = true;
   await admin.proposeRules("licenses", rules, JSON.stringify(searchedProfile));
-  const fields = { name: "Mc Gee's Cafe, L.L.C.", premises: "Lot 2, Block 7", contact: "Ada Quill", "valid-until": "2099-01-01" }; // biome-ignore format: one line
+  const fields = {
+    name: "Mc Gee's Cafe, L.L.C.",
+    premises: "Lot 2, Block 7",
+    contact: "Ada Quill",
+    "valid-until": "2099-01-01",
+  };
   await admin.importRecords("licenses", { records: [{ number: "L1", holders: [], fields }] });
   await admin.importRecords("births", { records: [{ number: "B1", holders: [], fields: { name: "Ana Diaz" } }] });
 
   const counts = { "McGees Cafe Inc": [1, 1], "Lot 2 Blk 7": [1, 1], "Lot 7 Blk 2": [0, 0], Quill: [0, 1] };
   for (const [text, expected] of Object.entries(counts)) {
     const results = await Promise.all([anybody, admin].map((client) => client.search("licenses", text)));
-    assert.deepEqual(results.map(({ length }) => length), expected, text); // biome-ignore format: one line
+    assert.deepEqual(
+      results.map(({ length }) => length),
+      expected,
+      text,
+    );
   }
   assert.deepEqual(await anybody.browseNames("licenses", "A"), { before: [], after: [fields.premises, fields.name] });
   assert.deepEqual(await anybody.browseNames("births", "A"), { before: [], after: [] });
@@ -30,7 +39,10 @@ test("the public finds and browses by a field that is public and searched, and b
 
 test("the warning about duplicates knows other spellings, but not a sibling's name", () => {
   const isWarned = (...names: [string, string]): boolean => {
-    const [a, b] = [{ name: "name", value: names[0] }, { name: "name", value: names[1] }]; // biome-ignore format: one line
+    const [a, b] = [
+      { name: "name", value: names[0] },
+      { name: "name", value: names[1] },
+    ];
     return areAlike(a, b) && comparisonKeysOf(a).some((key) => comparisonKeysOf(b).includes(key));
   };
   assert.ok(isWarned("Ana Maria Delacruz", "DE LA CRUZ, ANA M"));

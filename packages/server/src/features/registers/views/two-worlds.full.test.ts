@@ -199,7 +199,11 @@ const measures = /^GET \/(metrics|v1\/history)|status$|\.pdf$/;
 const withoutNumbers = (text: string): string => text.replace(/[\d.]+(e-?\d+)?/g, "0");
 /** Each world has a folder of its own, and the disk's free space changes between two requests. */
 const withoutDisk = (body: Buffer, data: string): Buffer =>
-  Buffer.from(String(body).replaceAll(data, "DATA").replace(/[\d.]+ GB free[^}]*/g, "SPACE")); // biome-ignore format: one line
+  Buffer.from(
+    String(body)
+      .replaceAll(data, "DATA")
+      .replace(/[\d.]+ GB free[^}]*/g, "SPACE"),
+  );
 /** The length of a newly issued document depends on random hashes too. */
 const withoutPdfLength = (text: string): string => text.replace(/content-length: \d+(?=.*\{"pdf":)/s, "");
 

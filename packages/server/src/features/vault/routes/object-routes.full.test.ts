@@ -224,11 +224,16 @@ test("administrators' changes of record classes are recorded, saved in vault.jso
     const json = (await response.json()) as Record<string, unknown>;
     return json["code"] ?? json["recordClasses"];
   };
-  assert.deepEqual(await Promise.all([set({ name: "deeds", retention: "forever" }), set({ name: "bodycam", retention: 86_400 })]).then(([, all]) => all), [
-    { name: "general", retention: 0 },
-    { name: "bodycam", retention: 86_400 },
-    { name: "deeds", retention: "forever" },
-  ]); // biome-ignore format: both at once
+  assert.deepEqual(
+    await Promise.all([set({ name: "deeds", retention: "forever" }), set({ name: "bodycam", retention: 86_400 })]).then(
+      ([, all]) => all,
+    ),
+    [
+      { name: "general", retention: 0 },
+      { name: "bodycam", retention: 86_400 },
+      { name: "deeds", retention: "forever" },
+    ],
+  );
   assert.ok(Array.isArray(await set({ name: "deeds", retention: "forever" })), "again: nothing to record");
   const { actions } = (await (await server.ask("GET", "/v1/actions")).json()) as {
     actions: { action: string; who: string; facts: object }[];

@@ -40,7 +40,10 @@ test("bulk writes are committed atomically, and in order with other writes", asy
   };
   const committed = (): unknown[] => {
     using other = new DatabaseSync(path, { readOnly: true });
-    return other.prepare("SELECT * FROM one").all().map((row) => ({ ...row })); // biome-ignore format: one line
+    return other
+      .prepare("SELECT * FROM one")
+      .all()
+      .map((row) => ({ ...row }));
   };
 
   await tables.bulkTransaction((on) => put(on, 1));

@@ -25,7 +25,11 @@ test("a write is visible to others once it is durable, and a failed write leaves
     transaction(async ({ db }) => {
       for (const value of values) await db.insertInto("one").values({ value }).execute();
     });
-  const seen = (): unknown[] => other.prepare("SELECT value FROM one").all().map(({ value }) => value); // biome-ignore format: one line
+  const seen = (): unknown[] =>
+    other
+      .prepare("SELECT value FROM one")
+      .all()
+      .map(({ value }) => value);
   await durably(async () => {
     await Promise.all([put(1), assert.rejects(put(2, 1), { code: "CONFLICT_EXISTS" }), put(3)]);
     assert.deepEqual(seen(), []);

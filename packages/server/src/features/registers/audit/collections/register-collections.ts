@@ -97,7 +97,12 @@ async function precheckTouchedRows(
 ): Promise<boolean[]> {
   const expectedKeys = new Set<string>();
   for (const [register, registerRows] of Map.groupBy(rows, (row) => String(row.register))) {
-    const stepRows = await findByIds(store, { table: "steps", idColumn: "number" }, register, registerRows.map((row) => row.number)); // biome-ignore format: one line
+    const stepRows = await findByIds(
+      store,
+      { table: "steps", idColumn: "number" },
+      register,
+      registerRows.map((row) => row.number),
+    );
     for (const row of touchedRowsOf(stepRows)) expectedKeys.add(keyTextOf(row));
   }
   return rows.map((row) => expectedKeys.has(keyTextOf(row)));
@@ -122,7 +127,9 @@ const touchedCollection: TableCollection<"touched"> = {
     for await (const page of readPages(store as unknown as Sql<AnyTables>, stepDocuments))
       for (const [register, expectedRows] of Map.groupBy(touchedRowsOf(page), (row) => row.register)) {
         const records = [...new Set(expectedRows.map(({ record }) => record))];
-        const storedKeys = new Set((await findByIds(store, { table: "touched", idColumn: "record" }, register, records)).map(keyTextOf)); // biome-ignore format: one line
+        const storedKeys = new Set(
+          (await findByIds(store, { table: "touched", idColumn: "record" }, register, records)).map(keyTextOf),
+        );
         yield* expectedRows.filter((row) => !storedKeys.has(keyTextOf(row)));
       }
   },

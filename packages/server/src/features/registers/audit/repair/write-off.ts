@@ -55,7 +55,10 @@ export async function listLosses(
     // If a decided application is intact, the loss is a value of its registered step, which cannot be written off.
     if (isClosed && kind === "application") continue;
     if (application !== unproved && application?.state === "submitted") continue; // the ledger may have accepted the step
-    losses.set(`${register}/${id}`, kinds.map((itemKind) => ({ kind: itemKind, register, id }))); // biome-ignore format: one line
+    losses.set(
+      `${register}/${id}`,
+      kinds.map((itemKind) => ({ kind: itemKind, register, id })),
+    );
   }
   return losses;
 }

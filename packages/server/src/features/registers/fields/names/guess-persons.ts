@@ -43,7 +43,11 @@ function guessSpans(words: readonly NameWord[], otherRuns: readonly WordRun[], s
     return isPart && inner.length < 2 && !inner.some((run) => run.start === from && from > start);
   };
   const ascending = (positions: number[]): number[] => [...new Set(positions)].sort((a, b) => a - b);
-  return ascending(starts).flatMap((from) => ascending(ends).map((to): Span => [from, to]).filter(isName)); // biome-ignore format: one line
+  return ascending(starts).flatMap((from) =>
+    ascending(ends)
+      .map((to): Span => [from, to])
+      .filter(isName),
+  );
 }
 
 /** The commas that may end a name: all, unless the first is plainly that of "SURNAME, GIVEN NAMES". */

@@ -89,7 +89,9 @@ export const countSurnames = (words: readonly NameWord[]): number =>
 export function readPerson(words: readonly NameWord[]): PersonName[] {
   const comma = commaIn(words);
   if (comma > 0) return toReading(words.slice(0, comma), words.slice(comma), () => true, "any");
-  const cuts = [...words.keys()].filter((cut) => cut > 0 && (words[cut]?.separator !== "mark" || isInitial(words[cut - 1] as NameWord))); // biome-ignore format: one line
+  const cuts = [...words.keys()].filter(
+    (cut) => cut > 0 && (words[cut]?.separator !== "mark" || isInitial(words[cut - 1] as NameWord)),
+  );
   const surnameLast = cuts.toReversed().flatMap((cut) => {
     const surname = words.slice(cut);
     const count = countSurnames(surname);

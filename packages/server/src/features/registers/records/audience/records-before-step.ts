@@ -48,7 +48,12 @@ async function replayUntil(
   for (const { number, parsedStep, registeredStep } of await readRelatedSteps(reader, record)) {
     const before = records.get(record.number);
     if (before !== undefined && isMatch(before, number)) return before;
-    const outcome = previewOutcome(ruleBook.rulesOf(record.register, parsedStep.rules), parsedStep, [...records.values()], registeredStep.entered); // biome-ignore format: one line
+    const outcome = previewOutcome(
+      ruleBook.rulesOf(record.register, parsedStep.rules),
+      parsedStep,
+      [...records.values()],
+      registeredStep.entered,
+    );
     if (outcome === undefined) return undefined;
     for (const after of [outcome.record, ...outcome.closed, ...outcome.opened]) records.set(after.number, after);
   }

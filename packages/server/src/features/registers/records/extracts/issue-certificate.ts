@@ -118,7 +118,11 @@ export async function describeCertified(
   storedRecord: RecordState,
   { fields: certifiedFields, parties }: Pick<CertificateRule, "fields" | "parties">,
 ): Promise<RegisterRecord> {
-  const record = await describeRecord(context, storedRecord, parties.length === 0 ? ["state"] : ["state", "holders", "entries", "names"]); // biome-ignore format: one line
+  const record = await describeRecord(
+    context,
+    storedRecord,
+    parties.length === 0 ? ["state"] : ["state", "holders", "entries", "names"],
+  );
   const selectedFields = storedRecord.fields.filter(({ name }) => certifiedFields.includes(name));
   const digests = selectedFields.map(({ digest }) => digest);
   const findOpening = await (await context.loadSecrets()).decryptAll(digests, undefined, [storedRecord]);

@@ -16,7 +16,9 @@ async function add(segments: SegmentList, count: number): Promise<void> {
   const after = segments.newestSpan()?.last ?? -1;
   const pairs = upTo(count).flatMap((at) => wordsOf(after + 1 + at).map((word) => [word, after + 1 + at] as const));
   const byWord = Map.groupBy(pairs, ([word]) => word);
-  const items = [...byWord.keys()].sort().map((word) => [word, encodeEntries((byWord.get(word) ?? []).map(([, entry]) => entry))] as const); // biome-ignore format: one line
+  const items = [...byWord.keys()]
+    .sort()
+    .map((word) => [word, encodeEntries((byWord.get(word) ?? []).map(([, entry]) => entry))] as const);
   await segments.add({ after, last: after + count, steps: count, lastHash: "", revision: 0 }, items);
 }
 
@@ -34,7 +36,10 @@ test("however steps arrive, the index answers as a scan would, from few files th
   await segments.waitUntilIdle();
   const all = upTo(10_712);
   const both = [[exactRange("moreau3")], [exactRange("lane1")]];
-  assert.deepEqual(segments.find(both), all.filter((entry) => entry % 14 === 3)); // biome-ignore format: one line
+  assert.deepEqual(
+    segments.find(both),
+    all.filter((entry) => entry % 14 === 3),
+  );
   assert.deepEqual(segments.find(both, { after: 3, maxCount: 2, exclude: [exactRange("own31")] }), [17, 45]);
   assert.deepEqual(segments.find([[prefixRange("own1071")]]), [1071, 10_710, 10_711]);
   assert.deepEqual(segments.find([[exactRange("moreau")]]), []);
@@ -110,7 +115,10 @@ test("a replacement outlasts a running merge, and nothing later is stored before
   for (const count of [10_000, 20_000]) await add(segments, count);
   await segments.replace(new Set([8]), []);
   await add(segments, 300);
-  assert.deepEqual(listSegmentFiles(folder).filter((path) => path.includes("30000-")), []); // biome-ignore format: one line
+  assert.deepEqual(
+    listSegmentFiles(folder).filter((path) => path.includes("30000-")),
+    [],
+  );
   await segments.waitUntilIdle();
   assert.deepEqual([segments.find([[exactRange("own8")]]), isStored(folder, "own8")], [[], false]);
 });
@@ -128,9 +136,20 @@ test("a damaged file that cannot be written again does not keep a replaced key",
 
 test("a search reads no page of a word that it does not ask for", async (t) => {
   const path = join(temporaryFolder(t), "segment");
-  const items = [["ana", [1]], ["james", upTo(100_000)], ["zoe", [2]]] as const; // biome-ignore format: one line
+  const items = [
+    ["ana", [1]],
+    ["james", upTo(100_000)],
+    ["zoe", [2]],
+  ] as const;
   const span = { after: -1, last: 99_999, steps: 100_000, lastHash: "", revision: 0 };
-  (await writeSegment(key, span, items.map(([word, entries]) => [word, encodeEntries(entries)]), { path })).close(); // biome-ignore format: one line
+  (
+    await writeSegment(
+      key,
+      span,
+      items.map(([word, entries]) => [word, encodeEntries(entries)]),
+      { path },
+    )
+  ).close();
   writeFileSync(path, readFileSync(path).fill(0, 1000, 2000)); // in the common word's page
   const segment = openSegment(key, path);
   t.after(segment.close);

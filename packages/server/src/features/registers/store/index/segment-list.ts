@@ -138,8 +138,14 @@ export function openSegments(
     const steps = sources.reduce((sum, { span }) => sum + span.steps, 0);
     const revision = sources.length === 1 ? first.span.revision + 1 : 0;
     lateReplacements = [];
-    const merged = await write({ ...last.span, after: first.span.after, steps, revision }, () => mergeUntilAbandoned(sources)); // biome-ignore format: one line
-    segments.splice(index, sources.length, lateReplacements.splice(0).reduce((segment, change) => change(segment), merged)); // biome-ignore format: one line
+    const merged = await write({ ...last.span, after: first.span.after, steps, revision }, () =>
+      mergeUntilAbandoned(sources),
+    );
+    segments.splice(
+      index,
+      sources.length,
+      lateReplacements.splice(0).reduce((segment, change) => change(segment), merged),
+    );
     for (const source of sources) removeSegment(source);
   }
 

@@ -121,7 +121,10 @@ export function openSegment(key: KeyObject, path: string): Segment {
 
 /** The items of consecutive segments, as those of one. */
 export function mergeItems(segments: readonly Segment[]): Generator<IndexItem, undefined> {
-  return interleave(segments.map((segment) => segment.read()), (parts) => Buffer.concat(parts)); // biome-ignore format: one line
+  return interleave(
+    segments.map((segment) => segment.read()),
+    (parts) => Buffer.concat(parts),
+  );
 }
 
 /** A view of the segment in which these entries have the keys that `replacement` gives them, and no others. */
@@ -213,7 +216,9 @@ async function* encodeSegment(
 function parseSegment(key: KeyObject, size: number, readBytes: (from: number, to: number) => Buffer): Segment {
   const directoryOffset = size - 4 - readBytes(size - 4, size).readUInt32BE();
   if (directoryOffset < 0) throw new RangeError("The segment is cut short.");
-  const { id, span, firstKeys, lastKeys, ends }: PageDirectory = JSON.parse(decryptPage(key, "pages", readBytes(directoryOffset, size - 4)).toString()); // biome-ignore format: one line
+  const { id, span, firstKeys, lastKeys, ends }: PageDirectory = JSON.parse(
+    decryptPage(key, "pages", readBytes(directoryOffset, size - 4)).toString(),
+  );
 
   function firstPageFor(from: string): number {
     let low = 0;

@@ -94,7 +94,10 @@ for (const [sql, code] of [
     edit(sql);
     const { application } = await apply({ about: ["births", "B4", "declare"], change: [opening], set }, mother);
     const { warnings = [] } = await admin.application("births", application);
-    assert.deepEqual(warnings.map((one) => one.code), [code]); // biome-ignore format: one line
+    assert.deepEqual(
+      warnings.map((one) => one.code),
+      [code],
+    );
   });
 
 test("an import does not count as a late report", async (t) => {

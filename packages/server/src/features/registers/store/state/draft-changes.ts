@@ -76,9 +76,17 @@ export async function draftSteps(
   const { draft } = draftContext;
   for (const [register, registerSteps] of Map.groupBy(steps, (step) => step.register)) {
     const recordsAfter = registerSteps.flatMap((step) => step.recordsAfter);
-    await draft.load("record", register, recordsAfter.map(({ number }) => number)); // biome-ignore format: one line
+    await draft.load(
+      "record",
+      register,
+      recordsAfter.map(({ number }) => number),
+    );
     await draft.load("titles", register, recordsAfter.filter(isNewRecord).flatMap(parcelsOf)); // only a new record gets parcels
-    await draft.load("extracts", register, recordsAfter.flatMap((record) => (isNewRecord(record) ? [] : record.number))); // biome-ignore format: one line
+    await draft.load(
+      "extracts",
+      register,
+      recordsAfter.flatMap((record) => (isNewRecord(record) ? [] : record.number)),
+    );
   }
   let suppliedTags: Map<string, Uint8Array | undefined> | undefined; // most imports never need it
   const entries: DraftEntry[] = [];

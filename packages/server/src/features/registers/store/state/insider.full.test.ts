@@ -184,7 +184,10 @@ test("lost applications can be written off, but not a court's, and a lost object
   const whole = await repairAll({ data, writeOff: { names: [...names, ordered], reason: "in no backup" } });
   assert.deepEqual([whole.writtenOff, whole.canWriteOff], [names, []]);
   const left = ["the applications on record 3", `application ${objected.application + 1}`];
-  assert.deepEqual(whole.needsBackup, left.map((what) => `${what} of the register "land"`)); // biome-ignore format: one line
+  assert.deepEqual(
+    whole.needsBackup,
+    left.map((what) => `${what} of the register "land"`),
+  );
   assert.equal(whole.findings.length, 2, String(whole.findings.map(({ message }) => message)));
 
   const again = await startTestServer(t, { data, publicUrl });

@@ -89,7 +89,13 @@ export function createRegisterLogWriter({
       const talliedEntries = await Array.fromAsync(writes, ({ entries }) => withTallies(entries, nextTallies));
       const signedEntries = await Promise.all(talliedEntries.map((entries) => signEntries(issuer, entries)));
       attempt.isCommitting = true;
-      const pendingEntries = [...(await addPendingEntries(store, signedEntries.flat(), writes.flatMap(({ secrets = [] }) => secrets)))]; // biome-ignore format: one line
+      const pendingEntries = [
+        ...(await addPendingEntries(
+          store,
+          signedEntries.flat(),
+          writes.flatMap(({ secrets = [] }) => secrets),
+        )),
+      ];
       for (const [register, fact] of nextTallies) tallies.set(register, fact);
       return signedEntries.map(({ length }) => pendingEntries.splice(0, length));
     },

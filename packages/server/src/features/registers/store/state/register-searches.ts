@@ -76,8 +76,15 @@ export function createSearches(
       const hashes = digests.map(encodeHex);
       const [numbersByValue, numbersByHolder] = await Promise.all([
         findRecordsByValue(store, register, digests),
-        maxHolderRecords === 0 ? [] : findRecords(store, register, hashes.map((party) => `party:${party}`), maxHolderRecords),
-      ]); // biome-ignore format: one line for each
+        maxHolderRecords === 0
+          ? []
+          : findRecords(
+              store,
+              register,
+              hashes.map((party) => `party:${party}`),
+              maxHolderRecords,
+            ),
+      ]);
       return {
         hashes: new Set(hashes),
         numbers: {

@@ -274,7 +274,11 @@ export function createRegisterWriter(
             [...new Set([...orderNumbers, number])].sort(),
           );
       }),
-    withNamesLocked: (parties, use) => valueLocks.run(parties.map((party) => `name of ${party}`), use), // biome-ignore format: one line
+    withNamesLocked: (parties, use) =>
+      valueLocks.run(
+        parties.map((party) => `name of ${party}`),
+        use,
+      ),
     async registerSteps(steps, secrets = []) {
       const status = { state: "registered", code: "ALLOWED", message: "" } as const;
       const registeredSteps = steps.map(({ application, ...step }) => ({

@@ -59,7 +59,11 @@ export async function draftSubscriptions(
   requests: readonly FollowRequest[],
 ): Promise<void> {
   const afterNumber = parseTally((await prover.readFacts([tallyFactName(register)]))[0] as Fact).lastApplicationNumber;
-  await draft.load("subscription", register, requests.map(({ follow }) => follow.id)); // biome-ignore format: one line
+  await draft.load(
+    "subscription",
+    register,
+    requests.map(({ follow }) => follow.id),
+  );
   for (const { follow, records } of requests) {
     const { id, url, time } = follow;
     const item = { kind: "subscription", register, id } as const;
@@ -104,7 +108,11 @@ export async function draftSuccessorFollowers(
   const ids = [...new Set(predecessors.flatMap((id) => draft.get({ kind: "followers", register, id }) ?? []))];
   await draft.load("subscription", register, ids);
   const subscriptions = ids.flatMap((id) => draft.get({ kind: "subscription", register, id }) ?? []);
-  await draftSubscriptions(context, register, subscriptions.map((follow) => ({ follow, records: successors }))); // biome-ignore format: one line
+  await draftSubscriptions(
+    context,
+    register,
+    subscriptions.map((follow) => ({ follow, records: successors })),
+  );
 }
 
 async function changeFollowers(

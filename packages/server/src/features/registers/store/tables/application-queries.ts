@@ -93,7 +93,10 @@ export function dropUnsignedBefore({ write }: RegisterStore, before: number): Pr
 export function dropUnlogged({ write }: RegisterStore, register: string, numbers: readonly number[]): Promise<number> {
   return write((sql) => {
     const registerQuery = selectUnlogged(sql).where("register", "=", register);
-    return deleteApplications(sql, splitIntoBatches(sql.dialect, numbers).map((chunk) => registerQuery.where("number", "in", chunk))); // biome-ignore format: one line
+    return deleteApplications(
+      sql,
+      splitIntoBatches(sql.dialect, numbers).map((chunk) => registerQuery.where("number", "in", chunk)),
+    );
   });
 }
 

@@ -46,7 +46,10 @@ export async function addNews(
   for (const chunk of splitIntoBatches(sql.dialect, targets))
     for (const { follow } of await selectFollowers(register).where("record", "in", chunk).execute())
       subscriptionIds.add(follow);
-  await addDeliveries(sql, [...subscriptionIds].map((follow) => ({ follow, news: id }))); // biome-ignore format: one line
+  await addDeliveries(
+    sql,
+    [...subscriptionIds].map((follow) => ({ follow, news: id })),
+  );
 }
 
 /** The state of an alert that is not sent yet. */
@@ -58,7 +61,11 @@ export async function addDeliveries(
 ): Promise<void> {
   if (alerts.length === 0) return;
   const firstId = await nextId(sql, "deliveries");
-  await insertRows(sql, "deliveries", alerts.map((alert, index) => ({ id: firstId + index, ...alert, ...queuedDeliveryState }))); // biome-ignore format: one line
+  await insertRows(
+    sql,
+    "deliveries",
+    alerts.map((alert, index) => ({ id: firstId + index, ...alert, ...queuedDeliveryState })),
+  );
 }
 
 /** The table's next free id. Writes run one after the other, so no other write can take the same id. */

@@ -29,7 +29,10 @@ export function addPendingEntries(
   const write = chooseWriter(store, pendingEntries);
   return write(async (sql) => {
     const lastPlace = await selectMax(sql, "pending", "place");
-    await putSecrets(sql, secrets.map((secret) => toSecretRow(sql, secret))); // biome-ignore format: one line
+    await putSecrets(
+      sql,
+      secrets.map((secret) => toSecretRow(sql, secret)),
+    );
     const addedEntries = pendingEntries.map(
       (pendingEntry, index): PendingEntry => ({ ...pendingEntry, place: lastPlace + 1 + index }),
     );
