@@ -5,20 +5,13 @@
 import { accessCollections } from "../access/collections/index.ts";
 import type { AccessSources } from "../access/collections/recorded-actions.ts";
 import { requestKeyRows } from "../access/request-keys.ts";
-import { disclosureRows, packageRows } from "../features/evidence/disclosure/disclosure-collections.ts";
-import { programRows, webhookProgressRows, webhookRows } from "../features/programs/program-collections.ts";
-import { profileRows } from "../features/registers/store/state/profile-store.ts";
 import type { Collection } from "../log/state/collection.ts";
 import { peerCollections } from "../notary/peers/peer-collections.ts";
+import { allFeatures } from "./all-features.ts";
 
 export const auditedCollections: readonly Collection<object, AccessSources>[] = [
   ...accessCollections,
-  programRows,
-  webhookRows,
-  webhookProgressRows,
-  profileRows,
-  disclosureRows,
-  packageRows,
+  ...allFeatures.flatMap(({ collections }) => collections),
   requestKeyRows,
   ...peerCollections,
 ];

@@ -16,8 +16,8 @@ import { type Change, encodeStep, hashOfValue } from "@attestry/core/register";
 import { postJson } from "../../test-kit/notary.ts";
 import { answer, createPerson, hashOf, startRegister } from "../../test-kit/register.ts";
 import { exchange } from "../../test-kit/registers/probes.ts";
+import { registerLimits } from "../features/registers/routes/register-limits.ts";
 import { defaultStrangerLimits } from "../features/registers/store/state/stranger-quota.ts";
-import { routeLimits } from "./routes/route-limits.ts";
 
 const memoryCap = 512e6;
 const publicUrl = "https://notary.example.gov";
@@ -161,7 +161,7 @@ test("during a flood the owner can still follow and object, within the bounds of
   const { maxUnlistedBytes, dailyListedBytes } = defaultStrangerLimits;
   assert.ok(stored > maxUnlistedBytes / 2 && stored < maxUnlistedBytes + 2 ** 21, `${stored} bytes of unsigned values`);
   assert.ok(
-    grown < maxUnlistedBytes + (routeLimits.apply.maxInFlightBytes ?? 0) + dailyListedBytes,
+    grown < maxUnlistedBytes + (registerLimits.apply.maxInFlightBytes ?? 0) + dailyListedBytes,
     `the databases grew by ${grown} bytes`,
   );
   assert.ok(ahead < 64 * 2 ** 20, `${ahead} bytes in write-ahead files`);

@@ -8,7 +8,9 @@ import { localPrincipal } from "../access/roles.ts";
 import type { Registers } from "../features/registers/registers.ts";
 import { guardLocalHost } from "../notary/anchoring/evm/guard-local-host.ts";
 import { leaderDuty } from "../notary/peers/peers.ts";
+import { notaryLimits } from "../notary/routes/notary-limits.ts";
 import { listen, passphraseRequiredError, stopServer } from "../platform/http/listen.ts";
+import { commonLimits } from "../platform/http/route-limit.ts";
 import { openSecurityLog } from "../platform/http/security-log.ts";
 import { replaceTls, type Tls } from "../platform/http/tls.ts";
 import { checkFipsProvider } from "../platform/keys/fips.ts";
@@ -17,7 +19,6 @@ import { type AppOptions, createApp } from "./app.ts";
 import { createScheduledAudits } from "./create-audits.ts";
 import { parseRegisters } from "./office.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
-import { routeLimits } from "./routes/route-limits.ts";
 import type { RunningServer, ServerOptions } from "./server-options.ts";
 import { startBaseServices } from "./start-base-services.ts";
 import { startChecks } from "./start-checks.ts";
@@ -29,8 +30,8 @@ export type { RunningServer, ServerOptions };
 
 /** Limits for each client, when clients other than this machine's own user can connect. */
 export const defaultRateLimits: NonNullable<AppOptions["rateLimits"]> = {
-  register: routeLimits.batch.requestRate,
-  read: routeLimits.read.requestRate,
+  register: notaryLimits.batch.requestRate,
+  read: commonLimits.general.requestRate,
 };
 
 /**

@@ -25,7 +25,6 @@ export interface StartupProgressOptions extends AppOptions {
 
 /** With fewer entries left, the notary is ready within seconds. */
 const defaultMinEntries = 10_000;
-const servedRoutePattern = /^\/(healthz$|log\/|entries\/|\.well-known\/scitt-keys|v1\/entries\/:index\/proof$)/;
 
 /** Dispose of it before the notary itself listens. */
 export function watchStartupProgress(
@@ -39,8 +38,8 @@ export function watchStartupProgress(
   async function startTemporaryApp(): Promise<FastifyInstance> {
     const app = await createApp({
       ...options,
-      admit({ method, routeOptions }) {
-        if (method !== "POST" && servedRoutePattern.test(routeOptions.url ?? "")) return;
+      admit({ routeOptions }) {
+        if (routeOptions.config.isServedWhileStarting === true) return;
         throw new AttestryError("UNAVAILABLE_SERVER", `The notary is starting. It is ${progress}. Try again later.`);
       },
     });

@@ -18,12 +18,13 @@ export async function withHiddenRoutes<T>(start: () => Promise<T>): Promise<[T, 
   return [result, hidden.map(({ method, url, schema }) => ({ method: String(method), url, body: schema?.body }))];
 }
 
-/** Calls `start`, and also returns the routes of the server that it has started, except those for HEAD. */
+/** Calls `start`, and also returns the routes of the server that it has started, except those that Fastify adds for HEAD. */
 export async function withRoutes<T>(start: () => Promise<T>): Promise<[T, RouteOptions[]]> {
   const routes: RouteOptions[] = [];
   const watch = (message: unknown): void =>
     void (message as { fastify: FastifyInstance }).fastify.addHook("onRoute", (route) => {
-      if (route.method !== "HEAD") routes.push({ ...route });
+      const isAddedForHead = route.method === "HEAD" && routes.some(({ handler }) => handler === route.handler);
+      if (!isAddedForHead) routes.push({ ...route });
     });
   subscribe("fastify.initialization", watch);
   try {

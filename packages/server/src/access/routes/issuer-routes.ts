@@ -3,6 +3,7 @@ import { AttestryError, decodeBase64Url, parseCoseKey, parsePemCertificates } fr
 import type { EnrolledIssuer as IssuerJson } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import type { Issuers } from "../../log/issuers/issuers.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 import { parseIsoTime, toIsoTime } from "../../platform/system/iso-time.ts";
 import { principalOf } from "../access-hook.ts";
 import type { Enrollment, ListedIssuer } from "../enrollment.ts";
@@ -23,6 +24,7 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Acc
   const toJson = (issuer: ListedIssuer): IssuerJson => toIssuerJson(issuer, access?.notaryIssuer.name);
   const enrollment = access?.enrollment ?? createUnloggedEnrollment(issuers);
   app.get("/v1/issuers", {
+    config: { limit: commonLimits.general, whileClosed: "served", whileBehind: "refuses-older-verifiers" },
     schema: {
       summary: "List enrolled issuers, including revoked ones",
       response: { 200: issuerList },

@@ -4,6 +4,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { sendProblem, toProblem } from "../../platform/http/problem.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 import { logSecurityEvent } from "../../platform/http/security-hook.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { AccessControl } from "../access-control.ts";
@@ -17,6 +18,7 @@ import { generateSecret } from "../secrets.ts";
 import type { SignInResult } from "../sign-in.ts";
 import type { AccessRouteContext } from "./access-route-context.ts";
 import { type SessionJson, sessionSchema } from "./access-schemas.ts";
+import { signInLimits } from "./sign-in-limits.ts";
 
 interface ProviderParams {
   readonly provider: string;
@@ -28,6 +30,7 @@ export async function sessionRoutes(app: FastifyInstance, context: AccessRouteCo
   forbidCaching(app);
 
   app.get("/v1/session", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "The current session, its permissions, and the sign-in methods",
       response: { 200: sessionSchema },
@@ -36,9 +39,13 @@ export async function sessionRoutes(app: FastifyInstance, context: AccessRouteCo
   });
 
   // Signing out requires the session's CSRF token like any other change, so that no other site can sign users out.
-  app.post("/auth/logout", { schema: { hide: true } }, async (request, reply) => ({
-    next: await signOut(request, reply, access),
-  }));
+  app.post(
+    "/auth/logout",
+    { config: { limit: commonLimits.small, whileClosed: "served-once-access-confirmed" }, schema: { hide: true } },
+    async (request, reply) => ({
+      next: await signOut(request, reply, access),
+    }),
+  );
 
   await app.register(async (pages) => {
     pages.setErrorHandler((error, request, reply) => sendSignInError(error, request, reply, context));
@@ -49,15 +56,20 @@ export async function sessionRoutes(app: FastifyInstance, context: AccessRouteCo
 function addSignInPages(pages: FastifyInstance, access: AccessControl): void {
   const { signIn, signInCookie } = access;
   const options = { schema: { hide: true }, exposeHeadRoute: false }; // link previews (HEAD) must not use up the one-time code
+  const localOptions = { ...options, config: { limit: signInLimits.signIn, whileClosed: "served" } } as const;
+  const providerOptions = {
+    ...options,
+    config: { limit: signInLimits.signIn, whileClosed: "served-once-access-confirmed" },
+  } as const;
 
-  pages.get<{ Querystring: { code?: string } }>("/auth/local", options, async (request, reply) => {
+  pages.get<{ Querystring: { code?: string } }>("/auth/local", localOptions, async (request, reply) => {
     const { code } = request.query;
     return completeSignIn(request, reply, await signIn.redeemLocalCode(typeof code === "string" ? code : ""), access);
   });
 
   pages.get<{ Params: ProviderParams; Querystring: { to?: string; moved?: string } }>(
     "/auth/:provider/login",
-    options,
+    providerOptions,
     async (request, reply) => {
       // one secret for all sign-ins of a browser, so that two tabs do not interfere
       const browserSecret = signInCookie.read(request) ?? generateSecret();
@@ -76,7 +88,7 @@ function addSignInPages(pages: FastifyInstance, access: AccessControl): void {
     },
   );
 
-  pages.get<{ Params: ProviderParams }>("/auth/:provider/callback", options, async (request, reply) => {
+  pages.get<{ Params: ProviderParams }>("/auth/:provider/callback", providerOptions, async (request, reply) => {
     const callbackUrl = callbackUrlOf(request, access);
     callbackUrl.search = new URL(request.url, callbackUrl).search;
     const result = await signIn.finish(request.params.provider, callbackUrl, signInCookie.read(request));

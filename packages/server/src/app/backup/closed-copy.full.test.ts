@@ -11,7 +11,7 @@ import { confirmRestore, findingsOf } from "../../../test-kit/backup.ts";
 import { holderOf, startDiscloser, wishFor } from "../../../test-kit/disclosure.ts";
 import { smallPortal } from "../../../test-kit/http/portal.ts";
 import { randomHash } from "../../../test-kit/http/programs.ts";
-import { withHiddenRoutes } from "../../../test-kit/http/routes.ts";
+import { withRoutes } from "../../../test-kit/http/routes.ts";
 import { randomContent } from "../../../test-kit/http/vault.ts";
 import {
   createIssuer,
@@ -23,7 +23,6 @@ import {
 } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { waitUntil } from "../../../test-kit/postgres/until.ts";
-import { alwaysOpenRoutes } from "../routes/closure-hook.ts";
 import { backUp } from "./backup.ts";
 import { markAsCopied } from "./require-confirmation.ts";
 import { restore } from "./restore.ts";
@@ -98,7 +97,7 @@ test("a copy that may lack withdrawals", async (t) => {
 
   await t.test("after a restore it answers only proofs and verdicts, on every route", async (own) => {
     assert.equal((await restore({ location, data: at("copy") })).needsConfirmation, true);
-    const [copy, hidden] = await withHiddenRoutes(() => start(own, "copy"));
+    const [copy, declared] = await withRoutes(() => start(own, "copy"));
     assert.deepEqual([await closureOf(copy), await listOpenDoors(copy)], ["restored", []]);
     assert.match(String(copy.warnings), /attestry reopen/);
     assert.equal((await (await copy.fetch("/v1/verify", postJson({ sha256 }, token))).json()).verdict, "verified");
@@ -114,7 +113,9 @@ test("a copy that may lack withdrawals", async (t) => {
           url: path.replace("{*}", "*").replace(/\{(\w+)\}/g, ":$1"),
         })),
       ),
-      ...hidden.filter(({ url }) => /^\/(auth|receive)\//.test(url)),
+      ...declared
+        .filter(({ schema }) => schema?.hide === true)
+        .map(({ method, url }) => ({ method: String(method), url })),
     ];
     const answered: string[] = [];
     for (const { method, url } of routes) {
@@ -123,7 +124,10 @@ test("a copy that may lack withdrawals", async (t) => {
       const isRefused = method === "HEAD" || /restored from a backup/.test(await response.text());
       if (response.status !== 503 || !isRefused) answered.push(`${method} ${url}`);
     }
-    assert.deepEqual(answered.sort(), [...alwaysOpenRoutes].sort());
+    const served = declared.filter(({ config }) =>
+      ["served", "served-without-pass"].includes(config?.whileClosed ?? ""),
+    );
+    assert.deepEqual(answered.sort(), served.map(({ method, url }) => `${method} ${url}`).sort());
   });
 
   await t.test("it stays closed through a restart, and a move", async (own) => {

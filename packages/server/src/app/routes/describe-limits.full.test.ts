@@ -1,9 +1,10 @@
 // Each operation in /openapi.json states its limits. These tests read the words, and try them on the server.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { allRouteLimits } from "../../../test-kit/http/route-limits.ts";
 import { statusOfAnnounced } from "../../../test-kit/http/routes.ts";
 import { postCbor, postCose, postJson, startTestServer, type TestServer } from "../../../test-kit/notary.ts";
-import { routeLimits } from "./route-limits.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 
 interface Described {
   readonly operationId: string;
@@ -53,8 +54,9 @@ const rateLimits = { register: { perSecond: never, burst: 1 }, read: { perSecond
 
 /** Gives neighboring groups different bursts, all smaller than the general one. */
 function shrinkLimits(t: TestContext): void {
-  for (const [at, limit] of Object.values(routeLimits).entries()) {
-    if (limit !== routeLimits.read) t.mock.property(limit, "requestRate", { perSecond: never, burst: 2 + (at % 3) });
+  for (const [at, limit] of [...allRouteLimits.values()].entries()) {
+    if (limit !== commonLimits.general)
+      t.mock.property(limit, "requestRate", { perSecond: never, burst: 2 + (at % 3) });
     if (limit.byteRate) t.mock.property(limit, "byteRate", { perSecond: 1, burst: 1500 });
   }
 }

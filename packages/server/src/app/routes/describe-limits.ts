@@ -1,24 +1,30 @@
 /** States a route's size and rate limits for its OpenAPI description, from the values that the server enforces. */
 import type { RouteOptions } from "fastify";
+import { notaryLimits } from "../../notary/routes/notary-limits.ts";
 import { defaultBodyLimit } from "../../platform/http/create-http.ts";
 import { formatByteRate, formatRate, formatSize } from "../../platform/http/format-limits.ts";
 import type { RateLimit } from "../../platform/http/rate-limit.ts";
+import { commonLimits, type RouteLimit } from "../../platform/http/route-limit.ts";
 import { isMetered } from "./enforce-route-limits.ts";
-import type { RouteLimit } from "./route-limit.ts";
-import { findRouteLimit, routeLimits } from "./route-limits.ts";
 
 /** Undefined on a notary that only its own machine can reach. */
 export type RateLimits = { readonly register: RateLimit; readonly read: RateLimit } | undefined;
+
+export interface LimitDescriptionDeps {
+  readonly rateLimits: RateLimits;
+  /** Whether several routes declare this limit. */
+  readonly isShared: (limit: RouteLimit) => boolean;
+}
 
 /**
  * One paragraph for each limit. A notary that only its own machine can reach also states the rates that it leaves off,
  * since programs are developed against such a notary.
  */
-export function describeLimits(route: RouteOptions, rateLimits: RateLimits): string[] {
+export function describeLimits(route: RouteOptions, deps: LimitDescriptionDeps): string[] {
   const { schema = {}, bodyLimit = defaultBodyLimit } = route;
   const hasBody = schema.body !== undefined || schema.consumes !== undefined;
   const size = bodyLimit === Number.MAX_SAFE_INTEGER ? "none" : formatSize(bodyLimit);
-  const rates = describeRates(route, hasBody, rateLimits);
+  const rates = describeRates(route, hasBody, deps);
   return [
     ...(hasBody ? [`Size limit: ${size}.`] : []),
     ...(rates.length > 0 ? rates : ["Rate limit: none."]),
@@ -28,14 +34,16 @@ export function describeLimits(route: RouteOptions, rateLimits: RateLimits): str
 
 const notEnforcedNote = " Not enforced here, since only its own machine can reach this notary.";
 
-function describeRates({ method, url, config = {} }: RouteOptions, hasBody: boolean, rateLimits: RateLimits): string[] {
+function describeRates({ url, config = {} }: RouteOptions, hasBody: boolean, deps: LimitDescriptionDeps): string[] {
+  const { rateLimits, isShared } = deps;
   const isNetworked = rateLimits !== undefined;
-  const { register = routeLimits.batch.requestRate, read = routeLimits.read.requestRate } = rateLimits ?? {};
-  const routeLimit = config.permission === undefined ? findRouteLimit(String(method), url) : undefined;
+  const { register = notaryLimits.batch.requestRate, read = commonLimits.general.requestRate } = rateLimits ?? {};
+  const routeLimit = config.limit;
   const rates: string[] = [];
-  if (routeLimit !== undefined && routeLimit !== routeLimits.read)
+  if (routeLimit !== undefined && routeLimit !== commonLimits.general)
     rates.push(
-      describeRouteRate(routeLimit, url, hasBody) + (isMetered(routeLimit, isNetworked) ? "" : notEnforcedNote),
+      describeRouteRate(routeLimit, { url, hasBody, isShared: isShared(routeLimit) }) +
+        (isMetered(routeLimit, isNetworked) ? "" : notEnforcedNote),
     );
   if (config.countsStatements === true)
     rates.push(
@@ -47,13 +55,12 @@ function describeRates({ method, url, config = {} }: RouteOptions, hasBody: bool
 }
 
 function describeRouteRate(
-  { description, routes, requestRate, byteRate, appliesTo }: RouteLimit,
-  url: string,
-  hasBody: boolean,
+  { description, requestRate, byteRate, appliesTo }: RouteLimit,
+  { url, hasBody, isShared }: { readonly url: string; readonly hasBody: boolean; readonly isShared: boolean },
 ): string {
   const sentences = [`Rate limit: ${formatRate(requestRate, "request")}.`];
   if (byteRate !== undefined && hasBody) sentences.push(`Bodies: ${formatByteRate(byteRate)}.`);
-  if (routes.length > 1) sentences.push(`These count together: ${description}.`);
+  if (isShared) sentences.push(`These count together: ${description}.`);
   if (appliesTo === "strangers") sentences.push("Signed-in staff and programs with a token are exempt from this rate.");
   // A pass is valid for one register, so it counts only where the address names one.
   if (appliesTo === "strangers" && url.includes("/:register/"))

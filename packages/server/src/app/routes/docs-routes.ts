@@ -6,16 +6,18 @@
 import type { FastifyInstance } from "fastify";
 import { jsonLimits } from "../../platform/http/json-limits.ts";
 import { sendPlainPage } from "../../platform/http/plain-page.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 import type { RouteContext } from "./route-context.ts";
 
+const pageOptions = { config: { limit: commonLimits.general, whileClosed: "served" }, schema: { hide: true } } as const;
+
 export async function docsRoutes(app: FastifyInstance): Promise<void> {
-  const hiddenSchema = { hide: true };
   let page: string | undefined;
-  app.get("/openapi.json", { schema: hiddenSchema }, async (_request, reply) => {
+  app.get("/openapi.json", pageOptions, async (_request, reply) => {
     reply.type("application/json").header("cache-control", "max-age=300");
     return JSON.stringify(app.swagger());
   });
-  app.get("/docs", { schema: hiddenSchema }, async (_request, reply) => {
+  app.get("/docs", pageOptions, async (_request, reply) => {
     page ??= renderDocsPage(app.swagger() as OpenApiDocument, app.hasRoute({ method: "GET", url: "/manual/*" }));
     return sendPlainPage(reply, "Attestry notary: HTTP interface", page);
   });
@@ -23,7 +25,7 @@ export async function docsRoutes(app: FastifyInstance): Promise<void> {
 
 /** The front page of a notary without the portal. */
 export async function homeRoutes(app: FastifyInstance, { notary }: RouteContext): Promise<void> {
-  app.get("/", { schema: { hide: true } }, async (_request, reply) =>
+  app.get("/", pageOptions, async (_request, reply) =>
     sendPlainPage(reply, "Attestry notary", renderHomePage(notary.origin, notary.status.head.size)),
   );
 }

@@ -1,35 +1,39 @@
-/** Enforces the table of limits on each request. */
+/** Enforces the limit that each route declares. */
 import type { Readable } from "node:stream";
 import type { FastifyInstance } from "fastify";
 import type { Registers } from "../../features/registers/registers.ts";
 import { findKnownSender } from "../../features/registers/routes/request-viewer.ts";
+import { commonLimits, type RouteLimit } from "../../platform/http/route-limit.ts";
 import { createTrafficLimiter, type TrafficLimiter } from "../../platform/http/traffic-limiter.ts";
-import type { RouteLimit } from "./route-limit.ts";
-import { findRouteLimit, routeLimits } from "./route-limits.ts";
 
 /** @param isNetworked as for `addRouteLimits` */
 export const isMetered = (limit: RouteLimit, isNetworked: boolean): boolean =>
   isNetworked || limit.appliesTo === "always";
 
 /**
- * Call it after the access hook and before the routes are added. `createHttp` enforces the rate of `routeLimits.read`.
+ * Call it after the access hook and before the routes are added. Adding a route then throws if anybody could call the
+ * route without any limit. `createHttp` enforces the general rate.
  * @param isNetworked Whether anybody but this machine's user can reach the notary
  */
 export function addRouteLimits(app: FastifyInstance, isNetworked: boolean, registers?: Registers): void {
-  app.addHook("onRoute", (route) => {
-    const maxBodyBytes = findRouteLimit(String(route.method), route.url)?.maxBodyBytes;
-    if (maxBodyBytes) route.bodyLimit ??= maxBodyBytes; // a limit that was configured for the route takes precedence
-  });
   const meters = new Map<RouteLimit | undefined, TrafficLimiter>();
-  for (const limit of Object.values(routeLimits))
-    if (limit !== routeLimits.read && isMetered(limit, isNetworked)) meters.set(limit, createTrafficLimiter(limit));
+  function addMeter(limit: RouteLimit): void {
+    if (limit === commonLimits.general || meters.has(limit) || !isMetered(limit, isNetworked)) return;
+    meters.set(limit, createTrafficLimiter(limit));
+  }
+  addMeter(commonLimits.small);
+  app.addHook("onRoute", (route) => {
+    const { permission, limit, skipsRateLimit } = route.config ?? {};
+    const isUnlimited = limit === undefined || (limit === commonLimits.general && skipsRateLimit === true);
+    if (permission === undefined && isUnlimited)
+      throw new Error(`${route.method} ${route.url} needs a permission or a limit in its config.`);
+    if (limit === undefined) return;
+    if (limit.maxBodyBytes > 0) route.bodyLimit ??= limit.maxBodyBytes; // the route's own `bodyLimit` takes precedence
+    addMeter(limit);
+  });
   app.addHook("preParsing", (request, reply, body, done) => {
     const { url, config } = request.routeOptions;
-    if (config.permission !== undefined) return done(null, body);
-    let fallbackLimit: RouteLimit | undefined;
-    if (config.skipsRateLimit === true) fallbackLimit = routeLimits.pages;
-    else if (url === undefined) fallbackLimit = routeLimits.small;
-    const limit = findRouteLimit(request.method, url) ?? fallbackLimit;
+    const limit = url === undefined ? commonLimits.small : config.limit;
     const meter = limit?.appliesTo === "strangers" && request.principal !== undefined ? undefined : meters.get(limit);
     const hasPass = limit?.appliesTo === "strangers" && request.headers["x-attestry-pass"] !== undefined;
     if (meter === undefined || !hasPass || registers === undefined)

@@ -5,7 +5,9 @@
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
+import { registerLimits } from "../../features/registers/routes/register-limits.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 
 /** How long an answer is kept, and how many are kept at once. */
 export const introductionLimits: { ttlMs: number; maxEntries: number } = { ttlMs: 15 * 60_000, maxEntries: 10_000 };
@@ -31,6 +33,7 @@ export async function introductionRoutes(app: FastifyInstance): Promise<void> {
   };
 
   app.post<{ Params: IntroductionParams; Body: { readonly sealed: string } }>("/v1/introductions/:id", {
+    config: { limit: registerLimits.introduce },
     schema: {
       summary: "Answer an invitation to be named in a form",
       description: "For the portal. The first answer counts, and is kept for 15 minutes.",
@@ -50,6 +53,7 @@ export async function introductionRoutes(app: FastifyInstance): Promise<void> {
   });
 
   app.get<{ Params: IntroductionParams }>("/v1/introductions/:id", {
+    config: { limit: commonLimits.general },
     schema: {
       summary: "The answer to an invitation, if it has come",
       params,

@@ -7,10 +7,12 @@
 import swagger from "@fastify/swagger";
 import type { FastifyInstance, FastifySchema, RouteOptions } from "fastify";
 import { can, type Permission, roles } from "../../access/roles.ts";
+import type { RoutePlugin } from "../../features/feature.ts";
 import { problemSchema } from "../../platform/http/common-schemas.ts";
 import { scrapiPathPattern } from "../../platform/http/problem.ts";
+import type { RouteLimit } from "../../platform/http/route-limit.ts";
 import { version } from "../../platform/system/version.ts";
-import { describeLimits, type RateLimits } from "./describe-limits.ts";
+import { describeLimits, type LimitDescriptionDeps, type RateLimits } from "./describe-limits.ts";
 import { capitalize, createNamedSchemas, type JsonSchema } from "./openapi-schemas.ts";
 import type { RouteContext } from "./route-context.ts";
 
@@ -32,6 +34,11 @@ declare module "fastify" {
 
 /** Builds the document from the routes that are registered after it. */
 export async function registerOpenApi(app: FastifyInstance, rateLimits: RateLimits): Promise<void> {
+  const routeCounts = new Map<RouteLimit | undefined, number>();
+  app.addHook("onRoute", ({ method, config }) => {
+    if (method !== "HEAD") routeCounts.set(config?.limit, (routeCounts.get(config?.limit) ?? 0) + 1);
+  });
+  const limitDeps: LimitDescriptionDeps = { rateLimits, isShared: (limit) => (routeCounts.get(limit) ?? 0) > 1 };
   await app.register(swagger, {
     openapi: {
       openapi: "3.1.0",
@@ -45,7 +52,7 @@ export async function registerOpenApi(app: FastifyInstance, rateLimits: RateLimi
         securitySchemes: { token: { type: "http", scheme: "bearer", description: "From `attestry token add`" } },
       },
     },
-    transform: ({ schema, url, route }) => ({ url, schema: describeOperation(schema ?? {}, url, route, rateLimits) }),
+    transform: ({ schema, url, route }) => ({ url, schema: describeOperation(schema ?? {}, url, route, limitDeps) }),
     transformObject(document) {
       if (!("openapiObject" in document)) return document.swaggerObject;
       const { paths, components = {} } = document.openapiObject;
@@ -55,10 +62,8 @@ export async function registerOpenApi(app: FastifyInstance, rateLimits: RateLimi
   });
 }
 
-type RoutePlugin = (scope: FastifyInstance, context: RouteContext) => Promise<void>;
-
 /** The routes, listed in the document under that tag. */
-export function withTag(tag: string, routes: RoutePlugin): RoutePlugin {
+export function withTag(tag: string, routes: RoutePlugin<RouteContext>): RoutePlugin<RouteContext> {
   return async (scope, context) => {
     scope.addHook("onRoute", (route) => {
       route.schema = { tags: [tag], ...route.schema };
@@ -71,7 +76,7 @@ function describeOperation(
   { manual = {}, ...schema }: FastifySchema,
   url: string,
   route: RouteOptions,
-  rateLimits: RateLimits,
+  limitDeps: LimitDescriptionDeps,
 ): FastifySchema {
   const { consumes, produces, body = consumes && bodySchemaOf(consumes) } = schema;
   const declaredResponses = Object.entries(schema.response ?? {}).filter(([status]) => !/^[45]xx$/.test(status));
@@ -87,7 +92,7 @@ function describeOperation(
     ...(url.includes("*") && { "x-internal": true }),
     ...schema,
     ...access,
-    description: [description, ...describeLimits(route, rateLimits)].filter(Boolean).join("\n\n"),
+    description: [description, ...describeLimits(route, limitDeps)].filter(Boolean).join("\n\n"),
     headers: manual.headers ?? schema.headers,
     body,
     response: Object.fromEntries(

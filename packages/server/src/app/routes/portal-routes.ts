@@ -6,8 +6,16 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, posix, sep } from "node:path";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { type RouteLimit, rate } from "../../platform/http/route-limit.ts";
 import type { Agency } from "../agency.ts";
 import type { OfficeInfo } from "../office.ts";
+
+/** The portal's files are served from memory, and one page needs many of them. */
+export const portalLimit: RouteLimit = {
+  description: "the portal's files",
+  maxBodyBytes: 0,
+  requestRate: rate(1000, 10_000),
+};
 
 /** Addresses of pages; `packages/portal/src/page-routes.ts` resolves them. */
 const pagePaths = [
@@ -109,7 +117,7 @@ export function addPortal(
   agency: Agency | undefined,
   getOffice: () => OfficeInfo,
 ): void {
-  const config = { skipsRateLimit: true }; // the portal's files have their own rate limit
+  const config = { limit: portalLimit, skipsRateLimit: true, whileClosed: "served" } as const;
   const schema = { hide: true };
   const builtHtml = readFileSync(join(folder, "index.html"), "utf8");
   const htmlWithAgency = agency

@@ -3,22 +3,26 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import type { RouteOptions } from "fastify";
 import { smallPortal } from "../../../test-kit/http/portal.ts";
-import { statusOfAnnounced, withHiddenRoutes } from "../../../test-kit/http/routes.ts";
+import { allRouteLimits } from "../../../test-kit/http/route-limits.ts";
+import { statusOfAnnounced, withRoutes } from "../../../test-kit/http/routes.ts";
 import { postJson, startTestServer, type TestServer } from "../../../test-kit/notary.ts";
+import { registerLimits } from "../../features/registers/routes/register-limits.ts";
 import { defaultStrangerLimits } from "../../features/registers/store/state/stranger-quota.ts";
+import { notaryLimits } from "../../notary/routes/notary-limits.ts";
 import { witnessLimits } from "../../notary/witness/witness-app.ts";
 import { formatCount, formatSize } from "../../platform/http/format-limits.ts";
 import type { RateLimit } from "../../platform/http/rate-limit.ts";
-import { findRouteLimit, routeLimits } from "./route-limits.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 
 interface Operation {
   readonly security?: readonly object[];
   readonly requestBody?: { readonly content: object };
 }
 
-/** Whether /openapi.json leaves out this route of the table. */
-const isHidden = (route: string): boolean => / \/(auth|receive)\//.test(route);
+const nameOf = ({ method, url }: { readonly method: unknown; readonly url: string }): string => `${method} ${url}`;
+const isHidden = ({ schema }: RouteOptions): boolean => schema?.hide === true;
 
 async function listOpenRoutes(server: TestServer): Promise<{ method: string; url: string; type: string }[]> {
   const { paths } = (await (await server.fetch("/openapi.json")).json()) as { paths: Record<string, object> };
@@ -34,21 +38,22 @@ async function listOpenRoutes(server: TestServer): Promise<{ method: string; url
 }
 
 test("every open route refuses a large body, too many requests and too many bytes, and still serves others", async (t) => {
-  for (const limit of Object.values(routeLimits)) {
-    t.mock.property(limit, "requestRate", { perSecond: 0.001, burst: limit === routeLimits.read ? 5 : 3 });
+  for (const limit of allRouteLimits.values()) {
+    t.mock.property(limit, "requestRate", { perSecond: 0.001, burst: limit === commonLimits.general ? 5 : 3 });
     if (limit.byteRate) t.mock.property(limit, "byteRate", { perSecond: 0.001, burst: 1500 });
   }
-  const rateLimits = { register: routeLimits.batch.requestRate, read: routeLimits.read.requestRate };
-  const [server, hidden] = await withHiddenRoutes(() =>
+  const rateLimits = { register: notaryLimits.batch.requestRate, read: commonLimits.general.requestRate };
+  const [server, declared] = await withRoutes(() =>
     startTestServer(t, { rateLimits, trustProxy: true, ...smallPortal(t) }),
   );
   const routes = await listOpenRoutes(server);
-  const named = Object.values(routeLimits).flatMap((limit) => limit.routes.filter((one) => !isHidden(one)));
-  assert.deepEqual(routes.map(({ method, url }) => `${method} ${url}`).sort(), named.sort(), "routeLimits names each");
+  const hidden = declared.filter(isHidden);
+  const limited = declared.filter((route) => !isHidden(route) && route.config?.limit !== undefined);
+  assert.deepEqual(routes.map(nameOf).sort(), limited.map(nameOf).sort(), "each open route declares a limit");
 
   let clients = 0;
   for (const { method, url, type } of routes) {
-    const limit = findRouteLimit(method, url);
+    const limit = limited.find((route) => nameOf(route) === `${method} ${url}`)?.config?.limit;
     assert.ok(limit && (method === "GET" || (limit.byteRate && limit.maxBodyBytes > 0)), url);
     /** The statuses that one new client gets for bodies of these lengths. */
     async function send(lengths: readonly number[], isChunked = false): Promise<number[]> {
@@ -77,9 +82,13 @@ test("every open route refuses a large body, too many requests and too many byte
   }
   assert.ok(hidden.some(({ url }) => url === "/seal"));
   for (const { method, url } of hidden) {
-    const init = { method, headers: { "x-forwarded-for": `2001:db8:${++clients}::1` }, redirect: "manual" } as const;
+    const init = {
+      method: String(method),
+      headers: { "x-forwarded-for": `2001:db8:${++clients}::1` },
+      redirect: "manual",
+    } as const;
     let status = 0;
-    for (let count = 0; count <= routeLimits.read.requestRate.burst && status !== 429; count++) {
+    for (let count = 0; count <= commonLimits.general.requestRate.burst && status !== 429; count++) {
       const response = await server.fetch(url.replace(/:\w+|\*/g, "1"), init);
       await response.arrayBuffer();
       status = response.status;
@@ -107,7 +116,7 @@ test("JSON with too many values or levels is refused before it is parsed", async
 });
 
 test("/docs shows the limits, with this notary's settings and quotas", async (t) => {
-  const rates = { register: routeLimits.batch.requestRate, read: { perSecond: 7, burst: 70 } };
+  const rates = { register: notaryLimits.batch.requestRate, read: { perSecond: 7, burst: 70 } };
   const options = {
     rateLimits: rates,
     maxBatchBytes: 5000,
@@ -127,13 +136,15 @@ test("/docs shows the limits, with this notary's settings and quotas", async (t)
   assert.doesNotMatch(about("POST /v1/mail-alerts/end"), /shows a pass/, "its address names no register");
 });
 
-test("the manual has the limits of the code, and all that /docs cannot state", () => {
+test("the manual has the limits of the code, and all that /docs cannot state", async (t) => {
   const rate = (limit: RateLimit | undefined, unit: (value: number) => string): string =>
     limit === undefined ? "" : `${unit(limit.perSecond)} (${unit(limit.burst)})`;
-  const { read, batch, search, apply, attach } = routeLimits;
-  const hidden = Object.values(routeLimits).filter(({ routes }) => routes.length === 0 || routes.some(isHidden));
+  const { batch, search } = notaryLimits;
+  const { apply, attach } = registerLimits;
+  const [, routes] = await withRoutes(() => startTestServer(t, smallPortal(t)));
+  const hidden = routes.filter(isHidden).flatMap(({ config }) => config?.limit ?? []);
   const witness = { description: "requests to a witness server", ...witnessLimits };
-  const rows = [read, batch, search, apply, attach, ...hidden, witness].map(
+  const rows = [...new Set([commonLimits.general, batch, search, apply, attach, ...hidden]), witness].map(
     ({ description, maxBodyBytes, requestRate, byteRate }) =>
       `| ${description} | ${maxBodyBytes === 0 ? "" : formatSize(maxBodyBytes)} | ${rate(requestRate, formatCount)} | ${rate(byteRate, formatSize)} |`.replace(
         / +/g,

@@ -5,10 +5,10 @@ import { openSealedPdf } from "@attestry/core";
 import type { RegisterClient } from "@attestry/core/client";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
 import { answer, clientOf, createPerson, hashOf, type Person, startRegister } from "../../../test-kit/register.ts";
-import { routeLimits } from "./route-limits.ts";
+import { registerLimits } from "../../features/registers/routes/register-limits.ts";
 
 test("a stranger who uses up an address's rate does not limit a holder there, and cannot make the log grow", async (t) => {
-  t.mock.property(routeLimits.object, "requestRate", { perSecond: 0.001, burst: 1 });
+  t.mock.property(registerLimits.object, "requestRate", { perSecond: 0.001, burst: 1 });
   const { server, apply, anybody, registrar } = await startRegister(t, { trustProxy: true });
   const [owner, thief] = [createPerson(), createPerson()];
   const holders = [{ name: "A. Moreau", key: owner.party, share: [1, 1] as const }];

@@ -4,6 +4,7 @@ import { type TSchema, Type } from "typebox";
 import { readSourcesWithHistory } from "../../access/published-trust.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 import type { RouteContext } from "./route-context.ts";
 
 export const omissionSchema: TSchema = defineResource("TrustOmission", "A ledger that a trust file leaves out", {
@@ -29,6 +30,7 @@ const sourcesSchema = defineResource(
 export async function trustRoutes(app: FastifyInstance, { notary, access }: RouteContext): Promise<void> {
   forbidCaching(app);
   app.get("/v1/trust-sources", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: { summary: "What a trust file needs beside the status", response: { 200: sourcesSchema } },
     handler: () => readSourcesWithHistory(notary, access?.actions),
   });

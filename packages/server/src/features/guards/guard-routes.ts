@@ -4,6 +4,7 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
 import { defineResource } from "../../platform/http/resource.ts";
+import { guardLimits } from "./guard-limits.ts";
 import { type Guards, maxListedAlarms } from "./guards.ts";
 
 export interface GuardRouteContext {
@@ -96,6 +97,7 @@ export async function guardRoutes(app: FastifyInstance, { guards }: GuardRouteCo
   });
 
   app.post<{ Body: { readonly reports: readonly GuardReport[] } }>("/v1/guards/reports", {
+    config: { limit: guardLimits.report, whileClosed: "served-once-access-confirmed" },
     schema: {
       summary: "Report what a guard's registered scans found",
       description:

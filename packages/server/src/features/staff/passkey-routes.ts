@@ -9,12 +9,14 @@ import { passkeyOriginOf } from "../../access/people/passkey-address.ts";
 import { type ChallengeResponse, challengeResponseProperties } from "../../access/people/passkey-challenge.ts";
 import { type Person, principalOfPerson } from "../../access/people/person.ts";
 import { beginSession } from "../../access/routes/session-routes.ts";
+import { signInLimits } from "../../access/routes/sign-in-limits.ts";
 import { deriveSecret, generateSecret } from "../../access/secrets.ts";
 import { strict } from "../registers/routes/value-schemas.ts";
 import type { StaffOfficeService } from "./offices.ts";
 
 const textSchema = (maxLength: number) => Type.String({ maxLength });
 const routeOptions = (bodyProperties: Parameters<typeof Type.Object>[0]) => ({
+  config: { limit: signInLimits.passkey, whileClosed: "served-once-access-confirmed" } as const,
   schema: { hide: true, body: Type.Object(bodyProperties, strict) },
 });
 

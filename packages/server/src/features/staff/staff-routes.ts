@@ -45,7 +45,7 @@ interface AppointmentsBody {
   readonly changes: readonly OfficeChange[];
   readonly isRecovery?: boolean;
 }
-type StaffRouteContext = RegisterRouteContext & { readonly disclosing?: DisclosureService | undefined };
+export type StaffRouteContext = RegisterRouteContext & { readonly disclosing?: DisclosureService | undefined };
 
 const config = { permission: "access:manage" } as const;
 const memberResponse = { 200: memberSchema };

@@ -2,6 +2,7 @@
 import { encodeHex } from "@attestry/core";
 import type { AnchorSummary as AnchorJson, AnchorTargetSummary } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { AnchorSummary } from "../anchoring/anchoring.ts";
 import type { LedgerStatus } from "../anchoring/ledger-worker.ts";
@@ -10,6 +11,7 @@ import { anchorListSchema, anchorQuerySchema } from "./status-schemas.ts";
 
 export async function anchorRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Querystring: { limit: number } }>("/v1/anchors", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "Anchors and time stamps of the log, newest first",
       querystring: anchorQuerySchema,

@@ -8,6 +8,7 @@ import { isLoopback } from "../../platform/system/loopback.ts";
 import { type CertificateIssuer, createCertificateSealer } from "../certificate-sealer.ts";
 import { type CertificateQuery, certificateQuerySchema, type IndexParams, indexParamsSchema } from "./entry-schemas.ts";
 import { judgeAsCaller } from "./judge-as-caller.ts";
+import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
 const queueLimitText = `Anonymous requests wait in a queue of ${printQueueLimits.maxLength} places, of which one client can take ${printQueueLimits.maxLength * printQueueLimits.maxSharePerNetwork}.`;
@@ -33,6 +34,7 @@ export async function certificateRoutes(
   }
 
   app.get<{ Params: IndexParams; Querystring: CertificateQuery }>("/v1/entries/:index/certificate.pdf", {
+    config: { limit: notaryLimits.certificate, whileClosed: "served" },
     schema: {
       produces: ["application/pdf"],
       summary: "An entry's certificate, for printing",

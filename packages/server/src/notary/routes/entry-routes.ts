@@ -14,6 +14,7 @@ import {
 import type { EntrySummary } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import type { FoundEntry } from "../../log/find-entries.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 import { parseIsoTime, toIsoTime } from "../../platform/system/iso-time.ts";
 import type { Notary } from "../notary.ts";
 import {
@@ -28,6 +29,7 @@ import type { NotaryRouteContext } from "./notary-route-context.ts";
 
 export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Querystring: EntryQueryParams }>("/v1/entries", {
+    config: { limit: commonLimits.general, whileClosed: "served", whileBehind: "asks-ledgers-first" },
     schema: {
       operationId: "findEntries",
       summary: "Find entries, newest first",
@@ -55,6 +57,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
   });
 
   app.get<{ Params: IndexParams }>("/v1/entries/:index", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       operationId: "getEntry",
       summary: "One entry",
@@ -65,6 +68,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
   });
 
   app.get<{ Params: IndexParams }>("/v1/entries/:index/proof", {
+    config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: {
       operationId: "getProof",
       produces: ["application/cose"],
@@ -81,6 +85,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
 
 export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Params: IndexParams }>("/entries/:index", {
+    config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: {
       operationId: "getReceipt",
       produces: ["application/cose"],
@@ -102,6 +107,7 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRoute
   const receiptKeys = [notary.receiptKey, ...safeChanges.map(({ from }) => from.es256)];
 
   app.get("/.well-known/scitt-keys", {
+    config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: { produces: ["application/cbor"], summary: "The log's receipt keys, as a COSE Key Set" },
     async handler(_request, reply) {
       reply.type("application/cbor").header("cache-control", "no-cache"); // a browser must see a new key at once
@@ -110,6 +116,7 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRoute
   });
 
   app.get<{ Params: { kid: string } }>("/.well-known/scitt-keys/:kid", {
+    config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: {
       produces: ["application/cbor"],
       summary: "One of the log's receipt keys, by its kid (base64url)",

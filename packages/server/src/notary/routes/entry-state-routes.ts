@@ -1,6 +1,7 @@
 /** The state of many entries in one request, for clients that verify whole folders. */
 import { maxEntryStates } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
 const querystring = {
@@ -30,6 +31,7 @@ const entryStatesSchema = {
 
 export async function entryStateRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Querystring: { indexes: string } }>("/v1/entry-states", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       operationId: "getEntryStates",
       summary: "Whether entries have later statements",

@@ -2,12 +2,15 @@
 import { AttestryError, fullWidth, parseTilePath, type TileAddress } from "@attestry/core";
 import type { FastifyInstance, FastifyReply } from "fastify";
 import { acceptRawBodies } from "../../platform/http/raw-body.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
+import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
 export async function logRoutes(app: FastifyInstance, { notary, memoryBudget }: NotaryRouteContext): Promise<void> {
   await app.register(async (scope) => {
     acceptRawBodies(scope, ["text/plain", "application/octet-stream"], memoryBudget);
     scope.post("/log/checkpoint", {
+      config: { limit: notaryLimits.compare, whileClosed: "served" },
       schema: {
         manual: { statuses: [204] },
         summary: "Compare an earlier checkpoint with the log",
@@ -25,6 +28,7 @@ export async function logRoutes(app: FastifyInstance, { notary, memoryBudget }: 
   });
 
   app.get("/log/checkpoint", {
+    config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: { produces: ["text/plain"], summary: "The newest checkpoint: a C2SP signed note" },
     async handler(_request, reply) {
       reply.type("text/plain; charset=utf-8").header("cache-control", "no-cache");
@@ -44,12 +48,14 @@ export async function logRoutes(app: FastifyInstance, { notary, memoryBudget }: 
 
   const tileSchema = { produces: ["application/octet-stream"] };
   app.get<{ Params: { "*": string } }>("/log/tile/*", {
+    config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: { ...tileSchema, summary: "A tile (`<L>/<N>[.p/<W>]`) or an entry bundle (`entries/<N>[.p/<W>]`)" },
     handler: ({ params }, reply) => sendTile(params["*"], reply),
   });
 
   // The same tiles, for generated clients: OpenAPI has no wildcards, and such clients escape a parameter's slashes.
   app.get<{ Params: { level: string; index: string } }>("/log/tile/:level/:index", {
+    config: { limit: commonLimits.general, whileClosed: "served", isServedWhileStarting: true },
     schema: {
       ...tileSchema,
       operationId: "getTile",

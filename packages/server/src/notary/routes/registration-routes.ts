@@ -11,6 +11,7 @@ import { logRefusals } from "../../platform/http/security-hook.ts";
 import { createGroupedRegistration } from "../group-statements.ts";
 import type { RegistrationResult } from "../register-statements.ts";
 import { requestOriginOf } from "./certificate-routes.ts";
+import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
 /**
@@ -21,7 +22,12 @@ export async function batchRoutes(app: FastifyInstance, context: NotaryRouteCont
   acceptRawBodies(app, ["application/cbor"], context.memoryBudget);
   app.post("/v1/entries", {
     bodyLimit: context.limits.maxBatchBytes,
-    config: { skipsRateLimit: true, countsStatements: true },
+    config: {
+      limit: notaryLimits.batch,
+      whileClosed: "served-unless-restored",
+      skipsRateLimit: true,
+      countsStatements: true,
+    },
     schema: {
       operationId: "registerBatch",
       produces: ["application/cbor"],
@@ -48,7 +54,12 @@ export async function statementRoutes(app: FastifyInstance, context: NotaryRoute
   acceptRawBodies(app, statementMediaTypes, context.memoryBudget);
   const register = createGroupedRegistration(context.notary);
   app.post("/entries", {
-    config: { skipsRateLimit: true, countsStatements: true },
+    config: {
+      limit: notaryLimits.statement,
+      whileClosed: "served-unless-restored",
+      skipsRateLimit: true,
+      countsStatements: true,
+    },
     schema: {
       operationId: "registerStatement",
       produces: ["application/cose"],

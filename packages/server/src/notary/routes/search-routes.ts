@@ -6,6 +6,7 @@ import { type TObject, Type } from "typebox";
 import { findLoosely } from "../../log/loose-search.ts";
 import { parseTime, summarizeEntries } from "./entry-routes.ts";
 import { type EntryQueryParams, entryPageSchema, entryQuerySchema } from "./entry-schemas.ts";
+import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
 const { relatesTo: _, ...searchTerms } = (entryQuerySchema as TObject).properties;
@@ -21,6 +22,7 @@ type SearchParams = EntryQueryParams & { readonly custody?: boolean; readonly ho
 
 export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Querystring: SearchParams }>("/v1/search", {
+    config: { limit: notaryLimits.search, whileClosed: "served", whileBehind: "asks-ledgers-first" },
     schema: {
       operationId: "searchEntries",
       summary: "Search with inexact matching, newest first",

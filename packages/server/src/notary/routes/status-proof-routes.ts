@@ -2,6 +2,7 @@
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { minRootAgeSeconds } from "../../log/status/map-roots.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 import { type IndexParams, indexParamsSchema } from "./entry-schemas.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
@@ -22,6 +23,7 @@ export async function statusProofRoutes(app: FastifyInstance, { notary }: Notary
   const commonSchema = { produces: ["application/cbor"], manual: { limits: [limitDescription] } };
 
   app.get<{ Params: IndexParams; Querystring: MaxAgeQuery }>("/v1/entries/:index/status", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       ...commonSchema,
       operationId: "getStatusProof",
@@ -39,6 +41,7 @@ export async function statusProofRoutes(app: FastifyInstance, { notary }: Notary
   });
 
   app.get<{ Querystring: MaxAgeQuery & { readonly register: string; readonly record: string } }>("/v1/record-status", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       ...commonSchema,
       operationId: "getRecordStatusProof",

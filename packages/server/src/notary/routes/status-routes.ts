@@ -4,11 +4,13 @@ import { AttestryError, encodeBase64, encodeHex, isAttestryError } from "@attest
 import type { NotaryStatus } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { optionalTokenSecurity } from "../../platform/http/common-schemas.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { version } from "../../platform/system/version.ts";
 import { earliestBackupTime } from "../closure/pending-restores.ts";
 import type { Notary } from "../notary.ts";
 import { toLedgerJson } from "./anchor-routes.ts";
+import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 import { statusSchema } from "./status-schemas.ts";
 
@@ -22,6 +24,7 @@ export interface StatusRouteContext extends NotaryRouteContext {
 export async function statusRoutes(app: FastifyInstance, context: StatusRouteContext): Promise<void> {
   const { notary, isStopping, alarmsFor } = context;
   app.get("/v1/status", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "The log's name, keys, size and health",
       security: optionalTokenSecurity,
@@ -33,11 +36,11 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
     },
   });
 
-  const config = { skipsRateLimit: true };
+  const config = { limit: notaryLimits.health, skipsRateLimit: true, whileClosed: "served" } as const;
   app.get(
     "/healthz",
     {
-      config,
+      config: { ...config, isServedWhileStarting: true },
       schema: { produces: ["text/plain"], summary: "Liveness: whether the process responds" },
     },
     async (_request, reply) => {

@@ -27,6 +27,8 @@ declare module "fastify" {
   interface FastifyContextConfig {
     /** Requests to this route do not count towards the general rate limit. */
     skipsRateLimit?: boolean;
+    /** The temporary server of a long start serves the route. It has only the log, and none of the features. */
+    isServedWhileStarting?: boolean;
     /** The handler charges its statements to `statementLimiter`. The route's description then states that limit. */
     countsStatements?: boolean;
     /** The body may take any time, as long as data keeps arriving. */

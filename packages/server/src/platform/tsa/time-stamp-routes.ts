@@ -2,7 +2,9 @@
 import type { FastifyInstance } from "fastify";
 import type { HttpContext } from "../http/http-context.ts";
 import { acceptRawBodies } from "../http/raw-body.ts";
+import { commonLimits } from "../http/route-limit.ts";
 import type { NotaryAuthority } from "./notary-authority.ts";
+import { timeStampLimits } from "./time-stamp-limits.ts";
 
 /** Refusals are answers too: status 200, with the reason in the body. */
 export async function timeStampRoutes(
@@ -12,6 +14,7 @@ export async function timeStampRoutes(
   if (authority === undefined) return;
   acceptRawBodies(app, ["application/timestamp-query"], memoryBudget);
   app.post("/tsa", {
+    config: { limit: timeStampLimits.stamp, whileClosed: "served" },
     schema: {
       produces: ["application/timestamp-reply"],
       summary: "Create a time stamp (RFC 3161)",
@@ -28,19 +31,27 @@ export async function timeStampRoutes(
     produces: ["application/pem-certificate-chain"],
     summary: "The authority's certificates, PEM, its root last",
   };
-  app.get("/tsa/certificates", { schema }, async (_request, reply): Promise<string> => {
-    reply.type("application/pem-certificate-chain");
-    return authority.certificates();
-  });
+  app.get(
+    "/tsa/certificates",
+    { config: { limit: commonLimits.general, whileClosed: "served" }, schema },
+    async (_request, reply): Promise<string> => {
+      reply.type("application/pem-certificate-chain");
+      return authority.certificates();
+    },
+  );
 
   const revocationListSchema = {
     ...schema,
     produces: ["application/pkix-crl"],
     summary: "The revocation list of the authority's root",
   };
-  app.get("/tsa/crl", { schema: revocationListSchema }, async (_request, reply): Promise<Uint8Array> => {
-    const der = await authority.revocationList();
-    reply.type("application/pkix-crl");
-    return der;
-  });
+  app.get(
+    "/tsa/crl",
+    { config: { limit: commonLimits.general, whileClosed: "served" }, schema: revocationListSchema },
+    async (_request, reply): Promise<Uint8Array> => {
+      const der = await authority.revocationList();
+      reply.type("application/pkix-crl");
+      return der;
+    },
+  );
 }

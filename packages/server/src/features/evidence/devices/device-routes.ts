@@ -8,6 +8,7 @@ import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { buildDeviceClassFact, readDeviceClass } from "../../vault/device-class.ts";
 import { retentionEndFor } from "../../vault/retention.ts";
@@ -133,6 +134,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
   });
 
   app.post<{ Body: { readonly code: string; readonly key: string } }>("/v1/devices", {
+    config: { limit: commonLimits.small, whileClosed: "served-once-access-confirmed" },
     schema: {
       summary: "Enroll a device's key with a code",
       description: "The response contains the device's token, which is not shown again.",

@@ -16,6 +16,7 @@ import {
   verifyBody,
   verifyPdfBody,
 } from "./program-schemas.ts";
+import { verifyLimits } from "./verify-limits.ts";
 
 type ProofBody = { readonly proof?: string };
 
@@ -45,11 +46,13 @@ export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: 
   }
 
   app.post<{ Body: ProofBody & { readonly sha256: string } }>("/v1/verify", {
+    config: { limit: verifyLimits.verify, whileClosed: "served" },
     schema: { ...commonSchema, operationId: "verify", summary: "The verdict on a file, by its hash", body: verifyBody },
     handler: (request) => verifyExhibit(request, { digest: new Uint8Array(Buffer.from(request.body.sha256, "hex")) }),
   });
 
   app.post<{ Body: ProofBody & { readonly pdf: string } }>("/v1/verify/pdf", {
+    config: { limit: verifyLimits.verifyPdf, whileClosed: "served" },
     schema: {
       ...commonSchema,
       operationId: "verifyPdf",

@@ -3,6 +3,7 @@
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationQuery } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import { maxOutlineDepth } from "../fields/place-fields.ts";
 import type { Registers } from "../registers.ts";
 import type { StoredApproval } from "../store/register-store.ts";
@@ -19,6 +20,7 @@ import {
   stepApprovalBody,
 } from "./application-schemas.ts";
 import { describeQuotas } from "./describe-quotas.ts";
+import { registerLimits } from "./register-limits.ts";
 import { viewerOf } from "./request-viewer.ts";
 import { type RegisterParams, registerParams } from "./value-schemas.ts";
 
@@ -26,6 +28,7 @@ export function addApplicationRoutes(app: FastifyInstance, registers: Registers)
   const quotas = describeQuotas(registers.strangerLimits);
   type SubmitBody = LodgeBody & { readonly assign?: boolean };
   app.post<{ Params: RegisterParams; Body: SubmitBody }>("/v1/registers/:register/applications", {
+    config: { limit: registerLimits.apply },
     schema: {
       summary: "Apply for a step",
       description: "Returns the application's number and the bytes to sign. An unsigned application blocks nothing.",
@@ -48,6 +51,7 @@ export function addApplicationRoutes(app: FastifyInstance, registers: Registers)
   });
 
   app.get<{ Params: RegisterParams; Querystring: ApplicationQuery }>("/v1/registers/:register/applications", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List applications, newest first",
       description: "At most 50, with what each is waiting for. Applications that no party has signed are omitted.",
@@ -60,6 +64,7 @@ export function addApplicationRoutes(app: FastifyInstance, registers: Registers)
   });
 
   app.get<{ Params: ApplicationParams }>("/v1/registers/:register/applications/:application", {
+    config: { limit: commonLimits.general },
     schema: {
       summary: "An application and what it is waiting for",
       params: applicationParams,
@@ -72,6 +77,7 @@ export function addApplicationRoutes(app: FastifyInstance, registers: Registers)
   app.post<{ Params: ApplicationParams; Body: StoredApproval & { readonly answer?: string } }>(
     "/v1/registers/:register/applications/:application/approvals",
     {
+      config: { limit: registerLimits.sign },
       schema: {
         summary: "Approve an application",
         description: "Takes a signature over the step. The last required approval registers the step.",
@@ -94,6 +100,7 @@ export function addApplicationRoutes(app: FastifyInstance, registers: Registers)
     app.post<{ Params: ApplicationParams; Body: SignedResponseBody }>(
       `/v1/registers/:register/applications/:application/${path}`,
       {
+        config: { limit: path === "objections" ? registerLimits.object : registerLimits.sign },
         schema: {
           summary,
           description: `${description} Takes a signature over the answer (docs/format/register.md).`,

@@ -6,12 +6,14 @@ import { Type } from "typebox";
 import { labelOf } from "../../../access/roles.ts";
 import { optionalTokenSecurity } from "../../../platform/http/common-schemas.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import { logSecurityEvent } from "../../../platform/http/security-hook.ts";
 import type { Casework, CaseworkRequest } from "../casework.ts";
 import type { Registers } from "../registers.ts";
 import { type ApplicationParams, applicationParams, applicationSchema } from "./application-schemas.ts";
 import { describeQuotas } from "./describe-quotas.ts";
 import { searchResponse } from "./history-schemas.ts";
+import { registerLimits } from "./register-limits.ts";
 import { accountViewerOf, viewerOf } from "./request-viewer.ts";
 import {
   behindSchema,
@@ -121,6 +123,7 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
   });
 
   app.get<{ Params: RecordParams; Querystring: { name: string } }>("/v1/registers/:register/records/:number/holders", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "Find which of a record's holders has a name",
       description:
@@ -140,6 +143,7 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
   });
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/declared", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List the declared births for whose registration nobody has applied",
       description: "At most 100. For registrars, auditors, and officials who show a pass; empty for everybody else.",
@@ -151,6 +155,7 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
   });
 
   app.get<{ Params: ApplicationParams }>(`${applicationPath}/documents`, {
+    config: { limit: commonLimits.general },
     schema: {
       summary: "An application's documents",
       description: "Empty for whoever is neither a party nor an officer.",
@@ -163,6 +168,7 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
   });
 
   app.get<{ Params: ApplicationParams & { sha256: string } }>(`${applicationPath}/documents/:sha256`, {
+    config: { limit: registerLimits.attach },
     schema: {
       operationId: "readApplicationDocument",
       produces: ["application/octet-stream"],
@@ -183,6 +189,7 @@ export async function addCaseworkRoutes(app: FastifyInstance, registers: Registe
   });
 
   app.post<{ Params: ApplicationParams; Body: { text: string } }>(`${applicationPath}/requests`, {
+    config: { limit: registerLimits.sign },
     schema: {
       summary: "Ask for more, without refusing",
       description:
@@ -206,6 +213,7 @@ function addUploadRoute(app: FastifyInstance, registers: Registers, casework: Ca
   app.post<{ Params: ApplicationParams; Querystring: { name?: string }; Body: Buffer | undefined }>(
     `${applicationPath}/documents`,
     {
+      config: { limit: registerLimits.attach },
       schema: {
         consumes: ["application/octet-stream"],
         summary: "Add a document to an application",

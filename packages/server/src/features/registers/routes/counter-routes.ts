@@ -20,6 +20,7 @@ import {
   shieldingSchema,
   turnsSchema,
 } from "./counter-schemas.ts";
+import { registerLimits } from "./register-limits.ts";
 import { accountViewerOf } from "./request-viewer.ts";
 import { addStoredScanRoutes } from "./stored-scan-routes.ts";
 import {
@@ -141,7 +142,7 @@ export async function addCounterRoutes(
     app.post<{ Params: RecordParams; Body: { language?: CertificateLanguage } }>(
       `${registerPath}/records/:number/${path}`,
       {
-        ...(kind !== "certified" && { config }),
+        config: kind === "certified" ? { limit: registerLimits.document } : config,
         schema: {
           summary,
           produces: ["application/pdf"],
@@ -177,6 +178,7 @@ export async function addCounterRoutes(
   });
 
   app.get<{ Params: RecordParams & { page: number } }>(`${registerPath}/records/:number/pages/:page`, {
+    config: { limit: registerLimits.page },
     schema: {
       summary: "A picture of what is public of an instrument's page",
       produces: ["image/png"],

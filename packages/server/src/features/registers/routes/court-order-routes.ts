@@ -1,6 +1,7 @@
 /** Court orders about records. The court's signature authenticates them, so no account is needed. */
 import { decodeBase64Url } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
 import {
   type OrderBody,
@@ -11,11 +12,13 @@ import {
   type SignedResponseBody,
   signedResponseBody,
 } from "./application-schemas.ts";
+import { registerLimits } from "./register-limits.ts";
 import { viewerOf } from "./request-viewer.ts";
 import { type RegisterParams, registerParams } from "./value-schemas.ts";
 
 export function addCourtOrderRoutes(app: FastifyInstance, registers: Registers): void {
   app.post<{ Params: RegisterParams; Body: OrderBody }>("/v1/registers/:register/orders", {
+    config: { limit: registerLimits.apply },
     schema: {
       summary: "Submit a court order",
       description:
@@ -33,6 +36,7 @@ export function addCourtOrderRoutes(app: FastifyInstance, registers: Registers):
   });
 
   app.get<{ Params: OrderParams }>("/v1/registers/:register/orders/:number", {
+    config: { limit: commonLimits.general },
     schema: {
       summary: "A court order and whether it is in force",
       params: orderParams,
@@ -43,6 +47,7 @@ export function addCourtOrderRoutes(app: FastifyInstance, registers: Registers):
   });
 
   app.post<{ Params: OrderParams; Body: SignedResponseBody }>("/v1/registers/:register/orders/:number/withdrawal", {
+    config: { limit: registerLimits.sign },
     schema: {
       summary: "End a court order",
       description:

@@ -5,6 +5,7 @@ import { defineResource } from "../../../platform/http/resource.ts";
 import type { MailRequest } from "../alerts/mail-alerts.ts";
 import type { Registers } from "../registers.ts";
 import { describeQuotas } from "./describe-quotas.ts";
+import { registerLimits } from "./register-limits.ts";
 import { viewerOf } from "./request-viewer.ts";
 import { type RegisterParams, recordNumberSchema, registerParams, strict } from "./value-schemas.ts";
 
@@ -35,6 +36,7 @@ export function addMailAlertRoutes(app: FastifyInstance, registers: Registers): 
   app.post<{ Params: RegisterParams; Body: Partial<MailRequest> & Pick<MailRequest, "address"> }>(
     "/v1/registers/:register/mail-alerts",
     {
+      config: { limit: registerLimits.follow },
       schema: {
         summary: "Ask for alerts by mail",
         description:
@@ -54,6 +56,7 @@ export function addMailAlertRoutes(app: FastifyInstance, registers: Registers): 
   );
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/mail-alerts", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List the caller's own alerts by mail",
       description:
@@ -67,6 +70,7 @@ export function addMailAlertRoutes(app: FastifyInstance, registers: Registers): 
   });
 
   app.post<{ Body: { readonly token: string } }>("/v1/mail-alerts/confirmation", {
+    config: { limit: registerLimits.follow },
     schema: {
       summary: "Confirm an address for alerts by mail",
       body: tokenBody,
@@ -80,6 +84,7 @@ export function addMailAlertRoutes(app: FastifyInstance, registers: Registers): 
   });
 
   app.post<{ Body: { readonly token: string } }>("/v1/mail-alerts/end", {
+    config: { limit: registerLimits.sign },
     schema: { summary: "Stop alerts by mail", body: tokenBody, response: emptyResponse },
     async handler({ body }) {
       await mailAlerts.unsubscribe(body.token);

@@ -10,6 +10,7 @@ import { anonymousViewer } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import { maxNewsItems } from "../views/list-queries.ts";
 import { describeQuotas } from "./describe-quotas.ts";
+import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { viewerOf } from "./request-viewer.ts";
 import { findListStaleReason } from "./stale-responses.ts";
@@ -77,6 +78,7 @@ export function addNewsRoutes(
   const baseUrlOf = (request: FastifyRequest): string => publicUrl ?? requestOriginOf(request);
 
   app.get<{ Params: RegisterParams; Querystring: NewsQuery }>("/v1/registers/:register/news", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List application events, newest first",
       description: "At most 100. An application appears once one of its parties has signed it.",
@@ -126,6 +128,7 @@ export function addNewsRoutes(
   }
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/feed.atom", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "Application events as an Atom feed",
       params: registerParams,
@@ -136,6 +139,7 @@ export function addNewsRoutes(
   });
 
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/feed.atom", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "An Atom feed of one record",
       params: recordParams,
@@ -146,6 +150,7 @@ export function addNewsRoutes(
   });
 
   app.post<{ Params: RegisterParams; Body: FollowBody }>("/v1/registers/:register/follows", {
+    config: { limit: registerLimits.follow },
     schema: {
       summary: "Subscribe a webhook to application events",
       description:
@@ -163,6 +168,7 @@ export function addNewsRoutes(
   });
 
   app.post<{ Params: FollowParams; Body: { readonly secret: string } }>("/v1/registers/:register/follows/:follow/end", {
+    config: { limit: registerLimits.sign },
     schema: {
       summary: "Unsubscribe a webhook",
       params: followParams,

@@ -6,6 +6,7 @@ import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { Registers } from "../registers.ts";
 import { searchResponse } from "./history-schemas.ts";
 import { type ExtractBody, extractBody, languageSchema } from "./record-schemas.ts";
+import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { viewerOf } from "./request-viewer.ts";
 import {
@@ -48,6 +49,7 @@ export function addOwnRecordRoutes(
   { publicUrl }: RegisterRouteContext,
 ): void {
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/own-records", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List the caller's own records",
       description: "Those in which the key in the header `x-attestry-pass` has a share or an entry; at most 1,000.",
@@ -61,6 +63,7 @@ export function addOwnRecordRoutes(
     app.post<{ Params: RecordParams; Body: ExtractBody & { readonly kind?: string } }>(
       `/v1/registers/:register/records/:number/${path}`,
       {
+        config: { limit: registerLimits.document },
         schema: { body: extractBody, ...routeSchema, params: recordParams, response: { 200: pdfResponse } },
         async handler(request) {
           const { register, number } = request.params;

@@ -6,6 +6,7 @@ import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
 import { loadTemplatesWithFormerNames } from "../store/state/templates.ts";
 import { counterTermsSchema } from "./counter-schemas.ts";
@@ -55,6 +56,7 @@ const config = { permission: "register:appoint" } as const;
 
 export function addProfileRoutes(app: FastifyInstance, registers: Registers, context: RegisterRouteContext): void {
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/profile", {
+    config: { limit: commonLimits.general, whileClosed: "served-without-pass" },
     schema: {
       summary: "Get a register's profile",
       params: registerParams,
@@ -95,6 +97,7 @@ export function addProfileRoutes(app: FastifyInstance, registers: Registers, con
   });
 
   app.get("/v1/register-templates", {
+    config: { limit: commonLimits.general, whileClosed: "served-once-access-confirmed" },
     schema: {
       summary: "List the templates of registers",
       response: { 200: Type.Object({ templates: Type.Array(templateSchema) }) },

@@ -2,6 +2,7 @@
 import { encodeBase64 } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
 import {
   type ExtractBody,
@@ -23,12 +24,14 @@ import {
   versionQuery,
   versionStatusSchema,
 } from "./record-schemas.ts";
+import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { accountViewerOf, viewerOf } from "./request-viewer.ts";
 import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./value-schemas.ts";
 
 export function addRecordRoutes(app: FastifyInstance, registers: Registers, { publicUrl }: RegisterRouteContext): void {
   app.get("/v1/registers", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: { summary: "The registers, with the rules in force", response: { 200: registerListSchema } },
     async handler(request) {
       const mailFlag = registers.mailAlerts.isEnabled() && { mailsAlerts: true };
@@ -39,6 +42,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
   });
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules", {
+    config: { limit: commonLimits.general, whileClosed: "served-without-pass" },
     schema: {
       summary: "The rule file in force",
       description: "Defines the steps, what each may change, and who must approve it. Forms are generated from it.",
@@ -65,6 +69,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
   });
 
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number", {
+    config: { limit: commonLimits.general },
     schema: {
       summary: "A record's current state and history",
       description:
@@ -77,6 +82,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
   });
 
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/map", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "The land around a record",
       description: "At most 200 records whose outlines the caller may see, nearest first. It may leave some out.",
@@ -93,6 +99,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
   });
 
   app.get<{ Params: ExtractParams }>("/v1/extracts/:sha256", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "An extract's current status",
       description:
@@ -106,6 +113,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
   app.get<{ Params: VersionParams; Querystring: VersionQuery }>(
     "/v1/registers/:register/records/:number/extracts/:version",
     {
+      config: { limit: commonLimits.general, whileClosed: "served-without-pass" },
       schema: {
         summary: "Whether extracts of one version are still current",
         description:

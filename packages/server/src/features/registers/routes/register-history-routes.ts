@@ -2,9 +2,11 @@
 import { isAttestryError } from "@attestry/core";
 import type { DayBookQuery, NameListQuery, SearchFilter, StepCountsQuery } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import * as schemas from "./history-schemas.ts";
+import { registerLimits } from "./register-limits.ts";
 import { accountViewerOf, viewerOf } from "./request-viewer.ts";
 import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./value-schemas.ts";
 
@@ -19,6 +21,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
     });
 
   app.get<{ Params: RegisterParams; Querystring: SearchFilter & { q?: string } }>("/v1/registers/:register/search", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "Search records",
       description: "By the names and values that the caller may see, including those that a record no longer has.",
@@ -33,6 +36,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
   });
 
   app.get<{ Params: RegisterParams; Querystring: NameListQuery }>("/v1/registers/:register/names", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "Browse names in the alphabet",
       description: "Only names that the caller may see, and none unless they may know of every record.",
@@ -45,6 +49,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
   });
 
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/links", {
+    config: { limit: commonLimits.general },
     schema: {
       summary: "The records that link to a record",
       description: "In any register, as far as the caller may see their links. At most 1,000.",
@@ -58,6 +63,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
   });
 
   app.get<{ Params: RegisterParams; Querystring: DayBookQuery }>("/v1/registers/:register/day-book", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "The day book",
       description: `At most 200 steps a page. ${audienceNote}`,
@@ -70,6 +76,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
   });
 
   app.get<{ Params: RegisterParams; Querystring: StepCountsQuery }>("/v1/registers/:register/counts", {
+    config: { limit: registerLimits.lookUp },
     schema: {
       summary: "Count steps by kind and period",
       description: audienceNote,
@@ -82,6 +89,7 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
   });
 
   app.get<{ Params: { sha256: string } }>("/v1/papers/:sha256", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "The registered steps behind which a paper stands",
       description: "Takes the file's SHA-256. At most 8 steps, of those that the caller may see.",

@@ -6,6 +6,7 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import { addApplicationRoutes } from "./application-routes.ts";
 import { addCaseworkRoutes } from "./casework-routes.ts";
 import { addCounterRoutes } from "./counter-routes.ts";
@@ -66,6 +67,15 @@ function addRefusingRoutes(app: FastifyInstance, reason: string | undefined): vo
   const refuse = (code: "NOT_FOUND" | "UNAVAILABLE_STORAGE") => async (): Promise<never> => {
     throw new AttestryError(code, message, { data: { reason: message } });
   };
-  app.all("/v1/registers", { schema: { hide: true } }, refuse("NOT_FOUND"));
-  app.all("/v1/registers/*", { schema: { hide: true } }, refuse(reason ? "UNAVAILABLE_STORAGE" : "NOT_FOUND"));
+  const schema = { hide: true };
+  const limit = commonLimits.general;
+  app.get("/v1/registers", { config: { limit, whileClosed: "served" }, schema }, refuse("NOT_FOUND"));
+  app.route({
+    method: app.supportedMethods.filter((method) => method !== "GET" && method !== "HEAD"),
+    url: "/v1/registers",
+    config: { limit, whileClosed: "served-once-access-confirmed" },
+    schema,
+    handler: refuse("NOT_FOUND"),
+  });
+  app.all("/v1/registers/*", { config: { limit }, schema }, refuse(reason ? "UNAVAILABLE_STORAGE" : "NOT_FOUND"));
 }

@@ -21,6 +21,7 @@ import {
   refusalBody,
 } from "./application-schemas.ts";
 import { type ImportBody, importBody, importResponse } from "./record-schemas.ts";
+import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { accountViewerOf, createActionLogger, viewerOf } from "./request-viewer.ts";
 import { type RegisterParams, registerParams } from "./value-schemas.ts";
@@ -57,6 +58,7 @@ export function addRegistrarRoutes(app: FastifyInstance, registers: Registers, {
   app.post<{ Params: ApplicationParams; Body: RefusalBody }>(
     "/v1/registers/:register/applications/:application/refusal",
     {
+      config: { limit: registerLimits.sign },
       schema: {
         summary: "Refuse an application",
         description: "Requires the registrar role, or the signature of a required approver.",

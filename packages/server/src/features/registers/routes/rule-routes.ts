@@ -9,10 +9,12 @@ import { type TSchema, Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
 import type { StaffDirectory } from "../../../access/people/staff-directory.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
 import type { StoredApproval } from "../store/register-store.ts";
 import { approvalBody } from "./application-schemas.ts";
 import { registerSummariesSchema, rulesSchema } from "./record-schemas.ts";
+import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
 import { accountViewerOf, createActionLogger } from "./request-viewer.ts";
 import { hashSchema, nameSchema, type RegisterParams, registerParams, strict, timeSchema } from "./value-schemas.ts";
@@ -84,6 +86,7 @@ const approvalNote =
 
 export function addRuleRoutes(app: FastifyInstance, registers: Registers, { access }: RegisterRouteContext): void {
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules/proposals", {
+    config: { limit: commonLimits.general },
     schema: {
       summary: "List rule changes awaiting approval",
       params: registerParams,
@@ -121,6 +124,7 @@ export function addRuleRoutes(app: FastifyInstance, registers: Registers, { acce
   app.post<{ Params: ProposalParams; Body: StoredApproval }>(
     "/v1/registers/:register/rules/proposals/:proposal/approvals",
     {
+      config: { limit: registerLimits.sign },
       schema: {
         summary: "Approve a rule change",
         description: "Takes an office holder's signature over the change's id.",

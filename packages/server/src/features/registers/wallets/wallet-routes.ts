@@ -7,10 +7,13 @@ import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import { timeSchema, uintSchema } from "../../../platform/http/common-schemas.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { toProblem } from "../../../platform/http/problem.ts";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
+import { registerLimits } from "../routes/register-limits.ts";
 import type { RegisterRouteContext } from "../routes/register-route-context.ts";
 import { viewerOf } from "../routes/request-viewer.ts";
 import { type RecordParams, recordParams } from "../routes/value-schemas.ts";
 import { toOauthError } from "./oauth-error.ts";
+import { walletLimits } from "./wallet-limits.ts";
 import { buildAuthorizationMetadata, buildIssuerMetadata, buildTypeMetadata } from "./wallet-metadata.ts";
 import type { Wallets } from "./wallets.ts";
 
@@ -41,6 +44,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
   forbidCaching(app);
 
   app.post<{ Params: RecordParams }>("/v1/registers/:register/records/:number/wallet-offer", {
+    config: { limit: registerLimits.document },
     schema: {
       summary: "Offer a credential of one's own record to a wallet",
       description: "For the key in the header `x-attestry-pass`, if it may get an extract or a certificate.",
@@ -66,15 +70,18 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
   });
 
   app.get("/.well-known/openid-credential-issuer", {
+    config: { limit: commonLimits.general, whileClosed: "served-once-access-confirmed" },
     schema: createRouteSchema("The metadata of the issuer of credentials"),
     handler: async (request) =>
       buildIssuerMetadata(baseUrlOf(request), wallets.issuerName, await wallets.listOfferedRegisters()),
   });
   app.get("/.well-known/oauth-authorization-server", {
+    config: { limit: commonLimits.general, whileClosed: "served-once-access-confirmed" },
     schema: createRouteSchema("Where wallets exchange their codes"),
     handler: async (request) => buildAuthorizationMetadata(baseUrlOf(request)),
   });
   app.get("/.well-known/jwt-vc-issuer", {
+    config: { limit: walletLimits.statusList, whileClosed: "served" },
     schema: createRouteSchema("The key that signs credentials for wallets"),
     async handler(request) {
       const { signer } = await wallets.getCertifiedSigner(baseUrlOf(request));
@@ -82,6 +89,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
     },
   });
   app.get("/wallet/root", {
+    config: { limit: walletLimits.statusList, whileClosed: "served-without-pass" },
     schema: createRouteSchema(
       "The root certificate that verifiers of credentials trust",
       "application/pem-certificate-chain",
@@ -92,6 +100,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
         .send((await wallets.getCertifiedSigner(baseUrlOf(request))).rootPem),
   });
   app.get<{ Params: { readonly register: string } }>("/wallet/types/:register", {
+    config: { limit: commonLimits.general, whileClosed: "served-without-pass" },
     schema: createRouteSchema("The metadata of a register's credentials"),
     async handler(request) {
       const { register } = request.params;
@@ -99,6 +108,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
     },
   });
   app.get<{ Params: { readonly list: number }; Querystring: { readonly time?: unknown } }>("/wallet/status/:list", {
+    config: { limit: walletLimits.statusList, whileClosed: "served-without-pass" },
     schema: {
       ...createRouteSchema("A Token Status List", "application/statuslist+jwt"),
       params: Type.Object({ list: uintSchema }),
@@ -129,7 +139,7 @@ function addExchangeRoutes(
   wallets: Wallets,
   baseUrlOf: (request: FastifyRequest) => string,
 ): void {
-  const config = { hasOwnTokens: true };
+  const config = { limit: walletLimits.wallet, hasOwnTokens: true };
   app.addContentTypeParser<string>(formContentType, { parseAs: "string" }, (_request, text, done) =>
     done(null, Object.fromEntries(new URLSearchParams(text))),
   );

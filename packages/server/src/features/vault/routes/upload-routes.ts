@@ -14,6 +14,7 @@ import { principalOf } from "../../../access/access-hook.ts";
 import { ownerKeyOf } from "../../../access/principal.ts";
 import { isOwner } from "../../../access/roles.ts";
 import { acceptRawBodies, statementMediaTypes, streamBody } from "../../../platform/http/raw-body.ts";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Upload, Vault } from "../vault.ts";
 import { actorOf } from "./object-routes.ts";
 import { tusHeaders } from "./tus-headers.ts";
@@ -66,7 +67,8 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
     });
   });
 
-  app.options("/v1/uploads", { schema: { hide: true } }, async (_request, reply) => {
+  const publicConfig = { limit: commonLimits.general, whileClosed: "served-once-access-confirmed" } as const;
+  app.options("/v1/uploads", { config: publicConfig, schema: { hide: true } }, async (_request, reply) => {
     reply
       .header("tus-version", tusVersion)
       .header("tus-extension", "creation,creation-defer-length,expiration,termination");

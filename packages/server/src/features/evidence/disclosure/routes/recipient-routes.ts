@@ -10,9 +10,10 @@ import { forbidCaching } from "../../../../platform/http/no-store.ts";
 import type { Disclosure } from "../disclosure-collections.ts";
 import type { Archive } from "../package/archive.ts";
 import { createRecipientAuth } from "../recipient-auth.ts";
+import { recipientLimits } from "./recipient-limits.ts";
 import { type DisclosureRouteContext, type IdParams, idParams, sendArchive } from "./send-archive.ts";
 
-const config = { isUnlogged: true, hasOwnTokens: true };
+const config = { isUnlogged: true, hasOwnTokens: true, whileClosed: "served-once-access-confirmed" } as const;
 const textSchema = Type.String({ maxLength: 100 });
 /** Milliseconds in which a download notices that another notary of the database has withdrawn it. */
 const recheckIntervalMs = 1000;
@@ -37,7 +38,10 @@ export async function recipientRoutes(app: FastifyInstance, { disclosing }: Disc
     handle: (disclosure: Disclosure, request: RecipientRequest<Body>, reply: FastifyReply) => Promise<object>,
   ): void {
     const body = Type.Object({ secret: textSchema, ...bodyProperties }, { additionalProperties: false });
-    const options = { config, schema: { hide: true, params: idParams, body } };
+    const options = {
+      config: { ...config, limit: recipientLimits.recipient },
+      schema: { hide: true, params: idParams, body },
+    };
     app.post<{ Params: IdParams; Body: { readonly secret: string } }>(
       `/receive/:id/${action}`,
       options,
@@ -112,7 +116,10 @@ export async function recipientRoutes(app: FastifyInstance, { disclosing }: Disc
     return { receivedAt: (await recipientAuth.findByPass(id, readPassCookie(request))).received_at };
   });
 
-  const readOptions = { config: { ...config, skipsRateLimit: true }, schema: { hide: true, params: idParams } };
+  const readOptions = {
+    config: { ...config, limit: recipientLimits.received, skipsRateLimit: true },
+    schema: { hide: true, params: idParams },
+  };
 
   app.get<{ Params: IdParams }>("/receive/:id/contents", readOptions, async (request) => {
     const disclosure = await recipientAuth.findByPass(request.params.id, readPassCookie(request));

@@ -1,0 +1,33 @@
+/** The routes and collections of every feature. `start-features.ts` starts the features themselves. */
+import type { DisclosureRouteContext } from "../features/evidence/disclosure/routes/send-archive.ts";
+import { evidenceFeature } from "../features/evidence/evidence-feature.ts";
+import type { Feature } from "../features/feature.ts";
+import type { GuardRouteContext } from "../features/guards/guard-routes.ts";
+import { guardsFeature } from "../features/guards/guards-feature.ts";
+import { programsFeature } from "../features/programs/programs-feature.ts";
+import type { ProgramRouteContext } from "../features/programs/routes/program-route-context.ts";
+import { registersFeature } from "../features/registers/registers-feature.ts";
+import type { RegisterRouteContext } from "../features/registers/routes/register-route-context.ts";
+import type { WalletRouteContext } from "../features/registers/wallets/wallet-routes.ts";
+import { staffFeature } from "../features/staff/staff-feature.ts";
+import type { VaultRouteContext } from "../features/vault/routes/vault-route-context.ts";
+import { vaultFeature } from "../features/vault/vault-feature.ts";
+
+/** The combined context of the features' routes. */
+export interface FeatureRouteContext
+  extends VaultRouteContext,
+    DisclosureRouteContext,
+    RegisterRouteContext,
+    GuardRouteContext,
+    WalletRouteContext,
+    ProgramRouteContext {}
+
+/** The audit and the repair take the features' collections in this order. */
+export const allFeatures: readonly Feature<FeatureRouteContext>[] = [
+  programsFeature,
+  guardsFeature,
+  staffFeature,
+  vaultFeature,
+  registersFeature,
+  evidenceFeature,
+];

@@ -1,0 +1,21 @@
+/** The limits of the routes that give verdicts. */
+import { type LimitTable, MiB, rate } from "../../../platform/http/route-limit.ts";
+import { programLimits } from "./program-schemas.ts";
+
+export const verifyLimits: LimitTable<"verify" | "verifyPdf"> = {
+  // A verdict also counts as the reading that it needs: usually four requests.
+  verify: {
+    description: "verdicts by hash",
+    maxBodyBytes: programLimits.maxProofBodyBytes,
+    requestRate: rate(20, 200),
+    byteRate: rate(MiB, 16 * MiB),
+    maxInFlightBytes: 32 * MiB,
+  },
+  verifyPdf: {
+    description: "verdicts on uploaded PDFs",
+    maxBodyBytes: programLimits.maxPdfBodyBytes,
+    requestRate: rate(2, 50),
+    byteRate: rate(2 * MiB, 64 * MiB),
+    maxInFlightBytes: 64 * MiB,
+  },
+};

@@ -1,0 +1,8 @@
+/** The routes for the staff. The people themselves are stored by `access/`. */
+import type { Feature } from "../feature.ts";
+import { type StaffRouteContext, staffRoutes } from "./staff-routes.ts";
+
+export const staffFeature: Feature<StaffRouteContext> = {
+  routes: { staff: [staffRoutes] },
+  collections: [],
+};
