@@ -6,6 +6,11 @@ on:
   push:
     branches: [main]
   workflow_call:
+    inputs:
+      release:
+        description: Run the tier for releases, which includes the gate's tests.
+        type: boolean
+        default: false
 
 permissions: {}
 
@@ -31,7 +36,7 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
-          fetch-depth: 0
+          fetch-depth: 0 # earlier releases are built from their commits
           persist-credentials: false
       - name: Own the clone, or git refuses it
         run: chown -R root:root .
@@ -43,6 +48,7 @@ jobs:
           go-version-file: packages/server/interop/go/go.mod
           cache: false
       - name: Run the part
-        run: .ci/run "$PART"
+        run: .ci/run ${RELEASE:+--release} "$PART"
         env:
+          RELEASE: ${{ inputs.release && 'yes' || '' }}
           PART: ${{ matrix.part }}

@@ -1,4 +1,4 @@
-# Makes a release on GitHub from a tag, once the gate has passed. Nothing is published to npm's registry.
+# Makes a release on GitHub from a tag, once every tier has passed. Nothing is published to npm's registry.
 name: Release
 
 on:
@@ -14,6 +14,8 @@ jobs:
   gate:
     name: Gate
     uses: ./.github/workflows/gate.yml
+    with:
+      release: true
     permissions:
       contents: read
 

@@ -7,6 +7,7 @@ import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { stripVTControlCharacters } from "node:util";
 import { toBatches } from "../test/batches.ts";
+import { createCostOf, readDurations } from "../test/durations.ts";
 import { type FileResult, runFiles } from "../test/run-files.ts";
 import { instrument } from "./instrument.ts";
 import type { Mutant } from "./mutants.ts";
@@ -56,7 +57,7 @@ export async function runMutants(
     TMPDIR: folder,
   };
   const baselines: Baseline[] = [];
-  await forEachLimited(toBatches(tests), jobs, async (batch, index) => {
+  await forEachLimited(toBatches(tests, createCostOf(readDurations(), "quick")), jobs, async (batch, index) => {
     baselines.push(...(await runBaseline(batch, env, join(folder, `hits-${index}`))));
   });
   await forEachLimited(mutants, jobs, async (mutant, id) => {

@@ -9,6 +9,7 @@ import { suite, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { build } from "rolldown";
 import { followPages, tutorialData } from "../../packages/cli/test-kit/follow-page.ts";
+import { skipUnlessRelease } from "../../packages/core/test-kit/runs.ts";
 import { openBrowser } from "../../packages/portal/test-kit/launch.ts";
 import { goLive } from "./go-live.ts";
 import { createLocalMachine } from "./local-machine.ts";
@@ -35,7 +36,9 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
     checkTypes(folder);
     asksForAddOns(folder);
     await t.test("the examples run after the tutorial, and obey the proxy variables", () => runExamples(folder));
-    await t.test("the demo fills its county, and opens each door", () => openDemoDoors(folder));
+    await t.test("the demo fills its county, and opens each door", { skip: skipUnlessRelease() }, () =>
+      openDemoDoors(folder),
+    );
     await t.test("a bundle for browsers has none of the commands' code", () => checkBrowserBundle(folder));
     const hasCaddy = spawnSync("caddy", ["version"]).status === 0;
     await t.test("an office goes live, through Caddy", { skip: !hasCaddy && "needs caddy: .ci/tools" }, async (t) => {
@@ -44,7 +47,7 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
         await goLive(browser, createLocalMachine(join(folder, "node_modules/.bin/attestry"), home, environment(home)));
     });
     const node24 = join(root, ".nodes/older/node_modules/node-24.15/bin");
-    const skip = !existsSync(node24) && "Node 24 is not here: .ci/tools gets it";
+    const skip = skipUnlessRelease() || (!existsSync(node24) && "Node 24 is not here: .ci/tools gets it");
     await t.test("on Node 24, without the pinned runtime", { skip }, async (t) => {
       const home = createEmptyProject(t);
       symlinkSync(join(folder, "node_modules"), join(home, "node_modules"));
@@ -55,7 +58,7 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
     });
   });
 
-  test("from a Git URL", async (t) => {
+  test("from a Git URL", { skip: skipUnlessRelease() }, async (t) => {
     const folder = createEmptyProject(t);
     const source = join(createEmptyProject(t), "attestry.git"); // without history, since npm clones it six times
     execFileSync("git", ["clone", "--quiet", "--bare", "--depth=1", pathToFileURL(root).href, source]);

@@ -7,7 +7,8 @@ import { join, posix } from "node:path";
 import { listRepositoryFiles } from "./git-changes.ts";
 
 /** Dependencies, settings and the runner itself. */
-const affectsAllTestsPattern = /(^|\/)package(-lock)?\.json$|^scripts\/(run\.mjs$|test\/(?!.*\.test\.ts$))|^\.npmrc$/;
+const affectsAllTestsPattern =
+  /(^|\/)package(-lock)?\.json$|^scripts\/(run\.mjs$|test\/(?!.*\.(test\.ts|json)$))|^\.npmrc$/;
 
 /** Dependencies that no literal shows, since a shell, a bundler or a search finds them. */
 const hiddenImports: Readonly<Record<string, RegExp>> = {

@@ -1,5 +1,5 @@
-// `npm test` and `npm run test:full`: runs the test files, and prints each one's result and processor
-// time as soon as it ends. CONTRIBUTING.md explains the tiers.
+// `npm test`, `npm run test:full` and `npm run test:release`: runs the test files, and prints each one's result and
+// processor time as soon as it ends. CONTRIBUTING.md explains the tiers.
 //
 // Tests run on Node's own runner, which needs no dependency and transforms no code, though it starts a few seconds
 // slower than others.
@@ -8,13 +8,14 @@ import { availableParallelism } from "node:os";
 import { join, relative, sep } from "node:path";
 import { type ParseArgsConfig, parseArgs } from "node:util";
 import { findAffectedTests } from "./affected-tests.ts";
-import { toBatches, toShard } from "./batches.ts";
+import { toBatches, toShards } from "./batches.ts";
 import { bundleLibraries } from "./bundle-libraries.ts";
 import { bundlePrograms } from "./bundle-programs.ts";
 import { describeFile, describeRun } from "./describe-results.ts";
+import { createCostOf, readDurations, saveDurations } from "./durations.ts";
 import { listChangedFiles, withChangedDefault } from "./git-changes.ts";
 import { type FileResult, runFiles, stopAllTestProcesses } from "./run-files.ts";
-import { buildTestEnvironment, listTestFiles } from "./tiers.ts";
+import { buildTestEnvironment, listTestFiles, tiers } from "./tiers.ts";
 
 const usage = `Usage: npm test -- [FILE | FOLDER]… [OPTION…]
 
@@ -22,7 +23,8 @@ const usage = `Usage: npm test -- [FILE | FOLDER]… [OPTION…]
   --shard K/N                  only the Kth of N parts, from 1/N to N/N
   --test-name-pattern PATTERN  only the cases with such a name
   --jobs COUNT                 test processes at once
-  --bundle                     test the bundled command, even for a few files`;
+  --bundle                     test the bundled command, even for a few files
+  --save-durations             store how long each file took, which orders later runs`;
 
 function exitWith(message: string): never {
   console.error(message);
@@ -34,7 +36,7 @@ const config = {
   args: withChangedDefault(process.argv.slice(2)),
   allowPositionals: true,
   options: {
-    full: { type: "boolean", default: false },
+    tier: { type: "string", default: "quick" },
     help: { type: "boolean", default: false },
     changed: { type: "string" },
     shard: { type: "string", default: "1/1" },
@@ -43,11 +45,12 @@ const config = {
     // Bundles the command even for a few test files. A whole tier always does. Stack traces then show the
     // bundle instead of the sources.
     bundle: { type: "boolean", default: false },
-    // Writes each file's result to a JSON file.
+    // Writes each file's result to a JSON file, also the results that `--after` took over.
     report: { type: "string" },
-    // Takes an earlier `--report`: files that ran there with no skipped or shortened test are not run again, and their
-    // results are counted.
+    // Takes the `--report` of an earlier tier: files that ran there with no skipped or shortened test are not run
+    // again, and their results are counted.
     after: { type: "string" },
+    "save-durations": { type: "boolean", default: false },
     // More files at once than cores: many tests spend half of their time waiting for a disk, a block or a timer.
     jobs: { type: "string", default: String(availableParallelism() + 2) },
   },
@@ -76,12 +79,16 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
 
 const missingPaths = paths.filter((file) => !existsSync(file));
 for (const file of missingPaths) {
-  const fullTierFile = file.replace(/\.test\.ts$/, ".full.test.ts");
-  const hint = existsSync(fullTierFile) ? `Did you mean ${fullTierFile}?` : "Name a path from the repository's root.";
+  const movedFile = ["", ".full", ".release"]
+    .map((suffix) => file.replace(/(\.full|\.release)?\.test\.ts$/, `${suffix}.test.ts`))
+    .find(existsSync);
+  const hint = movedFile === undefined ? "Name a path from the repository's root." : `Did you mean ${movedFile}?`;
   console.error(`There is no ${file}. ${hint}`);
 }
 const [shard = 0, shardCount = 0] = /^(\d+)\/(\d+)$/.exec(options.shard)?.slice(1).map(Number) ?? [];
 if (missingPaths.length > 0 || !(Number(options.jobs) >= 1) || shard < 1 || shard > shardCount) exitWith(usage);
+const tier = tiers.find((name) => name === options.tier) ?? exitWith(usage);
+const costOf = createCostOf(readDurations(), tier);
 
 function filterAffected(candidates: readonly string[], ref: string): string[] {
   try {
@@ -94,27 +101,28 @@ function filterAffected(candidates: readonly string[], ref: string): string[] {
   }
 }
 
-const tierFiles = listTestFiles(options.full ? "full" : "quick");
+const tierFiles = listTestFiles(tier);
 const requestedFiles = paths.flatMap((path) =>
   statSync(path).isDirectory() ? tierFiles.filter((file) => file.startsWith(relative(".", path) + sep)) : [path],
 );
 if (paths.length > 0 && requestedFiles.length === 0) exitWith(`This tier has no test file in ${paths.join(" or ")}.`);
 const candidates = paths.length > 0 ? requestedFiles : tierFiles;
 const selectedFiles = options.changed === undefined ? candidates : filterAffected(candidates, options.changed);
-const files = shardCount === 1 ? selectedFiles : toShard(selectedFiles, shard, shardCount);
+const files = shardCount === 1 ? selectedFiles : (toShards(selectedFiles, shardCount, costOf)[shard - 1] ?? []);
 if (files.length === 0 && selectedFiles.length > 0)
   exitWith(`Shard ${options.shard} has no test file. Use fewer shards.`);
 const earlierResults: FileResult[] = options.after === undefined ? [] : JSON.parse(readFileSync(options.after, "utf8"));
 const reusedResults = earlierResults.filter(
   ({ file, skipped, isShortened }) => files.includes(file) && skipped === 0 && !isShortened,
 );
-const pendingBatches = toBatches(files.filter((file) => !reusedResults.some((result) => result.file === file)));
+const pendingFiles = files.filter((file) => !reusedResults.some((result) => result.file === file));
+const pendingBatches = toBatches(pendingFiles, costOf);
 const patterns = (["test-name-pattern", "test-skip-pattern"] as const).flatMap((name) =>
   options[name].map((pattern) => `--${name}=${pattern}`),
 );
 const isLongRun = requestedFiles.length === 0 && files.length > 20; // bundling takes as long as a few files
 const env = {
-  ...buildTestEnvironment(options.full ? "full" : "quick"),
+  ...buildTestEnvironment(tier),
   ...((isLongRun || options.bundle) && (await bundlePrograms())),
 };
 const showsCases = requestedFiles.length === 1;
@@ -133,6 +141,8 @@ async function runPendingBatches(): Promise<void> {
 
 await bundleLibraries();
 await Promise.all(Array.from({ length: Number(options.jobs) }, runPendingBatches));
-if (options.report !== undefined) writeFileSync(options.report, JSON.stringify(results, undefined, 1));
+const allResults = [...reusedResults, ...results];
+if (options.report !== undefined) writeFileSync(options.report, JSON.stringify(allResults, undefined, 1));
+if (options["save-durations"]) saveDurations(tier, results);
 console.log(describeRun(results, reusedResults, performance.now() / 1000));
-process.exitCode = [...reusedResults, ...results].some(({ failed }) => failed > 0) ? 1 : 0;
+process.exitCode = allResults.some(({ failed }) => failed > 0) ? 1 : 0;

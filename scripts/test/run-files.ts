@@ -12,7 +12,7 @@ export interface FileResult {
   /** At least 1 when the process failed, even if no case did. */
   readonly failed: number;
   readonly skipped: number;
-  /** Whether random tests ran fewer times than in the full tier. */
+  /** Whether the file ran fewer cases than it does in the tier for releases. */
   readonly isShortened: boolean;
   /** As `readProcessorSeconds` counts them; 0 if the process ended in the middle of the file. */
   readonly processorSeconds: number;

@@ -7,12 +7,13 @@ import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { anvilAccountKey, startAnvil } from "@attestry/ledger";
+import { startTestServer } from "../../server/test-kit/notary.ts";
 import { awaitLedger, sellTitle } from "../../server/test-kit/register-sale.ts";
-import { type Json, run, runEach, runJson, startNotary, temporaryHome } from "../test-kit/program.ts";
+import { type Json, launch, nextLine, run, runEach, runJson, startNotary, temporaryHome } from "../test-kit/program.ts";
 import { commands } from "./program.ts";
 
 test("each command is run by a test of the quick tier, except install, which downloads", () => {
-  const sources = globSync("**/*.test.ts", { cwd: import.meta.dirname, exclude: ["**/*.full.test.ts"] })
+  const sources = globSync("**/*.test.ts", { cwd: import.meta.dirname, exclude: ["**/*.{full,release}.test.ts"] })
     .map((file) => readFileSync(join(import.meta.dirname, file), "utf8"))
     .filter((source) => source.includes("test-kit/program.ts"));
   const isRun = (name: string): boolean =>
@@ -40,6 +41,16 @@ test("a list of subcommands has the first sentence of each, and its own help has
   );
   assert.match(list?.stdout ?? "", /\n {2}log +Replaces the log's keys\.\n/);
   assert.match(own?.stdout ?? "", /Replaces the log's keys\. The old keys sign the new ones/);
+});
+
+test("a witness starts, and has the fingerprint that it prints", async (t) => {
+  const home = temporaryHome(t);
+  const running = launch(["witness", "--data", "w", "--port", "0", "--json"], { home });
+  t.after(() => running.process.kill("SIGINT") && running.ended);
+  const { url, fingerprint } = JSON.parse(await nextLine(running.process));
+  await startTestServer(t, { data: join(home, "notary"), registers: [] });
+  const { stderr } = await run(["witness", "add", url, "--data", "notary"], { home });
+  assert.match(stderr, new RegExp(`has the fingerprint ${fingerprint}`));
 });
 
 test("a watched folder's file is notarized, and still verifies after the log's keys were replaced", async (t) => {

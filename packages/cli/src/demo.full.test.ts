@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { hasGeth } from "@attestry/network/internal/geth";
 import type { FrameLocator, Locator, Page } from "playwright-core";
+import { skipUnlessRelease } from "../../core/test-kit/runs.ts";
 import { buildIfNeeded } from "../../portal/build.ts";
 import { checkFocusShows, look, openPage, screenshot, widths } from "../../portal/test-kit/browser.ts";
 import { startDemo, type TestDemo } from "../test-kit/demo.ts";
@@ -34,7 +35,9 @@ test("the demo", async (t) => {
 
   await t.test("lets a visitor take every chapter", (t) => takeTour(t, first));
 
-  await t.test("lets a visitor finish the task behind each door", (t) => takeDoors(t, first));
+  await t.test("lets a visitor finish the task behind each door", { skip: skipUnlessRelease() }, (t) =>
+    takeDoors(t, first),
+  );
 
   await t.test("shows a mail's text as text", (t) => readMail(t, first));
 

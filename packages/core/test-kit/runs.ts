@@ -20,7 +20,10 @@ function printNotice(): void {
   noticedFile = process.argv[1];
 }
 
-/** How often a random test runs at this depth. @param full the count in the tier for releases */
+/**
+ * How often a random test runs at this depth.
+ * @param full the count in the tier for releases
+ */
 export function runs(full: number): number {
   const count = Math.max(Math.ceil(full * readDepth()), Math.min(full, 3));
   if (count < full) printNotice();
@@ -33,16 +36,20 @@ export function positions(length: number): number[] {
   return Array.from({ length: Math.ceil(length / step) }, (_, index) => index * step);
 }
 
+/** Whether this run has the depth of the tier for releases. If it has not, the caller is taken to leave cases out. */
+export function isFullDepth(): boolean {
+  if (readDepth() >= 1) return true;
+  printNotice();
+  return false;
+}
+
 /** All of some costly cases before a release. Otherwise `count` of them, evenly spread, beginning with the first. */
 export function sampleCases<Case>(cases: readonly Case[], count: number): Case[] {
-  if (readDepth() >= 1 || cases.length <= count) return [...cases];
-  printNotice();
+  if (cases.length <= count || isFullDepth()) return [...cases];
   return Array.from({ length: count }, (_, index) => cases[Math.floor((index * cases.length) / count)] as Case);
 }
 
 /** The `skip` option of a costly case that runs only before a release, while the rest of its file stays in the gate. */
 export function skipUnlessRelease(): string | false {
-  if (readDepth() >= 1) return false;
-  printNotice();
-  return "npm run test:release runs it";
+  return !isFullDepth() && "npm run test:release runs it";
 }

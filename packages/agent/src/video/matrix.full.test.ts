@@ -1,12 +1,14 @@
 /**
- * Videos as cameras make them, from a real ffmpeg. By default only a sample of camera settings is tested, which covers
- * every pair of values (pairwise testing); `ATTESTRY_TEST_MATRIX=all` runs the whole matrix.
+ * Videos as cameras make them, from a real ffmpeg. The tier for releases tests a sample of camera settings that covers
+ * every pair of values (pairwise testing), and the gate three of them. `ATTESTRY_TEST_MATRIX=all` runs the whole matrix.
  */
+
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import type { RecordingSpan, SegmentsReport } from "@attestry/core";
+import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import {
   type Camera,
@@ -78,7 +80,7 @@ function assertNamed(report: SegmentsReport | undefined, kind: string, from: num
 }
 
 describe("videos of every kind", { skip: withoutFfmpeg }, () => {
-  for (const camera of process.env["ATTESTRY_TEST_MATRIX"] === "all" ? cameras : coveringSample()) {
+  for (const camera of process.env["ATTESTRY_TEST_MATRIX"] === "all" ? cameras : sampleCases(coveringSample(), 3)) {
     const seed = 1 + cameras.indexOf(camera);
     test(`${JSON.stringify(camera)}, seed ${seed}`, async (context) => {
       const folder = temporaryFolder(context);

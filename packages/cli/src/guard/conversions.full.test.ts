@@ -5,12 +5,14 @@
  * It tries the ordinary widenings and a sample of the other pairs. ATTESTRY_TEST_CONVERSIONS=all tries every pair, and a
  * number there is another sample's seed.
  */
+
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
+import { runs, skipUnlessRelease } from "../../../core/test-kit/runs.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { runStep } from "../../../guard/src/scan/run-step.ts";
 import { openSnapshot } from "../../../guard/src/sources/open-snapshot.ts";
@@ -33,7 +35,7 @@ import { type MysqlForTests, mysqlForTests } from "../../test-kit/sources/mysql-
 import { drivers } from "./source-drivers.ts";
 
 const seed = process.env["ATTESTRY_TEST_CONVERSIONS"] ?? "1";
-const sampledPairs = 30;
+const sampledPairs = runs(30);
 const tablesPerDatabase = 400;
 
 interface Database {
@@ -273,7 +275,9 @@ async function openMysql(t: TestContext, mysql: MysqlForTests): Promise<Database
 }
 
 const mysqlServers = { MariaDB: mysqlForTests("MariaDB"), MySQL: mysqlForTests("MySQL") };
-testConversions("MariaDB", mysqlServers.MariaDB.skip, mariadbTypes, (t) => openMysql(t, mysqlServers.MariaDB));
+testConversions("MariaDB", skipUnlessRelease() || mysqlServers.MariaDB.skip, mariadbTypes, (t) =>
+  openMysql(t, mysqlServers.MariaDB),
+);
 
 testConversions("SQLite", undefined, sqliteTypes, async (t) => {
   const path = join(temporaryFolder(t), "county.db");

@@ -4,11 +4,13 @@
  * Only beside a narrower type, or a column that was dropped for another, may rows be listed as not checked.
  * ATTESTRY_TEST_SEED repeats the order of a run.
  */
+
 import assert from "node:assert/strict";
 import { hash, randomUUID } from "node:crypto";
 import { type TestContext, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Alarm, scanGuard } from "@attestry/guard";
+import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
 import { type Forgery, forgeries, newModel, schema, upkeep } from "../../test-kit/guard-moves.ts";
 import { agenciesOn, connect, pgbouncerWanted, startPool } from "../../test-kit/guard-postgres.ts";
@@ -27,12 +29,13 @@ const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const agency = agenciesOn(postgres, home, notaryArgs);
 const seed = process.env["ATTESTRY_TEST_SEED"] ?? randomUUID().slice(0, 8);
 
-for (const isPooled of [false, true])
-  for (const isStreamed of [false, true]) {
-    const title = `${isStreamed ? "with" : "without"} the stream, ${isPooled ? "through PgBouncer" : "directly"}`;
-    const skip = postgres.skip ?? (isPooled ? pgbouncerWanted : undefined) ?? false;
-    test(`${title} (ATTESTRY_TEST_SEED=${seed})`, { skip }, (t) => play(t, isStreamed, isPooled));
-  }
+const setUps = [true, false].flatMap((isStreamed) => [false, true].map((isPooled) => ({ isStreamed, isPooled })));
+
+for (const { isStreamed, isPooled } of sampleCases(setUps, 1)) {
+  const title = `${isStreamed ? "with" : "without"} the stream, ${isPooled ? "through PgBouncer" : "directly"}`;
+  const skip = postgres.skip ?? (isPooled ? pgbouncerWanted : undefined) ?? false;
+  test(`${title} (ATTESTRY_TEST_SEED=${seed})`, { skip }, (t) => play(t, isStreamed, isPooled));
+}
 
 async function play(t: TestContext, isStreamed: boolean, isPooled: boolean): Promise<void> {
   const name = `seeded_${+isStreamed}${+isPooled}`;

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { skipUnlessRelease } from "../../../core/test-kit/runs.ts";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 const config = join(import.meta.dirname, "../../../../.nodes/fips/openssl.cnf");
@@ -25,7 +26,9 @@ test("in FIPS mode a notary with encrypted keys registers and stores; its data o
   assert.match(audit.stdout, /^✓ No inconsistencies.* 1 stored object/);
 });
 
-test("in FIPS mode keys encrypted with scrypt are refused, and the suggested remedy works", { skip }, async (t) => {
+test("in FIPS mode keys encrypted with scrypt are refused, and the suggested remedy works", {
+  skip: skipUnlessRelease() || skip,
+}, async (t) => {
   const home = temporaryHome(t);
   const outside = { ...env, OPENSSL_CONF: "" };
   await (await startNotary(t, home, ["--no-ledger"], outside)).stop();

@@ -2,12 +2,15 @@
  * Where features meet: every kind of content, in every state, inside another file, stamped, recorded, copied or
  * registered again. Every place must give the verdict that the laws in `test-kit/pairs.ts` say.
  *
- * This runs a sample. ATTESTRY_TEST_PAIRS=all runs every case; any other value is the seed of another sample.
+ * The tier for releases runs a sample of each group of cases, and the gate that of four groups.
+ * ATTESTRY_TEST_PAIRS=all runs every case; any other value is the seed of another sample.
  */
+
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { test } from "node:test";
 import { equalBytes, parseProofFile, sha256 } from "@attestry/core";
+import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { builtPortal } from "../../../portal/test-kit/browser.ts";
 import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
 import { now } from "../../../server/test-kit/notary.ts";
@@ -193,7 +196,7 @@ test("every place gives the verdict that the laws say", { skip: noPlaces }, asyn
   const county = { server, now, counter: officeAt(server.url, await startInstruments(server)) };
   const groups = await listGroups(county);
   const reader = await openReader(t, county);
-  for (const [name, allCases] of Object.entries(groups)) {
+  for (const [name, allCases] of seed === "all" ? Object.entries(groups) : sampleCases(Object.entries(groups), 4)) {
     const cases = sampleOf(allCases, name.startsWith("inside") ? 1 : 2);
     await t.test(`${name}: ${cases.length} of ${allCases.length} cases`, async () => {
       const faults: string[] = [];

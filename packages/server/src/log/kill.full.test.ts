@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { test } from "node:test";
 import { checkConsistency, checkInclusion, decodeHex } from "@attestry/core";
+import { isFullDepth } from "../../../core/test-kit/runs.ts";
 import { bundled } from "../../test-kit/bundled.ts";
 import { checkWholeLog, readAll } from "../../test-kit/log/check-whole-log.ts";
 import { collectAudit, temporaryFolder } from "../../test-kit/log/sample-log.ts";
@@ -89,9 +90,11 @@ async function checkAfterKills(folder: string, answers: readonly Answer[]): Prom
   await store.close();
 }
 
-for (const { name, killSteps, rounds } of [
-  { name: "at each step of a batch", killSteps: steps, rounds: 8 },
-  { name: "at random", killSteps: Array<undefined>(15).fill(undefined), rounds: 8 },
+const rounds = isFullDepth() ? 8 : 2;
+
+for (const { name, killSteps } of [
+  { name: "at each step of a batch", killSteps: steps },
+  { name: "at random", killSteps: Array<undefined>(15).fill(undefined) },
 ]) {
   test(`a log that is killed ${killSteps.length * rounds} times ${name} keeps all that it acknowledged`, async (t) => {
     const folders = Array.from({ length: rounds }, () => temporaryFolder(t));

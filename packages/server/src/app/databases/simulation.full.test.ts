@@ -7,7 +7,7 @@
 //    Each kind of credential or secret that is lost is tried on every route once. ATTESTRY_TEST_ALL_ROUTES=1 does so
 //    after each withdrawal and on each copy, which takes several times as long.
 import { test } from "node:test";
-import { runs } from "../../../../core/test-kit/runs.ts";
+import { runs, skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { noScanner } from "../../../test-kit/scan.ts";
 import { simulate } from "../../../test-kit/simulation/simulate.ts";
@@ -41,7 +41,7 @@ for (const seed of seeds) {
 
   test(
     `what was withdrawn stays withdrawn on PostgreSQL, with seed ${seed}`,
-    { skip: postgres.skip ?? noScanner },
+    { skip: skipUnlessRelease() || (postgres.skip ?? noScanner) },
     (t) => withTrace(seed, (trace) => simulateWithdrawals(t, `${seed} shared`, createDatabase, trace)),
   );
 }

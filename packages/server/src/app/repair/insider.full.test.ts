@@ -1,15 +1,18 @@
 // An insider who can write the notary's tables must not be able to cause a false answer or a forbidden action. The
 // audit must report each edit, and the repair must undo it. Tables and columns are read from the databases, so new ones
 // are covered automatically.
-// Each table gets one edit on both databases, and on one of them that edit is also tested in isolation.
+// Each table gets one edit on both databases, and on one of them that edit is also tested in isolation. The gate runs
+// only SQLite.
 // ATTESTRY_TEST_SEED chooses other edits and rows. ATTESTRY_TEST_EDITS, a pattern such as " anchor\\b", "records.state"
 // or ".", makes every edit that matches, each in isolation and with all questions. Only a pattern selects the edits
 // that write nonsense, such as "^garble".
+
 import assert from "node:assert/strict";
 import { cpSync, readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
+import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
 import { findingsOf, type RunningCopy, startCopy } from "../../../test-kit/backup.ts";
 import { aimedEdits, losses } from "../../../test-kit/insider/aimed.ts";
 import { type Edit, labelOf, listEdits, makeEdit, shuffled } from "../../../test-kit/insider/edits.ts";
@@ -38,12 +41,13 @@ const pattern = process.env["ATTESTRY_TEST_EDITS"] || undefined;
 const wanted = new RegExp(pattern ?? "");
 
 const postgres = postgresForTests();
+const skipOnPostgres = postgres.skip ?? (pattern === undefined && skipUnlessRelease());
 
 test("on SQLite, no edit of any table changes an answer, and each is reported and repaired", async (t) => {
   await tryEdits(t, await makeScene(t, undefined), async () => undefined);
 });
 
-test("on PostgreSQL, no edit changes an answer either", { skip: postgres.skip ?? false }, async (t) => {
+test("on PostgreSQL, no edit changes an answer either", { skip: skipOnPostgres }, async (t) => {
   const server = await postgres.server();
   const addresses = (owner: string) => ({ owner, superuser: owner.replace(/\/\/\w+:/, "//admin:") });
   const original = await server.createDatabase();

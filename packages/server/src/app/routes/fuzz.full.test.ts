@@ -1,5 +1,6 @@
 // Checks that the server answers any input without a 5xx, a crash or a hang. Requests are injected in-process, so that
 // many inputs fit in little time.
+
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,6 +10,7 @@ import { encodeCbor, parseStatement } from "@attestry/core";
 import fc from "fast-check";
 import type { FastifyInstance, InjectOptions } from "fastify";
 import { pino } from "pino";
+import { runs } from "../../../../core/test-kit/runs.ts";
 import { createIssuer, now } from "../../../test-kit/notary.ts";
 import { loadNotaryIssuer } from "../../access/notary-issuer.ts";
 import { openVault } from "../../features/vault/open-vault.ts";
@@ -69,7 +71,7 @@ async function sendAll<T>(
   const property = fc.asyncProperty(fc.array(arbitrary, { minLength: perRun, maxLength: perRun }), async (values) => {
     await Promise.all(values.map((value) => send(toRequest(value))));
   });
-  await fc.assert(property, { numRuns: count / perRun });
+  await fc.assert(property, { numRuns: runs(count / perRun) });
 }
 
 const bytes = fc.uint8Array({ maxLength: 400 });

@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { test } from "node:test";
 import { isAttestryError } from "@attestry/core";
+import { sampleCases } from "../../../../core/test-kit/runs.ts";
 import { bundled } from "../../../test-kit/bundled.ts";
 import {
   access,
@@ -114,7 +115,8 @@ test("a vault that is killed at any step loses nothing acknowledged, and continu
     const folder = temporaryFolder(t);
     await checkAfterKill(t, folder, await run(folder, step), step);
   };
-  for (let at = 0; at < kept.length; at += 2) await Promise.all(kept.slice(at, at + 2).map(check));
-  t.diagnostic(`killed ${kept.length} times`);
+  const tried = sampleCases(kept, 6);
+  for (let at = 0; at < tried.length; at += 2) await Promise.all(tried.slice(at, at + 2).map(check));
+  t.diagnostic(`killed ${tried.length} times`);
   assert.ok(kept.some((step) => step.includes("replaceKey")) && kept.some((step) => step.includes("objects.remove")));
 });

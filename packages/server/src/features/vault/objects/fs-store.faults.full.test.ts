@@ -1,4 +1,5 @@
 // Needs a process of its own: it replaces the functions of the file system.
+
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -19,6 +20,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
+import { skipUnlessRelease } from "../../../../../core/test-kit/runs.ts";
 import { bundled } from "../../../../test-kit/bundled.ts";
 import { temporaryFolder } from "../../../../test-kit/notary.ts";
 import { tapDisk } from "../../../../test-kit/vault/crash-disk.ts";
@@ -106,7 +108,9 @@ async function runChild(folder: string, attic: string, first: number, step: numb
   return { acknowledged: Number(output.trim().split("\n").at(-1) || first), isKilled };
 }
 
-test("filesystem: acknowledged data survives repeated crashes at any step", async (t) => {
+test("filesystem: acknowledged data survives repeated crashes at any step", {
+  skip: skipUnlessRelease(),
+}, async (t) => {
   let kills = 0;
   // Each run goes a few steps further than the previous one, so that the whole history is covered.
   const live = async (stride: number, cut: "before" | "half") => {

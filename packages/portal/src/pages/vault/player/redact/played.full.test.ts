@@ -1,12 +1,14 @@
 // Sets a box and a muted range by what Chromium shows and plays in the editor after a seek, and looks for the mark and the
 // tone in the release. It tries the first two formats and two more; ATTESTRY_TEST_FORMATS=all tries all, and
 // ATTESTRY_TEST_SEED chooses other places, times and formats.
+
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { withoutFfmpeg } from "../../../../../../agent/test-kit/videos.ts";
+import { skipUnlessRelease } from "../../../../../../core/test-kit/runs.ts";
 import { temporaryFolder } from "../../../../../../files/test-kit/folder.ts";
 import { startVaultServer } from "../../../../../../server/test-kit/http/vault.ts";
 import { lookForMarks, markedFormats, writeMarkedFile } from "../../../../../../server/test-kit/marked-media.ts";
@@ -109,7 +111,7 @@ async function fillItem(page: Page, name: string, from: number, to: number): Pro
 for (const [index, format] of markedFormats.entries()) {
   if (!isSampled(index)) continue;
   test(`what was seen and heard in the editor is not released: ${format.name} (seed ${seed})`, {
-    skip: withoutFfmpeg,
+    skip: (index > 0 && skipUnlessRelease()) || withoutFfmpeg,
   }, async (t) => {
     if ((await openBrowser(t)) === undefined) return;
     const server = await startVaultServer(t, { portal: await builtPortal() });

@@ -4,9 +4,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { temporaryFolder } from "../../packages/files/test-kit/folder.ts";
-import { toBatches, toShard } from "./batches.ts";
 import { type FileResult, type RunFilesOptions, runFiles } from "./run-files.ts";
-import { listTestFiles } from "./tiers.ts";
 
 /** Runs a file for each source, and gives each one's result with its output. */
 async function runSources(t: TestContext, sources: string[], options: Partial<RunFilesOptions> = {}) {
@@ -80,21 +78,6 @@ test("files share a process, until one of them changes the process's state", asy
     results.map(({ failed }) => failed),
     [0, 0, 0, 0],
   );
-});
-
-test("every test file is in exactly one batch", () => {
-  process.chdir(join(import.meta.dirname, "../.."));
-  const batches = toBatches(listTestFiles("full"));
-  assert.deepEqual(batches.flat().sort(), listTestFiles("full"));
-  assert.ok(batches.some((batch) => batch.join() === join("packages/core/src/browser.test.ts")));
-});
-
-test("every test file is in exactly one shard, and no shard is much larger than another", () => {
-  process.chdir(join(import.meta.dirname, "../.."));
-  const all = listTestFiles("full");
-  const shards = [1, 2, 3].map((shard) => toShard(all, shard, 3));
-  assert.deepEqual(shards.flat().sort(), all);
-  for (const files of shards) assert.ok(files.length > all.length / 5);
 });
 
 test("a file that never ends is stopped, and fails", async (t) => {
