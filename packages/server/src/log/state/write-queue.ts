@@ -126,11 +126,10 @@ export function createWriteQueue<Write, P extends JournalEntry>(deps: WriteQueue
 
   /** Waits for what is pending, and returns whether it was finished. */
   async function finishPending(): Promise<boolean> {
-    // harmless: tried again
     if (sharedQueue === undefined)
       return flushPending().then(
         () => true,
-        () => false,
+        () => false, // harmless: tried again
       );
     if (await waitForOtherWriters(sharedQueue.listIds)) return true;
     sharedQueue.onStillPending();
