@@ -32,7 +32,7 @@ test("every test file is in exactly one batch, and the costliest batches come fi
 });
 
 test("a file that takes long runs alone and first, while its neighbours share a process", () => {
-  const files = ["affected-tests", "batches", "run-files"].map((name) => join(`scripts/test/${name}.test.ts`));
+  const files = ["bytes", "unknown-feature", "vectors"].map((name) => join(`packages/core/src/${name}.test.ts`));
   const batches = toBatches(files, (file) => (file === files[1] ? 100 : 1));
   assert.deepEqual(batches, [[files[1]], [files[0], files[2]]]);
 });
@@ -53,7 +53,7 @@ test("a file's cost is its figure in the nearest tier that is not deeper, or els
 });
 
 test("saving takes the figures of files that passed, and drops those of files that are gone", () => {
-  const [passing, failing] = ["scripts/test/batches.test.ts", "scripts/test/run-files.test.ts"];
+  const [passing, failing] = ["scripts/test/batches.test.ts", "scripts/test/affected-tests.test.ts"];
   const durations = { quick: { [passing]: 1, [failing]: 2, "gone.test.ts": 3 }, full: { [passing]: 4 }, release: {} };
   const result = { passed: 1, skipped: 0, isShortened: false, seconds: 99, processorSeconds: 7.04 };
   const results = [

@@ -15,7 +15,7 @@ import { describeFile, describeRun } from "./describe-results.ts";
 import { createCostOf, readDurations, saveDurations } from "./durations.ts";
 import { listChangedFiles, withChangedDefault } from "./git-changes.ts";
 import { type FileResult, runFiles, stopAllTestProcesses } from "./run-files.ts";
-import { buildTestEnvironment, listTestFiles, tiers } from "./tiers.ts";
+import { buildTestEnvironment, isInTier, listTestFiles, tiers } from "./tiers.ts";
 
 const usage = `Usage: npm test -- [FILE | FOLDER]… [OPTION…]
 
@@ -93,8 +93,12 @@ const costOf = createCostOf(readDurations(), tier);
 function filterAffected(candidates: readonly string[], ref: string): string[] {
   try {
     const changed = listChangedFiles(".", ref);
-    const affected = findAffectedTests(".", candidates, changed);
+    const laterFiles = paths.length > 0 ? [] : listTestFiles("release").filter((file) => !isInTier(file, tier));
+    const allAffected = findAffectedTests(".", [...candidates, ...laterFiles], changed);
+    const affected = allAffected.filter((file) => candidates.includes(file));
     console.log(`Files that differ from ${ref}: ${changed.length}. Test files that reach them: ${affected.length}.`);
+    const laterCount = allAffected.length - affected.length;
+    if (laterCount > 0) console.log(`Later tiers have ${laterCount} more: npm run test:release -- --changed ${ref}`);
     return affected;
   } catch (error) {
     exitWith((error as Error).message);
