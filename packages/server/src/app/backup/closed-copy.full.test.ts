@@ -124,9 +124,7 @@ test("a copy that may lack withdrawals", async (t) => {
       const isRefused = method === "HEAD" || /restored from a backup/.test(await response.text());
       if (response.status !== 503 || !isRefused) answered.push(`${method} ${url}`);
     }
-    const served = declared.filter(({ config }) =>
-      ["served", "served-without-pass"].includes(config?.whileClosed ?? ""),
-    );
+    const served = declared.filter(({ config }) => config?.whileClosed === "served");
     assert.deepEqual(answered.sort(), served.map(({ method, url }) => `${method} ${url}`).sort());
   });
 

@@ -11,7 +11,7 @@ export function addClosureHook(app: FastifyInstance, watch: ClosureWatch): void 
   app.addHook("onRequest", async (request) => {
     const { url, config } = request.routeOptions;
     if (url === undefined) return; // no route has this address
-    const isAlwaysServed = config.whileClosed === "served" || config.whileClosed === "served-without-pass";
+    const isAlwaysServed = config.whileClosed === "served";
     if (isAlwaysServed && request.headers["x-attestry-pass"] === undefined) return;
     if (config.whileClosed === "served-unless-restored" && watch.restores.list().length === 0) return;
     const closure = await watch.check();
@@ -24,6 +24,6 @@ export function addClosureHook(app: FastifyInstance, watch: ClosureWatch): void 
 function isAdmitted({ principal, routeOptions }: FastifyRequest, { reason }: Closure): boolean {
   if (reason !== "acts-to-repeat") return principal !== undefined;
   const { permission, whileClosed } = routeOptions.config;
-  if (permission !== undefined || (whileClosed !== undefined && whileClosed !== "served-without-pass")) return true;
+  if (permission !== undefined || (whileClosed !== undefined && whileClosed !== "served")) return true;
   return principal !== undefined && can(principal, "register:read");
 }

@@ -56,7 +56,7 @@ const config = { permission: "register:appoint" } as const;
 
 export function addProfileRoutes(app: FastifyInstance, registers: Registers, context: RegisterRouteContext): void {
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/profile", {
-    config: { limit: commonLimits.general, whileClosed: "served-without-pass" },
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "Get a register's profile",
       params: registerParams,

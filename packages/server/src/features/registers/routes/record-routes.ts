@@ -42,7 +42,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
   });
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules", {
-    config: { limit: commonLimits.general, whileClosed: "served-without-pass" },
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "The rule file in force",
       description: "Defines the steps, what each may change, and who must approve it. Forms are generated from it.",
@@ -113,7 +113,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
   app.get<{ Params: VersionParams; Querystring: VersionQuery }>(
     "/v1/registers/:register/records/:number/extracts/:version",
     {
-      config: { limit: commonLimits.general, whileClosed: "served-without-pass" },
+      config: { limit: commonLimits.general, whileClosed: "served" },
       schema: {
         summary: "Whether extracts of one version are still current",
         description:

@@ -89,7 +89,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
     },
   });
   app.get("/wallet/root", {
-    config: { limit: walletLimits.statusList, whileClosed: "served-without-pass" },
+    config: { limit: walletLimits.statusList, whileClosed: "served" },
     schema: createRouteSchema(
       "The root certificate that verifiers of credentials trust",
       "application/pem-certificate-chain",
@@ -100,7 +100,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
         .send((await wallets.getCertifiedSigner(baseUrlOf(request))).rootPem),
   });
   app.get<{ Params: { readonly register: string } }>("/wallet/types/:register", {
-    config: { limit: commonLimits.general, whileClosed: "served-without-pass" },
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: createRouteSchema("The metadata of a register's credentials"),
     async handler(request) {
       const { register } = request.params;
@@ -108,7 +108,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
     },
   });
   app.get<{ Params: { readonly list: number }; Querystring: { readonly time?: unknown } }>("/wallet/status/:list", {
-    config: { limit: walletLimits.statusList, whileClosed: "served-without-pass" },
+    config: { limit: walletLimits.statusList, whileClosed: "served" },
     schema: {
       ...createRouteSchema("A Token Status List", "application/statuslist+jwt"),
       params: Type.Object({ list: uintSchema }),
