@@ -97,7 +97,9 @@ export function writeMarkedFile(format: MarkedFormat, path: string, seed: number
     "-copyts",
     ...graphs.flatMap((graph) => ["-f", "lavfi", "-i", graph]),
     ...graphs.flatMap((_, index) => ["-map", `${index}`]),
-    ...[picture, sound, container, dispositions, "-vsync passthrough"].flatMap((text) => (text ? text.split(" ") : [])),
+    ...[picture, sound, container, dispositions, "-fps_mode passthrough"].flatMap((text) =>
+      text ? text.split(" ") : [],
+    ),
     path,
   );
   if (format.edit !== undefined) writeFileSync(path, format.edit(readFileSync(path)));
@@ -115,7 +117,7 @@ export function lookForMarks(
           maxBuffer: 2 ** 26,
         })
       : Buffer.alloc(0);
-  const pixels = decode(picture, "-map 0:v -vsync passthrough -pix_fmt gray -f rawvideo");
+  const pixels = decode(picture, "-map 0:v -fps_mode passthrough -pix_fmt gray -f rawvideo");
   const samples = new Int16Array(new Uint8Array(decode(sound, "-map 0:a -ar 8000 -f s16le")).buffer);
   return {
     marks: pixels.filter((value) => value > 190).length,

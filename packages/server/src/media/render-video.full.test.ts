@@ -34,7 +34,7 @@ function look(path: string): {
   readonly grey: number;
   readonly hum: number;
 } {
-  const pixels = decoded(path, "-map", "0:v", "-vsync", "passthrough", "-pix_fmt", "gray", "-f", "rawvideo");
+  const pixels = decoded(path, "-map", "0:v", "-fps_mode", "passthrough", "-pix_fmt", "gray", "-f", "rawvideo");
   const sound = new Int16Array(new Uint8Array(decoded(path, "-map", "0:a", "-f", "s16le")).buffer);
   return {
     marks: pixels.filter((value) => value > 190).length,

@@ -61,7 +61,7 @@ const side = 100;
 
 /** For each picture of the file, the area of the mark, if it has it. */
 function findMarks(path: string) {
-  const args = `-map 0:v -vsync passthrough -s ${side}x${side} -pix_fmt gray -f rawvideo -`.split(" ");
+  const args = `-map 0:v -fps_mode passthrough -s ${side}x${side} -pix_fmt gray -f rawvideo -`.split(" ");
   const pixels = execFileSync("ffmpeg", ["-v", "error", "-i", path, ...args]);
   return Array.from({ length: pixels.length / side ** 2 }, (_, frame) => {
     const picture = pixels.subarray(frame * side ** 2, (frame + 1) * side ** 2);
