@@ -6,6 +6,7 @@ import { writeAtomically } from "@attestry/files";
 import { type AddOnName, findAddOn } from "@attestry/server/add-ons";
 import { findGeth } from "../../packages/network/src/ethereum/geth.ts";
 import { azureStory, checkBicep } from "./azure.ts";
+import { checkCameraSamples, createCamerasStory } from "./cameras.ts";
 import { checkFaketime, createClockStory } from "./clock.ts";
 import { checkDocker } from "./docker.ts";
 import { checkNftables, firewallStory } from "./firewall.ts";
@@ -51,6 +52,7 @@ const stories: Readonly<Record<string, StoryEntry>> = {
   kubernetes: { run: kubernetesStory, prepare: checkKubernetes },
   firewall: { run: firewallStory, prepare: checkNftables },
   azure: { run: azureStory, prepare: checkBicep },
+  cameras: { run: createCamerasStory(files), prepare: () => checkCameraSamples(files), takesFiles: true },
   clock: { run: createClockStory(files), prepare: checkFaketime, takesFiles: true },
   systemd: { run: createSystemdStory(files), prepare: () => checkSystemd(files), takesFiles: true },
   geth: {
@@ -71,7 +73,7 @@ function exitWith(message: string): never {
 const storyEntry = Object.hasOwn(stories, name) ? stories[name] : undefined;
 if (storyEntry === undefined || (files.length > 0 && !storyEntry.takesFiles))
   exitWith(
-    `Usage: npm run test:real -- ${Object.keys(stories).join("|")}\n       npm run test:real -- clock FILE…\n       npm run test:real -- systemd [CASE…] [OLD.tgz]`,
+    `Usage: npm run test:real -- ${Object.keys(stories).join("|")}\n       npm run test:real -- cameras FOLDER\n       npm run test:real -- clock FILE…\n       npm run test:real -- systemd [CASE…] [OLD.tgz]`,
   );
 const reportLines = await storyEntry.prepare().catch((error: Error) => exitWith(error.message));
 

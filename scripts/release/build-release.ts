@@ -59,7 +59,7 @@ export function buildRelease(
 const installOptions = ["--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund", "--loglevel=error"];
 
 /** Uses an index of its own, so the clone's stays as it is, and needs no tar. */
-function exportCommit(root: string, commit: string, folder: string, indexPath: string): void {
+export function exportCommit(root: string, commit: string, folder: string, indexPath: string): void {
   runGit(root, ["read-tree", commit], { GIT_INDEX_FILE: indexPath });
   runGit(root, ["checkout-index", "--all", `--prefix=${folder}${sep}`], { GIT_INDEX_FILE: indexPath });
 }
@@ -80,7 +80,7 @@ function installPinnedNpm(folder: string): string {
 }
 
 /** Runs this process's Node, which scripts/run.mjs took from the lockfile. It also does the compressing. */
-function runNode(cwd: string, ...args: string[]): void {
+export function runNode(cwd: string, ...args: string[]): void {
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !buildVariablePattern.test(name)));
   execFileSync(process.execPath, args, { cwd, env, stdio: ["ignore", "ignore", "inherit"] });
 }

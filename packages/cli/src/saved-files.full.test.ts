@@ -7,8 +7,7 @@ import { describe, test } from "node:test";
 import { createKeyFile } from "@attestry/server/keys";
 import { run, runJson, startNotary, startSuite, temporaryHome } from "../test-kit/program.ts";
 
-const cases = join(import.meta.dirname, "../../../../shared/cases");
-const skip = existsSync(cases) ? false : "people's files are not beside this checkout (../shared/cases)";
+const cases = join(import.meta.dirname, "../test-kit/saved-files");
 const at = (name: string): string => join(cases, name);
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
@@ -20,9 +19,7 @@ function folder(name: string, files: Record<string, string> = {}): { home: strin
 }
 
 describe("saved files", () => {
-  test("a passphrase file equals the typed passphrase, without the editor's line end or byte order mark", {
-    skip,
-  }, async () => {
+  test("a passphrase file equals the typed passphrase, without the editor's line end or byte order mark", async () => {
     const here = folder("passphrases");
     for (const name of ["passphrase", "passphrase-bom", "passphrase-utf16", "passphrase-blank-line"]) {
       const made = await run(["key", "new", "--out", name, "--passphrase-file", at(`keys/${name}.txt`)], here);
@@ -39,7 +36,7 @@ describe("saved files", () => {
     assert.equal((await run([...open, at("keys/passphrase-utf8.txt")], here)).code, 0);
   });
 
-  test("keys of earlier versions, which used all of the passphrase file, still open", { skip }, async () => {
+  test("keys of earlier versions, which used all of the passphrase file, still open", async () => {
     const here = folder("earlier", { "deed.txt": "a deed of earlier" });
     for (const name of ["bom", "utf16", "blank-line", "windows-1252"]) {
       const file = at(`keys/passphrase-${name}.txt`);
@@ -62,7 +59,7 @@ describe("saved files", () => {
     }
   });
 
-  test("attestry up opens its keys with the passphrase file they were created with", { skip }, async (t) => {
+  test("attestry up opens its keys with the passphrase file they were created with", async (t) => {
     const own = temporaryHome(t);
     const file = at("keys/passphrase-bom.txt");
     const passphrase = readFileSync(file, "utf8").replace(/\r?\n$/, "");
@@ -82,7 +79,7 @@ describe("saved files", () => {
     assert.equal(await running.stop(), 0);
   });
 
-  test("an encrypted key is imported with its existing passphrase", { skip }, async () => {
+  test("an encrypted key is imported with its existing passphrase", async () => {
     const here = folder("encrypted");
     const [key, right, wrong] = ["encrypted-pkcs8.pem", "passphrase.txt", "passphrase-utf8.txt"].map((name) =>
       at(`keys/${name}`),
@@ -96,7 +93,7 @@ describe("saved files", () => {
     assert.equal((await run(["key", "import", key, ...both], here)).code, 0);
   });
 
-  test("record numbers are found regardless of spaces and case", { skip }, async () => {
+  test("record numbers are found regardless of spaces and case", async () => {
     const here = folder("subjects");
     for (const name of ["nfd", "no-break-space", "trailing-space"]) {
       writeFileSync(join(here.home, name), `subject ${name}`);
@@ -113,7 +110,7 @@ describe("saved files", () => {
     assert.equal(await find("Mu\u0308ller\u00a012 "), 1);
   });
 
-  test("trust files and pinned keys are read as Windows' editors save them", { skip }, async () => {
+  test("trust files and pinned keys are read as Windows' editors save them", async () => {
     const here = folder("trust");
     cpSync(at("proofs"), here.home, { recursive: true });
     for (const name of ["bom", "utf16"]) {
@@ -138,7 +135,7 @@ describe("saved files", () => {
     );
   });
 
-  test("vault.json is read with a byte order mark", { skip }, async (t) => {
+  test("vault.json is read with a byte order mark", async (t) => {
     const own = temporaryHome(t);
     mkdirSync(join(own, "notary"), { mode: 0o700 });
     cpSync(at("trust/bom.vault.json"), join(own, "notary/vault.json"));
@@ -146,7 +143,7 @@ describe("saved files", () => {
     assert.equal(await running.stop(), 0);
   });
 
-  test("a base64-encoded proof verifies", { skip }, async () => {
+  test("a base64-encoded proof verifies", async () => {
     const here = folder("mailed");
     cpSync(at("proofs"), here.home, { recursive: true });
     const { code, values } = await runJson(["verify", "deed.txt", "--offline"], here);
@@ -156,22 +153,21 @@ describe("saved files", () => {
 });
 
 describe("ordinary folders", () => {
-  test("an ordinary file may be called brochure.proof, and a proof is found however the name's accents are written", {
-    skip,
-  }, async () => {
-    const here = folder("names");
-    cpSync(at("names"), here.home, { recursive: true });
+  test("an ordinary file may be called brochure.proof, and a proof is found however the name's accents are written", async () => {
+    const composed = "contr\u00f4le.txt";
+    const here = folder("names", {
+      "brochure.proof": "not a proof file: colours of the brochure\n",
+      [composed]: "one\n",
+    });
     const made = await runJson(["notarize", ".", ...notaryArgs], here);
     assert.deepEqual([made.code, made.values.length], [0, 2], made.stdout);
-    const composed = "contr\u00f4le.txt";
     renameSync(join(here.home, composed), join(here.home, composed.normalize("NFD")));
     const { code, values } = await runJson(["verify", ".", "--offline"], here);
     assert.deepEqual([code, values.map(({ verdict }) => verdict)], [0, ["verified", "verified"]]);
   });
 
-  test("system files in folders are skipped, unless given as arguments", { skip }, async () => {
-    const here = folder("litter");
-    cpSync(at("litter"), here.home, { recursive: true });
+  test("system files in folders are skipped, unless given as arguments", async () => {
+    const here = folder("litter", { ".DS_Store": "x", "deed.txt": "d\n" });
     const made = await run(["notarize", ".", ...notaryArgs], here);
     assert.match(made.stderr, /\.DS_Store is skipped/);
     assert.equal(existsSync(join(here.home, ".DS_Store.proof")), false);
@@ -183,7 +179,7 @@ describe("ordinary folders", () => {
 });
 
 describe("certificate files", () => {
-  test("a root is enrolled as DER, and as PEM with a byte order mark", { skip }, async () => {
+  test("a root is enrolled as DER, and as PEM with a byte order mark", async () => {
     const ids = await Promise.all(
       ["root.cer", "root-bom.pem"].map(async (name) => {
         const { code, values } = await runJson(["issuer", "add", "--root", at(`certs/${name}`), ...notaryArgs], {

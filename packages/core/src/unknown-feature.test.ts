@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
+import { globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { clerk, deed, nameOf, openOffice, stranger, time } from "../test-kit/content-vectors/office.ts";
@@ -229,12 +229,11 @@ test("a trust file of a later version asks for a newer verifier, and a misspelt 
   assert.throws(() => parseTrustFile('{"version": 1, "idea": 1}'), { code: "MALFORMED_TRUST_FILE" });
 });
 
-const cases = join(import.meta.dirname, "../../../../shared/cases/verdicts");
-const skip = existsSync(cases) ? false : "the samples are not beside this checkout (../shared/cases)";
+const laterNotary = join(import.meta.dirname, "../test-kit/later-notary");
 
-test("the extract of a notary with one more rule is incomplete", { skip }, async () => {
-  const content = new Uint8Array(readFileSync(join(cases, "extract-of-a-later-notary.pdf")));
-  const trust = JSON.parse(readFileSync(join(cases, "trust-of-a-later-notary.json"), "utf8"));
+test("the extract of a notary with one more rule is incomplete", async () => {
+  const content = new Uint8Array(readFileSync(join(laterNotary, "extract.pdf")));
+  const trust = JSON.parse(readFileSync(join(laterNotary, "trust.json"), "utf8"));
   const { verdict, report } = await judge({ content, trust });
   assert.deepEqual([verdict, tooNewFormats(report)], ["incomplete", ["rule file"]]);
 });

@@ -1,23 +1,7 @@
-/** For tests: a transaction that a real Corda network notarised (from `../shared/evidence`), and who signed it. */
+/** For tests: a transaction that a real Corda network notarised, and who signed it. */
 import { type BatchStep, type TornTransaction, tearOff } from "../src/anchor/corda/index.ts";
 import { type CordaLedger, type CordaParty, encodeBase64 } from "../src/index.ts";
-import { sample } from "./shared-evidence.ts";
-
-interface Sample {
-  readonly notary: string;
-  readonly members: readonly string[];
-  readonly expect: { readonly id: string; readonly origin: string; readonly size: number; readonly root: string };
-  readonly transaction: {
-    readonly privacySalt: string;
-    readonly groups: readonly { readonly index: number; readonly components: readonly string[] }[];
-    readonly signatures: readonly {
-      readonly by: string;
-      readonly batch: readonly string[] | null;
-      readonly signature: string;
-      readonly signed: string;
-    }[];
-  };
-}
+import notarised from "./corda-notarised.json" with { type: "json" };
 
 export interface NotarisedSample {
   readonly transaction: TornTransaction;
@@ -31,9 +15,7 @@ export interface NotarisedSample {
 const hex = (text: string): Uint8Array => Uint8Array.fromHex(text);
 
 export function notarisedSample(): NotarisedSample {
-  const { notary, members, expect, transaction } = JSON.parse(
-    new TextDecoder().decode(sample("corda/anchor.json")),
-  ) as Sample;
+  const { notary, members, expect, transaction } = notarised;
   const parties: CordaParty[] = [notary, ...members].map((key, at) => ({
     name: `O=${["Notary", "County", "Court"][at]}, L=Albany, C=US`,
     key: hex(key),
@@ -53,7 +35,7 @@ export function notarisedSample(): NotarisedSample {
         key: hex(by),
         signature: hex(signature),
         signed: hex(signed),
-        path: batch?.map((step): BatchStep => ({ isLeft: step.startsWith("L"), sibling: hex(step.slice(1)) })),
+        path: batch?.map((step: string): BatchStep => ({ isLeft: step.startsWith("L"), sibling: hex(step.slice(1)) })),
       })),
     }),
   };

@@ -1,12 +1,11 @@
 /** Microsoft's published schemas of templates and forms, made strict so that a misspelt property fails. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { Ajv } from "ajv";
+import { findSamples } from "../../core/test-kit/samples.ts";
 
-const schemas = join(import.meta.dirname, "../../../../shared/arm-schemas");
+const schemas = findSamples("arm-schemas");
 /** The reason to skip tests that need the schemas; `false` if the schemas are present. */
-export const noSchemas: string | false =
-  !existsSync(schemas) && "no published schemas of Azure's templates beside the clone";
+export const noSchemas: string | false = schemas.skip;
 
 const base = "https://schema.management.azure.com/schemas/";
 
@@ -48,7 +47,7 @@ export function openSchemas(): ArmSchemas {
   const loaded = new Map<string, Schema>();
   const load = (path: string): Schema => {
     if (loaded.has(path)) return loaded.get(path);
-    const text = readFileSync(join(schemas, path), "utf8").replace(/^\uFEFF/, "");
+    const text = readFileSync(schemas.path(path), "utf8").replace(/^\uFEFF/, "");
     const schema = adapt(JSON.parse(text), path.includes("/Microsoft."));
     for (const definition of Object.values<Schema>(schema.resourceDefinitions ?? {})) {
       const everywhere = [
@@ -90,9 +89,7 @@ export function openSchemas(): ArmSchemas {
       if (/^Microsoft\.(Insights|Resources)\//.test(resource.type))
         return ((resource as Schema).properties.template?.resources ?? []).flatMap(check);
       const [provider = ""] = resource.type.split("/");
-      const files = existsSync(join(schemas, resource.apiVersion))
-        ? readdirSync(join(schemas, resource.apiVersion))
-        : [];
+      const files = existsSync(schemas.path(resource.apiVersion)) ? readdirSync(schemas.path(resource.apiVersion)) : [];
       for (const file of files.filter((name) => name.startsWith(provider))) {
         const path = `${resource.apiVersion}/${file}`;
         const known = Object.entries<Schema>(load(path).resourceDefinitions ?? {});

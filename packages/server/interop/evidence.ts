@@ -1,5 +1,5 @@
 /** Checks hardware evidence: a verifier in Rust must agree with ours on good and bad quotes and collateral. */
-import { existsSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isAttestryError } from "@attestry/core";
 import { appraiseDcapQuote } from "../../core/src/attestation/intel/appraise-dcap-quote.ts";
@@ -9,7 +9,7 @@ import { manufacturerRoots } from "../../core/src/attestation/manufacturer-roots
 import { parseCertificate } from "../../core/src/x509/certificate.ts";
 import { type CollateralOptions, testPlatform } from "../../core/test-kit/intel-platform.ts";
 import { withChangedByte } from "../../core/test-kit/outcome.ts";
-import { intelSample, sample } from "../../core/test-kit/shared-evidence.ts";
+import { intelSample, lacksEvidence, sample } from "../../core/test-kit/real-evidence.ts";
 import { printed, run } from "./processes.ts";
 import type { Report } from "./report.ts";
 import { pinned, type Toolset } from "./tools.ts";
@@ -80,8 +80,10 @@ async function standIns(kind: "sgx" | "tdx"): Promise<Case[]> {
 
 /** Real quotes, if the sample files are present. */
 function samples(): Case[] {
-  const folder = join(import.meta.dirname, "../../../../shared/evidence");
-  if (!existsSync(folder)) return [];
+  if (lacksEvidence) {
+    console.log(`skipped: real quotes (${lacksEvidence})`);
+    return [];
+  }
   const pairs = [
     ["sgx/quote-v3.bin", "sgx/collateral.json"],
     ["tdx/quote-v4.bin", "tdx/collateral.json"],

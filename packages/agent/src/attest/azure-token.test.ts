@@ -5,7 +5,7 @@ import { appraiseAttestation } from "../../../core/src/attestation/appraise.ts";
 import { amdPlatform } from "../../../core/test-kit/amd-platform.ts";
 import { testPlatform } from "../../../core/test-kit/intel-platform.ts";
 import { testSigner } from "../../../core/test-kit/log.ts";
-import { lacksEvidence, sample, tokenSample } from "../../../core/test-kit/shared-evidence.ts";
+import { lacksEvidence, sample, tokenSample } from "../../../core/test-kit/real-evidence.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { attestationService, issuer } from "../../test-kit/azure.ts";
 import { amdService, gramineFolder, lacksPipes, serve, tsmFolder } from "../../test-kit/platforms.ts";

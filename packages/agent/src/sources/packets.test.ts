@@ -1,12 +1,11 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
 import { mavlinkFormat } from "@attestry/core/internal/media";
+import { findSamples } from "../../../core/test-kit/samples.ts";
 import type { SourceChunk } from "../segmenter.ts";
 import { packetFormatOf, splitPackets } from "./packets.ts";
 
-const evidence = join(import.meta.dirname, "../../../../../shared/evidence");
+const evidence = findSamples("evidence");
 
 /** Five packets of the sample with timestamps a second apart, and some junk bytes in the middle. */
 const samples = [
@@ -15,17 +14,10 @@ const samples = [
 ] as const;
 
 for (const { file, length, timeAt } of samples) {
-  let sample: Buffer | undefined;
-  try {
-    sample = readFileSync(join(evidence, file)).subarray(0, length);
-  } catch {
-    // the sample files are not in the repository, so they may be missing
-  }
-  test(`${file}: packets are not split, and their timestamps are read`, {
-    skip: sample ? false : "no samples here",
-  }, async () => {
+  test(`${file}: packets are not split, and their timestamps are read`, { skip: evidence.skip }, async () => {
+    const sample = evidence.read(file).subarray(0, length);
     const packets = Array.from({ length: 5 }, (_, second) => {
-      const packet = Buffer.from(sample as Buffer);
+      const packet = Buffer.from(sample);
       packet.writeBigUInt64BE(packet.readBigUInt64BE(timeAt) + BigInt(second) * 1_000_000n, timeAt);
       return packet;
     });

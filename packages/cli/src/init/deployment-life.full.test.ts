@@ -4,10 +4,11 @@
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { missing, startBlobEmulator } from "../../../azure/test-kit/emulators.ts";
+import { findSamples } from "../../../core/test-kit/samples.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
 import { issueAgencyCertificate } from "../../test-kit/agency-certificate.ts";
@@ -18,10 +19,10 @@ import { type Json, run } from "../../test-kit/program.ts";
 
 const repository = join(import.meta.dirname, "../../../..");
 const program = join(repository, "packages/cli/bin/attestry");
-const releasedPackage = join(repository, "../shared/released/9094b66f/attestry-0.3.0.tgz");
+const releasedPackage = findSamples("released/9094b66f/attestry-0.3.0.tgz");
 const postgres = postgresForTests();
 const noAzure = noSandbox || postgres.skip || missing || false;
-const noReleased = noAzure || (!existsSync(releasedPackage) && "needs the package of 0.3.0 beside the clone");
+const noReleased = noAzure || releasedPackage.skip;
 const isRare = Number(process.env["ATTESTRY_TEST_RUNS"] ?? 1) < 2 && "ATTESTRY_TEST_RUNS=2 runs it";
 
 const host = "records.example.gov";
@@ -322,7 +323,7 @@ async function deployReleased(t: TestContext): Promise<[AzureOperator, (version:
   await (await postgres.server()).sql("postgres://x/postgres", "DROP DATABASE IF EXISTS attestry WITH (FORCE)");
   const { azure } = operator;
   mkdirSync(join(azure.root, "released"));
-  execFileSync("tar", ["-xzf", releasedPackage, "-C", join(azure.root, "released")]);
+  execFileSync("tar", ["-xzf", releasedPackage.path(), "-C", join(azure.root, "released")]);
   const drivers = ["packages/azure/sdk/node_modules", "node_modules"].map((folder) => join(repository, folder));
   const released = `env NODE_PATH=${drivers.join(":")} ${join(azure.root, "released/package/dist/attestry")}`;
   assertOk(await azure.run(["sh", "-c", `cd released && exec ${released} init --for azure "$@"`, "init", ...office]));

@@ -2,7 +2,7 @@
 // `incomplete`, with today's trust file. The released packages are too large for the repository.
 import assert from "node:assert/strict";
 import { execFile, execFileSync } from "node:child_process";
-import { existsSync, globSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 import {
@@ -19,13 +19,13 @@ import {
 import { draftText } from "../../../core/test-kit/drafted-trust.ts";
 import { addressOf, testLedger, validatorKey, withCliqueBlocks } from "../../../core/test-kit/ledger.ts";
 import { testLog, testSigner } from "../../../core/test-kit/log.ts";
+import { findSamples } from "../../../core/test-kit/samples.ts";
 import { buildIfNeeded } from "../../../portal/build.ts";
 import { issueDocuments } from "../../test-kit/issue-documents.ts";
 import { environment, type Json, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
-const releasedFolder = join(import.meta.dirname, "../../../../../shared/released");
-const packages = existsSync(releasedFolder) ? globSync(join(releasedFolder, "*/attestry-*.tgz")) : [];
-const skip = packages.length > 0 ? false : "no released package is beside this checkout (../shared/released)";
+const releases = findSamples("released");
+const { skip } = releases;
 
 /** By each path: the verdicts of the file, or of all that is in it. */
 type Verdicts = Record<string, string>;
@@ -56,7 +56,7 @@ test("released verifiers give today's documents their verdict, with today's trus
   const home = temporaryHome(t);
   const notary = await startNotary(t, home, ["--no-ledger"]);
   const { genuine, outdated, revokePermits } = await issueDocuments(t, notary, home);
-  const verifiers = packages.map((archive) => [basename(archive), installVerifier(archive, home)] as const);
+  const verifiers = releases.list().map((archive) => [basename(archive), installVerifier(archive, home)] as const);
   const expect = async (expected: Verdicts, ...options: string[]): Promise<void> => {
     for (const [name, verify] of verifiers) {
       const found = await verify(Object.keys(expected), ...options);
@@ -111,7 +111,7 @@ test("released verifiers accept a trust file with a ledger, also when its valida
   };
   const runBy = [{ organization: "Court", signers: validators }];
   writeFileSync(join(home, "trust.json"), await draftText({ ledgers: [ledger], runBy }, {}, log));
-  for (const archive of packages) {
+  for (const archive of releases.list()) {
     const verdicts = await installVerifier(archive, home)(Object.keys(anchorByFile), "--offline");
     assert.deepEqual(verdicts, { qbft: "verified", joined: "verified", clique: "verified" }, archive);
   }

@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
-import { existsSync, globSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { globSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import fc from "fast-check";
 import { naiveLeaves, naiveTree } from "../../test-kit/naive-tree.ts";
+import { findSamples } from "../../test-kit/samples.ts";
 import { decodeBase64, encodeHex } from "../bytes.ts";
 import { type AttestryError, isAttestryError } from "../errors.ts";
 import { checkConsistency, checkInclusion, createInclusionChecker, rootFromInclusion } from "./check-proof.ts";
 import { proveConsistency, proveInclusion } from "./merkle-tree.ts";
 
-const vectors = join(import.meta.dirname, "../../../../../shared/vectors/merkle");
+const vectors = findSamples("vectors/merkle");
 const leaves = naiveLeaves(300);
 const naive = naiveTree(leaves);
 const leaf = (index: number) => leaves[index] as Uint8Array;
@@ -42,12 +42,11 @@ for (const [kind, code] of [
   ["inclusion", "VERIFY_INCLUSION"] as const,
   ["consistency", "VERIFY_CONSISTENCY"] as const,
 ]) {
-  test(`${kind} proofs are judged as in transparency-dev's vectors`, (t) => {
-    if (!existsSync(vectors)) return t.skip(`the vectors are not at ${vectors}`);
-    const files = globSync(`${kind}/**/*.json`, { cwd: vectors });
+  test(`${kind} proofs are judged as in transparency-dev's vectors`, { skip: vectors.skip }, () => {
+    const files = globSync(`${kind}/**/*.json`, { cwd: vectors.path() });
     assert.equal(files.length, 98);
     for (const file of files) {
-      const vector = JSON.parse(readFileSync(join(vectors, file), "utf8")) as Vector;
+      const vector = JSON.parse(readFileSync(vectors.path(file), "utf8")) as Vector;
       if (vector.wantErr) assert.throws(() => checkVector(kind, vector), { code }, file);
       else assert.doesNotThrow(() => checkVector(kind, vector), file);
     }

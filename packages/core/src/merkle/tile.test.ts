@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
-import { existsSync, globSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import fc from "fast-check";
 import { naiveLeaves, naiveTree } from "../../test-kit/naive-tree.ts";
+import { findSamples } from "../../test-kit/samples.ts";
 import { concatBytes, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { leafHash } from "./hash.ts";
 import { createFrontier, proveConsistency, proveInclusion, treeRoot } from "./merkle-tree.ts";
@@ -19,7 +20,7 @@ import {
   tileWidth,
 } from "./tile.ts";
 
-const vectors = join(import.meta.dirname, "../../../../../shared/vectors/tlog-tiles");
+const vectors = findSamples("vectors/tlog-tiles");
 const entries = "one two three four five six seven eit nain ten ileven twelf threeten fourten fivten"
   .split(" ")
   .map(encodeUtf8);
@@ -285,15 +286,14 @@ test("a tile that is narrower than the tree needs is refused", () => {
   assert.throws(() => treeRoot(6, read), { code: "MALFORMED_TILE" });
 });
 
-test("Tessera's log is derived byte for byte from its entries", (t) => {
-  if (!existsSync(vectors)) return t.skip(`the vectors are not at ${vectors}`);
-  const tiles = globSync("tile/**/*", { cwd: vectors, withFileTypes: true })
+test("Tessera's log is derived byte for byte from its entries", { skip: vectors.skip }, () => {
+  const tiles = globSync("tile/**/*", { cwd: vectors.path(), withFileTypes: true })
     .filter((file) => file.isFile())
-    .map((file) => join(file.parentPath, file.name).slice(vectors.length + 1));
+    .map((file) => join(file.parentPath, file.name).slice(vectors.path().length + 1));
   for (const path of tiles) {
     const { kind, level, index, width } = parseTilePath(path);
     assert.equal(`${level}/${index}`, "0/0");
-    const bytes = readFileSync(join(vectors, path));
+    const bytes = readFileSync(vectors.path(path));
     const own = entries.slice(0, width);
     const expected = kind === "entries" ? encodeEntryBundle(own) : concatBytes(...own.map(leafHash));
     assert.equal(encodeHex(bytes), encodeHex(expected), path);
@@ -304,7 +304,7 @@ test("Tessera's log is derived byte for byte from its entries", (t) => {
   const frontier = createFrontier();
   for (const [at, entry] of entries.entries()) {
     frontier.append(leafHash(entry));
-    const read = tileReader((level, index) => readFileSync(join(vectors, tilePath(level, index, at + 1))));
+    const read = tileReader((level, index) => readFileSync(vectors.path(tilePath(level, index, at + 1))));
     assert.equal(encodeHex(treeRoot(at + 1, read)), encodeHex(frontier.root()));
   }
 });

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import fc from "fast-check";
+import { findSamples } from "../../test-kit/samples.ts";
 import { encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { leafHash } from "../merkle/hash.ts";
 import { createFrontier } from "../merkle/merkle-tree.ts";
@@ -11,17 +11,16 @@ import { encodeCheckpoint, parseCheckpoint, parseTreeSize } from "./checkpoint.t
 import { checkNote, encodeNote, parseNote } from "./note.ts";
 import { parseVerifierKey } from "./vkey.ts";
 
-const vectors = join(import.meta.dirname, "../../../../../shared/vectors/tlog-tiles");
+const vectors = findSamples("vectors/tlog-tiles");
 const entries = "one two three four five six seven eit nain ten ileven twelf threeten fourten fivten"
   .split(" ")
   .map(encodeUtf8);
 
-test("every checkpoint of Tessera's log verifies and has the root of its entries", async (t) => {
-  if (!existsSync(vectors)) return t.skip(`the vectors are not at ${vectors}`);
+test("every checkpoint of Tessera's log verifies and has the root of its entries", { skip: vectors.skip }, async () => {
   const key = parseVerifierKey("example.com/log/testdata+33d7b496+AeHTu4Q3hEIMHNqc6fASMsq3rKNx280NI+oO5xCFkkSx");
   const frontier = createFrontier();
   for (let size = 0; size <= 15; size++) {
-    const bytes = readFileSync(join(vectors, `checkpoint.${size}`));
+    const bytes = readFileSync(vectors.path(`checkpoint.${size}`));
     const note = parseNote(bytes);
     assert.deepEqual((await checkNote(note, [key])).verified, [key]);
     const checkpoint = parseCheckpoint(note.text);

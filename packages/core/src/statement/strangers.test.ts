@@ -3,13 +3,14 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createPublicKey } from "node:crypto";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Sign1 } from "@auth0/cose";
 import { testLog, testSigner } from "../../test-kit/log.ts";
 import { noOpenssl } from "../../test-kit/openssl.ts";
+import { findSamples } from "../../test-kit/samples.ts";
 import { asArray, asMap, decodeCbor } from "../cose/cbor.ts";
 import {
   encodeSign1,
@@ -30,10 +31,7 @@ import {
   verifySignature,
 } from "../index.ts";
 
-const vectors = join(import.meta.dirname, "../../../../../shared/vectors");
-const noVectors = existsSync(vectors)
-  ? false
-  : "the third-party vectors are not beside this checkout (../shared/vectors)";
+const vectors = findSamples("vectors");
 const digest = sha256(encodeUtf8("deed"));
 const claims = { issuer: "https://clerk.example.gov", subject: "deed-1", issuedAt: 1_790_000_000, digest };
 
@@ -111,11 +109,11 @@ interface ScittVector {
   readonly failure_code?: string;
 }
 
-test("every scitt-cose vector gives its expected result", { skip: noVectors }, async () => {
-  const names = readdirSync(join(vectors, "scitt"));
+test("every scitt-cose vector gives its expected result", { skip: vectors.skip }, async () => {
+  const names = readdirSync(vectors.path("scitt"));
   assert.ok(names.length >= 3);
   for (const name of names) {
-    const read = (file: string): Uint8Array => new Uint8Array(readFileSync(join(vectors, "scitt", name, file)));
+    const read = (file: string): Uint8Array => vectors.read(`scitt/${name}/${file}`);
     const expected = JSON.parse(Buffer.from(read("expected.json")).toString()) as ScittVector;
     const key = (file: string) => {
       const spki = createPublicKey(Buffer.from(read(file))).export({ type: "spki", format: "der" });
@@ -150,9 +148,9 @@ test("every scitt-cose vector gives its expected result", { skip: noVectors }, a
 });
 
 test("the COSE working group's example receipts are read as their diagnostic notation says", {
-  skip: noVectors,
+  skip: vectors.skip,
 }, () => {
-  const read = (name: string): Uint8Array => new Uint8Array(readFileSync(join(vectors, "cose-receipts", name)));
+  const read = (name: string): Uint8Array => vectors.read(`cose-receipts/${name}`);
   const inclusion = parseReceipt(read("inclusion-receipt.cbor"));
   assert.equal(inclusion.algorithm, "ES256");
   assert.deepEqual([inclusion.size, inclusion.index, inclusion.path.length], [5, 3, 3]);

@@ -1,17 +1,17 @@
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { findSamples } from "../../test-kit/samples.ts";
 import { checkTimeStamp } from "./check-time-stamp.ts";
 import { parseTimeStampToken } from "./time-stamp-token.ts";
 
-const cases = join(import.meta.dirname, "../../../../../shared/cases/timestamps");
-const skip = existsSync(cases) ? false : "the tokens of real authorities are not beside this clone";
-test("tokens of real authorities verify, however they are encoded", { skip }, async () => {
-  const files = readdirSync(cases).filter((name) => name.endsWith(".tst"));
+const tokens = findSamples("cases/timestamps");
+
+test("tokens of real authorities verify, however they are encoded", { skip: tokens.skip }, async () => {
+  const files = tokens.list();
   assert.ok(files.length > 0);
   for (const file of files) {
-    const token = new Uint8Array(readFileSync(join(cases, file)));
+    const token = new Uint8Array(readFileSync(file));
     const { info, certificates } = parseTimeStampToken(token);
     const stamp = await checkTimeStamp({ token, imprint: info.imprint, roots: certificates });
     assert.equal(stamp.time, info.time, file);

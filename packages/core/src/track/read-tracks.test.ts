@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { lacksEvidence, sample } from "../../test-kit/shared-evidence.ts";
+import { lacksEvidence, sample } from "../../test-kit/real-evidence.ts";
 import { cameraPosition, globalPosition, heartbeat, vehiclePosition } from "../../test-kit/telemetry.ts";
 import { maxTrackBytes, readTracks, readVideoTracks } from "./read-tracks.ts";
 import { linesOf, type TrackBreaks } from "./track-lines.ts";

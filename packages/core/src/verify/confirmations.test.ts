@@ -8,7 +8,6 @@ import { testFabric } from "../../test-kit/fabric.ts";
 import { addressOf, sealHeader, testLedger, validatorKey, withCliqueBlocks } from "../../test-kit/ledger.ts";
 import { testLog, testSigner, testWitness } from "../../test-kit/log.ts";
 import { realBlocks } from "../../test-kit/real-blocks.ts";
-import { lacksEvidence } from "../../test-kit/shared-evidence.ts";
 import { issueAuthority, makeToken, stampedAt } from "../../test-kit/time-stamps.ts";
 import { encodeCordaAnchor } from "../anchor/corda/index.ts";
 import { blockHash } from "../anchor/evm/bft.ts";
@@ -224,9 +223,7 @@ test("on Fabric the endorsing organizations confirm, and a channel of the same n
   assert.deepEqual([otherReport?.confirmedBy, otherReport?.notAfter?.source], [undefined, "log"]);
 });
 
-test("a real Corda anchor counts under its members, also after one has joined, and not under others", {
-  skip: lacksEvidence,
-}, async () => {
+test("a real Corda anchor counts under its members, also after one has joined, and not under others", async () => {
   const sample = notarisedSample();
   const entry = sample.trusted as { members: { name: string; key: string }[] };
   const stranger = { name: "O=Health, L=Albany, C=US", key: "MAA=" };

@@ -1,9 +1,8 @@
 // Tables as offices save them: the encoding, the separator and the header are detected, or asked for.
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { type TestContext, test } from "node:test";
+import { test } from "node:test";
 import { isAttestryError } from "@attestry/core";
+import { findSamples } from "../../../core/test-kit/samples.ts";
 import { gatherRecords } from "../../test-kit/whole.ts";
 import { defaultMapping } from "../register/mapping.ts";
 import { proposeMapping } from "../register/propose-mapping.ts";
@@ -137,19 +136,12 @@ test("a title of several parcels, with a row for each parcel and holder, has eac
   assert.deepEqual(only?.record.parcels, [{ number: "p1" }, { number: "p2" }]);
 });
 
-/** Files of real offices; see SOURCE.md there. */
-const cases = join(import.meta.dirname, "../../../../../shared/cases/registers");
+/** Files of real offices. */
+const officeFiles = findSamples("cases/registers");
+const { skip } = officeFiles;
 
-function officeFile(t: TestContext, name: string): Uint8Array | undefined {
-  const path = join(cases, name);
-  if (existsSync(path)) return readFileSync(path);
-  t.skip(`${path} is not there: it has files of real offices`);
-  return undefined;
-}
-
-test("Iceland's list of places is read, with its separator detected", (t) => {
-  const bytes = officeFile(t, "is-stadfang.dsv");
-  if (bytes === undefined) return;
+test("Iceland's list of places is read, with its separator detected", { skip }, () => {
+  const bytes = officeFiles.read("is-stadfang.dsv");
   const table = readTable(bytes, { wanted: [] });
   assert.equal(table.separator, "|");
   const mapping = {
@@ -165,27 +157,24 @@ test("Iceland's list of places is read, with its separator detected", (t) => {
   });
 });
 
-test("Berlin's addresses are read once their legacy code page is named", (t) => {
-  const bytes = officeFile(t, "de-berlin-hauskoordinaten.txt");
-  if (bytes === undefined) return;
+test("Berlin's addresses are read once their legacy code page is named", { skip }, () => {
+  const bytes = officeFiles.read("de-berlin-hauskoordinaten.txt");
   assert.throws(() => readTable(bytes, { wanted: [] }), /Otto-Braun-Straße/);
   const table = readTable(bytes, { wanted: [], encoding: "iso-8859-1" });
   assert.equal(table.separator, ";");
   assert.equal(table.rows[0]?.cells[table.columns.indexOf("STN")], "Otto-Braun-Straße");
 });
 
-test("outlines without a number are not imported as titles", (t) => {
-  const bytes = officeFile(t, "ch-parcels-without-numbers.geojson");
-  if (bytes === undefined) return;
+test("outlines without a number are not imported as titles", { skip }, () => {
+  const bytes = officeFiles.read("ch-parcels-without-numbers.geojson");
   const table = readTable(bytes, { wanted: [] });
   const { records, refused } = gatherRecords(table, proposeMapping(table));
   assert.deepEqual([records.length, refused.length], [0, 71]);
   assert.ok(refused.every(({ why }) => why === "it has no number"));
 });
 
-test("parcels in GeoJSON are read with their outlines", (t) => {
-  const bytes = officeFile(t, "us-pa-bucks-parcels.geojson");
-  if (bytes === undefined) return;
+test("parcels in GeoJSON are read with their outlines", { skip }, () => {
+  const bytes = officeFiles.read("us-pa-bucks-parcels.geojson");
   const table = readTable(bytes, { wanted: [] });
   const mapping = { number: ["PARCEL_NUM"], holder: { text: "not in this file" }, fields: { outline: ["geometry"] } };
   const { records } = gatherRecords(table, mapping);

@@ -10,13 +10,13 @@ import { json } from "node:stream/consumers";
 import { after, before, beforeEach, describe, test } from "node:test";
 import { encodeBase64 } from "@attestry/core";
 import { notarisedSample } from "../../../core/test-kit/corda.ts";
-import { lacksEvidence, sample } from "../../../core/test-kit/shared-evidence.ts";
+import notarised from "../../../core/test-kit/corda-notarised.json" with { type: "json" };
 import { createLogSigner, rootOf } from "../../test-kit/chain.ts";
 import type { Ledger, Submission } from "../ledger.ts";
 import { createCordaLedger } from "./corda-ledger.ts";
 
-describe("the Corda driver over a bridge", { skip: lacksEvidence }, () => {
-  const { checkpoint: target, id } = lacksEvidence ? ({} as ReturnType<typeof notarisedSample>) : notarisedSample();
+describe("the Corda driver over a bridge", () => {
+  const { checkpoint: target, id } = notarisedSample();
   const begun: unknown[] = [];
   let problem: string | undefined;
   const server = createServer(async (request, response) => {
@@ -92,19 +92,19 @@ describe("the Corda driver over a bridge", { skip: lacksEvidence }, () => {
 
 /** The sample as the bridge writes transactions: bytes in base64. */
 function asAnswered(): object {
-  const { transaction } = JSON.parse(new TextDecoder().decode(sample("corda/anchor.json")));
+  const { transaction } = notarised;
   const base64 = (hex: string): string => encodeBase64(Uint8Array.fromHex(hex));
   return {
     privacySalt: base64(transaction.privacySalt),
-    groups: transaction.groups.map((group: { index: number; components: string[] }) => ({
+    groups: transaction.groups.map((group) => ({
       index: group.index,
       components: group.components.map(base64),
     })),
-    signatures: transaction.signatures.map((one: Readonly<Record<string, string>>) => ({
-      key: base64(one["by"] ?? ""),
-      signature: base64(one["signature"] ?? ""),
-      signed: base64(one["signed"] ?? ""),
-      ...(one["batch"] !== null && { path: [] }), // a batch of one
+    signatures: transaction.signatures.map((one) => ({
+      key: base64(one.by),
+      signature: base64(one.signature),
+      signed: base64(one.signed),
+      ...(one.batch !== null && { path: [] }), // a batch of one
     })),
   };
 }

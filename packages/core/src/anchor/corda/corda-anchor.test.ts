@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { notarisedSample } from "../../../test-kit/corda.ts";
-import { lacksEvidence } from "../../../test-kit/shared-evidence.ts";
 import { encodeHex } from "../../bytes.ts";
 import { isAttestryError } from "../../errors.ts";
 import { parseTrustFile } from "../../trust/trust-file.ts";
@@ -11,15 +10,10 @@ import { encodeCordaAnchor } from "./corda-anchor.ts";
 import type { CordaLedger } from "./corda-ledger.ts";
 import type { TornTransaction } from "./corda-transaction.ts";
 
-const skip = lacksEvidence;
-const { transaction, checkpoint, id, ledger, trusted } = skip
-  ? ({} as ReturnType<typeof notarisedSample>)
-  : notarisedSample();
-const proof = skip ? new Uint8Array() : encodeCordaAnchor(transaction);
+const { transaction, checkpoint, id, ledger, trusted } = notarisedSample();
+const proof = encodeCordaAnchor(transaction);
 
-test("an anchor that a real network notarised verifies under the keys of its notary and members", {
-  skip,
-}, async () => {
+test("an anchor that a real network notarised verifies under the keys of its notary and members", async () => {
   const { finality, signers, time, blockHash } = await checkAnchor(proof, checkpoint, [ledger]);
   assert.deepEqual([finality, encodeHex(blockHash)], ["sealed", id]);
   assert.deepEqual(signers, { members: ["O=County, L=Albany, C=US", "O=Court, L=Albany, C=US"] });
@@ -29,14 +23,14 @@ test("an anchor that a real network notarised verifies under the keys of its not
   assert.equal((await checkAnchor(proof, checkpoint, ledgers)).ledger, ledgers[0]);
 });
 
-test("an anchor on an untrusted network passes the consistency checks, but is unproven", { skip }, async () => {
+test("an anchor on an untrusted network passes the consistency checks, but is unproven", async () => {
   const read = await readAnchor(proof);
   assert.deepEqual([read.finality, read.checkpoint], ["unproven", checkpoint]);
   const [alone] = parseTrustFile(JSON.stringify({ ledgers: [{ ...trusted, members: [] }] })).ledgers;
   assert.equal((await checkAnchor(proof, checkpoint, alone ? [alone] : [])).finality, "unproven");
 });
 
-test("a quorum of the members is enough, and less is not", { skip }, async () => {
+test("a quorum of the members is enough, and less is not", async () => {
   const [notary, county, court] = [2, 0, 1].map((at) => transaction.signatures[at]);
   const signedBy = (...signatures: readonly unknown[]): Uint8Array =>
     encodeCordaAnchor({ ...transaction, signatures: signatures as TornTransaction["signatures"] });
@@ -52,7 +46,7 @@ test("a quorum of the members is enough, and less is not", { skip }, async () =>
   await assert.rejects(check(proof, { members: ledger.members.with(1, stranger) }), { code: "VERIFY_ANCHOR_MEMBERS" });
 });
 
-test("each kind of damage has its own code", { skip }, async () => {
+test("each kind of damage has its own code", async () => {
   const flip = (bytes: Uint8Array, at = bytes.length - 1): Uint8Array => bytes.with(at, (bytes.at(at) ?? 0) ^ 1);
   const refuses = async (change: Partial<TornTransaction>, code: string): Promise<void> => {
     await assert.rejects(
@@ -76,7 +70,7 @@ test("each kind of damage has its own code", { skip }, async () => {
   await assert.rejects(checkAnchor(proof, other, [ledger]), { code: "VERIFY_ANCHOR_CHECKPOINT" });
 });
 
-test("an anchor with any one byte changed is refused", { skip }, async () => {
+test("an anchor with any one byte changed is refused", async () => {
   const codes = new Set<string>();
   // The schemas are large and covered by one hash, so a sample of their bytes is enough.
   const schemas = proof.length - 2700;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { amdPlatform } from "../../../test-kit/amd-platform.ts";
 import { codeOf, withChangedByte } from "../../../test-kit/outcome.ts";
-import { amdChain, lacksEvidence, sample } from "../../../test-kit/shared-evidence.ts";
+import { amdChain, lacksEvidence, sample } from "../../../test-kit/real-evidence.ts";
 import { parseCertificate } from "../../x509/certificate.ts";
 import { keyHashOf } from "../manufacturer-chain.ts";
 import { manufacturerRoots } from "../manufacturer-roots.ts";

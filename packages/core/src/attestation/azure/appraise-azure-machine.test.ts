@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { codeOf, withChangedByte } from "../../../test-kit/outcome.ts";
-import { azureSample, lacksEvidence } from "../../../test-kit/shared-evidence.ts";
+import { azureSample, lacksEvidence } from "../../../test-kit/real-evidence.ts";
 import { encodeHex } from "../../index.ts";
 import { manufacturerRoots } from "../manufacturer-roots.ts";
 import { appraiseAzureMachine } from "./appraise-azure-machine.ts";

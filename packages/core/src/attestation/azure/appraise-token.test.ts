@@ -9,8 +9,8 @@ import {
   disableWebCrypto,
   withChangedByte,
 } from "../../../test-kit/outcome.ts";
+import { lacksEvidence, tokenSample } from "../../../test-kit/real-evidence.ts";
 import { rootsOf } from "../../../test-kit/roots.ts";
-import { lacksEvidence, tokenSample } from "../../../test-kit/shared-evidence.ts";
 import { encodeBase64Url, encodeUtf8 } from "../../index.ts";
 import { keyHashOf, parseManufacturerChain } from "../manufacturer-chain.ts";
 import { appraiseToken } from "./appraise-token.ts";

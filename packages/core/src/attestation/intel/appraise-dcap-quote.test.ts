@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type CollateralOptions, testPlatform } from "../../../test-kit/intel-platform.ts";
 import { codeOf, withChangedByte } from "../../../test-kit/outcome.ts";
-import { intelSample, lacksEvidence, sample } from "../../../test-kit/shared-evidence.ts";
+import { intelSample, lacksEvidence, sample } from "../../../test-kit/real-evidence.ts";
 import { encodeHex } from "../../index.ts";
 import { parseCertificate } from "../../x509/certificate.ts";
 import { keyHashOf } from "../manufacturer-chain.ts";

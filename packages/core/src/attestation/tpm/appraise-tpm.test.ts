@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { codeOf, withChangedByte } from "../../../test-kit/outcome.ts";
-import { azureSample, lacksEvidence } from "../../../test-kit/shared-evidence.ts";
+import { azureSample, lacksEvidence } from "../../../test-kit/real-evidence.ts";
 import { parseHclReport } from "../azure/hcl-report.ts";
 import { keyHashOf } from "../manufacturer-chain.ts";
 import { appraiseTpmQuote } from "./appraise-tpm.ts";

@@ -1,43 +1,31 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
 import { contentOf } from "../../../test-kit/recording.ts";
+import { findSamples } from "../../../test-kit/samples.ts";
+import { decodeUtf8 } from "../../bytes.ts";
 import { parsePemCertificates } from "../../x509/pem.ts";
 import { findCameraSignature } from "./index.ts";
 
-const samples = join(import.meta.dirname, "../../../../../../shared/evidence/onvif");
-const read = (name: string): Buffer | undefined => {
-  try {
-    return readFileSync(join(samples, name));
-  } catch {
-    return undefined; // the samples are not part of the project
-  }
-};
-const [video, other, ca] = ["signed-h264.mp4", "signed-h265.mp4", "ca.pem"].map(read);
+const samples = findSamples("evidence/onvif");
 const options = { roots: [], at: Date.parse("2025-06-01") / 1000 };
 
-test("a camera's signature is reported, and so is a changed frame", {
-  skip: video ? false : "no samples here",
-}, async () => {
-  const whole = await findCameraSignature(contentOf(video as Buffer), options);
+test("a camera's signature is reported, and so is a changed frame", { skip: samples.skip }, async () => {
+  const video = samples.read("signed-h264.mp4");
+  const whole = await findCameraSignature(contentOf(video), options);
   assert.equal(whole?.status, "good");
   assert.match(whole.detail, /^256 of 256 frames are as the camera signed them\. Its certificate: .*; no trust file/);
-  const roots = parsePemCertificates(String(ca));
-  assert.match(
-    (await findCameraSignature(contentOf(video as Buffer), { ...options, roots }))?.detail ?? "",
-    /vouches for\.$/,
-  );
-  const late = await findCameraSignature(contentOf(video as Buffer), { roots, at: Date.parse("2026-01-01") / 1000 });
+  const roots = parsePemCertificates(decodeUtf8(samples.read("ca.pem")));
+  assert.match((await findCameraSignature(contentOf(video), { ...options, roots }))?.detail ?? "", /vouches for\.$/);
+  const late = await findCameraSignature(contentOf(video), { roots, at: Date.parse("2026-01-01") / 1000 });
   assert.equal(late?.status, "open");
   assert.match(late.detail, /^256 of 256 .* But one of the camera's certificates was valid only from .* to 2025-11-13/);
-  const changed = Buffer.from(video as Buffer);
+  const changed = Buffer.from(video);
   const offset = changed.indexOf("mdat") + 40_000;
   changed[offset] = (changed[offset] ?? 0) ^ 1;
   const found = await findCameraSignature(contentOf(changed), options);
   assert.equal(found?.status, "bad");
   assert.match(found.detail, /^255 of 256 frames are as the camera signed them; changed, moved or missing: 1\./);
-  const newer = await findCameraSignature(contentOf(other as Buffer), options);
+  const newer = await findCameraSignature(contentOf(samples.read("signed-h265.mp4")), options);
   assert.match(newer?.detail ?? "", /^302 of 302 frames are as the camera signed them\./); // H.265
 });
 

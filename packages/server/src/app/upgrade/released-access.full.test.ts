@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { createInterface } from "node:readline";
 import { type TestContext, test } from "node:test";
@@ -12,13 +12,14 @@ import { encodeUtf8, sha256 } from "@attestry/core";
 import { createAccessClient, createDeviceClient, createNotaryClient, createVaultClient } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
+import { findSamples } from "../../../../core/test-kit/samples.ts";
 import { acceptLink, type Member, newMember } from "../../../test-kit/access/staff.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { holderOf, unpack, wishFor } from "../../../test-kit/disclosure.ts";
 import { bytesOf, createIssuer, postJson, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 
-const archives = globSync(join(import.meta.dirname, "../../../../../../shared/released/*/attestry-*.tgz"));
-const skip = archives.length === 0 && "no released package is beside this checkout (../shared/released)";
+const releases = findSamples("released");
+const { skip } = releases;
 const publicUrl = "http://localhost:1";
 const report = "The witness saw a red car.";
 
@@ -99,7 +100,7 @@ async function hasReport(response: Response): Promise<boolean> {
 }
 
 test("tokens, invitations, links and packages of released versions", { skip }, async (t) => {
-  for (const archive of archives) {
+  for (const archive of releases.list()) {
     const data = temporaryFolder(t);
     const released = await startReleased(t, archive, data);
     const given = await giveOut(released);

@@ -1,6 +1,4 @@
-/** For tests: the real quotes, reports and tokens of `../shared/evidence`, read in place. */
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+/** For tests: the real quotes, reports and tokens among the samples. */
 import type { AzureMachineAttestation } from "../src/attestation/azure/appraise-azure-machine.ts";
 import type { TokenAttestation } from "../src/attestation/azure/appraise-token.ts";
 import type { IntelCollateral } from "../src/attestation/intel/collateral.ts";
@@ -13,16 +11,15 @@ import {
   encodeUtf8,
   parsePemCertificates,
 } from "../src/index.ts";
+import { findSamples } from "./samples.ts";
 
-const folder = join(import.meta.dirname, "../../../../shared/evidence");
+const evidence = findSamples("evidence");
 
-/** Why tests that need these samples are skipped; false when the samples are there. */
-export const lacksEvidence: string | false = existsSync(folder)
-  ? false
-  : "the samples are not here: ../shared/evidence";
+/** The `skip` option of a test that needs these samples. */
+export const lacksEvidence: string | false = evidence.skip;
 
 export function sample(path: string): Uint8Array {
-  return new Uint8Array(readFileSync(join(folder, path)));
+  return evidence.read(path);
 }
 
 /** Intel's collateral from the samples, and a time at which all of it was valid, in whole seconds since 1970. */
