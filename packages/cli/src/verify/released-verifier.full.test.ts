@@ -30,6 +30,17 @@ const { skip } = releases;
 /** By each path: the verdicts of the file, or of all that is in it. */
 type Verdicts = Record<string, string>;
 
+const each = (paths: readonly string[], verdict: string): Verdicts =>
+  Object.fromEntries(paths.map((path) => [path, verdict]));
+
+/**
+ * What a release must call `incomplete`. That would be safe for every document, but only a copy that has lost its
+ * source's seal needs more than the oldest form.
+ */
+const tooNewPathsByPackage: Readonly<Record<string, readonly string[]>> = {
+  "attestry-0.3.0.tgz": ["permit-pictures.pdf"],
+};
+
 /** Unpacks a released package. The returned function runs its `verify`, with today's trust file. */
 function installVerifier(archive: string, home: string): (paths: string[], ...options: string[]) => Promise<Verdicts> {
   const folder = join(home, basename(archive, ".tgz"));
@@ -60,24 +71,22 @@ test("released verifiers give today's documents their verdict, with today's trus
   const expect = async (expected: Verdicts, ...options: string[]): Promise<void> => {
     for (const [name, verify] of verifiers) {
       const found = await verify(Object.keys(expected), ...options);
-      assert.deepEqual(found, expected, `${name} ${options.join(" ")}: ${JSON.stringify(found, undefined, 1)}`);
+      const tooNewPaths = (tooNewPathsByPackage[name] ?? []).filter((path) => path in expected);
+      assert.deepEqual(found, { ...expected, ...each(tooNewPaths, "incomplete") }, `${name} ${options.join(" ")}: ${JSON.stringify(found, undefined, 1)}`);
     }
   };
-  const each = (paths: readonly string[], verdict: string): Verdicts =>
-    Object.fromEntries(paths.map((path) => [path, verdict]));
-  // `incomplete` would be safe too. But only a copy that has lost its source's seal needs more than the oldest form.
   const expected = {
     ...each(genuine, "verified"),
     "gone.txt": "revoked",
-    "permit-pictures.pdf": "incomplete",
+    "permit-pictures.pdf": "verified",
   };
   await expect({ ...expected, ...each(outdated, "verified") }, "--offline");
   await expect({ ...expected, ...each(outdated, "superseded") }, "--server", notary.url);
   await expect({ "package.zip": "verified" }, "--offline", "--manifest");
 
   await revokePermits();
-  await expect({ "permit-pictures.pdf": "incomplete" }, "--offline");
-  const afterwards = { "permit.pdf": "revoked", "permit-stamped.pdf": "revoked", "permit-pictures.pdf": "incomplete" };
+  await expect({ "permit-pictures.pdf": "verified" }, "--offline");
+  const afterwards = { "permit.pdf": "revoked", "permit-stamped.pdf": "revoked", "permit-pictures.pdf": "revoked" };
   await expect(afterwards, "--server", notary.url);
 });
 
