@@ -72,7 +72,11 @@ test("released verifiers give today's documents their verdict, with today's trus
     for (const [name, verify] of verifiers) {
       const found = await verify(Object.keys(expected), ...options);
       const tooNewPaths = (tooNewPathsByPackage[name] ?? []).filter((path) => path in expected);
-      assert.deepEqual(found, { ...expected, ...each(tooNewPaths, "incomplete") }, `${name} ${options.join(" ")}: ${JSON.stringify(found, undefined, 1)}`);
+      assert.deepEqual(
+        found,
+        { ...expected, ...each(tooNewPaths, "incomplete") },
+        `${name} ${options.join(" ")}: ${JSON.stringify(found, undefined, 1)}`,
+      );
     }
   };
   const expected = {
