@@ -138,6 +138,19 @@ describe("a video with open groups of pictures", { skip: withoutFfmpeg }, () => 
   }
 });
 
+/** The samples of each block. A newer ffmpeg cuts the last block at the track's end, so hashes of blocks would differ. */
+function decodeSoundBlocks(path: string): Buffer[] {
+  const listing = ffmpeg("-i", path, "-vn", "-f", "s16le", `${path}.pcm`, "-vn", "-f", "framemd5", "-");
+  const samples = readFileSync(`${path}.pcm`);
+  let end = 0;
+  return Array.from(listing.matchAll(/(\d+), [0-9a-f]{32}$/gm), ([, length]) => {
+    const start = end;
+    end += Number(length);
+    assert.ok(end <= samples.length);
+    return samples.subarray(start, end);
+  });
+}
+
 describe("ADPCM in QuickTime", { skip: withoutFfmpeg }, () => {
   for (const sound of ["adpcm_ima_wav -ac 2", "adpcm_ms", "adpcm_ima_qt"]) {
     test(`${sound} is signed by its frames, and its clips play`, async (t) => {
@@ -146,12 +159,11 @@ describe("ADPCM in QuickTime", { skip: withoutFfmpeg }, () => {
       const clip = await clipFile(proof, original, { from: 1, without: [{ from: 3, to: 5 }] }, at("clip.mov"));
       assert.equal((await compareFile(clip.parsed, at("clip.mov")))?.isIntact, true);
       assert.equal(decode(at("clip.mov")).length, 50);
-      const heard = (path: string): string[] =>
-        ffmpeg("-i", path, "-vn", "-f", "framemd5", "-").match(/[0-9a-f]{32}$/gm) ?? [];
-      const [kept, all] = [heard(at("clip.mov")), heard(original)];
+      const all = Buffer.concat(decodeSoundBlocks(original));
+      const kept = decodeSoundBlocks(at("clip.mov"));
       // Apple's format is not compared: ffmpeg's decoder carries state from block to block, so a clip decodes to
       // slightly different samples.
-      if (sound !== "adpcm_ima_qt") assert.ok(kept.length > 100 && kept.every((hash) => all.includes(hash)));
+      if (sound !== "adpcm_ima_qt") assert.ok(kept.length > 100 && kept.every((block) => all.includes(block)));
       await changeBit(original, 1, 0.56);
       assert.equal(await verdict(proof, original), "altered 2 4-5");
     });
