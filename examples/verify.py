@@ -1722,7 +1722,7 @@ def read_names(local: Header, central: Header) -> list[str]:
     path = with_slashes(names[0])
     require(not re.search("[\0-\x1f\x7f-\x9f\ufeff]", re.sub(r"(^|/)(\._)?Icon\r\Z", "", path)), "a name has a control")
     is_plain = not re.match("[A-Za-z]:", path) and all(part.strip(". ") for part in path.removesuffix("/").split("/"))
-    require(is_plain or names[0] == "./", "a name is no plain path")
+    require(is_plain or names[0] in ("./", "/"), "a name is no plain path")
     return list(map(with_slashes, names))
 
 

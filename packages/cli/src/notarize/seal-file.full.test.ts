@@ -104,7 +104,8 @@ test("each document in a mail and its archive gets a verdict, unless the contain
   );
   writeFileSync(at("cut.zip"), scans.subarray(0, 99));
   const cut = await offline("cut.zip");
-  assert.deepEqual([cut.verdict, /not looked into\. It is damaged/.test(cut.warnings[0])], ["incomplete", true]);
+  assert.equal(cut.verdict, "incomplete");
+  assert.match(cut.summary, /were not checked\. It is damaged/);
   await online("notarize", "mail.eml");
   assert.equal((await offline("mail.eml")).file, "mail.eml");
 });

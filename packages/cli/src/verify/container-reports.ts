@@ -2,14 +2,13 @@
 import { belowManifest } from "@attestry/core";
 import type { JudgedDocument, JudgeResult } from "@attestry/core/client/judge";
 import { findSignatureFault } from "@attestry/core/internal/judge";
-import { describeRefusalCure } from "@attestry/core/internal/report";
 import { buildReport, type FileReport, type VerifyContext } from "./judge-exhibit.ts";
 import { describeFolder } from "./manifest-tracker.ts";
 import { missingFileReport } from "./missing-files.ts";
 
 type PathReport = FileReport & { readonly path: string };
 
-/** Adds a report for each document to the container's own, or a warning that it could not be opened. */
+/** Adds a report for each document to the container's own, or the reason why it was not opened. */
 export async function addContentReports(
   containerReport: FileReport,
   path: string,
@@ -18,15 +17,7 @@ export async function addContentReports(
 ): Promise<FileReport> {
   if (contents === undefined) return containerReport;
   const container = { file: path, skipped, signatures };
-  if ("refusal" in contents) {
-    const { refusal, why } = contents;
-    const warning = `${path} was not looked into. ${why} ${describeRefusalCure(refusal)}`;
-    return {
-      ...containerReport,
-      container: { ...container, refusal },
-      warnings: [...containerReport.warnings, warning],
-    };
-  }
+  if ("refusal" in contents) return { ...containerReport, container: { ...container, refusal: contents.refusal } };
   const check = findSignatureFault(signatures)?.check;
   const fault = check && { verdict, summary: check.detail, checks: [...containerReport.checks, check] };
   const report = { ...containerReport, ...fault, container };

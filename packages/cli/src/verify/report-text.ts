@@ -52,6 +52,11 @@ function verdictLabelOf({ verdict, ownEntry, ownProof, unanswered, segments, iss
   return ownEntry === undefined && ownProof === undefined ? verdictLabels[verdict] : "HAS ANOTHER PROOF";
 }
 
+/** The verdict's own label would blame the content, when the file could not be read as a whole. */
+function unreadLabelOf({ container }: FileReport): string | undefined {
+  return container?.refusal === undefined ? undefined : "not opened";
+}
+
 /** The verdict, its sentence and its basis, in one line. */
 export function formatVerdictLine(file: string, report: FileReport, output: Output): string {
   const { verdict, vouchedBy, unanswered, currentAsOf, issuedBy } = report;
@@ -65,7 +70,8 @@ export function formatVerdictLine(file: string, report: FileReport, output: Outp
   const basis = verdict === "verified" && vouchedBy !== undefined ? ` ${describeBasis(vouchedBy, report)}` : "";
   const asOf =
     verdict === "verified" && currentAsOf !== undefined ? `, current as of ${formatUtcTime(currentAsOf)}` : "";
-  return `${output.style([colour, "bold"], `${symbol} ${sanitize(file)}: ${verdictLabelOf(report)}`)}${asOf}. ${sanitize(report.summary)}${basis}`;
+  const label = unreadLabelOf(report) ?? verdictLabelOf(report);
+  return `${output.style([colour, "bold"], `${symbol} ${sanitize(file)}: ${label}`)}${asOf}. ${sanitize(report.summary)}${basis}`;
 }
 
 /** `hash` is for one of many files. `brief` is `all` for a file that is not verified, whose reader looks for the cause. */

@@ -182,9 +182,9 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "ambiguous-zip",
       { name: "two.zip", bytes: twoNames },
       {
-        en: /different programs could unpack different files from it\. Ask its sender for a new one/,
+        en: /Not opened .*different programs could unpack different files from it\. Ask its sender for a new one/,
         es: /distintos programas podrían extraer de él archivos distintos/,
-        command: /was not looked into\. .* Ask its sender for a new archive/,
+        command: /not opened\. .* Ask its sender for a new archive/,
       },
       reader,
     );

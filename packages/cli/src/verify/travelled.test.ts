@@ -72,6 +72,18 @@ test("an attachment is judged by itself, and lends nothing to the PDF that carri
   );
 });
 
+test("an archive that was not opened says why in its headline, and keeps its verdict", async () => {
+  writeFileSync(at("cut.zip"), testZip([["a.txt", "a permit"]]).subarray(0, 60));
+  const { code, stdout } = await run(["verify", "cut.zip", ...notaryArgs], { home });
+  assert.equal(code, 1);
+  assert.match(
+    stdout,
+    /^✗ cut\.zip: not opened\. The documents in it were not checked\. It is damaged\. Ask its sender/,
+  );
+  assert.doesNotMatch(stdout, /never registered/);
+  assert.equal((await verify("cut.zip")).verdict, "not_found");
+});
+
 test("any file travels with its proof in a signed container", { skip: noOpenssl }, async () => {
   mkdirSync(at("plats"));
   for (const name of ["17.docx", "Peña 2.tiff"]) writeFileSync(at(`plats/${name}`), `plat ${name}`);
@@ -121,7 +133,7 @@ test("any file travels with its proof in a signed container", { skip: noOpenssl 
   );
   const twins = await online("verify", "twins.zip");
   assert.deepEqual([twins.code, twins.values[0].container.refusal], [1, "ambiguous"]);
-  assert.match(twins.values[0].warnings.join(), /can be unpacked to one place\. Ask its sender/);
+  assert.match(twins.values[0].summary, /can be unpacked to one place\. Ask its sender/);
 
   const withoutKey = ["container", "plats", "--out", "bare.asice", ...agency.options, ...notaryArgs];
   const bare = await runJson([...withoutKey, "--data", at("no key")], { home });

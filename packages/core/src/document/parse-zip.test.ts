@@ -56,6 +56,7 @@ const habits: Record<string, readonly [name: string, ...members: CraftedMember[]
   "a deflated folder, as from Java": ["deed.pdf", { name: "a/", method: 8, data: Buffer.of(3, 0) }, deed],
   "backslashes, as from PowerShell": ["a/deed.pdf", { name: "a\\" }, { content, name: "a\\deed.pdf" }],
   "a dot for the top, as from bsdtar": ["deed.pdf", { name: "./" }, { content, name: "./deed.pdf" }],
+  "a slash for the top, as from Dropbox": ["deed.pdf", { name: "/" }, deed],
   "UTF-8 without its flag, as from Finder": ["Peña 10:30.pdf", { content, name: "Peña 10:30.pdf" }],
   "a folder's icon, as from Finder": ["a/Icon\r", { content, name: "a/Icon\r" }],
   "code page 437, as from Explorer": ["Peña.pdf", { content, name: legacy("Pe\xa4a.pdf") }],
@@ -95,6 +96,7 @@ const ambiguities: Record<string, readonly [message: RegExp, ...archives: Uint8A
     one({ ...deed, local: { extra: unicodePathField("deed.pdf", "lien.pdf") } }),
     one({ name: "é", flags: 0x800, extra: unicodePathField("é", "├⌐") }),
   ],
+  "content under the name of its top": [/both a folder and a file/, one({ name: "/", content })],
   "a repeated field": [/repeats/, one({ ...deed, extra: Buffer.concat([wide(20), wide(20)]) })],
   "bytes outside its files": [
     /no listed file/,

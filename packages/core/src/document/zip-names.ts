@@ -62,7 +62,8 @@ function withSlashes(name: string): string {
 /** @throws USAGE_FILE for a name that programs repair in different ways */
 function toPath(name: string): string {
   const path = withSlashes(name);
-  if (name === "./") return path;
+  // bsdtar and Dropbox list the archive's top as a folder.
+  if (name === "./" || name === "/") return "";
   // Finder keeps a folder's picture in a file called "Icon" and a carriage return.
   if (/[\p{Cc}\ufeff]/u.test(path.replace(/(^|\/)(\._)?Icon\r$/, "")))
     throw ambiguousArchiveError(`the name ${quote(name)} has a control character`);

@@ -23,18 +23,6 @@ const skipTexts: Readonly<Record<SkipReason, string>> = {
   not_a_file: "a link or an embedded object; save it as a file, and verify that",
 };
 
-const refusalCures: Readonly<Record<ContainerRefusal, string>> = {
-  damaged: "Ask its sender for it again.",
-  ambiguous:
-    "Ask its sender for a new archive. Or unpack it into an empty folder, and verify and read only that folder.",
-  unsupported: "Unpack it, and verify its files.",
-  limit: "Unpack it, and verify its files.",
-};
-
-export function describeRefusalCure(refusal: ContainerRefusal): string {
-  return refusalCures[refusal];
-}
-
 /** One line for each signer, each difference from what was signed, and each skipped member. */
 export function describeContainer({ file, skipped, signatures }: ContainerReport): string[] {
   return [

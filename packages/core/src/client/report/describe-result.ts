@@ -11,6 +11,7 @@ import { describeClaims, describeSteps } from "./describe-claims.ts";
 import { describeLesserClaim, describeUnchecked } from "./describe-notes.ts";
 import { describeAttachments, describeCopies } from "./describe-related.ts";
 import { describeCoverage, describeRecipe, describeRedacted, describeSegments } from "./describe-segments.ts";
+import { withRefusal } from "./describe-unread.ts";
 import type { FileReport } from "./file-report.ts";
 import { describeMirrorAge } from "./mirror-age.ts";
 
@@ -27,7 +28,7 @@ export interface ReportContext {
 
 export function describeResult(result: JudgeResult, context: ReportContext): FileReport {
   const { connection } = context;
-  const findings = withUnsignedSearch(describeFindings(result, context), result);
+  const findings = withRefusal(withUnsignedSearch(describeFindings(result, context), result), result);
   const report = withNotes(withCopiesAndAttachments(findings, result, context), result);
   const mirrorAsOf = connection !== undefined && "status" in connection ? connection.mirror?.asOf : undefined;
   if (mirrorAsOf === undefined) return report;

@@ -1,5 +1,5 @@
 /** `@attestry/core/internal/report`: the result of `judgeContent` as English text, and as JSON. */
-export { type ContainerReport, describeContainer, describeRefusalCure } from "./container-report.ts";
+export { type ContainerReport, describeContainer } from "./container-report.ts";
 export { describeValue } from "./describe-claims.ts";
 export { describeAttachments } from "./describe-related.ts";
 export { describeResult, type ReportContext } from "./describe-result.ts";

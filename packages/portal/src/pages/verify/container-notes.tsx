@@ -2,38 +2,30 @@
 import type { ContainerSignature } from "@attestry/core/container";
 import type { VNode } from "preact";
 import type { Language } from "../../language.ts";
-import { Alert } from "../../parts/alert.tsx";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { words as en } from "../../words/en/container.ts";
 import { words as es } from "../../words/es/container.ts";
 import { SkippedFiles } from "./skipped-files.tsx";
-import type { VerifyWords } from "./verify-words.ts";
 
 export interface ContainerNotes {
   /** Set if a signature does not hold. It replaces the count of verified documents, which would reassure. */
   readonly title: string | undefined;
-  /** Why it was not opened, or what its signatures show. */
-  readonly findings: VNode | VNode[];
+  /** What its signatures show. */
+  readonly findings: VNode[];
   readonly skipped: VNode;
 }
 
-export function describeContainer(result: VerifyResult, pageWords: VerifyWords, language: Language): ContainerNotes {
-  const { contents = [], skipped = [], containerSignatures = [] } = result;
+export function describeContainer(result: VerifyResult, language: Language): ContainerNotes {
+  const { skipped = [], containerSignatures = [] } = result;
   const words = { en, es }[language];
-  const refusals = { ...pageWords.container.refusals, ambiguous: words.ambiguous };
   const fault = (["invalid", "altered", "unchecked"] as const).find((status) =>
     containerSignatures.some((signature) => signature.status === status),
   );
   return {
     title: fault && words.signatures[fault],
-    findings:
-      "refusal" in contents ? (
-        <Alert isSlim tone={contents.refusal === "ambiguous" ? "error" : "info"} text={refusals[contents.refusal]} />
-      ) : (
-        containerSignatures.map((signature, index) => (
-          <SignatureFindings key={index} words={words} signature={signature} />
-        ))
-      ),
+    findings: containerSignatures.map((signature, index) => (
+      <SignatureFindings key={index} words={words} signature={signature} />
+    )),
     skipped: <SkippedFiles words={words} files={skipped} />,
   };
 }

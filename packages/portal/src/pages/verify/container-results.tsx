@@ -29,13 +29,12 @@ export interface ContainerResultsProps {
 
 /** @param own the container's own result; undefined for a folder */
 export function containerTitle(
-  words: VerifyWords,
   documents: readonly DocumentResult[],
   own: VerifyResult | undefined,
   language: Language,
 ): string {
   const { documents: labels } = { en, es }[language];
-  const fault = own && describeContainer(own, words, language).title;
+  const fault = own && describeContainer(own, language).title;
   if (fault !== undefined) return fault;
   if (documents.some(({ result }) => result?.folder && result.verdict === "altered")) return labels.folder.altered;
   const reports = findClipReports(documents);
@@ -82,7 +81,7 @@ export function ContainerResults({
   onOpen,
 }: ContainerResultsProps): VNode {
   const { language } = useShell();
-  const notes = own && describeContainer(own, words, language);
+  const notes = own && describeContainer(own, language);
   if (documents.length === 0 && notes !== undefined)
     return (
       <>
@@ -104,7 +103,7 @@ export function ContainerResults({
     <>
       <section class="contents">
         <h2 ref={headingRef} tabIndex={-1}>
-          {containerTitle(words, documents, own, language)}
+          {containerTitle(documents, own, language)}
         </h2>
         {notes?.findings}
         <p>

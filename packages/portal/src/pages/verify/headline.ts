@@ -20,6 +20,8 @@ export function headlineOf(
 ): Headline {
   const { outcome, report, recording } = result;
   const defaultHeadline = verdictHeadlineOf(words.verdicts, result);
+  if (result.contents !== undefined && "refusal" in result.contents)
+    return { title: words.container.notOpened, sentence: words.container.refusals[result.contents.refusal] };
   const decidingSeal = result.seals?.find(({ decides }) => decides);
   if (decidingSeal !== undefined) {
     const intro = decidingSeal.isNamed ? words.seals.decidesCopy : words.seals.decides;

@@ -187,7 +187,7 @@ function LiveAnnouncement({ words, stage }: { readonly words: VerifyWords; reado
   const container = containerOf(stage);
   const result = stage.kind === "done" ? stage.result : undefined;
   const getAnnouncement = (): string => {
-    if (container?.documents.length) return container.view.containerTitle(words, container.documents, result, language);
+    if (container?.documents.length) return container.view.containerTitle(container.documents, result, language);
     return result === undefined ? "" : headlineOf(words, result, language).title;
   };
   return (

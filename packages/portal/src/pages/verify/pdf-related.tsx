@@ -61,7 +61,7 @@ export function Attachments({ words, attachments }: AttachmentsProps): VNode {
     <section class="attachments">
       <h3>{words.attachments.heading}</h3>
       {"refusal" in attachments ? (
-        <p>{words.container.refusals[attachments.refusal === "ambiguous" ? "damaged" : attachments.refusal]}</p>
+        <p>{words.container.refusals[attachments.refusal]}</p>
       ) : (
         <>
           <p>{words.attachments.text}</p>

@@ -1,4 +1,4 @@
-/** English words for a folder, mail or archive: its documents, its signature, what was skipped, and why it was not opened. */
+/** English words for a folder, mail or archive: its documents, its signature, and what was skipped. */
 
 export const words = {
   trackView: {
@@ -37,8 +37,6 @@ export const words = {
   signer: (subject: string, hash: string): string =>
     `Its certificate names “${subject}”. Anybody can make such a certificate, so compare its digital fingerprint with the agency’s: ${hash}`,
   differences: { missing: "Missing:", added: "Added:", changed: "Changed:" },
-  ambiguous:
-    "The documents in it were not checked: different programs could unpack different files from it. Ask its sender for a new one. Or unpack it into an empty folder, and check and read only that folder.",
   skippedHeading: "Not checked",
   skipReasons: {
     system_file: "A file of the system or of an office program",

@@ -106,7 +106,10 @@ export const words = {
   file: "File",
   proofFile: "Proof",
   container: {
+    notOpened: "Not opened",
     refusals: {
+      ambiguous:
+        "The documents in it were not checked: different programs could unpack different files from it. Ask its sender for a new one. Or unpack it into an empty folder, and check and read only that folder.",
       damaged: "The documents in it were not checked: it is damaged. Ask for it again.",
       unsupported: "The documents in it were not checked: it is encrypted, or packed in another form. Unpack it first.",
       limit: "The documents in it were not checked: it has too many, or is too large. Unpack it first.",

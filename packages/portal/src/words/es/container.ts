@@ -1,4 +1,4 @@
-/** Spanish words for a folder, mail or archive: its documents, its signature, what was skipped, and why it was not opened. */
+/** Spanish words for a folder, mail or archive: its documents, its signature, and what was skipped. */
 import type { words as en } from "../en/container.ts";
 
 export const words: typeof en = {
@@ -38,8 +38,6 @@ export const words: typeof en = {
   signer: (subject, hash) =>
     `Su certificado nombra a «${subject}». Cualquiera puede crear un certificado así; compare su huella digital con la de la agencia: ${hash}`,
   differences: { missing: "Falta:", added: "Añadido:", changed: "Cambiado:" },
-  ambiguous:
-    "No se comprobaron sus documentos: distintos programas podrían extraer de él archivos distintos. Pida uno nuevo a quien lo envió. O descomprímalo en una carpeta vacía, y compruebe y lea solo esa carpeta.",
   skippedHeading: "Sin comprobar",
   skipReasons: {
     system_file: "Un archivo del sistema o de un programa de oficina",

@@ -105,7 +105,10 @@ export const words: typeof en = {
   file: "Archivo",
   proofFile: "Prueba",
   container: {
+    notOpened: "No se abrió",
     refusals: {
+      ambiguous:
+        "No se comprobaron sus documentos: distintos programas podrían extraer de él archivos distintos. Pida uno nuevo a quien lo envió. O descomprímalo en una carpeta vacía, y compruebe y lea solo esa carpeta.",
       damaged: "No se comprobaron sus documentos: está dañado. Pídalo de nuevo.",
       unsupported: "No se comprobaron sus documentos: está cifrado o comprimido de otra forma. Descomprímalo primero.",
       limit: "No se comprobaron sus documentos: contiene demasiados o es demasiado grande. Descomprímalo primero.",
