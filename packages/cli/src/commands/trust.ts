@@ -28,7 +28,6 @@ import { formatUtcTime } from "../verify/report-text.ts";
 interface NewOptions extends DraftOptions {
   readonly out: string;
   readonly force?: boolean;
-  readonly server?: string;
   readonly data?: string;
 }
 
@@ -50,7 +49,7 @@ export function configure(command: Command): void {
     .command("new")
     .summary("Makes a notary's trust file, to be published.")
     .description(
-      "Makes a trust file with the notary's keys, witnesses, ledgers and time stamp authorities, and says what it left out.",
+      "Makes a trust file with the notary's keys, address, witnesses, ledgers and time stamp authorities, and says what it left out.",
     )
     .option("--out <file>", "where to write it", "trust.json")
     .option("--force", "replace that file if it exists")
@@ -150,6 +149,7 @@ function summaryOf(trust: Trust): Record<string, readonly string[]> {
   return {
     logs: trust.logs.map(describeLog),
     operators: (trust.operators ?? []).map(({ origin, name }) => `${name ?? "the notary"} runs ${origin}`),
+    notaries: (trust.addresses ?? []).map(({ origin, url }) => `${url} answers for ${origin}`),
     guards: (trust.guards ?? []).map(({ name, issuer }) => `${name}, signed by ${issuer}`),
     witnesses: [...new Set(trust.witnesses.map(({ name }) => name))],
     quorum: [describeGroup(groupOf(trust))],

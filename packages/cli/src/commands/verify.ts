@@ -3,7 +3,7 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { AttestryError, createVerifyCache, isAttestryError, isProofFileName, manifestName } from "@attestry/core";
-import { type ConnectResult, maxEntryStates, reachNotary, reachNotaryForMany } from "@attestry/core/client/judge";
+import { maxEntryStates, reachNotary, reachNotaryForMany } from "@attestry/core/client/judge";
 import { describeAttachments, describeContainer, reportToJson } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -18,11 +18,12 @@ import { type HashOutcome, hashFiles } from "../notarize/hash-pool.ts";
 import { proofPathFor } from "../notarize/sign-file.ts";
 import { addOptions, type OptionsOf, repeated } from "../option-table.ts";
 import { createRecordingChains } from "../recording/recording-chains.ts";
-import { dataFolder, nodeUrl, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
+import { dataFolder, nodeUrl, parseWholeNumber } from "../settings/cli-settings.ts";
 import { loadPinStore } from "../settings/pin-store.ts";
 import { type Output, printError, quotePath, sanitize } from "../terminal/output.ts";
 import { countTotalsInBackground, createProgress } from "../terminal/progress.ts";
 import { readTrustOptions } from "../trust/read-trust.ts";
+import { chooseNotaries, withConnections } from "../verify/choose-notary.ts";
 import { createClipReportTracker } from "../verify/clip-reports.ts";
 import { listPrintedReports } from "../verify/container-reports.ts";
 import { createFailFastFetch } from "../verify/fail-fast-fetch.ts";
@@ -47,7 +48,7 @@ const flags = {
   "--audience <name>": "for a credential: your name, as you asked its holder to sign it",
   "--manifest": "fail unless a signed list (attestry notarize --manifest) covers every file",
   ...excludeFlag,
-  "--server <url>": "the notary to ask (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)",
+  "--server <url>": "the notary to ask (default: $ATTESTRY_SERVER, the trust file's, or http://127.0.0.1:8080)",
   "--offline": "use no network at all",
   "--timeout <seconds>": { help: "how long to wait for each answer of the notary", defaultValue: "30" },
   "--trust <file>": "trust file: the logs, witnesses and issuers that you trust",
@@ -60,7 +61,11 @@ const flags = {
   "--json": "print one JSON object per file, each on its own line",
 };
 
-type Options = OptionsOf<typeof flags>;
+type Options = OptionsOf<typeof flags> & {
+  /** Set if `server` was not named, but comes from the data folder's settings, as `publicUrl` does. */
+  readonly isFolderServer: boolean;
+  readonly publicUrl?: string;
+};
 
 const notes: readonly string[] = [
   "A camera's ONVIF or Axis signature covers the first video track, but not sound or times. An Axis signature stays " +
@@ -69,6 +74,7 @@ const notes: readonly string[] = [
     "fragment separately.",
   "For --original, use the version of ffmpeg that made the copy. Another version misses very faint changes, and " +
     "wrongly reports a copy with data tracks as different.",
+  "--key and --token-file go only to a notary that you name, or to this machine's own: never to the trust file's.",
   "A file that was registered over 1,024 times needs its proof. Of a PDF without a proof, the last eight revisions " +
     "are looked up too.",
   'The unsigned custody report in a clip\'s folder does not affect the exit code. With --json it has "isCounted": false.',
@@ -99,7 +105,9 @@ export function configure(command: Command): void {
   });
   addExitCodesHelp(command, "0 all verified · 1 a negative verdict · 2 wrong usage or an unreadable file · 3 unknown");
   addNotesHelp(command, notes);
-  setAction(command, verifyPaths);
+  setAction(command, (context, options: Omit<Options, "isFolderServer">, paths: readonly string[]) =>
+    verifyPaths(context, { ...options, isFolderServer: command.getOptionValueSource("server") === "config" }, paths),
+  );
 }
 
 async function verifyPaths({ output }: CommandContext, options: Options, paths: readonly string[]): Promise<ExitCode> {
@@ -116,7 +124,7 @@ async function verifyPaths({ output }: CommandContext, options: Options, paths: 
     throw new AttestryError("USAGE", "--manifest accepts folders, mails and ZIP archives.");
   const locateProof = createProofLocator(paths, options.proof);
   const verifyContext = await createVerifyContext(options, isOneFile(paths) ? reachNotary : reachNotaryForMany, output);
-  verifyContext.reach?.(); // connects to the notary while the first file is hashed
+  if (verifyContext.notaries?.length === 1) verifyContext.notaries[0]?.reach(); // connects to the notary while the first file is hashed
   const cache = isOneFile(paths) ? undefined : createVerifyCache();
   if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, { ...verifyContext, cache }, output);
   const input = { ...(await readStandardInput()), path: undefined, nonce: options.nonce, audience: options.audience };
@@ -166,29 +174,21 @@ async function createVerifyContext(
   if (options.offline) return { pins, trust };
   const urls = options.ledger?.map(nodeUrl);
   const ledgers = urls && (await import("@attestry/ledger/evm-node")).openLedgerNodes(urls);
-  const url = serverUrl(options.server);
   const timeoutSeconds = parseWholeNumber(options.timeout, "--timeout", 1, 3600);
-  const failFastFetch = createFailFastFetch(() => {
-    if (process.stderr.isTTY) output.note(`\r\x1b[2KWaiting up to ${timeoutSeconds} s for the notary at ${url} …`);
-  });
-  let contact: Promise<ConnectResult> | undefined;
   const hasCredentials = (options.key ?? options.tokenFile) !== undefined;
+  const { server, isFolderServer, publicUrl } = options;
+  const own = isFolderServer && server !== undefined ? { url: server, publicUrl } : undefined;
+  const choices = chooseNotaries({ server: own ? undefined : server, trust, own, hasCredentials });
   const headers = hasCredentials
     ? await (await import("../register/party-session.ts")).createViewerHeaders(options, output)
     : {};
-  const getViewerHeaders = async (): Promise<typeof headers> => headers;
-  return {
-    pins,
-    trust,
-    ledgers,
-    reach: () =>
-      (contact ??= contactNotary({
-        url,
-        timeout: timeoutSeconds * 1000,
-        fetch: failFastFetch,
-        viewer: getViewerHeaders,
-      })),
-  };
+  const notaries = withConnections(choices, (url) => {
+    const failFastFetch = createFailFastFetch(() => {
+      if (process.stderr.isTTY) output.note(`\r\x1b[2KWaiting up to ${timeoutSeconds} s for the notary at ${url} …`);
+    });
+    return contactNotary({ url, timeout: timeoutSeconds * 1000, fetch: failFastFetch, viewer: async () => headers });
+  });
+  return { pins, trust, ledgers, notaries };
 }
 
 async function verifyFiles(

@@ -125,7 +125,10 @@ export interface VerifyFileOptions extends NotaryOptions {
   readonly nonce?: string | undefined;
   /** For a credential: your name, as you asked its holder to sign it. */
   readonly audience?: string | undefined;
-  /** The path of a trust file, or the result of `parseTrustFile`. Default: a log's keys are pinned at first contact. */
+  /**
+   * The path of a trust file, or the result of `parseTrustFile`. Its notary is asked, unless `server` or
+   * `$ATTESTRY_SERVER` names one. Default: a log's keys are pinned at first contact.
+   */
   readonly trust?: string | Trust | undefined;
   /** Uses no network, so a revocation that is not in the proof goes unnoticed. */
   readonly offline?: boolean | undefined;
@@ -143,6 +146,8 @@ export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   readonly checks: readonly (Omit<Check, "name"> & { readonly name: Check["name"] | "proof" })[];
   /** Set if the verdict is `verified`, but the notary did not say whether the record was revoked or replaced. */
   readonly unanswered?: true | undefined;
+  /** The notary that was asked, and who gave its address: you, the trust file, or nobody. Absent with `offline`. */
+  readonly asked?: { readonly url: string; readonly source: "named" | "trust_file" | "default" } | undefined;
   /** If `server` is a mirror: the time of its copy, in whole seconds since 1970. The mirror has no later entries. */
   readonly mirrorAsOf?: number | undefined;
   /** Set if the file had no proof, and the log did not sign the search for one: the server may have left out an entry. */

@@ -8,6 +8,7 @@ import { standardInput } from "../files/walk-files.ts";
 import { readCameraSignature } from "../recording/camera-signature.ts";
 import { describeUnfinishedRecording } from "../recording/unfinished-recording.ts";
 import { createRehasher } from "../renew/rehash.ts";
+import { askNotaries } from "../verify/ask-notaries.ts";
 import { addContentReports } from "../verify/container-reports.ts";
 import { findTrackSource } from "../verify/find-track-source.ts";
 import { buildReport, type FileReport, judgeExhibit, type VerifyContext } from "../verify/judge-exhibit.ts";
@@ -38,7 +39,9 @@ export async function verifyHashedFile(
 ): Promise<FileReport> {
   const versionLocation =
     location?.isRequired === false ? { ...location, path: findVersionProof(location.path, file.digest) } : location;
-  return addSameNameNotes(await verifyWithProof(file, versionLocation, context), location?.path, context);
+  return askNotaries(context, async (fileContext) =>
+    addSameNameNotes(await verifyWithProof(file, versionLocation, fileContext), location?.path, fileContext),
+  );
 }
 
 async function verifyWithProof(

@@ -1,13 +1,14 @@
 /** The library's `verifyFile`. */
 import { basename } from "node:path";
-import { AttestryError } from "@attestry/core";
-import { type ConnectResult, reachNotary } from "@attestry/core/client/judge";
+import { AttestryError, type Trust } from "@attestry/core";
+import { reachNotary } from "@attestry/core/client/judge";
 import { hashFile } from "../files/hash-file.ts";
 import { withExportedFallback } from "../files/read-proof.ts";
 import { proofPathFor } from "../notarize/sign-file.ts";
-import { dataFolder, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
+import { dataFolder, parseWholeNumber } from "../settings/cli-settings.ts";
 import { loadPinStore } from "../settings/pin-store.ts";
 import { readTrust } from "../trust/read-trust.ts";
+import { type ChosenNotary, chooseNotaries, withConnections } from "../verify/choose-notary.ts";
 import type { VerifyContext } from "../verify/judge-exhibit.ts";
 import { checkOptions, checkString, notaryOptionKinds } from "./arguments.ts";
 import type { FileVerification, VerifyFileOptions } from "./types.ts";
@@ -43,15 +44,11 @@ export function toVerifyContext(options: VerifyFileOptions): VerifyContext {
   return {
     trust,
     pins: loadPinStore(dataFolder(options.data)),
-    reach: options.offline ? undefined : createLazyConnector(options),
+    notaries: options.offline ? undefined : connectNotaries(options, trust),
   };
 }
 
-function createLazyConnector({ server, timeout = 30_000 }: VerifyFileOptions): () => Promise<ConnectResult> {
-  const clientOptions = {
-    url: serverUrl(server),
-    timeout: parseWholeNumber(String(timeout), "The option timeout", 1, 3_600_000),
-  };
-  let contact: Promise<ConnectResult> | undefined;
-  return () => (contact ??= reachNotary(clientOptions));
+function connectNotaries({ server, timeout = 30_000 }: VerifyFileOptions, trust: Trust | undefined): ChosenNotary[] {
+  const timeoutMs = parseWholeNumber(String(timeout), "The option timeout", 1, 3_600_000);
+  return withConnections(chooseNotaries({ server, trust }), (url) => reachNotary({ url, timeout: timeoutMs }));
 }

@@ -6,25 +6,28 @@ import {
   encodePemCertificates,
   sha256,
   thumbprintUri,
+  trustFileLogs,
 } from "@attestry/core";
 import type { EnrolledIssuer, NotaryStatus } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import {
   draftTrustFile,
   formatTrustFile,
+  isNotaryAddress,
   type TrustJson,
   trustSourcesFromStatus,
   withoutRepeats,
   witnessFieldsOf,
 } from "@attestry/core/internal/trust-draft";
 import { acceptsLog } from "@attestry/core/tlog";
-import { parseOptionValue, parseWholeNumber, readCertificates } from "../settings/cli-settings.ts";
+import { isLoopback, parseOptionValue, parseWholeNumber, readCertificates, serverUrl } from "../settings/cli-settings.ts";
 import type { NotaryConnection } from "../settings/contact-notary.ts";
-import { mergeTrustFiles, readPreviousTrustFile } from "./merge-trust-files.ts";
+import { findPredecessors, mergeTrustFiles, readPreviousTrustFile } from "./merge-trust-files.ts";
 import { readPolicy } from "./read-trust.ts";
 import { describeOmissions, readLedgerEntries } from "./trust-file-ledgers.ts";
 
 export interface DraftOptions {
+  readonly server?: string;
   readonly from?: string;
   readonly quorum?: string;
   readonly policy?: string;
@@ -75,20 +78,32 @@ export async function draftWithOptions(connection: NotaryConnection, options: Dr
     ...(options.ledgerFile ?? []).flatMap(readLedgerEntries),
   ];
   omissions.push(...describeOmissions(sources.omissions, status.anchoring?.places ?? [], { ledgers, timeStampRoots }));
+  const address = chooseAddress(sources.address, serverUrl(options.server));
+  if (!isNotaryAddress(address))
+    omissions.push(
+      `The notary's address is left out, so verifiers must name it with --server. Set publicUrl to an https address.`,
+    );
   const { witnesses, quorum } = previousFile;
   const keepsWitnesses = witnesses !== undefined && (options.policy ?? options.quorum) === undefined;
   const choices = {
     witnessFields: keepsWitnesses ? { witnesses, quorum } : await buildWitnessFields(status, options),
     ledgers,
     registers: previousFile["registers"] as unknown[] | undefined,
+    predecessors: findPredecessors(trustFileLogs(status), previousFile),
   };
   const file = {
-    ...(await draftTrustFile(status, { ...sources, timeStampRoots }, choices)),
+    ...(await draftTrustFile(status, { ...sources, timeStampRoots, address }, choices)),
     issuers: options.issuers ? groupKeysByIssuer(trustedKeys) : undefined,
     issuerRoots: issuerRoots?.map((der) => encodePemCertificates([der])),
     revokers: options.revoker,
   };
   return { text: formatTrustFile(mergeTrustFiles(file, previousFile)), omissions };
+}
+
+/** The address that the notary gives for itself, unless that is on its loopback and it was reached from elsewhere. */
+function chooseAddress(ownUrl: string | undefined, reachedUrl: string): string {
+  if (ownUrl === undefined || !URL.canParse(ownUrl)) return reachedUrl;
+  return isLoopback(ownUrl) && !isLoopback(reachedUrl) ? reachedUrl : ownUrl;
 }
 
 async function buildWitnessFields(status: NotaryStatus, { policy: path, quorum }: DraftOptions): Promise<TrustJson> {

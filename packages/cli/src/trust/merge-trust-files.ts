@@ -16,6 +16,17 @@ export function readPreviousTrustFile(path: string | undefined): TrustJson {
   return JSON.parse(readText(path));
 }
 
+/** The origins of the earlier file's logs that have one of these logs' keys, as a predecessor has. */
+export function findPredecessors(logs: readonly object[], previousFile: TrustJson): string[] {
+  return ((previousFile["logs"] as LogEntry[] | undefined) ?? [])
+    .filter((previousLog) => (logs as LogEntry[]).some((log) => haveCommonKey(log, previousLog)))
+    .map(({ origin }) => origin);
+}
+
+function haveCommonKey(a: LogEntry, b: LogEntry): boolean {
+  return a.receiptKeys.some((key) => b.receiptKeys.includes(key));
+}
+
 /**
  * Merges the files. New members override earlier ones. All logs and operators are kept, since old proofs name
  * them.
@@ -24,7 +35,6 @@ export function mergeTrustFiles(file: TrustJson, previousFile: TrustJson): Trust
   const definedFields = Object.fromEntries(Object.entries(file).filter(([, value]) => value !== undefined));
   const logs = (file["logs"] as LogEntry[] | undefined) ?? [];
   const previousLogs = (previousFile["logs"] as LogEntry[] | undefined) ?? [];
-  const haveCommonKey = (a: LogEntry, b: LogEntry): boolean => a.receiptKeys.some((key) => b.receiptKeys.includes(key));
   const keptLogs = previousLogs.filter(
     (log) => !logs.some((newLog) => newLog.origin === log.origin && haveCommonKey(newLog, log)),
   );

@@ -4,11 +4,14 @@ import { type Exhibit, type JudgeContext, type JudgeResult, judgeContent } from 
 import { describeResult, type FileReport, type ReportContext } from "@attestry/core/internal/report";
 import type { ExitCode } from "../command.ts";
 import { changedKeysWarning, type PinStore } from "../settings/pin-store.ts";
+import type { ChosenNotary } from "./choose-notary.ts";
 
 export type { FileReport };
 
 export interface VerifyContext extends JudgeContext {
   readonly pins: PinStore;
+  /** The notaries among which `askNotaries` chooses for each file. It then sets `reach`. */
+  readonly notaries?: readonly ChosenNotary[] | undefined;
 }
 
 export const exitCodeByVerdict: Readonly<Record<Verdict, ExitCode>> = {

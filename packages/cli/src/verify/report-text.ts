@@ -78,7 +78,7 @@ export function formatVerdictLine(file: string, report: FileReport, output: Outp
 export type DetailLevel = "hash" | "brief" | "all";
 
 /** The rows that say who signed what, and when. The last asks the reader to act. */
-const briefRowNames = ["signed by", "record", "existed by", "original from", "camera's own", "anchor from"];
+const briefRowNames = ["signed by", "record", "existed by", "original from", "camera's own", "asked", "anchor from"];
 
 /** The lines below the verdict: the entry's details, and checks with what each relies on. */
 export function formatDetailLines(report: FileReport, output: Output, level: DetailLevel): string[] {
@@ -149,6 +149,7 @@ function detailRowsOf(report: FileReport): [string, string][] {
   }
   if (camera !== undefined) rows.push(["camera's own", `${camera.standard}: ${camera.detail}`]);
   if (proof !== undefined) rows.push(["proof from", proof]);
+  if (report.asked?.source === "trust_file") rows.push(["asked", `${report.asked.url}, which the trust file names`]);
   if (report.hasNewAnchor)
     rows.push(["anchor from", "the notary. To keep it in the proof, run: attestry proof refresh FILE"]);
   return rows;

@@ -23,6 +23,7 @@ const resultLabels = ["verified", "with a negative verdict", "that could not be 
 export function createVerifySummary(hasTrustFile: boolean): VerifySummary {
   const countByExitCode: Record<ExitCode, number> = { 0: 0, 1: 0, 2: 0, 3: 0 };
   const caveats = new Map<string, number>();
+  const trustFileUrls = new Set<string>();
   let unansweredCount = 0;
   let mirrorAsOf: number | undefined;
   const fileCount = (): number => Object.values(countByExitCode).reduce((sum, count) => sum + count);
@@ -30,6 +31,7 @@ export function createVerifySummary(hasTrustFile: boolean): VerifySummary {
     add(exit, report) {
       countByExitCode[exit]++;
       mirrorAsOf ??= report?.mirrorAsOf;
+      if (report?.asked?.source === "trust_file") trustFileUrls.add(report.asked.url);
       if (report?.verdict !== "verified") return;
       if (report.unanswered) unansweredCount++;
       for (const caveat of caveatsOf(report, hasTrustFile)) caveats.set(caveat, (caveats.get(caveat) ?? 0) + 1);
@@ -43,6 +45,7 @@ export function createVerifySummary(hasTrustFile: boolean): VerifySummary {
       );
       return [
         ...(fileCount() > countByExitCode[2] ? [`Checked at ${formatUtcTime(Math.floor(Date.now() / 1000))}.`] : []),
+        ...[...trustFileUrls].map((url) => `Asked ${url}, which the trust file names.`),
         ...(mirrorAsOf !== undefined && fileCount() > 1 ? [describeMirrorAge(mirrorAsOf)] : []),
         ...[...caveats].map(([caveat, count]) => `For ${formatNumber(count)} of the verified files, ${caveat}`),
         ...(fileCount() > 1 ? [`${formatNumber(fileCount())} files: ${parts.join(", ")}.`] : []),

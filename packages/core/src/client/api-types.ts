@@ -1722,6 +1722,8 @@ export interface TrustSources {
     readonly organization: string;
     readonly signers: readonly string[];
   }[];
+  /** Where verifiers reach the notary, if it knows that */
+  readonly address?: string;
   readonly omissions: readonly TrustOmission[];
 }
 

@@ -6,8 +6,11 @@ import { thumbprintUri } from "../cose/cose-key.ts";
 import { AttestryError } from "../errors.ts";
 import { trustFileLogs } from "../log-keys/key-history.ts";
 import { checkOperatorStatement } from "../statement/operator-statement.ts";
+import { encodeAddresses, isNotaryAddress, splitAddresses } from "../trust/notary-addresses.ts";
 import { encodeAdditions, splitRegisters } from "../trust/trust-additions.ts";
 import type { NotaryStatus, TrustSources } from "./index.ts";
+
+export { isNotaryAddress };
 
 /** A trust file, or one of its entries, as JSON. */
 export type TrustJson = Readonly<Record<string, unknown>>;
@@ -18,17 +21,27 @@ export interface TrustChoices {
   readonly witnessFields?: TrustJson | undefined;
   /** Entries of `ledgers`, which are taken as they are. */
   readonly ledgers?: readonly TrustJson[] | undefined;
-  /** The member `registers` of an earlier file, with its additions. */
+  /** The member `registers` of an earlier file, with its additions and addresses. */
   readonly registers?: readonly unknown[] | undefined;
+  /** The origins of the earlier file's logs that this log has succeeded. Its notary now answers for them. */
+  readonly predecessors?: readonly string[] | undefined;
 }
 
 /** @throws VERIFY_UNTRUSTED if the log did not sign the notary's operator statement; MALFORMED_TRUST_FILE */
 export async function draftTrustFile(
   status: NotaryStatus,
-  { ledgers: sourceLedgers, timeStampRoots, runBy }: TrustSources,
+  { ledgers: sourceLedgers, timeStampRoots, runBy, address }: TrustSources,
   { witnessFields = witnessFieldsOf(status), ledgers: chosenLedgers = [], ...choices }: TrustChoices = {},
 ): Promise<TrustJson> {
-  const earlier = splitRegisters(choices.registers);
+  const { registers: earlierEntries, addresses: earlierAddresses } = splitAddresses(choices.registers);
+  const earlier = splitRegisters(earlierEntries);
+  const ownOrigins = [...new Set([...(choices.predecessors ?? []), status.origin])];
+  const ownAddresses =
+    address !== undefined && isNotaryAddress(address) ? ownOrigins.map((origin) => ({ origin, url: address })) : [];
+  const addresses = [
+    ...earlierAddresses.filter(({ origin }) => !ownAddresses.some((own) => own.origin === origin)),
+    ...ownAddresses,
+  ];
   const signerLists = sourceLedgers.filter(({ kind }) => kind !== "fabric");
   const ledgers = withoutRepeats([...chosenLedgers, ...sourceLedgers.filter(({ kind }) => kind === "fabric")]);
   // Who signs is left out here: a verifier would call a proof untrusted as soon as they change.
@@ -36,7 +49,11 @@ export async function draftTrustFile(
     if (!ledgers.some((entry) => isEntryOfSameLedger(entry, identifiers))) ledgers.push(identifiers);
   const namesOthers = [[witnessFields["witnesses"] ?? []].flat(), ledgers, timeStampRoots, runBy].flat().length > 0;
   const additions = { runBy, ledgers: withoutRepeats([...(earlier.additions?.ledgers ?? []), ...signerLists]) };
-  const registers = [...earlier.registers, ...(namesOthers ? [encodeAdditions(additions)] : [])];
+  const registers = [
+    ...earlier.registers,
+    ...(namesOthers ? [encodeAdditions(additions)] : []),
+    ...(addresses.length > 0 ? [encodeAddresses(addresses)] : []),
+  ];
   return {
     logs: trustFileLogs(status),
     operators: await readOperatorEntries(status),

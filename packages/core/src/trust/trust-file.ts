@@ -29,6 +29,7 @@ import { parseRenewalRule, type RenewalRule } from "../renewal/renewal-rule.ts";
 import type { LogOperator } from "../statement/operator-statement.ts";
 import { guardNameOf } from "../statement/reserved-claims.ts";
 import { decodeSavedText, isInCodePage } from "../text/saved-text.ts";
+import { type NotaryAddress, splitAddresses } from "./notary-addresses.ts";
 import { type OtherOrganization, parseAddedLedgers, splitRegisters } from "./trust-additions.ts";
 import { parseQuorum } from "./trust-quorum.ts";
 
@@ -70,6 +71,8 @@ export interface Trust extends WitnessRule {
   readonly logs: readonly TrustedLog[];
   /** Who runs these logs. Only their keys speak for a log's registers. */
   readonly operators?: readonly TrustedOperator[] | undefined;
+  /** The notaries that answer for these logs. An address adds no trust: the log's keys must still sign each answer. */
+  readonly addresses?: readonly NotaryAddress[] | undefined;
   /** Guards, each with the issuer (CWT `iss`) that alone may sign its scans. */
   readonly guards?: readonly { readonly name: string; readonly issuer: string }[] | undefined;
   readonly issuers: readonly TrustedIssuer[];
@@ -222,7 +225,9 @@ export function parseTrustFile(text: string): Trust {
     if (!logs.some((log) => log.origin === origin))
       throwTrustFileError(`operators[${index}].origin`, 'no log under "logs" has this origin');
   const listedLedgers = ledgers.map((ledger, index) => parseTrustedLedger(ledger, `ledgers[${index}]`));
-  const { registers, additions } = splitRegisters(registerEntries);
+  const { registers: otherEntries, addresses: allAddresses } = splitAddresses(registerEntries);
+  const { registers, additions } = splitRegisters(otherEntries);
+  const addresses = allAddresses.filter(({ origin }) => logs.some((log) => log.origin === origin));
   return {
     ...file,
     logs,
@@ -233,7 +238,8 @@ export function parseTrustFile(text: string): Trust {
     acceptEnrolled: issuers === undefined && issuerRoots === undefined,
     ledgers: [...listedLedgers, ...parseAddedLedgers(additions, listedLedgers)],
     ...(additions && { runBy: additions.runBy }),
-    ...(registerEntries && {
+    ...(addresses.length > 0 && { addresses }),
+    ...(otherEntries.length > 0 && {
       registers: registers.map((ledger, index) => parseEvmLedger(ledger, `registers[${index}]`)),
     }),
     ...(renewals && { renewals: renewals.map(parseRenewalRule) }),

@@ -67,6 +67,9 @@ export interface AccessControl {
   /** Signs the notary's own records, including the vault's custody events. */
   readonly notaryIssuer: NotaryIssuer;
   readonly address: PublicAddress;
+  /** Where verifiers reach the notary: its public address, or else the loopback address that it listens on. */
+  getOwnUrl(): string | undefined;
+  setLoopbackUrl(url: string): void;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   /** Whether `start` has anything to record right away. */
@@ -236,6 +239,7 @@ export async function loadAccessControl(deps: AccessControlDeps): Promise<Access
   });
   const links = isShared ? createSharedLinks({ invitations, pendingRevocations, now, logger }) : createLocalLinks(now);
   const address: PublicAddress = { publicUrl };
+  let loopbackUrl: string | undefined;
   const sessionCookie = createCookieJar("attestry-session", address);
   const identify = createIdentify({
     ...address,
@@ -266,6 +270,10 @@ export async function loadAccessControl(deps: AccessControlDeps): Promise<Access
     sources,
     notaryIssuer,
     address,
+    getOwnUrl: () => publicUrl ?? loopbackUrl,
+    setLoopbackUrl(url) {
+      loopbackUrl = url;
+    },
     now,
     hasPendingRevocations: pendingRevocations.hasPending,
     start: pendingRevocations.start,

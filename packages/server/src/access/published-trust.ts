@@ -14,6 +14,7 @@ import {
 import { requireComplete } from "../log/map/incomplete.ts";
 import type { Notary } from "../notary/notary.ts";
 import { describeStatus } from "../notary/routes/status-routes.ts";
+import type { AccessControl } from "./access-control.ts";
 import type { RecordedAction } from "./action-event.ts";
 import type { ActionLog } from "./action-log.ts";
 import type { Principal } from "./roles.ts";
@@ -25,14 +26,21 @@ export interface TrustDraft {
   readonly sources: TrustSources;
 }
 
-export async function readTrustDraft(notary: Notary, actions: ActionLog): Promise<TrustDraft> {
-  const sources = await readSourcesWithHistory(notary, actions);
+type TrustAccess = Pick<AccessControl, "actions" | "getOwnUrl">;
+
+export async function readTrustDraft(notary: Notary, access: TrustAccess): Promise<TrustDraft> {
+  const sources = await readSourcesWithAddress(notary, access);
   const text = formatTrustFile(await draftTrustFile(describeStatus(notary), sources));
   return { text, fingerprint: encodeHex(sha256(encodeUtf8(text))), sources };
 }
 
+export async function readSourcesWithAddress(notary: Notary, access: TrustAccess | undefined): Promise<TrustSources> {
+  const address = access?.getOwnUrl();
+  return { ...(await readSourcesWithHistory(notary, access?.actions)), ...(address !== undefined && { address }) };
+}
+
 /** A ledger that is no longer configured is not kept, so that it can be distrusted. */
-export async function readSourcesWithHistory(notary: Notary, actions: ActionLog | undefined): Promise<TrustSources> {
+async function readSourcesWithHistory(notary: Notary, actions: ActionLog | undefined): Promise<TrustSources> {
   const sources = await notary.readTrustSources();
   if (actions === undefined || sources.ledgers.length === 0) return sources;
   try {

@@ -99,6 +99,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   });
   await startupProgress[Symbol.asyncDispose]();
   const url = await listen(app, host, port);
+  if (isLoopbackHost && !isProxied && tls === undefined) access.setLoopbackUrl(url);
   await waysIn.save();
   const addressWarnings = options.serveOnly === true ? [] : ((await registers?.setListenUrl(url)) ?? []);
   const ledgerWarnings = options.serveOnly === true ? [] : findLedgerWarnings(registers, options.ledgerRegisters);

@@ -102,7 +102,7 @@ function describeOffice({ publicUrl }: ServerOptions, deps: CheckDeps, now: numb
     listPeople: () => access.people.list(),
     listRules: () => [...(registers?.allRules().values() ?? [])],
     async readTrustFingerprint() {
-      const draft = await readTrustDraft(notary, access.actions);
+      const draft = await readTrustDraft(notary, access);
       checkDraftIsWhole(draft);
       return draft.fingerprint;
     },

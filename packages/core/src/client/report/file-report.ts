@@ -15,10 +15,18 @@ import type { ContainerReport } from "./container-report.ts";
 /** One of the checks in core's report, or the check "proof", which says whether a proof exists. */
 export type FileCheck = Omit<Check, "name"> & { readonly name: Check["name"] | "proof" };
 
+export interface AskedNotary {
+  readonly url: string;
+  /** Who gave the address: the user, the trust file, or nobody, so that this machine's own notary was asked. */
+  readonly source: "named" | "trust_file" | "default";
+}
+
 export interface FileReport extends Omit<Report, "checks"> {
   readonly checks: readonly FileCheck[];
   /** SHA-256 of the file, as it was read. */
   readonly hash?: Uint8Array | undefined;
+  /** The notary that the command or the library asked, whether or not it answered. */
+  readonly asked?: AskedNotary | undefined;
   /** Source of the proof: its path, or the notary. */
   readonly proof?: string;
   /** The notary had an anchor or time stamp that the given proof lacks, and the verdict includes it. */

@@ -42,6 +42,7 @@ export function reportToJson(file: string | undefined, report: FileReport): obje
       ...record,
       entries: entries.map(({ status, report: { entry, issuedBy } }) => ({ index: entry?.index, status, issuedBy })),
     })),
+    asked: report.asked,
     attachments: report.attachments?.map((attachment) => reportToJson(attachment.name, attachment)),
     segments,
     ...(source && { source: sourceToJson(source) }),

@@ -47,7 +47,7 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "trust-unpublished": () =>
     "The trust file is not published yet. Add the name, witnesses and ledgers first: it lists them.",
   "trust-outdated": () =>
-    "The keys, the name, the witnesses or a ledger’s members have changed since the trust file was published. Publish the new one.",
+    "The keys, the name, the address, the witnesses or a ledger’s members have changed since the trust file was published. Publish the new one.",
   "restore-tried": ({ time }) => `A backup was restored and audited on ${time}.`,
   "restore-untried": () => "No backup has been restored yet.",
   "restore-old": ({ time }) => `The last trial of a restore is over a year old: ${time}.`,

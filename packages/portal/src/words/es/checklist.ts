@@ -47,7 +47,7 @@ export const checklist: typeof en = {
     "trust-unpublished": () =>
       "El archivo de confianza aún no está publicado. Añada antes el nombre, los testigos y los libros mayores, pues los incluye.",
     "trust-outdated": () =>
-      "Las claves, el nombre, los testigos o los miembros de un libro mayor han cambiado desde que se publicó el archivo de confianza. Publique el nuevo.",
+      "Las claves, el nombre, la dirección, los testigos o los miembros de un libro mayor han cambiado desde que se publicó el archivo de confianza. Publique el nuevo.",
     "restore-tried": ({ time }) => `Se restauró y auditó una copia el ${time}.`,
     "restore-untried": () => "Todavía no se ha restaurado ninguna copia.",
     "restore-old": ({ time }) => `La última prueba de restauración tiene más de un año: ${time}.`,

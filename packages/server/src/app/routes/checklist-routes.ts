@@ -62,7 +62,7 @@ export async function checklistRoutes(app: FastifyInstance, context: RouteContex
   if (access === undefined || checks === undefined) return;
   forbidCaching(app);
   const buildChecklist = async (): Promise<Omit<Checklist, "items"> & { items: CheckItem[] }> => {
-    const [draft, all] = await Promise.all([readTrustDraft(notary, access.actions), checks.list()]);
+    const [draft, all] = await Promise.all([readTrustDraft(notary, access), checks.list()]);
     const items = checklistChecks.flatMap((name) => all.filter(({ check }) => check === name));
     return { items, trustFile: draft.text, trustOmissions: draft.sources.omissions };
   };
@@ -96,7 +96,7 @@ export async function checklistRoutes(app: FastifyInstance, context: RouteContex
     },
     async handler(request) {
       const { fingerprint, address } = request.body;
-      const draft = await readTrustDraft(notary, access.actions);
+      const draft = await readTrustDraft(notary, access);
       if (fingerprint !== draft.fingerprint)
         throw new AttestryError("CONFLICT_EXISTS", "The trust file has changed. Publish the new one.");
       await recordPublication(access.actions, principalOf(request), draft, address);

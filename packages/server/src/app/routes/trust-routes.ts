@@ -1,7 +1,7 @@
 /** What `attestry trust new` needs beside the status. */
 import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
-import { readSourcesWithHistory } from "../../access/published-trust.ts";
+import { readSourcesWithAddress } from "../../access/published-trust.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
@@ -23,6 +23,7 @@ const sourcesSchema = defineResource(
     runBy: Type.Array(Type.Object({ organization: Type.String(), signers: Type.Array(Type.String()) }), {
       description: "The organizations other than the agency",
     }),
+    address: Type.Optional(Type.String({ description: "Where verifiers reach the notary, if it knows that" })),
     omissions: Type.Array(omissionSchema),
   },
 );
@@ -32,6 +33,6 @@ export async function trustRoutes(app: FastifyInstance, { notary, access }: Rout
   app.get("/v1/trust-sources", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: { summary: "What a trust file needs beside the status", response: { 200: sourcesSchema } },
-    handler: () => readSourcesWithHistory(notary, access?.actions),
+    handler: () => readSourcesWithAddress(notary, access),
   });
 }

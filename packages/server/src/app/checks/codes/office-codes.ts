@@ -76,7 +76,7 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
     publishAdvice,
   ]),
   "trust-outdated": warn("the published trust file is out of date", ({ about }) => [
-    `The keys, the name, the witnesses or a ledger's members have changed since the trust file was published at ${about}.`,
+    `The keys, the name, the address, the witnesses or a ledger's members have changed since the trust file was published at ${about}.`,
     publishAdvice,
   ]),
 };

@@ -62,7 +62,7 @@ export async function assemblePackage(
   scope: Pick<PackageScope, "isShown">,
 ): Promise<Archive> {
   const { notary, access, agencyName, now } = deps;
-  const trustDocument = jsonDocument(packageFileNames.trust, (await readTrustDraft(notary, access.actions)).text);
+  const trustDocument = jsonDocument(packageFileNames.trust, (await readTrustDraft(notary, access)).text);
   // The package says who made it and why in any case, so its own event is shown even if it belongs to no case.
   const isOwnEvent = ({ event, entryIndex }: AttributedRecord): boolean =>
     event.action === "exported"
