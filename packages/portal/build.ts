@@ -100,16 +100,18 @@ function moveIfThere(from: string, to: string): void {
 }
 
 /** Large files that few visitors need. They stay out of the offline cache. */
-const rarelyLoaded = /^import-|^remux-|^sql-wasm/;
+const rarelyLoaded = /^import-|^remux-|^sql-wasm|^codes-|^pdfium|^zxing/;
 /** Of the pages' own code, only the readers of files stay out. */
 const readers = /intake[\\/]src[\\/]files[\\/]/;
 const importModules = /packages[\\/]intake|registers[\\/]import|node_modules[\\/](proj4|fflate|sql\.js)/;
+const codeModules = /node_modules[\\/](zxing-wasm|@hyzyla)|code-worker\.ts/;
 
 /**
- * The file readers for register imports are large and need the notary anyway. The prefix `import-` keeps them out of
+ * The readers of register imports and of QR codes are large and need the notary anyway. Their prefixes keep them out of
  * the offline cache.
  */
 function fileNameOf({ moduleIds }: { readonly moduleIds: readonly string[] }): string {
+  if (moduleIds.some((id) => codeModules.test(id))) return "assets/codes-[name]-[hash].js";
   return `assets/${moduleIds.some((id) => importModules.test(id)) ? "import-" : ""}[name]-[hash].js`;
 }
 
@@ -176,9 +178,9 @@ async function bundle(outDir: string, inputs: Set<string>): Promise<void> {
   });
 }
 
-/** Writes compressed variants, `.br` and `.gz`, beside each text file. */
+/** Writes compressed variants, `.br` and `.gz`, beside each text file. WebAssembly is large, and gets only the first. */
 async function compressAll(folder: string): Promise<void> {
-  const names = globSync("**/*.{js,css,html,svg,webmanifest}", { cwd: folder });
+  const names = globSync("**/*.{js,css,html,svg,webmanifest,wasm}", { cwd: folder });
   await Promise.all(
     names.map(async (name) => {
       const bytes = readFileSync(join(folder, name));
@@ -186,6 +188,7 @@ async function compressAll(folder: string): Promise<void> {
       const quality = rarelyLoaded.test(basename(name)) ? 9 : constants.BROTLI_MAX_QUALITY;
       const params = { [constants.BROTLI_PARAM_QUALITY]: quality };
       writeFileSync(join(folder, `${name}.br`), await promisify(brotliCompress)(bytes, { params }));
+      if (name.endsWith(".wasm")) return;
       writeFileSync(join(folder, `${name}.gz`), await promisify(gzip)(bytes, { level: 9 }));
     }),
   );

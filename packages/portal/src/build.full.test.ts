@@ -21,7 +21,7 @@ test("the portal builds, and a notary serves its page with every file that the p
   for (const path of [...files, "/sw.js"]) assert.equal((await server.fetch(path)).status, 200, path);
   const cached = await (await server.fetch("/sw.js")).text();
   const readers = globSync("assets/*.{js,wasm}", { cwd: distFolder }).filter((path) =>
-    /gpkg_contents|EPSG:2272"|\+proj=|sharedStrings|sqlite3_|SQLite format/.test(
+    /gpkg_contents|EPSG:2272"|\+proj=|sharedStrings|sqlite3_|SQLite format|FPDF_LoadPage|ZXing/.test(
       readFileSync(join(distFolder, path), "latin1"),
     ),
   );
@@ -29,7 +29,7 @@ test("the portal builds, and a notary serves its page with every file that the p
   assert.deepEqual(
     readers.filter((path) => cached.includes(path)),
     [],
-    "only those who import load the readers of files",
+    "only those who need them load the readers of imports and of QR codes",
   );
 
   await t.test(

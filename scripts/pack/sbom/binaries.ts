@@ -26,7 +26,7 @@ export function describeBinaries(dist: string, libraries: readonly BundledLibrar
     ),
   );
   const shippedFiles = globSync("**/*", { cwd: dist }).filter((path) => binaryFilePattern.test(path));
-  return shippedFiles.flatMap((path): SbomComponent[] => {
+  const components = shippedFiles.flatMap((path): SbomComponent[] => {
     const name = `dist/${withSlashes(path)}`;
     const bytes = readFileSync(join(dist, path));
     const digest = hash("sha256", bytes);
@@ -48,4 +48,6 @@ export function describeBinaries(dist: string, libraries: readonly BundledLibrar
     const summary = `${license}, and the licenses of ${contents.map((part) => part.name).join(", ")}`;
     return [{ ...component, licenses: [{ license: { name: summary } }] }, ...contents];
   });
+  // The notary and the portal each have PDFium, whose contents are listed once.
+  return [...new Map(components.map((component) => [component["bom-ref"], component])).values()];
 }

@@ -18,7 +18,15 @@ export function describeWasmContents(library: BundledLibrary, wasm: Buffer): Sbo
 const contentReaderByPackage: Readonly<Record<string, (library: BundledLibrary, wasm: Buffer) => SbomComponent[]>> = {
   "@hyzyla/pdfium": readPdfiumNotices,
   "sql.js": (_library, wasm) => readSqliteVersion(wasm),
+  "zxing-wasm": readZxingCommit,
 };
+
+/** The module that only reads has no part of zint, which the package uses to write codes. */
+function readZxingCommit({ folder }: BundledLibrary): SbomComponent[] {
+  const commit = /"([\da-f]{40})"/.exec(readFileSync(join(folder, "dist/es/share.js"), "utf8"))?.[1];
+  if (commit === undefined) return [];
+  return [{ ...createGenericComponent("zxing-cpp", commit), licenses: [{ expression: "Apache-2.0" }] }];
+}
 
 function readSqliteVersion(wasm: Buffer): SbomComponent[] {
   const version = /\b3\.\d\d\.\d+\b/.exec(wasm.toString("latin1"))?.[0];

@@ -80,7 +80,7 @@ const notes: readonly string[] = [
   'The unsigned custody report in a clip\'s folder does not affect the exit code. With --json it has "isCounted": false.',
   'With --json, a recording has "segments": what is missing, altered, moved, repeated or added, the gaps, and their ' +
     "unit; it may have isRemux and playback (docs/format/recording.md). A PDF with something appended has " +
-    "revisionLength, the length of the registered part. A deed that was filed in a register has behindSteps and " +
+    "revisionLength, the length of the registered part. One whose end is missing has isCutShort. A deed that was filed in a register has behindSteps and " +
     "registeredBy.",
 ];
 

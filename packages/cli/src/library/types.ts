@@ -160,6 +160,8 @@ export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   readonly container?: ContainerDetails | undefined;
   /** For a PDF, and a mail or archive with a proof: the verdict on the files inside it. They never become its own. */
   readonly attachments?: readonly (FileVerification & { readonly name: string })[] | undefined;
+  /** Set for a PDF whose end is missing, as after a download that broke off. It is never `verified`. */
+  readonly isCutShort?: true | undefined;
   /** For a recording: which of its segments the file holds. */
   readonly segments?: SegmentsReport | undefined;
   /** Warnings to show to the user, whatever the verdict. */

@@ -23,8 +23,8 @@ const contentSecurityPolicy = [
   "trusted-types attestry",
 ].join("; ");
 
-/** Files that a mirror does not need: compressed variants, and the large parsers for register imports. */
-const unusedAssetPattern = /\.(br|gz)$|^assets\/(import-|sql-wasm)/;
+/** Files that a mirror does not need: compressed variants, and the large readers of imports and of QR codes. */
+const unusedAssetPattern = /\.(br|gz)$|^assets\/(import-|sql-wasm|codes-|pdfium|zxing)/;
 
 /**
  * Writes the page unless the mirror has this build already. Earlier builds' assets stay, since open tabs need them.

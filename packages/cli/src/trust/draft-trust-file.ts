@@ -20,7 +20,13 @@ import {
   witnessFieldsOf,
 } from "@attestry/core/internal/trust-draft";
 import { acceptsLog } from "@attestry/core/tlog";
-import { isLoopback, parseOptionValue, parseWholeNumber, readCertificates, serverUrl } from "../settings/cli-settings.ts";
+import {
+  isLoopback,
+  parseOptionValue,
+  parseWholeNumber,
+  readCertificates,
+  serverUrl,
+} from "../settings/cli-settings.ts";
 import type { NotaryConnection } from "../settings/contact-notary.ts";
 import { findPredecessors, mergeTrustFiles, readPreviousTrustFile } from "./merge-trust-files.ts";
 import { readPolicy } from "./read-trust.ts";

@@ -111,7 +111,10 @@ test("with several agencies in one trust file, each file is asked about at its o
   await attestry(`trust new --from both.json --out again.json --server ${other.url}`);
   assert.deepEqual(readJson("again.json"), readJson("both.json"));
   const listener = await startListener(t);
-  const addresses = [{ origin: other.notary.origin, url: listener.url }, { origin: notary.origin, url: notary.url }];
+  const addresses = [
+    { origin: other.notary.origin, url: listener.url },
+    { origin: notary.origin, url: notary.url },
+  ];
   writeFileSync(at("down.json"), JSON.stringify({ ...readJson("both.json"), registers: [encodeAddresses(addresses)] }));
 
   assert.equal((await attestry("verify permit --trust down.json")).verdict, "revoked");

@@ -53,7 +53,8 @@ function verdictLabelOf({ verdict, ownEntry, ownProof, unanswered, segments, iss
 }
 
 /** The verdict's own label would blame the content, when the file could not be read as a whole. */
-function unreadLabelOf({ container }: FileReport): string | undefined {
+function unreadLabelOf({ container, isCutShort }: FileReport): string | undefined {
+  if (isCutShort) return "CUT SHORT";
   return container?.refusal === undefined ? undefined : "not opened";
 }
 

@@ -1,5 +1,6 @@
 /** The foot of a paper's first page: the certifying sentence, who issued the paper and when, and its QR code. */
 import { formatDay, formatTime } from "@attestry/core/internal/format";
+import { addressKey } from "@attestry/core/internal/pdf";
 import { encode } from "uqr";
 import type { TimeStyle } from "./localization.ts";
 import { paperMessages } from "./paper-messages.ts";
@@ -83,11 +84,17 @@ export function layOutCertification(
         doc.y += gap / 2;
       }
       if (code === undefined || qr === undefined) return;
+      addTrace(doc, code.link);
       drawLink(doc, root, { link: code.link, alt: messages.linkAlt(code.link), width: textOptions.width });
       const x = pageSize.left + contentWidth - qrSide;
       drawTagged(root, "Figure", () => drawQr(doc, qr, x, top, qrSide / qr.length), { alt: messages.qrAlt(code.link) });
     },
   };
+}
+
+/** Names the address in the dictionary of the page's stream, where a verifier finds it even in a rewritten copy. */
+function addTrace(doc: PdfKitDocument, link: string): void {
+  Object.assign(doc.page.content.data, { [addressKey.slice(1)]: Buffer.from(link) });
 }
 
 interface LinkOptions {

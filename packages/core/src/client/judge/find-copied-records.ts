@@ -2,6 +2,7 @@
  * Finds traces of the original in a PDF without a proof: the address that was printed on it, or a seal that no longer
  * matches. Anybody can put either into any file, so neither ever affects the verdict.
  */
+import type { PaperLink } from "../../document/paper-address.ts";
 import { findAddresses } from "../../document/pdf/find-addresses.ts";
 import { listSeals } from "../../document/sealed-pdf.ts";
 import { isAttestryError } from "../../errors.ts";
@@ -20,10 +21,12 @@ const maxEntries = 4;
 
 export async function findCopiedRecords(readPdf: ReadPdf, context: JudgeContext): Promise<CopiedRecord[]> {
   const traces = await readPdf((pdf) => {
-    const addresses = new Map<string, string>();
-    for (const { subject, address } of findAddresses(pdf))
-      if (addresses.set(subject, address).size === maxRecords) break;
-    return { addresses, proofs: (listSeals(pdf, "any") ?? []).slice(0, maxRecords).map(({ proof }) => proof) };
+    const links = new Map<string, PaperLink>();
+    for (const link of findAddresses(pdf)) if (links.set(link.address, link).size === maxRecords) break;
+    return {
+      links: [...links.values()],
+      proofs: (listSeals(pdf, "any") ?? []).slice(0, maxRecords).map(({ proof }) => proof),
+    };
   });
   const recordsBySubject = new Map<string, CopiedRecord>();
   for (const proof of traces?.proofs ?? []) {
@@ -31,11 +34,20 @@ export async function findCopiedRecords(readPdf: ReadPdf, context: JudgeContext)
     const subject = entries[0]?.report.statement?.subject;
     if (subject !== undefined) recordsBySubject.set(subject, { subject, entries });
   }
-  for (const [subject, address] of traces?.addresses ?? []) {
+  const links = traces?.links ?? [];
+  for (const { subject, address } of links.filter(({ kind }) => kind === "sealed")) {
     const entries = recordsBySubject.get(subject)?.entries ?? (await fetchRecordEntries(subject, context));
     recordsBySubject.set(subject, { subject, address, entries });
   }
-  return [...recordsBySubject.values()];
+  // Every copy of a register's record has an entry of its own, so only the record's page tells its status.
+  const officePapers = links
+    .filter(({ kind }) => kind !== "sealed")
+    .map(({ kind, subject, address }) => ({
+      subject: kind === "entry" ? `entry ${subject}` : subject,
+      address,
+      entries: [],
+    }));
+  return [...recordsBySubject.values(), ...officePapers];
 }
 
 function toCopiedEntries(result: JudgeResult): CopiedRecord["entries"] {

@@ -6,6 +6,7 @@
  */
 
 import { isContainerName } from "../../document/container-name.ts";
+import { isPdfCutShort } from "../../document/pdf-cut-short.ts";
 import type { Content } from "../../recording/random-access-content.ts";
 import { type Gathered, incompleteLimit, mergeGathered } from "./claims.ts";
 import { decide } from "./decide.ts";
@@ -19,13 +20,15 @@ import {
   createRehasher,
   isPdf,
   mayHaveAttachments,
+  type ReadPdf,
   readClaimsText,
   readFirstBytes,
   readTrackViewHeader,
 } from "./read-content.ts";
 
 /** What a result shows beside its verdict, and never bears on it. */
-type Details = Pick<JudgeResult, "segments" | "copyOf" | "attachments"> & Omit<ContainerFindings, "check">;
+type Details = Pick<JudgeResult, "segments" | "copyOf" | "isCutShort" | "attachments"> &
+  Omit<ContainerFindings, "check">;
 
 interface GatheredContent extends Gathered {
   readonly details?: Details;
@@ -113,8 +116,20 @@ async function gatherBytes(
       : undefined;
   return {
     ...gathered,
-    details: { ...details, ...(copyOf.length > 0 && { copyOf }), ...(attachments && { attachments }) },
+    details: {
+      ...details,
+      ...(await findCut(gathered, readPdf)),
+      ...(copyOf.length > 0 && { copyOf }),
+      ...(attachments && { attachments }),
+    },
   };
+}
+
+/** Only a PDF for which no proof holds is looked at: a registered file is whole, however it ends. */
+async function findCut({ claims }: Gathered, readPdf: ReadPdf): Promise<Pick<Details, "isCutShort">> {
+  if (claims.some(({ result }) => result.report !== undefined && result.verdict !== "altered")) return {};
+  const [revisionLength] = claims.flatMap(({ result }) => result.revisionLength ?? []);
+  return (await readPdf((pdf) => isPdfCutShort(pdf, revisionLength))) ? { isCutShort: true } : {};
 }
 
 /** Judges a file inside the content. The context's `rehash` is of the outer file. */

@@ -161,6 +161,8 @@ export interface JudgeResult extends Partial<ContainerFindings> {
   readonly isSearchUnsigned?: true | undefined;
   /** For an `altered` PDF: the length of its prefix that is the registered revision. The rest was appended later. */
   readonly revisionLength?: number | undefined;
+  /** Set for a PDF whose end is missing, as after a download that broke off. It does not bear on the verdict. */
+  readonly isCutShort?: true | undefined;
   /** The sealed documents that a PDF was made from by appending to them, the latest first. */
   readonly seals?: readonly InnerSeal[] | undefined;
   /** Which parts of a recording the file holds, if the proof is of one. */

@@ -11,7 +11,7 @@ import { describeClaims, describeSteps } from "./describe-claims.ts";
 import { describeLesserClaim, describeUnchecked } from "./describe-notes.ts";
 import { describeAttachments, describeCopies } from "./describe-related.ts";
 import { describeCoverage, describeRecipe, describeRedacted, describeSegments } from "./describe-segments.ts";
-import { withRefusal } from "./describe-unread.ts";
+import { withUnreadReason } from "./describe-unread.ts";
 import type { FileReport } from "./file-report.ts";
 import { describeMirrorAge } from "./mirror-age.ts";
 
@@ -28,7 +28,7 @@ export interface ReportContext {
 
 export function describeResult(result: JudgeResult, context: ReportContext): FileReport {
   const { connection } = context;
-  const findings = withRefusal(withUnsignedSearch(describeFindings(result, context), result), result);
+  const findings = withUnreadReason(withUnsignedSearch(describeFindings(result, context), result), result);
   const report = withNotes(withCopiesAndAttachments(findings, result, context), result);
   const mirrorAsOf = connection !== undefined && "status" in connection ? connection.mirror?.asOf : undefined;
   if (mirrorAsOf === undefined) return report;
@@ -56,7 +56,7 @@ function withCopiesAndAttachments(
   { copyOf, attachments: allAttachments = [] }: JudgeResult,
   { connection }: ReportContext,
 ): FileReport {
-  const summary = copyOf ? `${report.summary} ${describeCopies(copyOf)}` : report.summary;
+  const summary = copyOf ? `${report.summary} ${describeCopies(copyOf, connection?.url)}` : report.summary;
   const baseReport = { ...report, summary, ...(copyOf && { copyOf }) };
   if ("refusal" in allAttachments)
     return {
@@ -221,7 +221,7 @@ function appendFailureReason(check: Check, reason: string | undefined): Check {
 
 const inconclusiveNote = "This says nothing about the file.";
 const missingProofAdvice =
-  "Ask the agency for the proof or for the original file: a scan, a photo or a messenger's copy never matches.";
+  "Ask the agency for the proof or for the original file: a scan, a photo or a messenger's copy never matches. To compare such a copy with the office's version, scan the QR code on the paper, or enter its number on the agency's site.";
 
 function reportWithoutProof(
   { verdict, outcome, reason, obstacle, why, isSearchUnsigned, behindSteps = [] }: JudgeResult,

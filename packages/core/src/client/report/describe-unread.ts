@@ -11,11 +11,20 @@ const refusalCures: Readonly<Record<ContainerRefusal, string>> = {
   limit: "Unpack it, and verify its files.",
 };
 
-/** Begins the summary of a mail or archive that was not opened with the reason. */
-export function withRefusal(report: FileReport, { contents, behindSteps }: JudgeResult): FileReport {
+const cutShortText =
+  "This PDF was cut short, as by a download that broke off. Do not rely on it: download it again, or ask its sender for it.";
+
+/** Begins the summary with the reason why a PDF is not whole, or why a mail or archive was not opened. */
+export function withUnreadReason(report: FileReport, { contents, isCutShort }: JudgeResult): FileReport {
+  if (isCutShort) return { ...report, isCutShort, summary: `${cutShortText} ${describeWhole(report)}` };
   if (contents === undefined || !("refusal" in contents)) return report;
   const refusalText = `The documents in it were not checked. ${contents.why} ${refusalCures[contents.refusal]}`;
-  const isSimplyUnknown = report.verdict === "not_found" && behindSteps === undefined;
-  const ownText = isSimplyUnknown ? "No entry was found for the file as a whole." : report.summary;
-  return { ...report, summary: `${refusalText} ${ownText}` };
+  return { ...report, summary: `${refusalText} ${describeWhole(report)}` };
+}
+
+/** The usual sentences would suspect a change where the cause is known. */
+function describeWhole({ verdict, summary, revisionLength, behindSteps }: FileReport): string {
+  if (revisionLength !== undefined)
+    return `Its first ${revisionLength} bytes are the registered revision: save them with --revision FILE, and read that.`;
+  return verdict === "not_found" && behindSteps === undefined ? "No entry was found for the file as a whole." : summary;
 }

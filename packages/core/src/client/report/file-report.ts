@@ -37,6 +37,8 @@ export interface FileReport extends Omit<Report, "checks"> {
   readonly ownEntry?: number | undefined;
   /** For a PDF that was appended to after its registration: the length in bytes of the registered revision. */
   readonly revisionLength?: number | undefined;
+  /** The end of this PDF is missing. */
+  readonly isCutShort?: true | undefined;
   /** The sealed documents that a PDF was made from. */
   readonly seals?: readonly InnerSeal[] | undefined;
   /** The parts of a recording in the file. */

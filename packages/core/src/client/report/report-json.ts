@@ -28,6 +28,7 @@ export function reportToJson(file: string | undefined, report: FileReport): obje
     ownEntry,
     ownProof,
     revisionLength: report.revisionLength,
+    isCutShort: report.isCutShort,
     unchecked: report.unchecked,
     lesserClaims: report.lesserClaims?.map((claim) =>
       claim.kind === "entry" ? { kind: claim.kind, ...sourceToJson(claim.report), verdict: claim.verdict } : claim,

@@ -22,6 +22,7 @@ export function headlineOf(
   const defaultHeadline = verdictHeadlineOf(words.verdicts, result);
   if (result.contents !== undefined && "refusal" in result.contents)
     return { title: words.container.notOpened, sentence: words.container.refusals[result.contents.refusal] };
+  if (result.isCutShort) return words.cutShort;
   const decidingSeal = result.seals?.find(({ decides }) => decides);
   if (decidingSeal !== undefined) {
     const intro = decidingSeal.isNamed ? words.seals.decidesCopy : words.seals.decides;

@@ -18,6 +18,7 @@ import { useShell } from "../../shell.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { FileRecipe, FileRecording, SameNameRecordings } from "./file-recording.tsx";
 import { headlineOf } from "./headline.ts";
+import { hasLeads, LazyLeads } from "./lazy-leads.tsx";
 import { Attachments, CopyOfRecord } from "./pdf-related.tsx";
 import type { VerificationSubject } from "./use-verification.ts";
 import { VerdictNotes } from "./verdict-notes.tsx";
@@ -65,9 +66,12 @@ export function VerificationResult({
       </VerdictBanner>
       {children}
       <VerificationWarnings words={words} result={result} />
-      {result.copyOf?.map((source) => (
-        <CopyOfRecord key={source.subject} words={words} source={source} />
-      ))}
+      {result.copyOf
+        ?.filter(({ entries }) => entries.length > 0 || !hasLeads(result))
+        .map((source) => (
+          <CopyOfRecord key={source.address ?? source.subject} words={words} source={source} />
+        ))}
+      {file !== undefined && hasLeads(result) && <LazyLeads key={file.hash} file={file.content} result={result} />}
       {result.attachments && <Attachments words={words} attachments={result.attachments} />}
       {result.row && <GuardedRow words={words.row} row={result.row} />}
       <VerdictSummary

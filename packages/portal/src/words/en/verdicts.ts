@@ -23,7 +23,7 @@ export const verdicts = {
     },
     not_found: {
       title: "Not found. Do not rely on it yet.",
-      sentence: `${office} has no record of exactly this content: it was never registered here, or it was changed since, perhaps by a single letter. Ask the agency for the proof file or for the original file. A scan, a photo or a messenger’s copy never matches.`,
+      sentence: `${office} has no record of exactly this content: it was never registered here, or it was changed since, perhaps by a single letter. Ask the agency for the proof file or for the original file. A scan, a photo or a messenger’s copy never matches: use its QR code or its number instead.`,
     },
     incomplete: {
       title: "Cannot tell yet",

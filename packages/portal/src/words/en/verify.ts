@@ -142,6 +142,11 @@ export const words = {
     damaged: "This PDF contains an earlier seal that is damaged or forged. Do not rely on what that seal claims.",
     madeFrom: "This PDF was made from an earlier sealed document, whose signer does not vouch for what was added.",
   },
+  cutShort: {
+    title: "This file was cut short",
+    sentence:
+      "Its end is missing, as after a download that broke off. Do not rely on it. Download it again, or ask for it again.",
+  },
   added: {
     title: "Altered: something was added",
     sentence:

@@ -23,7 +23,7 @@ export const verdicts: typeof en = {
     },
     not_found: {
       title: "No encontrado. No se fíe todavía de él.",
-      sentence: `${office} no tiene ningún asiento de este contenido exacto: nunca se registró aquí, o se cambió después, aunque sea en una sola letra. Pida a la agencia el archivo de prueba o el archivo original. Un escaneo, una foto o la copia de una aplicación de mensajería nunca coinciden.`,
+      sentence: `${office} no tiene ningún asiento de este contenido exacto: nunca se registró aquí, o se cambió después, aunque sea en una sola letra. Pida a la agencia el archivo de prueba o el archivo original. Un escaneo, una foto o la copia de una aplicación de mensajería nunca coinciden: use su código QR o su número.`,
     },
     incomplete: {
       title: "Todavía no se puede decir",

@@ -142,6 +142,10 @@ export const words: typeof en = {
     damaged: "Este PDF contiene un sello anterior dañado o falsificado. No se fíe de lo que afirma ese sello.",
     madeFrom: "Este PDF se hizo a partir de un documento sellado anterior, cuyo firmante no responde de lo añadido.",
   },
+  cutShort: {
+    title: "Este archivo está incompleto",
+    sentence: "Le falta el final, como tras una descarga interrumpida. No se fíe de él. Descárguelo o pídalo de nuevo.",
+  },
   added: {
     title: "Alterado: se añadió algo",
     sentence:

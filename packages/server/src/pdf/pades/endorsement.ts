@@ -1,7 +1,7 @@
 /** Prints an office's stamp on every page of a PDF, on strips that cover nothing. */
 import { randomBytes } from "node:crypto";
 import { checkSealable } from "@attestry/core";
-import { pagesOf } from "@attestry/core/internal/pdf";
+import { addressKey, pagesOf } from "@attestry/core/internal/pdf";
 import { addStrip, formatNumbers } from "./page-strip.ts";
 import { createPdfEditor, type PdfEditor } from "./pdf/pdf-editor.ts";
 import { addSearchableFont, searchableText } from "./searchable-text.ts";
@@ -14,6 +14,8 @@ export interface Endorsement {
   readonly height: number;
   /** The lines on each page. */
   readonly linesByPage: readonly (readonly string[])[];
+  /** The page that checks the paper. It is not printed, but a verifier finds it even in a rewritten copy. */
+  readonly address?: string | undefined;
 }
 
 /** Points. The margin is wider than the edge that printers leave blank. */
@@ -47,7 +49,10 @@ export function openForStamping(pdf: Uint8Array): PdfEditor | undefined {
 export function addStamps(editor: PdfEditor, endorsement: Endorsement): void {
   const pages = [...pagesOf(editor)];
   addSearchableFont(editor, pages);
-  const streamEntries = { "/AttestrySalt": `<${randomBytes(16).toString("hex")}>` };
+  const streamEntries = {
+    "/AttestrySalt": `<${randomBytes(16).toString("hex")}>`,
+    ...(endorsement.address && { [addressKey]: `<${Buffer.from(endorsement.address).toString("hex")}>` }),
+  };
   for (const [pageIndex, page] of pages.entries()) {
     const lines = (endorsement.linesByPage[pageIndex] ?? []).map(searchableText);
     const minSize = pageIndex === 0 ? endorsement : { width: 0, height: 0 };

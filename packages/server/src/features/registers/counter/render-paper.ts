@@ -17,7 +17,7 @@ import { toLocalTimeText } from "./counter-steps.ts";
 import { describeCopy } from "./describe-copy.ts";
 import { describeReceipt } from "./describe-receipt.ts";
 import { describeStamp, stampFormatMark } from "./describe-stamp.ts";
-import type { PaperInput } from "./paper-input.ts";
+import { type PaperInput, portalLinkOf } from "./paper-input.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
 import type { CounterContext } from "./record-instrument.ts";
 import type { RedrawnScans } from "./redrawn-scans.ts";
@@ -51,7 +51,8 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
   const marks = request.voidedBy === undefined ? [] : [describeVoid(request.voidedBy, request.language)];
   const copy = kind === "certified" ? describeCopy(request, { version, pages: scan.pages, isRedacted }) : undefined;
   const certificate = copy && { ...copy, cover: await pdfWorker.run("paper", copy.cover) };
-  const endorsement = describeStamp(asRecorded, scan.pages, marks);
+  const address = (copy?.cover.code ?? portalLinkOf(request, "records"))?.link;
+  const endorsement = { ...describeStamp(asRecorded, scan.pages, marks), address };
   const stamp = (pdf: Uint8Array) => pdfWorker.run("stamp", pdf, endorsement, certificate);
   const stampedPdf = (isRedacted ? undefined : await stamp(scan.pdf)) ?? (await stamp(await redraw()));
   if (stampedPdf === undefined) throw createScanError("damaged");

@@ -1,0 +1,74 @@
+/**
+ * The way on from a file that was not found: the office's own version of what its QR codes name, or a search by its
+ * number. A genuine code can be pasted onto forged pages, so nothing here speaks for the file. It is loaded on demand.
+ */
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import type { CodeSearch } from "../../codes/code-messages.ts";
+import { searchableKindOf, searchCodes } from "../../codes/search-codes.ts";
+import { Progress } from "../../parts/progress.tsx";
+import { SearchBox } from "../../parts/search-box.tsx";
+import { useShell } from "../../shell.ts";
+import { words as en } from "../../words/en/copy-leads.ts";
+import { words as es } from "../../words/es/copy-leads.ts";
+import { sortLeads } from "./sort-leads.ts";
+import "../../style/leads.scss";
+
+export interface CopyLeadsProps {
+  readonly file: File;
+  /** The addresses that the verifier found in the file's bytes. */
+  readonly traces: readonly string[];
+}
+
+const maxShownCharacters = 200;
+
+export function CopyLeads({ file, traces }: CopyLeadsProps): VNode {
+  const words = { en, es }[useShell().language];
+  const search = useCodeSearch(file);
+  const { own, foreign } = sortLeads([...traces, ...(search?.codes ?? [])], location.origin);
+  const hasNoCode = search?.state === "complete" && own.length + foreign.length === 0;
+  return (
+    <section class="leads" data-search={search?.state}>
+      <h3>{own.length > 0 ? words.compare.heading : words.heading}</h3>
+      {search?.state === "searching" && <Progress label={words.searching} fraction={search.fraction} />}
+      <div aria-live="polite">
+        {own.length > 0 && <p>{words.compare.text}</p>}
+        {own.map(({ page, kind, subject }) => (
+          <p key={page}>
+            <a class="usa-button" href={page}>
+              <span>
+                {words.compare[kind === "entry" ? "openEntry" : "openRecord"]} <bdi>{shorten(subject)}</bdi>
+              </span>
+            </a>
+          </p>
+        ))}
+        {foreign.length > 0 && <p>{words.foreign}</p>}
+        {foreign.map((text) => (
+          <p key={text} class="leads__foreign">
+            <bdi>{shorten(text)}</bdi>
+          </p>
+        ))}
+        {hasNoCode && <p>{words.noCode}</p>}
+        {search?.state === "partial" && <p>{words.partial}</p>}
+      </div>
+      {own.length === 0 && (
+        <>
+          <p>{words.advice}</p>
+          <SearchBox session={undefined} />
+        </>
+      )}
+    </section>
+  );
+}
+
+/** Undefined for a file that is no PDF or picture. */
+function useCodeSearch(file: File): CodeSearch | undefined {
+  const kind = searchableKindOf(file);
+  const [search, setSearch] = useState<CodeSearch>({ codes: [], state: "searching" });
+  useEffect(() => kind && searchCodes({ file, kind }, setSearch), [file, kind]);
+  return kind && search;
+}
+
+function shorten(text: string): string {
+  return text.length > maxShownCharacters ? `${text.slice(0, maxShownCharacters)}…` : text;
+}

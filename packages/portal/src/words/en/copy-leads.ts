@@ -1,0 +1,17 @@
+/** English words for the way on from a file that was not found. */
+
+export const words = {
+  heading: "Was it saved again, merged or scanned?",
+  searching: "Looking for a QR code in the file…",
+  compare: {
+    heading: "Compare it with the office’s own version",
+    text: "This file has a code that names a record of this office. Anybody can copy a code onto other pages, so it does not show that this file is true. Open the office’s version, and compare the two.",
+    openRecord: "Open record",
+    openEntry: "Open registration",
+  },
+  foreign:
+    "This file has a code that does not lead to a record on this site, so it was not followed. If another office issued the paper, find that office’s site yourself, and check the paper there. The code says:",
+  noCode: "No QR code was found in the file.",
+  partial: "The file could not be searched completely for QR codes.",
+  advice: "Scan the QR code on the paper with your phone, or enter the paper’s number here.",
+};

@@ -1,0 +1,18 @@
+/** Spanish words for the way on from a file that was not found. */
+import type { words as en } from "../en/copy-leads.ts";
+
+export const words: typeof en = {
+  heading: "¿Se volvió a guardar, se unió a otros o se escaneó?",
+  searching: "Buscando un código QR en el archivo…",
+  compare: {
+    heading: "Compárelo con la versión de la oficina",
+    text: "Este archivo tiene un código que nombra un documento de esta oficina. Cualquiera puede copiar un código en otras páginas, así que no demuestra que este archivo sea fiel. Abra la versión de la oficina y compare los dos.",
+    openRecord: "Abrir el documento",
+    openEntry: "Abrir el asiento",
+  },
+  foreign:
+    "Este archivo tiene un código que no lleva a un documento de este sitio, así que no se siguió. Si lo emitió otra oficina, busque usted mismo el sitio de esa oficina y compruébelo allí. El código dice:",
+  noCode: "No se encontró ningún código QR en el archivo.",
+  partial: "No se pudieron buscar códigos QR en todo el archivo.",
+  advice: "Escanee con su teléfono el código QR del papel, o escriba aquí su número.",
+};
