@@ -3,12 +3,6 @@ import { toTrustedScriptUrl } from "../trusted-url.ts";
 import { type CodeRequest, type CodeSearch, codeLimits } from "./code-messages.ts";
 import workerUrl from "./code-worker.ts?worker&url";
 
-/** Undefined for a file that has no pages to look at. */
-export function searchableKindOf({ name, type }: File): CodeRequest["kind"] | undefined {
-  if (type === "application/pdf" || /\.pdf$/i.test(name)) return "pdf";
-  return type.startsWith("image/") || /\.(jpe?g|png|webp|heic|tiff?)$/i.test(name) ? "picture" : undefined;
-}
-
 /**
  * Calls `onChange` after each page, and a last time when the search has ended.
  * @returns a function that ends the search, without a further call

@@ -72,6 +72,7 @@ test("a copy leads to the office's version", { skip: missingTool && `needs ${mis
     await drop("foreign.pdf");
     assert.deepEqual((await page.locator(".leads__foreign").allInnerTexts()).toSorted(), texts.toSorted());
     assert.equal(await leads.getByRole("link").count(), 0);
+    assert.doesNotMatch(await leads.innerText(), /Scan the QR code/);
     await look(page, "verify-foreign-code");
   });
 

@@ -5,10 +5,11 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { CodeSearch } from "../../codes/code-messages.ts";
-import { searchableKindOf, searchCodes } from "../../codes/search-codes.ts";
+import { searchCodes } from "../../codes/search-codes.ts";
 import { Progress } from "../../parts/progress.tsx";
 import { SearchBox } from "../../parts/search-box.tsx";
 import { useShell } from "../../shell.ts";
+import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { words as en } from "../../words/en/copy-leads.ts";
 import { words as es } from "../../words/es/copy-leads.ts";
 import { sortLeads } from "./sort-leads.ts";
@@ -16,21 +17,22 @@ import "../../style/leads.scss";
 
 export interface CopyLeadsProps {
   readonly file: File;
-  /** The addresses that the verifier found in the file's bytes. */
-  readonly traces: readonly string[];
+  /** Has the addresses that the verifier found in the file's bytes. */
+  readonly copyOf: VerifyResult["copyOf"];
 }
 
 const maxShownCharacters = 200;
 
-export function CopyLeads({ file, traces }: CopyLeadsProps): VNode {
+export function CopyLeads({ file, copyOf = [] }: CopyLeadsProps): VNode {
   const words = { en, es }[useShell().language];
   const search = useCodeSearch(file);
-  const { own, foreign } = sortLeads([...traces, ...(search?.codes ?? [])], location.origin);
-  const hasNoCode = search?.state === "complete" && own.length + foreign.length === 0;
+  const traces = copyOf.flatMap(({ address }) => address ?? []);
+  const { own, foreign } = sortLeads([...traces, ...search.codes], location.origin);
+  const hasNoCode = search.state === "complete" && own.length + foreign.length === 0;
   return (
-    <section class="leads" data-search={search?.state}>
+    <section class="leads" data-search={search.state}>
       <h3>{own.length > 0 ? words.compare.heading : words.heading}</h3>
-      {search?.state === "searching" && <Progress label={words.searching} fraction={search.fraction} />}
+      {search.state === "searching" && <Progress label={words.searching} fraction={search.fraction} />}
       <div aria-live="polite">
         {own.length > 0 && <p>{words.compare.text}</p>}
         {own.map(({ page, kind, subject }) => (
@@ -49,11 +51,11 @@ export function CopyLeads({ file, traces }: CopyLeadsProps): VNode {
           </p>
         ))}
         {hasNoCode && <p>{words.noCode}</p>}
-        {search?.state === "partial" && <p>{words.partial}</p>}
+        {search.state === "partial" && <p>{words.partial}</p>}
       </div>
       {own.length === 0 && (
         <>
-          <p>{words.advice}</p>
+          <p>{foreign.length > 0 ? words.enterNumber : words.advice}</p>
           <SearchBox session={undefined} />
         </>
       )}
@@ -61,12 +63,10 @@ export function CopyLeads({ file, traces }: CopyLeadsProps): VNode {
   );
 }
 
-/** Undefined for a file that is no PDF or picture. */
-function useCodeSearch(file: File): CodeSearch | undefined {
-  const kind = searchableKindOf(file);
+function useCodeSearch(file: File): CodeSearch {
   const [search, setSearch] = useState<CodeSearch>({ codes: [], state: "searching" });
-  useEffect(() => kind && searchCodes({ file, kind }, setSearch), [file, kind]);
-  return kind && search;
+  useEffect(() => searchCodes({ file, kind: /\.pdf$/i.test(file.name) ? "pdf" : "picture" }, setSearch), [file]);
+  return search;
 }
 
 function shorten(text: string): string {

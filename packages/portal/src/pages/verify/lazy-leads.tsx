@@ -1,16 +1,16 @@
-/** Loads the way on from a file that was not found, which most visitors never need. */
+/** Loads the way on from a PDF or picture that was not found, which most visitors never need. */
 import type { VNode } from "preact";
 import { isMirror } from "../../mirror.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 
 /** A mirror has no pages of records to lead to. */
-export function hasLeads({ outcome, contents }: VerifyResult): boolean {
-  return outcome === "not_found" && contents === undefined && !isMirror;
+export function hasLeads({ outcome }: VerifyResult, file: File | undefined): boolean {
+  const hasPages = file !== undefined && (file.type.startsWith("image/") || /\.(pdf|png|jpe?g|heic)$/i.test(file.name));
+  return outcome === "not_found" && hasPages && !isMirror;
 }
 
 export function LazyLeads({ file, result }: { readonly file: File; readonly result: VerifyResult }): VNode | null {
   const { value: code } = useRemote(() => import("./copy-leads.tsx"), "leads");
-  const traces = (result.copyOf ?? []).flatMap(({ address }) => address ?? []);
-  return code === undefined ? null : <code.CopyLeads file={file} traces={traces} />;
+  return code === undefined ? null : <code.CopyLeads file={file} copyOf={result.copyOf} />;
 }

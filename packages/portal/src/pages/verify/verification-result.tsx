@@ -67,11 +67,13 @@ export function VerificationResult({
       {children}
       <VerificationWarnings words={words} result={result} />
       {result.copyOf
-        ?.filter(({ entries }) => entries.length > 0 || !hasLeads(result))
+        ?.filter(({ entries }) => entries.length > 0 || !hasLeads(result, file?.content))
         .map((source) => (
           <CopyOfRecord key={source.address ?? source.subject} words={words} source={source} />
         ))}
-      {file !== undefined && hasLeads(result) && <LazyLeads key={file.hash} file={file.content} result={result} />}
+      {file !== undefined && hasLeads(result, file.content) && (
+        <LazyLeads key={file.hash} file={file.content} result={result} />
+      )}
       {result.attachments && <Attachments words={words} attachments={result.attachments} />}
       {result.row && <GuardedRow words={words.row} row={result.row} />}
       <VerdictSummary

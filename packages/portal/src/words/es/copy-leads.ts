@@ -14,5 +14,6 @@ export const words: typeof en = {
     "Este archivo tiene un código que no lleva a un documento de este sitio, así que no se siguió. Si lo emitió otra oficina, busque usted mismo el sitio de esa oficina y compruébelo allí. El código dice:",
   noCode: "No se encontró ningún código QR en el archivo.",
   partial: "No se pudieron buscar códigos QR en todo el archivo.",
+  enterNumber: "Si el papel dice ser de esta oficina, escriba aquí su número.",
   advice: "Escanee con su teléfono el código QR del papel, o escriba aquí su número.",
 };
