@@ -36,6 +36,8 @@ export interface DeviceOptions {
   readonly stateFolder?: string | undefined;
   /** The signer. Called at every use, since the signer's name may be known only after the first contact. */
   identity(): SignerIdentity;
+  /** The name to sign for an existing file, given its path below the watched folder. */
+  signedNameOf(file: string): string;
   readonly attester: Attester;
   readonly connection: NotaryConnection;
   readonly clock: Clock;
@@ -88,6 +90,8 @@ export interface Device {
    * meanwhile.
    */
   resume(): Promise<readonly string[]>;
+  /** The subject under which an existing file is signed. @param file its path below the watched folder */
+  subjectOf(file: string, version: number): string;
   /** Records until the source ends or `stop` aborts. @throws the error that stopped the recording */
   record(source: RecordingSource, stop: AbortSignal): Promise<void>;
   /**
@@ -117,8 +121,11 @@ export function openDevice(options: DeviceOptions): Device {
   const stats = createDeviceStats(clock);
   const onMark = (mark: Mark): void => stats.onMark(mark);
 
+  const subjectOf = (file: string, version: number): string =>
+    encodeFileSubject({ device: name, file: options.signedNameOf(file), version });
+
   function writeFinalProof(head: RecordingHead, proof: Uint8Array | undefined): void {
-    const proofPath = proofPathOfHead(folder, head);
+    const proofPath = proofPathOfHead(folder, head, spool.readFileName(head.id));
     const marks = spool.readMarks(head.id);
     if (marks.length === 0) return; // the file was recorded again meanwhile
     const fullProof = buildRecordingProof(
@@ -175,12 +182,12 @@ export function openDevice(options: DeviceOptions): Device {
     const newPath = path === undefined ? findUnusedPath(folder, name, time, extension, usedPaths) : undefined;
     const contentPath = path ?? (newPath as string);
     const file = source.name ?? fileNameOf(contentPath);
-    const subject = path === undefined ? file : encodeFileSubject({ device: name, file, version });
+    const subject = path === undefined ? file : subjectOf(file, version);
     makeFolder(dirname(proofPathOf(folder, file, version)));
     const previousRoot = latestRecording?.subject === subject ? latestRecording.previousRoot : findPreviousRoot();
     latestRecording = { subject, previousRoot };
     const description = { path: contentPath, subject, contentType };
-    const recording = { ...description, id: spool.addRecording(description) };
+    const recording = { ...description, id: spool.addRecording(description, file) };
     // The file is created after its spool entry, so that a power cut cannot leave a file that the spool does not list.
     if (newPath !== undefined) await (await open(newPath, "wx")).close();
     const { makeRoom: freeDiskSpace } = options;
@@ -228,6 +235,7 @@ export function openDevice(options: DeviceOptions): Device {
     if (statement === undefined && parseFileSubject(subject) !== undefined) deleteRecording(id);
   const interruptedRecordings: readonly SpooledRecording[] = spool.list(); // recordings that earlier runs left open
   return {
+    subjectOf,
     interrupted: () => interruptedRecordings.map(({ path }) => path),
     async resume() {
       for (const spooled of interruptedRecordings) await resumeRecording(spooled, { ...options, spool, onHead });

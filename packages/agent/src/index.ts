@@ -16,6 +16,7 @@ export {
   type RecordingSource as Source,
 } from "./device.ts";
 export type { DeviceStatus } from "./device-stats.ts";
+export { createFileNamer } from "./file-names.ts";
 export { type HealthAddress, type HealthServer, serveHealth } from "./health/health-server.ts";
 export { type FolderHealth, type RecorderHealth, readHealth } from "./health/recorder-health.ts";
 export { reportHealth } from "./health/report-health.ts";

@@ -13,9 +13,13 @@ export function proofPathOf(folder: string, file: string, version: number): stri
   return `${join(folder, file)}.proof${version === 1 ? "" : `.${version - 1}`}`;
 }
 
-/** The path of a signed recording's proof. */
-export function proofPathOfHead(folder: string, head: RecordingHead): string {
-  const { file = fileNameOf(head.path), version = 1 } = parseFileSubject(head.subject) ?? {};
+/**
+ * The path of a signed recording's proof.
+ * @param spooledName the file's path below the watched folder. Earlier versions kept it only in the subject.
+ */
+export function proofPathOfHead(folder: string, head: RecordingHead, spooledName: string | undefined): string {
+  const { file: signedName, version = 1 } = parseFileSubject(head.subject) ?? {};
+  const file = spooledName ?? signedName ?? fileNameOf(head.path);
   if (version === 1 || !isSidecar(file)) return proofPathOf(folder, file, version);
   // A sidecar has its recording's version, so its proofs are counted by themselves.
   const { subject, digest } = parseStatement(head.statement);

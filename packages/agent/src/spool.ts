@@ -36,7 +36,9 @@ export interface Spool {
   ensureReserve(): boolean;
   /** Releases the reserved space, for writes on a full disk. */
   releaseReserve(): void;
-  addRecording(recording: Pick<SpooledRecording, "path" | "subject" | "contentType">): number;
+  /** @param fileName the path below the watched folder, after which the proof is named */
+  addRecording(recording: Pick<SpooledRecording, "path" | "subject" | "contentType">, fileName?: string): number;
+  readFileName(id: number): string | undefined;
   /**
    * Adds marks and the statement that signs all of them. Durable when it returns.
    * @param frames the marks of a video's frames, which come with its last statement
@@ -80,6 +82,9 @@ const uploadTableSql =
 /** The table of frames was also added later. An earlier agent ignores it, and writes a valid proof without frames. */
 const frameTableSql =
   "CREATE TABLE IF NOT EXISTS frame (recording INTEGER, number INTEGER, mark BLOB NOT NULL, PRIMARY KEY (recording, number)) STRICT, WITHOUT ROWID";
+/** So was the table of files' names, which a subject no longer has. */
+const fileNameTableSql =
+  "CREATE TABLE IF NOT EXISTS file_name (recording INTEGER PRIMARY KEY, name TEXT NOT NULL) STRICT";
 /** Bytes reserved for the marks of a few thousand segments, for when content has filled the disk. */
 const reservedBytes = 1024 * 1024;
 const zeros = new Uint8Array(64 * 1024);
@@ -119,14 +124,18 @@ export function openSpool(path: string): Spool {
       return hasReserve;
     },
     releaseReserve,
-    addRecording({ path: contentPath, subject, contentType }) {
+    addRecording({ path: contentPath, subject, contentType }, fileName) {
       const insert = database.prepare("INSERT INTO recording (path, subject, content_type) VALUES (?, ?, ?)");
       let id = 0;
       write(() => {
         id = Number(insert.run(contentPath, subject, contentType ?? null).lastInsertRowid);
+        if (fileName !== undefined)
+          database.prepare("INSERT INTO file_name (recording, name) VALUES (?, ?)").run(id, fileName);
       });
       return id;
     },
+    readFileName: (id) =>
+      database.prepare("SELECT name FROM file_name WHERE recording = ?").get(id)?.["name"] as string | undefined,
     commit(id, firstIndex, marks, statement, hasEnded, frameMarks) {
       write(() => {
         for (const [index, mark] of marks.entries()) insertMark.run(id, firstIndex + index, mark);
@@ -145,6 +154,7 @@ export function openSpool(path: string): Spool {
           database.prepare("INSERT OR REPLACE INTO upload (path, proof) VALUES (?, ?)").run(upload.path, upload.proof);
         database.prepare("DELETE FROM mark WHERE recording = ?").run(id);
         database.prepare("DELETE FROM frame WHERE recording = ?").run(id);
+        database.prepare("DELETE FROM file_name WHERE recording = ?").run(id);
         database.prepare("DELETE FROM recording WHERE id = ?").run(id);
       });
     },
@@ -191,7 +201,7 @@ function openDatabase(path: string): DatabaseSync {
     );
     if (migrateSqlite(database, migrations) > migrations.length)
       throw new AttestryError("FATAL_VERSION", `${path} was written by a newer Attestry. Use that version.`);
-    database.exec(`${uploadTableSql}; ${frameTableSql}`);
+    database.exec(`${uploadTableSql}; ${frameTableSql}; ${fileNameTableSql}`);
     return database;
   } catch (error) {
     database.close();

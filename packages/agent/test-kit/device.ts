@@ -57,6 +57,7 @@ export function testDevice(options: TestDeviceOptions): TestDevice {
   const device = openDevice({
     name: "cam",
     folder,
+    signedNameOf: (file) => file,
     attester,
     clock: {
       now: () => {

@@ -75,7 +75,7 @@ test("the county's office", async (t) => {
     const { objects } = await createVaultClient(connection).find({ case: caseNumber, withoutParts: true });
     const { disclosures } = await createDisclosureSenderClient(connection).list({ case: caseNumber });
     const disclosed = objects.filter(({ id }) => disclosures[0]?.exhibits.includes(id)).map(({ subject }) => subject);
-    assert.match(disclosed.sort().join(), /^camera-12\/[\w-]+\.redacted-\w+\.mp4,report-1187$/);
+    assert.match(disclosed.sort().join(), /^camera-12\/redacted-\w+\.mp4,report-1187$/);
     assert.ok(objects.some(({ subject }) => subject.startsWith("camera-14/")));
     assert.ok(mails.some(({ to }) => to.includes(disclosures[0]?.address)));
   });

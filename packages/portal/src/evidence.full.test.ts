@@ -32,8 +32,9 @@ test("dock, file, redact, disclose, receive, verify offline, withdraw, dispose",
   const enter = async (name: string, role: "custodian" | "reader"): Promise<Page> =>
     (await openPage(t, `${server.url}/vault`, await sessionAt(Math.floor(clock() / 1000), server, name, [role]))) ??
     assert.fail();
-  const stored = async (): Promise<{ readonly id: string; readonly subject: string }[]> =>
-    (await (await server.ask("GET", "/v1/objects?state=whole")).json()).objects;
+  const stored = async (): Promise<
+    { readonly id: string; readonly subject: string; readonly privateName?: string }[]
+  > => (await (await server.ask("GET", "/v1/objects?state=whole")).json()).objects;
 
   // An administrator sets up the dock, which then has only a device's token.
   const token = await server.tokenFor("it", "administrator");
@@ -49,11 +50,11 @@ test("dock, file, redact, disclose, receive, verify offline, withdraw, dispose",
   const stopped = once(dock, "exit");
   t.after(() => dock.kill("SIGKILL"));
   const isDocked = async (): Promise<boolean> =>
-    (await stored()).filter(({ subject }) => /A\.(MP4|MP4\.proof|SRT)$/.test(subject)).length === 3;
+    (await stored()).filter(({ subject }) => /\.(MP4|MP4\.proof|SRT)$/.test(subject)).length === 3;
   await waitUntil(async () => dock.exitCode !== null || (await setTimeout(200, undefined).then(isDocked)));
   dock.kill("SIGTERM");
   await stopped;
-  const original = (await stored()).find(({ subject }) => subject === "unit-12/A.MP4") ?? assert.fail();
+  const original = (await stored()).find(({ privateName }) => privateName === "unit-12/A.MP4") ?? assert.fail();
 
   let custodian = await enter("R. Diaz", "custodian");
   await makeCase(custodian, number, "device=unit-12");
@@ -99,7 +100,7 @@ test("dock, file, redact, disclose, receive, verify offline, withdraw, dispose",
   const court = await openFromDisk(t, folder);
   assert.deepEqual(await checkFolder(court, folder), ["whole"]);
   assert.equal(await court.locator("[data-verdict]").innerText(), verdict);
-  assert.match(verdict, /a redacted copy.*unit-12\/A\.MP4.*R\. Diaz.*a minor/s);
+  assert.match(verdict, /a redacted copy.*unit-12\/file-\w{16}\.MP4.*R\. Diaz.*a minor/s);
   await look(court, "package-release");
   const videos = globSync(join(folder, "**/*.mp4"));
   assert.deepEqual(videos.map(showsFace), [false]);

@@ -29,6 +29,7 @@ const flags = {
   "--config <file>": "record the sources in this file until stopped",
   "--name <name>": "the device's name; it is public, so no personal data",
   "--out <dir>": "folder for the recordings and their proofs",
+  "--public-names": "put the names of files into the public log, for good (default: a keyed hash of each name)",
   "--segment <size>": 'length of a segment: seconds (2s), bytes (64k) or "100 messages" (default: 2s)',
   "--every <time>": "poll the address at this interval, as for GTFS-realtime: 15s; each response is a segment",
   "--channels": "sign each video track separately, so that one can be removed later (attestry clip)",
@@ -57,12 +58,14 @@ const notes: readonly string[] = [
     "registered, its evidence stays unproven. Azure's machines ask the metadata service; --collateral azure=URL " +
     "changes its address.",
   'In the --config file, paths are relative to that file. "data" and "bandwidth" go at the top level. "every", ' +
-    '"length" (default: 1h), "channels" and a feed\'s "headers" go into a source.',
+    '"length" (default: 1h), "channels", "publicNames" and a feed\'s "headers" go into a source.',
   "A segment that is counted in messages lasts at most a minute. With --segment in bytes, frames are not signed.",
   "In a folder, a file is signed once it has not changed for five seconds. Fragmented MP4, MPEG-TS and logs are " +
     "signed as they grow. Hidden, empty, .part and system files and links are skipped.",
   "If copying stalls, or an MPEG-TS file was copied without its date, the recorder waits up to two minutes. It then " +
     "signs the file, with a warning.",
+  "The key that hides the names of files is file-names.key in the data folder. A name whose proof is in --out " +
+    "already keeps the form in which it was signed, and so do its sidecars.",
   "If a file name is reused, the new proof is NAME.proof.1. But a file that still has over half of its signed " +
     "content counts as edited, unless it only grew.",
   "An MQTT 5 broker is asked to keep messages for a week while the recorder is disconnected.",
@@ -159,10 +162,11 @@ const allowedWithConfig = new Set([
 
 function settingsFromFile(options: Options, source: string | undefined): RecorderSettings {
   const disallowedOption = Object.keys(options).find((name) => !allowedWithConfig.has(name));
-  if (source !== undefined || disallowedOption !== undefined)
+  const disallowedFlag = disallowedOption?.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  if (source !== undefined || disallowedFlag !== undefined)
     throw new AttestryError(
       "USAGE",
-      `With --config, ${disallowedOption === undefined ? "the source" : `--${disallowedOption}`} belongs in the file.`,
+      `With --config, ${disallowedFlag === undefined ? "the source" : `--${disallowedFlag}`} belongs in the file.`,
     );
   const settings = readRecorderSettings(options.config as string);
   return { ...settings, server: options.server ?? settings.server, data: options.data ?? settings.data };

@@ -25,6 +25,8 @@ export interface FoundFile {
   readonly proofPath?: string;
   /** The record number that a list of files gives for this file. */
   readonly subject?: string;
+  /** For the vault's private label: the file's folder below the one that a recorder watches, with slashes. */
+  readonly labelFolder?: string;
 }
 
 export interface WalkEvents {

@@ -185,8 +185,7 @@ async function uploadFile(job: StoreJob, knownEntry: JournalEntry | undefined): 
       throw new AttestryError("CONFLICT_FILE_CHANGED", message, { data: { path: file.path } });
     }
     isComplete = true;
-    const modifiedAt = reader.modifiedAt?.toISOString();
-    await connection.vault.labelUpload(id, { file: { name: basename(file.path), ...(modifiedAt && { modifiedAt }) } });
+    await labelUpload(job, id);
     if (statement === undefined) ({ statement, reusesProof } = await reuseOrSignStatement(job, digest));
     options.journal.save({ ...(entry as JournalEntry), statement: encodeBase64(statement) });
     return statement;
@@ -220,6 +219,16 @@ async function uploadFile(job: StoreJob, knownEntry: JournalEntry | undefined): 
     }
     throw error;
   }
+}
+
+async function labelUpload({ file: { path, labelFolder }, reader, connection }: StoreJob, id: string): Promise<void> {
+  const modifiedAt = reader.modifiedAt?.toISOString();
+  const file = { name: basename(path), ...(modifiedAt && { modifiedAt }) };
+  await connection.vault.labelUpload(id, { file: { ...file, ...(labelFolder && { folder: labelFolder }) } }).catch((error: unknown) => {
+    // A notary before 0.5.0 refuses a label with a folder.
+    if (labelFolder === undefined || !isAttestryError(error) || error.code !== "MALFORMED_REQUEST") throw error;
+    return connection.vault.labelUpload(id, { file });
+  });
 }
 
 async function beginUpload({ file, reader, options, connection }: StoreJob): Promise<JournalEntry> {

@@ -131,7 +131,7 @@ describe("video", { skip }, () => {
     const channels = (spans: { channel: number }[]): number[] => spans.map(({ channel }) => channel);
     assert.deepEqual([channels(segments.parts), channels(segments.altered), segments.added], [[1, 3], [2], []]);
     assert.deepEqual([segments.parts[0].from, segments.parts[0].to], [0, 6]);
-    assert.equal(source.statement.subject, "tram/tram.mp4");
+    assert.match(source.statement.subject, /^tram\/file-\w{16}\.mp4$/);
     assert.match(
       summary,
       /Original, from tram.*: picture of channel 1 0:00 to 0:06, picture of channel 3 .*Changed by .*: picture of channel 2 /,

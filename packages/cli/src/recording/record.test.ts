@@ -142,7 +142,7 @@ test("an ordinary MP4 is signed by its frames and clipped without ffmpeg; a trun
   assert.match(clipped.stderr, /widened to whole groups of frames, from a key frame on: it is 0:02 to 0:06\./);
   assert.match(
     (await verified(at("body-part.mp4"))).summary,
-    /nothing in it was changed\. It is 0:02 to 0:06 of unit-3\/body\.mp4/,
+    /nothing in it was changed\. It is 0:02 to 0:06 of unit-3\/file-\w{16}\.mp4/,
   );
   const cuts = ["--without", "2s-4s", "--without", "8:00-9:00"];
   const mistyped = await run(["clip", "body.mp4", ...cuts, "--out", "body-cut.mp4"], { home });
@@ -258,22 +258,19 @@ test("a watched folder signs each complete file once, even under a reused name, 
   const slow = values.find(({ file }) => file === at("SLOW.ts"));
   assert.deepEqual([slow.segments.unit, /as bytes/.test(slow.summary)], ["seconds", false]);
   const reused = values.find(({ file }) => file === at("REUSED.MP4"));
-  assert.match(
-    reused.summary,
-    /other content under this file name: earlier, as unit-12\/DCIM\/100MEDIA\/REUSED\.MP4\./,
-  );
+  assert.match(reused.summary, /other content under this file name: earlier, as unit-12\/file-\w{16}\.MP4\./);
   const clip = ["clip", at("REUSED.MP4"), "--to", "1M", "--out", "reused-part.bin"];
   assert.match(
     (await run(clip, { home })).stderr,
     /There is no proof .* the recorder's folder of proofs, with --proof/,
   );
   assert.equal((await run([...clip, "--proof", out], { home })).stderr, "");
-  assert.match((await verified(join(home, "reused-part.bin"))).summary, /It is .* of unit-12#2\/DCIM/);
+  assert.match((await verified(join(home, "reused-part.bin"))).summary, /It is .* of unit-12#2\/file-/);
   const first = join(home, "first.mp4");
   writeFileSync(first, video(2));
   writeFileSync(`${first}.proof`, firstProofs[1] as Buffer);
   const [alone] = (await runJson(["verify", first, ...notaryArgs], { home })).values;
-  assert.match(alone.summary, /later, as unit-12#2\/DCIM\/100MEDIA\/REUSED\.MP4\./);
+  assert.match(alone.summary, /later, as unit-12#2\/file-\w{16}\.MP4\./);
   writeFileSync(join(home, "emptied.mp4"), "");
   const [found, emptied] = (
     await runJson(["verify", at("REUSED.MP4"), join(home, "emptied.mp4"), ...notaryArgs], { home })

@@ -26,6 +26,8 @@ export interface SourceSettings {
   readonly source: string | undefined;
   readonly segmentSize: SegmentSize;
   readonly shouldStore: boolean;
+  /** Whether existing files are signed under their own names, which the public log then has. */
+  readonly hasPublicNames: boolean;
   /** Whether each track of a video is signed separately. */
   readonly separateTracks: boolean;
   /** Polling interval in milliseconds. */
@@ -62,6 +64,7 @@ export interface SourceInput {
   readonly source?: string | undefined;
   readonly segment?: string | undefined;
   readonly store?: boolean | undefined;
+  readonly publicNames?: boolean | undefined;
   readonly channels?: boolean | undefined;
   readonly every?: string | undefined;
   readonly headers?: Readonly<Record<string, string>> | undefined;
@@ -86,6 +89,7 @@ export function parseSourceSettings(input: SourceInput, optionNameOf: (name: str
     name,
     source,
     shouldStore,
+    hasPublicNames: input.publicNames === true,
     separateTracks,
     headers,
     quotaBytes,
@@ -135,6 +139,7 @@ const sourceInputSchema = exactObject({
   source: v.pipe(v.string(), v.notValue(standardInput, "standard input cannot be a source here")),
   segment: optionalText,
   store: optionalFlag,
+  publicNames: optionalFlag,
   channels: optionalFlag,
   every: optionalText,
   headers: v.optional(recordSchemaOf(v.string())),

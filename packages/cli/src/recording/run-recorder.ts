@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import {
   type Attester,
+  createFileNamer,
   createUploadQueue,
   type Device,
   type FolderHealth,
@@ -83,8 +84,7 @@ export async function runRecorder(
   };
   try {
     for (const source of settings.sources) {
-      const tryOpen = (): Device =>
-        openSourceDevice(source, settings, connection, target.attester, reporter, freeDiskSpace);
+      const tryOpen = (): Device => openSourceDevice(source, settings, connection, target, reporter, freeDiskSpace);
       activeSources.push({
         ...source,
         trouble: undefined,
@@ -129,10 +129,10 @@ export async function runRecorder(
 }
 
 function openSourceDevice(
-  { name, shouldStore }: SourceSettings,
+  { name, shouldStore, hasPublicNames }: SourceSettings,
   { outFolder: folder, stateFolder }: RecorderSettings,
   connection: RecorderConnection,
-  attester: Attester,
+  { attester, data }: RecorderTarget,
   reporter: RecorderReporter,
   freeDiskSpace: () => Promise<boolean>,
 ): Device {
@@ -142,6 +142,7 @@ function openSourceDevice(
     stateFolder,
     connection,
     identity: connection.identity,
+    signedNameOf: createFileNamer({ device: name, folder, data, arePublic: hasPublicNames }),
     attester,
     clock: systemClock,
     stores: shouldStore,
@@ -251,7 +252,7 @@ function startUploads(
   const vault = limitBandwidth(createVaultClient({ url: server, token, timeout: 120_000 }), bytesPerSecond);
   return createUploadQueue({
     folder: outFolder,
-    target: createUploadTarget(data, server, async () => ({
+    target: createUploadTarget({ data, server, folder: outFolder }, async () => ({
       notary: await connection.connect(),
       identity: connection.identity(),
       vault,

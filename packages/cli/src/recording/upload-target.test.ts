@@ -28,7 +28,7 @@ test("on a full disk the oldest uploaded recording is deleted, never a proof or 
   const kept = createUploadQueue({
     ...{ folder, stop: new AbortController().signal },
     sources: [{ name: "cam-7", isBehind: () => false, uploads: () => [], markAsUploaded: () => {} }],
-    target: createUploadTarget(data, server, () => Promise.reject(new Error("nobody is to be asked"))),
+    target: createUploadTarget({ data, server, folder }, () => Promise.reject(new Error("nobody is to be asked"))),
     onStored: () => {},
     onDropped: (path) => void dropped.push(path),
     onProblem: () => {},

@@ -1,5 +1,5 @@
 /** A recorder stores its recordings the way `attestry notarize --store` does, with the same journal. */
-import { basename } from "node:path";
+import { basename, dirname, relative, sep } from "node:path";
 import type { Upload, UploadTarget } from "@attestry/agent";
 import type { AttestryError } from "@attestry/core";
 import { asAttestryError } from "../file-errors.ts";
@@ -7,16 +7,23 @@ import type { FoundFile } from "../files/walk-files.ts";
 import { storeFiles, type VaultConnection } from "../notarize/store-files.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
 
+interface UploadTargetOptions {
+  readonly data: string;
+  readonly server: string;
+  /** The folder of proofs, which has the same structure as a watched folder. */
+  readonly folder: string;
+}
+
 export function createUploadTarget(
-  data: string,
-  server: string,
+  { data, server, folder }: UploadTargetOptions,
   connect: () => Promise<VaultConnection>,
 ): UploadTarget {
   const journal = createUploadJournal(data, server);
 
   async function store({ path, proof: proofPath }: Upload): Promise<AttestryError | undefined> {
     async function* singleFile(): AsyncGenerator<FoundFile> {
-      yield { path, relativePath: basename(path), proofPath };
+      const labelFolder = relative(folder, dirname(proofPath)).replaceAll(sep, "/");
+      yield { path, relativePath: basename(path), proofPath, ...(labelFolder !== "" && { labelFolder }) };
     }
     let problem: AttestryError | undefined;
     await storeFiles(

@@ -14,9 +14,12 @@ const camera: Camera = { container: "mp4", codec: "h264", keys: 1, hasBFrames: t
 const reason = ["--reason", "a minor, and a medical detail"];
 
 async function record(name: string, ...options: string[]): Promise<void> {
-  const { code, stderr } = await run(["record", name, "--name", "unit-12", "--out", home, ...options, ...notaryArgs], {
-    home,
-  });
+  const { code, stderr } = await run(
+    ["record", name, "--name", "unit-12", "--public-names", "--out", home, ...options, ...notaryArgs],
+    {
+      home,
+    },
+  );
   assert.deepEqual([code, stderr], [0, ""]);
 }
 

@@ -169,9 +169,9 @@ async function changeRecord(
 
 export const eraseRecord: RecordChange = async (vault, ref, { order, purpose, yes }) => {
   if (yes) return vault.erase(ref, order, purpose);
-  const { id, subject, size: bytes, hash, parts = [] } = await vault.object(ref);
-  const partsText = parts.map((part) => `, and ${part.subject}`).join("");
-  const message = `This would permanently erase ${id} (record ${subject}, ${formatSize(bytes)}, SHA-256 ${hash})${partsText}. Add --yes to do it.`;
+  const { id, subject, privateName, size: bytes, hash, parts = [] } = await vault.object(ref);
+  const partsText = parts.map((part) => `, and ${part.privateName ?? part.subject}`).join("");
+  const message = `This would permanently erase ${id} (record ${privateName ?? subject}, ${formatSize(bytes)}, SHA-256 ${hash})${partsText}. Add --yes to do it.`;
   throw new AttestryError("USAGE", message);
 };
 
@@ -186,6 +186,7 @@ function printRecord(object: VaultObject, output: Output, notes?: Notes): void {
   output.line(output.style("bold", `object ${sanitize(object.id)}`));
   const rows: [string, string | undefined][] = [
     ["record", object.subject],
+    ["name", object.privateName],
     ["SHA-256", object.hash],
     ["size", `${formatSize(object.size)}${object.contentType === undefined ? "" : `, ${object.contentType}`}`],
     ["stored", `${object.storedAt} (entry ${object.entryIndex})`],
@@ -195,7 +196,7 @@ function printRecord(object: VaultObject, output: Output, notes?: Notes): void {
     ["officer", notes?.officer],
     ["notes", notes?.notes?.replaceAll("\n", " ")],
     ["cases", object.cases?.map(({ number, isOpen }) => (isOpen ? number : `${number} (closed)`)).join("; ")],
-    ["parts", object.parts?.map(({ subject }) => subject).join("; ")],
+    ["parts", object.parts?.map(({ subject, privateName }) => privateName ?? subject).join("; ")],
     ["part of", object.partOf],
     ["made from", object.source],
     ["disposal", object.disposalAt && `approved: it is erased after ${object.disposalAt}`],

@@ -1085,6 +1085,8 @@ export interface Notes {
 export interface ObjectLabel {
   readonly file?: {
     readonly name: string;
+    /** Below the folder that a recorder watches */
+    readonly folder?: string;
     /** ISO 8601, in UTC */
     readonly modifiedAt?: string | undefined;
   } | undefined;
@@ -1148,6 +1150,11 @@ export interface PackagePreview {
     readonly id: string;
     readonly title: string;
     readonly officer?: string;
+    /** The other names that its files, proofs and papers have. `original`: of a redacted copy */
+    readonly names?: readonly {
+      readonly kind: "file" | "record" | "signer" | "original" | "maker" | "reason";
+      readonly text: string;
+    }[];
     readonly events: readonly PreviewedEvent[];
   }[];
 }
@@ -1763,6 +1770,8 @@ export interface VaultObject {
   readonly hash: string;
   readonly size: number;
   readonly subject: string;
+  /** For staff only: the subject with the file's own name, which the log does not have */
+  readonly privateName?: string;
   readonly contentType?: string;
   readonly recordClass: string;
   /** The statement that it was stored with */
@@ -1779,6 +1788,8 @@ export interface VaultObject {
     /** An id of 26 letters and digits */
     readonly id: string;
     readonly subject: string;
+    /** For staff only: the subject with the file's own name, which the log does not have */
+    readonly privateName?: string;
     readonly role: "proof" | "sidecar";
   }[];
   /** The recording whose proof or sidecar this is */

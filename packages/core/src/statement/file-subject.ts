@@ -1,4 +1,4 @@
-/** The subject of a file that a device signed in place: `unit-12/DCIM/A.MP4` (docs/format/recording.md). */
+/** The subject of a file that a device signed in place: `unit-12/file-3fa9c0d1e2b34a56.MP4` (docs/format/recording.md). */
 
 import { isSidecar } from "./sidecars.ts";
 import { isSubject } from "./statement-claims.ts";
@@ -6,7 +6,7 @@ import { isSubject } from "./statement-claims.ts";
 export interface FileSubject {
   /** Letters, digits, dots and dashes. */
   readonly device: string;
-  /** The file's path relative to the watched folder, with slashes. */
+  /** The file's hidden name; or, if names are public, its path relative to the watched folder, with slashes. */
   readonly file: string;
   /** 1 for the first content that the device signed under this name, 2 for the next. A sidecar has its recording's. */
   readonly version: number;
@@ -17,8 +17,8 @@ export function encodeFileSubject({ device, file, version }: FileSubject): strin
 }
 
 /** Returns false if the subject would be too long, or would have invisible characters. */
-export function canBeSigned(subject: FileSubject): boolean {
-  return isSubject(encodeFileSubject(subject));
+export function canBeSigned(subject: string): boolean {
+  return isSubject(subject);
 }
 
 /** Undefined for the subject of a stream's recording, which has no slash. */
@@ -46,4 +46,41 @@ export function namesakesOf(subject: string): { readonly earlier?: string; reado
   const subjectAt = (versionOffset: number): string =>
     encodeFileSubject({ ...parsed, version: parsed.version + versionOffset });
   return { ...(parsed.version > 1 && !isSidecar(parsed.file) && { earlier: subjectAt(-1) }), later: subjectAt(1) };
+}
+
+/** Splits a path at the last dot of its file's name. `extension` includes the dot, and is empty if there is none. */
+export function splitExtension(file: string): { readonly stem: string; readonly extension: string } {
+  const [, stem = file, extension = ""] = /^(.*[^/])(\.\w+)$/s.exec(file) ?? [];
+  return { stem, extension };
+}
+
+/** What follows a name's last dot may be a word, as in `Interview.Roe`. Formats' extensions are short, and of one case. */
+const formatExtension = /^(\.([a-z0-9]{1,4}|[A-Z0-9]{1,4}|[A-Za-z]{2}\d|jsonl|geojson|mjpeg))?$/;
+
+/** The extension that a hidden name keeps. Undefined if the extension is hidden too. */
+export function keptExtensionOf(file: string): string | undefined {
+  const { extension } = splitExtension(file);
+  return formatExtension.test(extension) ? extension : undefined;
+}
+
+/**
+ * The name that is signed in place of a private path, such as `file-3fa9c0d1e2b34a56.MP4`. Paths with one stem get one
+ * stem.
+ * @param hash a keyed hash, in hexadecimal
+ * @param hiddenStem the stem, if it was chosen earlier
+ */
+export function hideFileName(file: string, hash: (text: string) => string, hiddenStem?: string): string {
+  const { stem, extension } = splitExtension(file);
+  const signedStem = hiddenStem ?? `file-${hash(stem).slice(0, 16)}`;
+  return signedStem + (keptExtensionOf(file) ?? `.x${hash(`${stem}/${extension}`).slice(0, 7)}`);
+}
+
+/** Whether the subject is that of a file whose name was kept out of the log. */
+export function isHiddenFileSubject(subject: string): boolean {
+  return /^file-[0-9a-f]{16}(\.\w+)?$/.test(parseFileSubject(subject)?.file ?? "");
+}
+
+/** Whether the subject is a device's, and has a file's own name. */
+export function isPublicFileSubject(subject: string): boolean {
+  return /^[\w.-]+$/.test(parseFileSubject(subject)?.device ?? "") && !isHiddenFileSubject(subject);
 }

@@ -8,7 +8,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { isAppendOnly, proofPathOf } from "@attestry/agent";
 import { isAttestryError } from "@attestry/core";
-import { canBeSigned, encodeFileSubject } from "@attestry/core/file-subject";
+import { canBeSigned } from "@attestry/core/file-subject";
 import { repeatUntilDone } from "@attestry/core/internal/every";
 import { companionNamesOf } from "@attestry/core/internal/sidecars";
 import { fileError } from "../../file-errors.ts";
@@ -131,7 +131,7 @@ async function signIfDue(
     );
   const nextVersions = names.map((otherName) => listProofPaths(otherName, context.folder).length + 1);
   const version = mainRecording?.version ?? Math.max(comparison.version, ...nextVersions);
-  const subject = { device: context.name, file: name, version };
+  const subject = context.device.subjectOf(name, version);
   if (!canBeSigned(subject))
     return raiseAlarm(
       tracked,
@@ -140,9 +140,7 @@ async function signIfDue(
     );
   if (!isFirstVersion)
     context.note(
-      sanitize(
-        `${name} ${signAgainReasons[comparison.kind]} It is now ${encodeFileSubject(subject)}; the earlier proof stays.`,
-      ),
+      sanitize(`${name} ${signAgainReasons[comparison.kind]} It is now ${subject}; the earlier proof stays.`),
     );
   if (
     !isFirstVersion &&

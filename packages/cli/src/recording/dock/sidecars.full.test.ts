@@ -13,7 +13,7 @@ test("a sidecar is signed with the version of its own recording, whatever earlie
   const where = ["--server", url, "--data", data];
   const [card, out] = [join(home, "card"), join(home, "proofs")];
   mkdirSync(card);
-  const dock = start(["record", card, "--name", "unit", "--out", out, ...where], { home });
+  const dock = start(["record", card, "--name", "unit", "--out", out, "--public-names", ...where], { home });
   t.after(() => dock.kill("SIGKILL"));
   let said = "";
   for (const stream of [dock.stdout, dock.stderr])

@@ -122,7 +122,7 @@ describe("a release by a recipe", { skip: withoutFfmpeg }, () => {
     );
     assert.match(
       summary,
-      /redacted copy of room-1\/cam\.mp4, made by (.+)\. That nothing else was changed in it is the word of \1; .* Covered: a box, solid, throughout \("a victim"\)\. No part of it is proven/,
+      /redacted copy of room-1\/file-\w{16}\.mp4, made by (.+)\. That nothing else was changed in it is the word of \1; .* Covered: a box, solid, throughout \("a victim"\)\. No part of it is proven/,
     );
     const other = await run(["verify", "face.mp4", "--original", "talk.wav", ...offline], { home });
     assert.deepEqual([other.code, /talk\.wav is not the original/.test(other.stderr)], [1, true]);

@@ -59,9 +59,10 @@ test("a killed rendering leaves nothing, and the next one is filed with its sour
     { home },
   );
   assert.equal(docked.code, 0, docked.stderr);
-  const listed = async (vault: VaultClient) => (await vault.find({})).objects.map(({ subject, id }) => [subject, id]);
+  const listed = async (vault: VaultClient) =>
+    (await vault.find({})).objects.map(({ privateName, id }) => [privateName, id]);
   const before = await listed(vaultOf(killed));
-  const [, id = ""] = before.find(([subject]) => subject === "unit-2/cam.mp4") ?? [];
+  const [, id = ""] = before.find(([name]) => name === "unit-2/cam.mp4") ?? [];
   await vaultOf(killed).addCase(id, "CR 26/47");
   const onProgress = (share = 0): void => void (share > 0 && killed.process.kill("SIGKILL"));
   await assert.rejects(vaultOf(killed).redact(id, { ...order, onProgress }), { code: "UNAVAILABLE_SERVER" });

@@ -107,11 +107,11 @@ async function loadFiles(words: Words, text: string): Promise<GroupResults> {
     words,
     await findFiles(text),
     vaultHref({ text }),
-    ({ id, subject, storedAt, cases = [], state }) => (
+    ({ id, subject, privateName, storedAt, cases = [], state }) => (
       <li key={id}>
         <h3>
           <a href={`/vault/${id}`}>
-            <bdi>{subject.startsWith("ni:///") ? words.entries.noSubject : subject}</bdi>
+            <bdi>{subject.startsWith("ni:///") ? words.entries.noSubject : (privateName ?? subject)}</bdi>
           </a>
         </h3>
         <p>

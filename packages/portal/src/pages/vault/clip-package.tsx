@@ -16,7 +16,7 @@ import { type Shell, ShellContext } from "../../shell.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { createZip, type ZipFile } from "../../zip.ts";
 import { CheckedTimeline } from "./custody-timeline.tsx";
-import { recordName } from "./describe-object.ts";
+import { publicRecordName } from "./describe-object.ts";
 import { fileNameOf } from "./download-content.ts";
 import type { ExportedClip } from "./export-clip.ts";
 import { VerdictWarning, verifyObject } from "./registration-warning.tsx";
@@ -96,7 +96,7 @@ function writeReport(
 ): string {
   const { report, facts } = words;
   const formatSeconds = (seconds: number): string => formatTimecode(seconds, shell.language);
-  const title = `${report.title}: ${recordName(object, words)}`;
+  const title = `${report.title}: ${publicRecordName(object, words)}`;
   const page = document.implementation.createHTMLDocument(title);
   const positionNames = clip.positions?.files.map(({ name }) => name).filter((name) => !name.endsWith(".proof")) ?? [];
   const rows = [

@@ -31,7 +31,10 @@ export function ConfirmEraseDialog({ context, object, values, onErase, onCancel 
       <LabeledRows
         rows={[
           { label: words.find.subject, value: recordName(object, words) },
-          object.parts && { label: confirm.parts, value: object.parts.map(({ subject }) => subject).join(", ") },
+          object.parts && {
+            label: confirm.parts,
+            value: object.parts.map(({ subject, privateName }) => privateName ?? subject).join(", "),
+          },
           { label: order, value: values.input },
           { label: purpose, value: values.purpose },
         ]}

@@ -8,8 +8,15 @@ export function isScan({ subject }: Pick<VaultObject, "subject">): boolean {
   return /^scan [0-9a-f]{64}$/.test(subject);
 }
 
-/** The object's displayed name: its subject, unless that is only a hash. */
-export function recordName({ subject, hash }: Pick<VaultObject, "subject" | "hash">, words: VaultWords): string {
+type NamedObject = Pick<VaultObject, "subject" | "hash" | "privateName">;
+
+/** The name by which staff know the object. It must not go into anything that leaves the agency. */
+export function recordName(object: NamedObject, words: VaultWords): string {
+  return object.privateName ?? publicRecordName(object, words);
+}
+
+/** The object's subject, unless that is only a hash. */
+export function publicRecordName({ subject, hash }: NamedObject, words: VaultWords): string {
   const { storedFile } = words;
   if (isScan({ subject })) return storedFile.scan;
   if (/^document [0-9a-f]{32}$/.test(subject)) return storedFile.applicationDocument;

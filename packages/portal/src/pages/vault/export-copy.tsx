@@ -134,7 +134,7 @@ function RefusalAlert({
   error,
 }: Pick<ExportCopyProps, "context" | "object"> & { readonly error: AttestryError }): VNode {
   const { unseen } = { en, es }[useShell().language];
-  const unseenWords = { errors: { [error.code]: unseen(object.subject) } };
+  const unseenWords = { errors: { [error.code]: unseen(object.privateName ?? object.subject) } };
   return <FailureAlert words={error.data["fault"] === "unseen" ? unseenWords : context.words} error={error} />;
 }
 

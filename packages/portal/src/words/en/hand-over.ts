@@ -17,6 +17,19 @@ export const words = {
   noCase: "These exhibits share no case, so whatever was done for a case is withheld.",
   notOneCase: "Choose exhibits of one case.",
   preview: {
+    names: {
+      heading: "Names and titles that the recipient reads",
+      kinds: {
+        title: "Title",
+        officer: "Officer",
+        file: "File name",
+        record: "Record number",
+        signer: "Signed by",
+        original: "The original’s record number",
+        maker: "Redacted by",
+        reason: "Reason",
+      },
+    },
     heading: "What the custody records reveal",
     hint: "The recipient reads each checked line. Of the others, they learn only when they happened.",
     counts: (shown: number, withheld: number): string => `Actions shown: ${shown}. Withheld: ${withheld}.`,

@@ -20,6 +20,19 @@ export const words: typeof en = {
   noCase: "Estas pruebas no comparten un caso, así que lo que se hizo para un caso queda reservado.",
   notOneCase: "Elija pruebas de un solo caso.",
   preview: {
+    names: {
+      heading: "Nombres y títulos que lee el destinatario",
+      kinds: {
+        title: "Título",
+        officer: "Agente",
+        file: "Nombre del archivo",
+        record: "Número del documento",
+        signer: "Firmado por",
+        original: "Número del documento original",
+        maker: "Censurado por",
+        reason: "Motivo",
+      },
+    },
     heading: "Qué revela la custodia",
     hint: "El destinatario lee cada línea marcada. De las demás solo sabe cuándo ocurrieron.",
     counts: (shown, withheld) => `Actos que se muestran: ${shown}. Reservados: ${withheld}.`,

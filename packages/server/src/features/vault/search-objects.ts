@@ -4,7 +4,12 @@
  */
 
 import { AttestryError } from "@attestry/core";
-import { parseRecordingName } from "@attestry/core/file-subject";
+import {
+  isHiddenFileSubject,
+  isPublicFileSubject,
+  keptExtensionOf,
+  parseRecordingName,
+} from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { disposalApprovalOf, disposalApprovalPrefix } from "@attestry/core/internal/orders";
 import { normalizeCaseNumber } from "../../access/case-number.ts";
@@ -15,6 +20,7 @@ import type { FeedVehicles } from "./feed-vehicles.ts";
 import { dayPartNameOf, notesPartPrefix } from "./label-parts.ts";
 import type { LabelSearch } from "./object-labels.ts";
 import { toVaultObject } from "./object-lookup.ts";
+import { privateNameOf } from "./private-name.ts";
 import { isCaseFile } from "./state/custody-facts.ts";
 import { matchesQuery, type ProvedObject, type ProvedObjectPage } from "./state/object-reader.ts";
 import type { Vault, VaultObject } from "./vault.ts";
@@ -26,6 +32,8 @@ export interface ObjectSearchDeps extends VaultDeps {
   readonly labels: Pick<LabelSearch, "readSearchTerms">;
   readonly feedVehicles: Pick<FeedVehicles, "read">;
 }
+
+type SearchRequest = Parameters<Vault["find"]>[0];
 
 const maxPageSize = 1000;
 /**
@@ -39,7 +47,9 @@ const hourMs = 3_600_000;
 
 export function createObjectSearch(deps: ObjectSearchDeps): Vault["find"] {
   const { reader, exhibits, custody, labels, feedVehicles, now } = deps;
-  return async (request) => {
+
+  /** @param privateName only objects that staff know by this name */
+  const search = async (request: SearchRequest, privateName?: string): ReturnType<Vault["find"]> => {
     const {
       day,
       from = day,
@@ -57,6 +67,7 @@ export function createObjectSearch(deps: ObjectSearchDeps): Vault["find"] {
     const query: ObjectQuery = {
       ...request,
       limit,
+      subjectEnding: privateName && keptExtensionOf(privateName),
       timeWindow: dayRange?.timeWindow,
       labelPartPrefix: officer === undefined ? undefined : notesPartPrefix,
       ...(isUnerasedOnly && { state: "whole" }),
@@ -72,8 +83,14 @@ export function createObjectSearch(deps: ObjectSearchDeps): Vault["find"] {
       const recordedTimes = [startedAt, ...dates.map(Date.parse)].filter(Number.isFinite);
       if (dayRange && !(recordedTimes.length > 0 ? recordedTimes : [object.storedAt * 1000]).some(dayRange.includes))
         return false;
-      const texts = [object.subject, file?.name, ...Object.values(notes ?? {})];
+      const texts = [object.subject, privateNameOf(object.subject, file) ?? file?.name, ...Object.values(notes ?? {})];
       return hasWords(text, texts) || hasWords(text, [...texts, ...(await feedVehicles.read(object))]);
+    }
+
+    async function matchesPrivateName(object: ProvedObject): Promise<boolean> {
+      if (privateName === undefined) return true;
+      if (!isHiddenFileSubject(object.subject)) return false;
+      return privateNameOf(object.subject, (await labels.readSearchTerms(object)).file) === privateName;
     }
 
     async function matchesExhibit(object: ProvedObject): Promise<boolean> {
@@ -97,7 +114,7 @@ export function createObjectSearch(deps: ObjectSearchDeps): Vault["find"] {
     async function matchesRequest(object: ProvedObject): Promise<boolean> {
       const device = parseRecordingName(object.subject)?.device.toLowerCase();
       if (isCaseFile(object) || (request.device !== undefined && device !== request.device.toLowerCase())) return false;
-      return (await matchesLabel(object)) && matchesExhibit(object);
+      return (await matchesPrivateName(object)) && (await matchesLabel(object)) && matchesExhibit(object);
     }
 
     async function findInCases(numbers: readonly string[]): Promise<Omit<ProvedObjectPage, "refusals">> {
@@ -137,6 +154,15 @@ export function createObjectSearch(deps: ObjectSearchDeps): Vault["find"] {
         return { objects: results, next };
       beforeStoredIndex = next;
     }
+  };
+
+  // A recorder's file is also found by the subject that it would have with public names.
+  return async (request) => {
+    const page = await search(request);
+    const { subject, ...filters } = request;
+    if (page.objects.length > 0 || subject === undefined || subject.endsWith(".proof") || !isPublicFileSubject(subject))
+      return page;
+    return search({ ...filters, device: filters.device ?? parseRecordingName(subject)?.device }, subject);
   };
 }
 

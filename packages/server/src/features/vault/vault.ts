@@ -72,7 +72,10 @@ export interface ContentStream {
 }
 
 export interface VaultQuery
-  extends Omit<ObjectQuery, "timeWindow" | "labelPartPrefix" | "holdOrderPrefix" | "retentionEndedBy"> {
+  extends Omit<
+    ObjectQuery,
+    "timeWindow" | "subjectEnding" | "labelPartPrefix" | "holdOrderPrefix" | "retentionEndedBy"
+  > {
   /**
    * A day such as 2026-12-18. It is compared with the time in a recording's name and with its file's date, or, if the
    * object has neither, with the time when it was stored.

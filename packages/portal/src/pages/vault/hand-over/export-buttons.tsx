@@ -134,7 +134,7 @@ function ExportDialog({
         {!isDone && unredactedOriginals.length > 0 && (
           <p role="alert">
             <strong>{words.unredacted}</strong>{" "}
-            <bdi>{unredactedOriginals.map(({ subject }) => subject).join(", ")}</bdi>
+            <bdi>{unredactedOriginals.map(({ subject, privateName }) => privateName ?? subject).join(", ")}</bdi>
           </p>
         )}
         {!isDone && mode === "disclose" && hasMail === false && <p>{words.noMail}</p>}

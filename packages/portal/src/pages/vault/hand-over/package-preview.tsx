@@ -1,4 +1,4 @@
-/** What a package will reveal of each exhibit's custody, and the sender's decisions on it. */
+/** What a package will reveal of each exhibit's names and custody, and the sender's decisions on it. */
 import type { PackagePreview, PreviewedEvent } from "@attestry/core/internal/disclosure";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -19,6 +19,7 @@ interface PreviewProps {
 
 /** A longer list begins closed, so that the form's buttons stay in view. */
 const maxOpenEvents = 12;
+const maxOpenExhibits = 3;
 
 export function PackagePreviewList({ preview, actionWords, decisions, onChange }: PreviewProps): VNode {
   const words = useHandOverWords().preview;
@@ -49,6 +50,7 @@ export function PackagePreviewList({ preview, actionWords, decisions, onChange }
   };
   return (
     <>
+      <RevealedNames preview={preview} />
       <p>
         {words.counts(shownEvents.length, allEvents.length - shownEvents.length)}{" "}
         {recipients.length > 0 && <bdi>{words.recipients(recipients.join("; "))}</bdi>}
@@ -67,5 +69,31 @@ export function PackagePreviewList({ preview, actionWords, decisions, onChange }
           ))}
       </details>
     </>
+  );
+}
+
+/** The sender cannot withhold these names, but can change a title or leave the exhibit out. */
+function RevealedNames({ preview: { exhibits } }: Pick<PreviewProps, "preview">): VNode {
+  const words = useHandOverWords().preview.names;
+  const [isOpen, setOpen] = useState(exhibits.length <= maxOpenExhibits);
+  return (
+    <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{words.heading}</summary>
+      <ol class="confirm__names">
+        {isOpen &&
+          exhibits.map(({ id, title, officer, names = [] }) => (
+            <li key={id}>
+              {[{ kind: "title", text: title } as const, { kind: "officer", text: officer } as const, ...names].map(
+                ({ kind, text }) =>
+                  text !== undefined && (
+                    <div key={`${kind} ${text}`}>
+                      <strong>{words.kinds[kind]}:</strong> <bdi>{text}</bdi>
+                    </div>
+                  ),
+              )}
+            </li>
+          ))}
+      </ol>
+    </details>
   );
 }

@@ -37,7 +37,7 @@ export function RouteView({ words, route, recording, playhead, videoSeconds }: R
           label={labels.source}
           options={[
             ["", embeddedTracks.length > 0 ? labels.embedded : labels.noSource],
-            ...sources.map(({ object }) => [object.id, object.subject] as const),
+            ...sources.map(({ object }) => [object.id, object.privateName ?? object.subject] as const),
           ]}
           value={sourceId}
           onChange={route.chooseSource}

@@ -143,8 +143,8 @@ test("a drone's route follows its picture, and goes with a clip", { skip: withou
   await chooseRange(page, "0:04", "0:08");
   const { zip, names, paths } = await exportClip(agency, "subtitles");
   assert.deepEqual(
-    names,
-    ["mp4", "srt", "srt.csv", "srt.svg"].map((ending) => `drone-2-DJI-0042-MP4-4s-8s.${ending}`),
+    names.map((name) => name.replace(/file-[0-9a-f]{16}/, "HIDDEN")),
+    ["mp4", "srt", "srt.csv", "srt.svg"].map((ending) => `drone-2-HIDDEN-MP4-4s-8s.${ending}`),
   );
   assert.equal(readFileSync(paths[1] ?? "", "utf8"), [4, 5, 6, 7].map(droneCue).join(""));
   assert.equal(rowsOf(paths[2])[0], ",,,4.000,40.400400,-3.699840");

@@ -12,7 +12,7 @@ import { startDiscloser, unpack, wishFor } from "../../../../test-kit/disclosure
 test("the papers say which exhibit is a redacted copy, of what, and by whom", { skip: withoutFfmpeg }, async (t) => {
   const [server, path] = [await startDiscloser(t), join(temporaryFolder(t), "talk.wav")];
   ffmpeg("-f", "lavfi", "-i", "sine=d=2:r=8000", path);
-  const { id } = await server.store(readFileSync(path), { subject: "room-2/talk.wav" });
+  const { id, entryIndex } = await server.store(readFileSync(path), { subject: "room-2/talk.wav" });
   const vault = createVaultClient({ url: server.url, token: await server.tokenFor("T. Ortiz", "custodian") });
   const recipe = { boxes: [], mutes: [{ reason: "a name", from: 0, to: 1 }] };
   const { key, exhibits, purpose } = wishFor([await vault.redact(id, { purpose: "discovery", recipe }), id]);
@@ -21,7 +21,7 @@ test("the papers say which exhibit is a redacted copy, of what, and by whom", { 
   for (const name of ["index.html", "declaration.html", "exhibit-001/custody-report.html"]) {
     const text = decodeUtf8(files.get(name) ?? assert.fail(name)).replaceAll(/(<[^>]*>)+/g, "|");
     assert.deepEqual(text.match(/Redacted copy of(\|[^|]*){3}/g), [
-      "Redacted copy of|room-2/talk.wav|Redacted by (the signer’s word)|T. Ortiz (token)",
+      `Redacted copy of|registration ${entryIndex}|Redacted by (the signer’s word)|T. Ortiz (token)`,
     ]);
   }
 });

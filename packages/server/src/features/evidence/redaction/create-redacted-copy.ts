@@ -17,8 +17,9 @@ import {
   signStatement,
   withTreeEvidence,
 } from "@attestry/core";
+import { isHiddenFileSubject, isPublicFileSubject, parseFileSubject } from "@attestry/core/file-subject";
 import { ifValid } from "@attestry/core/internal/fallback";
-import { isSubject, withBlockCache } from "@attestry/core/internal/rendering";
+import { withBlockCache } from "@attestry/core/internal/rendering";
 import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
 import { type RedactedCopy, render } from "../../../media/render.ts";
 import { openScratchFile } from "../../../media/scratch-file.ts";
@@ -90,9 +91,7 @@ export async function createRedactedCopy(deps: RedactedCopyDeps, request: Redact
       signal.throwIfAborted();
       await request.checkMayRedact();
       const subject = createRedactedCopyName(source, redactedCopy);
-      await vault.addLabel(fileUpload.id, {
-        file: { name: subject.split("/").at(-1)?.slice(-200).toWellFormed() ?? subject },
-      });
+      await vault.addLabel(fileUpload.id, { file: { name: subject.slice(subject.indexOf("/") + 1) } });
       const redaction = { source: leafHash(proof.statement.entry), subject: proof.statement.subject };
       const { index } = await issuer.submit(
         await sign(fileUpload, subject, { redaction, recipe: redactedCopy.recipe }),
@@ -118,11 +117,14 @@ export async function createRedactedCopy(deps: RedactedCopyDeps, request: Redact
   }
 }
 
-/** A unique name for each redacted copy, so that its proof belongs to no other. */
+/**
+ * A unique name for each redacted copy, so that its proof belongs to no other. Of its source's name it has only the
+ * device, since the rest may be the very name that was taken out.
+ */
 function createRedactedCopyName({ subject }: VaultObject, { extension }: RedactedCopy): string {
-  const suffix = `redacted-${randomBytes(4).toString("hex")}${extension}`;
-  const name = `${subject.replace(/\.\w{1,5}$/, "")}.${suffix}`;
-  return subject.startsWith("ni:") || !isSubject(`${name}.proof`) ? suffix : name;
+  const name = `redacted-${randomBytes(8).toString("hex")}${extension}`;
+  const isOfDevice = isHiddenFileSubject(subject) || isPublicFileSubject(subject);
+  return isOfDevice ? `${parseFileSubject(subject)?.device.slice(0, 64)}/${name}` : name;
 }
 
 /** The proof that the recorder stored beside the object, which has its frames; or else the log's. */

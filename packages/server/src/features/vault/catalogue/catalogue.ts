@@ -131,6 +131,8 @@ export interface ObjectQuery {
    * letters, digits, dots, dashes and underscores.
    */
   readonly device?: string | undefined;
+  /** Finds all objects whose subject ends like this, ignoring case, and possibly others. It has no `%` or `[`. */
+  readonly subjectEnding?: string | undefined;
   /** Only objects with a label part whose name has this prefix. The value may contain letters, digits and spaces. */
   readonly labelPartPrefix?: string | undefined;
   /**

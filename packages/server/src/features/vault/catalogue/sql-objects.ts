@@ -72,6 +72,7 @@ export function createSqlObjects({
 function recordingConditions({
   withoutProofs,
   device,
+  subjectEnding,
   labelPartPrefix,
   timeWindow,
   holdOrderPrefix,
@@ -90,6 +91,7 @@ function recordingConditions({
     conditions.push(eb("retain_until", "<=", retentionEndedBy), eb("retain_until", ">", eb.ref("stored_at")));
   if (device !== undefined)
     conditions.push(eb.or(["/%", "#%", "-________T______Z%"].map((rest) => subjectMatches(device + rest))));
+  if (subjectEnding !== undefined) conditions.push(subjectMatches(`%${subjectEnding}`));
   if (labelPartPrefix !== undefined)
     conditions.push(eb("id", "in", labels.where("part", "like", `${labelPartPrefix}%`)));
   if (timeWindow !== undefined) {

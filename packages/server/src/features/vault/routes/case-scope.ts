@@ -1,5 +1,6 @@
 /** What people see whose role is limited to cases: those cases' exhibits, and nothing that points beyond them. */
 import { AttestryError } from "@attestry/core";
+import { isHiddenFileSubject } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { isDisclosureOrder } from "@attestry/core/internal/orders";
 import type { FastifyInstance, FastifyRequest } from "fastify";
@@ -8,6 +9,7 @@ import { normalizeCaseNumber } from "../../../access/case-number.ts";
 import { can, type Permission, permittedCaseNumbers } from "../../../access/roles.ts";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { isWithinCases } from "../event-cases.ts";
+import { privateCopyNameOf, privateNameOf } from "../private-name.ts";
 import type { Vault, VaultCase, VaultObject } from "../vault.ts";
 import { type ObjectJson, toCustodyJson, toObjectJson, toWithheldJson } from "./vault-schemas.ts";
 
@@ -98,6 +100,35 @@ export async function checkOrderVisible(
     throw new AttestryError("NOT_FOUND", "The object has no hold with this order.");
 }
 
+async function readPrivateName(vault: Vault, { id, subject, state }: VaultObject): Promise<string | undefined> {
+  if (state !== "whole" || !isHiddenFileSubject(subject)) return undefined;
+  // A damaged label was reported. It must not keep the object from being shown or held.
+  const label = await vault
+    .readLabel(id)
+    .catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH", "POLICY_ERASED"), undefined));
+  return privateNameOf(subject, label?.file);
+}
+
+/**
+ * The private names of an exhibit's objects, by their subjects. A proof is named after its file.
+ * @param source what the exhibit is a redacted copy of, if the user may see that
+ */
+async function readPrivateNames(
+  vault: Vault,
+  [mainObject, ...parts]: readonly [VaultObject, ...VaultObject[]],
+  source: VaultObject | undefined,
+): Promise<ReadonlyMap<string, string>> {
+  const names = new Map<string, string>();
+  for (const file of [mainObject, ...parts]) {
+    const name =
+      file === mainObject && source !== undefined
+        ? privateCopyNameOf(file.subject, (await readPrivateName(vault, source)) ?? source.subject)
+        : await readPrivateName(vault, file);
+    if (name !== undefined) names.set(file.subject, name).set(`${file.subject}.proof`, `${name}.proof`);
+  }
+  return names;
+}
+
 /** An object with what it has from its exhibit. */
 export async function describeObject(vault: Vault, request: FastifyRequest, object: VaultObject): Promise<ObjectJson> {
   const {
@@ -118,15 +149,24 @@ export async function describeObject(vault: Vault, request: FastifyRequest, obje
   const visibleHolds = await filterVisibleOrders(vault, request, mainObject.id, allHolds);
   const holds = visibleHolds.length < allHolds.length ? [...visibleHolds, withheldOrder] : allHolds;
   const isMain = mainObject.id === object.id;
+  const source = sourceId !== undefined && (await isVisible(sourceId)) ? await vault.readObject(sourceId) : undefined;
+  const mayReadNames = can(principalOf(request), "object:read") || (await isVisible(mainObject.id));
+  const names = mayReadNames ? await readPrivateNames(vault, [mainObject, ...parts], source) : undefined;
+  const nameOf = (subject: string): { privateName?: string } => {
+    const privateName = names?.get(subject);
+    return privateName === undefined ? {} : { privateName };
+  };
   return {
     ...toObjectJson({
       ...object,
       ...(object.state === "whole" && { holds, ...(isRetained && { recordClass, retainUntil }) }),
     }),
+    ...nameOf(object.subject),
     ...(!isMain && (await isVisible(mainObject.id)) && { partOf: mainObject.id }),
-    ...(isMain && parts.length > 0 && { parts: parts.map(({ id, subject, role }) => ({ id, subject, role })) }),
+    ...(isMain &&
+      parts.length > 0 && { parts: parts.map(({ id, subject, role }) => ({ id, subject, ...nameOf(subject), role })) }),
     ...(cases.length > 0 && { cases }),
-    ...(sourceId !== undefined && (await isVisible(sourceId)) && { source: sourceId }),
+    ...(source !== undefined && { source: source.id }),
     ...(releases.length > 0 && { releases }),
     ...(disposalAt !== undefined && { disposalAt: toIsoTime(disposalAt) }),
   };

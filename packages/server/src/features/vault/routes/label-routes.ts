@@ -24,6 +24,9 @@ import {
 const fileSchema = Type.Object(
   {
     name: Type.String({ minLength: 1, maxLength: 255 }),
+    folder: Type.Optional(
+      Type.String({ minLength: 1, maxLength: 4096, description: "Below the folder that a recorder watches" }),
+    ),
     modifiedAt: Type.Optional(
       Type.String({ pattern: "^\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,18}Z$", description: "ISO 8601, in UTC" }),
     ),

@@ -52,6 +52,10 @@ export const notesSchema: TSchema = defineResource(
   strict,
 );
 
+const privateNameSchema = Type.Optional(
+  Type.String({ description: "For staff only: the subject with the file's own name, which the log does not have" }),
+);
+
 export const objectSchema: TSchema = defineResource(
   "VaultObject",
   "An object in the vault; `holds` names the orders that hold it",
@@ -64,6 +68,7 @@ export const objectSchema: TSchema = defineResource(
     hash: hashSchema,
     size: uintSchema,
     subject: textSchema,
+    privateName: privateNameSchema,
     contentType: Type.Optional(textSchema),
     recordClass: textSchema,
     entryIndex: Type.Integer({ description: "The statement that it was stored with" }),
@@ -73,7 +78,12 @@ export const objectSchema: TSchema = defineResource(
     erasedAt: Type.Optional(timeSchema),
     parts: Type.Optional(
       Type.Array(
-        Type.Object({ id: idSchema, subject: textSchema, role: Type.String({ enum: ["proof", "sidecar"] }) }),
+        Type.Object({
+          id: idSchema,
+          subject: textSchema,
+          privateName: privateNameSchema,
+          role: Type.String({ enum: ["proof", "sidecar"] }),
+        }),
         {
           description: "The other objects of its exhibit. Holds, classes, cases and erasure cover them all",
         },

@@ -9,19 +9,23 @@ import {
   encodeUtf8,
   manifestName,
   parseTrustFile,
+  type Statement,
   sha256,
   verify,
 } from "@attestry/core";
+import { isPublicFileSubject } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { builtVerifyPageName, type ExhibitList, packageFileNames } from "@attestry/core/internal/package";
 import { encodeManifest, type ListedFile, manifestContentType } from "@attestry/core/manifest";
 import { readTrustDraft } from "../../../../access/published-trust.ts";
 import { toIsoTime } from "../../../../platform/system/iso-time.ts";
 import type { AttributedRecord } from "../../../vault/event-cases.ts";
-import { type DisclosureDeps, mapInBatches } from "../disclosure-deps.ts";
+import { type DisclosureDeps, type Language, mapInBatches } from "../disclosure-deps.ts";
 import { type Archive, type ArchiveMember, buildArchive } from "./archive.ts";
 import { renderDeclaration } from "./declaration.ts";
+import { isRecordNumber } from "./exhibit-title.ts";
 import type { InspectedExhibit, PackageRequest } from "./inspect-exhibits.ts";
+import { packageMessages } from "./package-messages.ts";
 import { type DescribedExhibit, type PackageDescription, renderCustodyReport, renderIndex } from "./package-pages.ts";
 import type { PackageScope } from "./package-scope.ts";
 
@@ -69,7 +73,9 @@ export async function assemblePackage(
       ? event.who === by && event.purpose === request.purpose && !request.withhold?.includes(entryIndex)
       : event.action === "disclosed" && event.order === `Disclosure ${id}`;
   const isShown = (record: AttributedRecord): boolean => scope.isShown(record) || isOwnEvent(record);
-  const exhibits = await Array.fromAsync(inspectedExhibits, (exhibit) => describeExhibit(deps, exhibit, isShown));
+  const exhibits = await Array.fromAsync(inspectedExhibits, (exhibit) =>
+    describeExhibit(deps, exhibit, isShown, request.language),
+  );
   const { origin, timeZone } = notary;
   const trustHash = encodeHex(sha256(trustDocument.bytes));
   const description: PackageDescription = {
@@ -160,6 +166,7 @@ async function describeExhibit(
   { notary, vault, access }: DisclosureDeps,
   exhibit: InspectedExhibit,
   isShown: (record: AttributedRecord) => boolean,
+  language: Language,
 ): Promise<DescribedExhibit> {
   const folder = `exhibit-${exhibit.number}`;
   const files = await Array.fromAsync(exhibit.files, async (file) => {
@@ -172,7 +179,9 @@ async function describeExhibit(
       ...record,
       isWithheld: !isShown(record),
     }));
-    const redactionFields = { redactedFrom: statement.redaction?.subject, redactedBy: statement.recipe?.by };
+    const redactedFrom =
+      statement.redaction && (await nameOriginal(vault, file.object.id, statement.redaction, language));
+    const redactionFields = { redactedFrom, redactedBy: statement.recipe?.by };
     return {
       ...file,
       ...redactionFields,
@@ -186,6 +195,20 @@ async function describeExhibit(
     };
   });
   return { ...exhibit, folder, files };
+}
+
+/** The papers name a redacted copy's original by its record number, unless that is a file's own name or only a hash. */
+async function nameOriginal(
+  vault: DisclosureDeps["vault"],
+  copyId: string,
+  { subject, source }: NonNullable<Statement["redaction"]>,
+  language: Language,
+): Promise<string> {
+  if (isRecordNumber(subject) && !isPublicFileSubject(subject)) return subject;
+  const { sourceId } = await vault.readExhibit(copyId);
+  const exhibit = sourceId === undefined ? undefined : await vault.readExhibit(sourceId);
+  const original = exhibit && [exhibit.object, ...exhibit.parts].find((file) => file.subject === subject);
+  return original === undefined ? encodeHex(source) : packageMessages[language].entry(original.entryIndex);
 }
 
 function toPackageList({ id, agency, madeAt, exhibits }: PackageDescription): ExhibitList {

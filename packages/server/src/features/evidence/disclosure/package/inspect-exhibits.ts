@@ -8,11 +8,10 @@ import { crc32 } from "node:zlib";
 import { AttestryError, equalBytes, maxProofFileLength, parseProofFile } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { mergeProofs } from "@attestry/core/internal/merge-proofs";
-import { formatHeadBytes } from "@attestry/core/internal/saved-name";
 import type { VaultObject } from "../../../vault/vault.ts";
 import type { DisclosureDeps, Language } from "../disclosure-deps.ts";
 import { exhibitTitleOf } from "./exhibit-title.ts";
-import { nameFiles } from "./name-files.ts";
+import { exhibitNumberOf, readFileNames } from "./name-files.ts";
 import type { ScopeRequest } from "./package-scope.ts";
 
 export interface InspectedFile {
@@ -103,11 +102,10 @@ export async function inspectExhibits(
   }
 
   return Array.fromAsync(exhibits, async ({ object, files, proofs }, index): Promise<InspectedExhibit> => {
-    const number = String(index + 1).padStart(3, "0");
+    const number = exhibitNumberOf(index);
     const storedProofs = await Array.fromAsync(proofs, ({ id, size }) => buffer(vault.readWithoutLogging(id, 0, size)));
-    const { file, notes } = await vault.readLabel(object.id);
-    const head = await buffer(vault.readWithoutLogging(object.id, 0, Math.min(object.size, formatHeadBytes)));
-    const names = nameFiles(number, files, { originalName: file?.name, head });
+    const { notes } = await vault.readLabel(object.id);
+    const names = await readFileNames(vault, index, files);
     return {
       id: object.id,
       number,

@@ -1,10 +1,23 @@
 /** The names of an exhibit's files in a package. Players find a video's subtitles by its name, so the names match. */
+import { buffer } from "node:stream/consumers";
 import { encodeHex } from "@attestry/core";
-import { downloadFileName, type FormatClues } from "@attestry/core/internal/saved-name";
-import type { VaultObject } from "../../../vault/vault.ts";
+import { downloadFileName, type FormatClues, formatHeadBytes } from "@attestry/core/internal/saved-name";
+import type { Vault, VaultObject } from "../../../vault/vault.ts";
 import { isRecordNumber } from "./exhibit-title.ts";
 
 type NamedObject = Pick<VaultObject, "subject" | "contentHash" | "contentType">;
+
+/** @param position in the package, from 0 */
+export const exhibitNumberOf = (position: number): string => String(position + 1).padStart(3, "0");
+
+/** As `nameFiles`, with the clues that the vault has. */
+export async function readFileNames(vault: Vault, position: number, files: readonly VaultObject[]): Promise<string[]> {
+  const [main] = files;
+  if (main === undefined) return [];
+  const { file } = await vault.readLabel(main.id);
+  const head = await buffer(vault.readWithoutLogging(main.id, 0, Math.min(main.size, formatHeadBytes)));
+  return nameFiles(exhibitNumberOf(position), files, { originalName: file?.name, head });
+}
 
 /**
  * Names that are safe on every file system, and differ only in their endings.

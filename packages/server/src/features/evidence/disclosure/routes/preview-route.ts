@@ -6,9 +6,11 @@ import { principalOf } from "../../../../access/access-hook.ts";
 import { defineResource } from "../../../../platform/http/resource.ts";
 import { toIsoTime } from "../../../../platform/system/iso-time.ts";
 import type { AttributedRecord } from "../../../vault/event-cases.ts";
-import type { Vault } from "../../../vault/vault.ts";
+import { isUnerased } from "../../../vault/exhibits.ts";
+import type { DisclosureDeps } from "../disclosure-deps.ts";
 import { exhibitTitleOf } from "../package/exhibit-title.ts";
 import { type PackageScope, readPackageScope, type ScopeRequest } from "../package/package-scope.ts";
+import { listRevealedNames } from "../package/revealed-names.ts";
 
 const optionalText = Type.Optional(Type.String());
 
@@ -49,7 +51,21 @@ const previewSchema = defineResource("PackagePreview", "What a package would rev
   case: optionalText,
   cases: Type.Array(Type.String(), { description: "The cases that it could be made for" }),
   exhibits: Type.Array(
-    Type.Object({ id: Type.String(), title: Type.String(), officer: optionalText, events: Type.Array(eventSchema) }),
+    Type.Object({
+      id: Type.String(),
+      title: Type.String(),
+      officer: optionalText,
+      names: Type.Optional(
+        Type.Array(
+          Type.Object({
+            kind: Type.Enum(["file", "record", "signer", "original", "maker", "reason"]),
+            text: Type.String(),
+          }),
+          { description: "The other names that its files, proofs and papers have. `original`: of a redacted copy" },
+        ),
+      ),
+      events: Type.Array(eventSchema),
+    }),
   ),
 });
 
@@ -68,17 +84,19 @@ function toEventJson(scope: PackageScope, record: AttributedRecord): object {
   };
 }
 
-export function addPreviewRoute(app: FastifyInstance, vault: Vault): void {
+export function addPreviewRoute(app: FastifyInstance, deps: DisclosureDeps): void {
+  const { vault } = deps;
   const config = { permission: "object:export", allowsCaseScope: true } as const;
 
-  async function previewExhibit(scope: PackageScope, id: string): Promise<object> {
+  async function previewExhibit(scope: PackageScope, id: string, position: number): Promise<object> {
     const { object, parts } = await vault.readExhibit(id);
     const { notes } = await vault.readLabel(object.id);
     const files = [object, ...parts.filter(({ role }) => role === "sidecar")];
     const records = (await Array.fromAsync(files, (file) => vault.readCustodyByCase(file.id))).flat();
     const events = records.map((record) => toEventJson(scope, record));
     const title = exhibitTitleOf(object, notes?.title, "en");
-    return { id: object.id, title, officer: notes?.officer || undefined, events };
+    const names = await listRevealedNames(deps, position, [object, ...files.slice(1).filter(isUnerased)]);
+    return { id: object.id, title, officer: notes?.officer || undefined, names, events };
   }
 
   app.post<{ Body: ScopeRequest }>("/v1/packages/preview", {
@@ -97,7 +115,7 @@ export function addPreviewRoute(app: FastifyInstance, vault: Vault): void {
       return {
         case: scope.caseFile?.number,
         cases: scope.choices.map(({ number }) => number),
-        exhibits: await Array.fromAsync(ids, (id) => previewExhibit(scope, id)),
+        exhibits: await Array.fromAsync(ids, (id, position) => previewExhibit(scope, id, position)),
       };
     },
   });

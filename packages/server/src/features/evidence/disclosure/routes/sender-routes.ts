@@ -82,7 +82,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   const { vault, access, mail, now } = deps;
   const { publicUrl } = access.address;
   const guardRequestKey = createRequestKeyGuard(access, now);
-  addPreviewRoute(app, vault);
+  addPreviewRoute(app, deps);
 
   function withRequestKey<T>(request: FastifyRequest<{ Body: { key: string } }>, act: () => Promise<T>): Promise<T> {
     const { body, routeOptions } = request;
