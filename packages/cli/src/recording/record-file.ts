@@ -60,7 +60,7 @@ export async function signFile(
     if (stop.aborted) return note(`${sanitize(name)} is not signed: the recorder was stopped while it read the file.`);
     if (video?.video.isDamaged === false) return device.record({ ...file, chunks: [], video, segment }, stop);
     note(
-      `${sanitize(name)} is damaged, cut short, or has tracks that cannot be read or times that run backwards. It is signed as bytes, not by frames.`,
+      `${sanitize(name)} is damaged, cut short, or has tracks that cannot be read exactly or times that run backwards. It is signed as bytes, not by frames.`,
     );
   }
   const chunks = withReadErrors(

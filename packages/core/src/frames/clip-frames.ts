@@ -6,8 +6,7 @@ import { equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import type { Frame, Interval } from "../media/media.ts";
-import type { Mp4Track } from "../media/mp4-track.ts";
-import { boundedReaderOf, parseVideo } from "../media/open-video.ts";
+import { type Mp4Track, withoutName } from "../media/mp4-track.ts";
 import { writeFrames } from "../media/video-writer.ts";
 import { createMp4Writer } from "../media/write-mp4.ts";
 import { createTransportWriter } from "../media/write-transport.ts";
@@ -34,12 +33,13 @@ import {
   type RedactionOptions,
   readReencodedTrack,
 } from "./replace-runs.ts";
+import { checkTablesConsistent, parseSignedVideo } from "./signed-video.ts";
 import { checkOutsideJumps, checkTimeRunsForward, findTimestampJumps, trimAtJumps } from "./timestamp-jumps.ts";
 
 /**
  * The clip, with the marks that its proof needs.
  * @param parsedFrames of `tree`. They are large, so several clips of one video should share them.
- * @throws USAGE, VERIFY_DIGEST, MALFORMED_PROOF_FILE
+ * @throws USAGE, USAGE_FILE, VERIFY_DIGEST, MALFORMED_PROOF_FILE
  */
 export async function clipFrames(
   tree: FrameTree,
@@ -48,7 +48,7 @@ export async function clipFrames(
   redaction: RedactionOptions | undefined,
   parsedFrames: SignedFrames = parseSignedFrames(tree),
 ): Promise<Omit<Clip, "proof"> & { readonly frames: FrameTree }> {
-  const video = await parseVideo(boundedReaderOf(content));
+  const video = await parseSignedVideo(content, parsedFrames);
   if (video === undefined || video.container === "matroska") throw changedContentError();
   const jumps = video.container === "transport" ? findTimestampJumps(parsedFrames) : [];
   const edges = [choice, ...(choice.without ?? []), ...(redaction?.spans ?? [])].flatMap(({ from, to }) => [from, to]);
@@ -89,7 +89,7 @@ export async function clipFrames(
   const wholeSpans = reencodedChannels.map((channel) => ({ channel, from: 0, to: Number.POSITIVE_INFINITY }));
   const groups = chooseRunsToReplace(chosenRuns, [...spans, ...embeddedSpans, ...wholeSpans], signedFrames);
   const replacements = new Map<SignedRun, Replacement>();
-  let target = video;
+  let target = video.container === "mp4" ? { ...video, tracks: video.tracks.map(withoutName) } : video;
   for (const group of groups) {
     const { channel } = group[0] as SignedRun;
     const { from, to } = extentOf(group);
@@ -158,7 +158,7 @@ function shownIntervalsOf(runs: readonly SignedRun[]): Interval[] {
   );
 }
 
-/** Finds the chosen runs in the file, and checks their hashes. @throws VERIFY_DIGEST */
+/** Finds the chosen runs in the file, and checks their hashes. @throws USAGE_FILE, VERIFY_DIGEST */
 async function locateRuns(
   video: ClipSource,
   signedFrames: SignedFrames,
@@ -183,6 +183,7 @@ async function locateRuns(
       return placeRuns(track, signedFrames.runs[channel] ?? [], layout).filter(({ run }) => chosenSet.has(run));
     });
     checkTimeRunsForward(video.flaws);
+    checkTablesConsistent(video.flaws);
     if (placedRuns.flat().length === chosenRuns.flat().length) return { range, placedRuns };
   }
   throw changedContentError();

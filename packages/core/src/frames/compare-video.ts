@@ -16,6 +16,7 @@ import { type HashedTrack, hashFrames } from "./frame-hashes.ts";
 import { parseSignedFrames, runEndOf, type SignedFrames } from "./frame-marks.ts";
 import { locateDamage } from "./locate-damage.ts";
 import { hashOriginalAndRepacked } from "./repack-sound.ts";
+import { parseSignedVideo } from "./signed-video.ts";
 
 type RecordingProof = ProofFile & { readonly recording: Recording };
 
@@ -161,7 +162,7 @@ interface HashedFile extends FileFrames {
 
 /** @param remuxSource the recording, if the content may be a remux of it */
 async function hashVideoFile(content: Content, remuxOf?: SignedFrames): Promise<HashedFile> {
-  const video = await parseVideo(boundedReaderOf(content));
+  const video = await (remuxOf ? parseSignedVideo(content, remuxOf) : parseVideo(boundedReaderOf(content)));
   if (video === undefined) return { tracks: [], flaws: { isDamaged: true, hasAttachment: false } };
   return {
     ...(remuxOf

@@ -58,7 +58,7 @@ const maxHiddenKeyFrames = 4;
 
 /**
  * Reads an MP4, a QuickTime file or an MPEG transport stream once. Undefined for other content, and for a video without
- * a readable header, without picture and sound, or whose times run backwards.
+ * a readable header, without picture and sound, whose tables are inconsistent, or whose times run backwards.
  * @param check may refuse the video once it has been read
  */
 export async function indexVideo(
@@ -69,6 +69,7 @@ export async function indexVideo(
   if (video === undefined || video.container === "matroska") return undefined;
   const tracks = await hashFrames(video);
   check?.(video.flaws);
+  if (video.flaws.isInconsistent) return undefined;
   const findNonEmptyTrack = (kind: string) =>
     tracks.find(({ track, times }) => track.kind === kind && times.length > 0);
   const mainTrack = findNonEmptyTrack("picture") ?? findNonEmptyTrack("sound");

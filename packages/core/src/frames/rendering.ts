@@ -1,6 +1,7 @@
 /** `@attestry/core/internal/rendering`: what this project's renderer and editor of redactions need. Not a stable API. */
 
 export { mediaFormatOf, type RedactableFormat } from "../media/media-format.ts";
+export { parseVideo } from "../media/open-video.ts";
 export { withBlockCache } from "../recording/block-cache.ts";
 export { coveredArea, positionAt } from "../recording/box-position.ts";
 export type { FrameTree } from "../recording/frame-tree.ts";
@@ -9,4 +10,5 @@ export { checkRecipeTexts, isSubject } from "../statement/statement-claims.ts";
 export { clipFrames } from "./clip-frames.ts";
 export { defragment } from "./defragment.ts";
 export { parseSignedFrames } from "./frame-marks.ts";
+export { hasInconsistentTables, parseSignedVideo, parseUncorrectedVideo } from "./signed-video.ts";
 export { checkTimeRunsForward, findTimestampJumps } from "./timestamp-jumps.ts";

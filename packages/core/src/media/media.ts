@@ -107,6 +107,8 @@ export interface MediaFlaws {
   isDamaged: boolean;
   /** The file has content beside its tracks: a cover picture, an attached file, or a stream that no table lists. */
   hasAttachment: boolean;
+  /** A byte is in two samples, or in a sample and a table; or a player may take another size for a sample. */
+  isInconsistent?: boolean;
   /** A transport stream's decoding times step back, so that some times occur twice. */
   stepsBack?: boolean;
 }

@@ -5,18 +5,18 @@ import { type Box, boxAt, boxesIn, findSingleBox, requireSingleBox } from "./box
 import { encodeUintsBE, type MediaTrack, readUintBE, type SoundFormat, UnreadableError } from "./media.ts";
 import { readFieldAfterDates } from "./mp4-fragments.ts";
 import { matrixOf, playbackOf } from "./mp4-playback.ts";
-import { type AdpcmBlocks, blocksOf, sampleGroupingOf } from "./mp4-sound.ts";
+import { blocksOf, correctSampleBits, type SampleGrouping, sampleGroupingOf } from "./mp4-sound.ts";
 import { type NalCodec, parseNalConfiguration } from "./nal.ts";
 import { findPictureSize } from "./picture-size.ts";
 
-export interface Mp4Track extends MediaTrack {
+export interface Mp4Track extends MediaTrack, SampleGrouping {
   readonly id: number;
   /** The decoder's settings in the header. */
   readonly settings: readonly Uint8Array[];
   /** For H.264 and H.265: bytes of each unit's length. */
   readonly lengthSize: number;
-  /** Set for ADPCM whose tables count single samples. */
-  readonly blocks?: AdpcmBlocks | undefined;
+  /** Whether the description, also in the view, has other bits of a sample than the file says. */
+  readonly isCorrected?: boolean | undefined;
   /** From the edit list, in ticks: what is added to each sample's time, and which times are then shown. */
   readonly edit: { readonly shift: number; readonly from: number; readonly to: number };
   /** What the header says about the track's extent. `delay` and `end` are in the movie's ticks. */
@@ -48,22 +48,36 @@ function durationIn(body: Uint8Array, skippedBytes = 0): number {
 /** The handlers of subtitles and captions. */
 const textHandlers = new Set(["sbtl", "subt", "subp", "text", "clcp"]);
 
+export interface Mp4Options {
+  /** Whether to believe the bits of a sample in a sound's description, as versions up to 0.4.0 did. */
+  readonly trustsSampleSize?: boolean | undefined;
+}
+
 /** @throws Unreadable */
-export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragmented: boolean): Mp4Track {
+export function parseTrack(
+  body: Uint8Array,
+  movieHeader: Uint8Array,
+  { isFragmented, trustsSampleSize }: Mp4Options & { readonly isFragmented: boolean },
+): Mp4Track {
   const trackHeader = requireSingleBox(body, "tkhd");
   const media = requireSingleBox(body, "mdia");
   const mediaHeaderBox = requireSingleBox(media, "mdhd");
   const handler = requireSingleBox(media, "hdlr");
   const information = requireSingleBox(media, "minf");
   const sampleTables = requireSingleBox(information, "stbl");
-  const description = requireSingleBox(sampleTables, "stsd");
+  const type = String.fromCharCode(...handler.subarray(8, 12));
+  const storedDescription = requireSingleBox(sampleTables, "stsd");
+  const correctedDescription =
+    type === "soun" && !trustsSampleSize
+      ? correctSampleBits(storedDescription, requireSingleBox(sampleTables, "stsz"))
+      : undefined;
+  const description = correctedDescription ?? storedDescription;
   const [sampleEntry, ...extraEntries] = boxesIn(description.subarray(8));
   const timescale = readFieldAfterDates(mediaHeaderBox);
   // §8.7.2: without this flag, the samples are in another file.
   const references = boxesIn((boxAt(information, "dinf/dref") ?? new Uint8Array()).subarray(8));
   const isSelfContained = references.every((reference) => readUintBE(reference.body, 0, 4) & 1);
   if (sampleEntry === undefined || extraEntries.length > 0 || timescale === 0 || !isSelfContained) throwUnreadable();
-  const type = String.fromCharCode(...handler.subarray(8, 12));
   let kind: MediaTrack["kind"] = "data";
   if (type === "vide") kind = "picture";
   else if (type === "soun") kind = "sound";
@@ -92,6 +106,7 @@ export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragment
     timescale,
     sampleTables,
     declaredExtent,
+    isCorrected: correctedDescription !== undefined,
     isText: textHandlers.has(type),
     ...decoding,
     declaredDurationMs: isFragmented ? undefined : 1000 * Math.min(...lengths.filter((length) => length > 0)),
@@ -116,6 +131,13 @@ export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragment
     edit: isFragmented && edit.to === edit.from ? { ...edit, to: Number.POSITIVE_INFINITY } : edit,
     header: { flags, layoutFields, language, handler, mediaHeader, description },
   };
+}
+
+/** The track without its name, which may be a person's (§8.4.3). An empty name is valid in MP4 and in QuickTime. */
+export function withoutName(track: Mp4Track): Mp4Track {
+  const handler = new Uint8Array(25);
+  handler.set(track.header.handler.subarray(0, 12));
+  return { ...track, header: { ...track.header, handler } };
 }
 
 /** §8.6.6. Accepts only a delay and one range at normal speed, since further edits could repeat or reorder frames. */

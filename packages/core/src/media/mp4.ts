@@ -23,8 +23,9 @@ import {
 } from "./media.ts";
 import { matrixOf } from "./mp4-playback.ts";
 import { createFragmentReader, mergeInFileOrder, readTableSamples, type Sample } from "./mp4-samples.ts";
-import { type Mp4Track, parseTrack } from "./mp4-track.ts";
+import { type Mp4Options, type Mp4Track, parseTrack } from "./mp4-track.ts";
 import { createNalReader, splitByLength } from "./nal.ts";
+import { createOverlapFinder, type OverlapFinder } from "./overlap-finder.ts";
 
 export interface Mp4 extends Media<Mp4Track> {
   readonly container: "mp4";
@@ -38,7 +39,7 @@ const mebibyte = 1024 * 1024;
 const maxBatchSamples = 256;
 
 /** @throws Unreadable */
-export async function openMp4(read: ReadRange): Promise<Mp4> {
+export async function openMp4(read: ReadRange, options: Mp4Options = {}): Promise<Mp4> {
   const flaws: MediaFlaws = { isDamaged: false, hasAttachment: false };
   let brands: Uint8Array | undefined;
   for await (const box of readTopLevelBoxes(read, 0)) {
@@ -48,17 +49,25 @@ export async function openMp4(read: ReadRange): Promise<Mp4> {
     const header = requireSingleBox(movie, "mvhd");
     const movieExtends = findSingleBox(movie, "mvex");
     const tracks = boxesIn(movie).flatMap(({ type, body }) =>
-      type === "trak" ? [parseTrack(body, header, movieExtends !== undefined)] : [],
+      type === "trak" ? [parseTrack(body, header, { ...options, isFragmented: movieExtends !== undefined })] : [],
     );
     if (tracks.length > maxTracks || new Set(tracks.map(({ id }) => id)).size < tracks.length) break;
     flaws.hasAttachment = boxAt(boxAt(movie, "udta/meta")?.subarray(4) ?? new Uint8Array(), "ilst/covr") !== undefined;
     async function* readBatches(interval: Interval | undefined): AsyncGenerator<readonly Frame[]> {
-      const readFrames = createFrameReader(read, tracks, flaws, interval);
-      yield* readFrames(mergeInFileOrder(tracks.map(readTableSamples)));
-      const samplesOf = createFragmentReader(tracks, movie);
-      for await (const next of readTopLevelBoxes(read, box.end)) {
-        if (next.type === "moov") throw new UnreadableError();
-        if (next.type === "moof") yield* readFrames(samplesOf(await readBoxBody(read, next), next.start));
+      const usedRanges = createOverlapFinder();
+      usedRanges.add(box.start, box.end);
+      const readFrames = createFrameReader(read, tracks, { flaws, usedRanges }, interval);
+      try {
+        yield* readFrames(mergeInFileOrder(tracks.map(readTableSamples)));
+        const samplesOf = createFragmentReader(tracks, movie);
+        for await (const next of readTopLevelBoxes(read, box.end)) {
+          if (next.type === "moov") throw new UnreadableError();
+          if (next.type !== "moof") continue;
+          usedRanges.add(next.start, next.end);
+          yield* readFrames(samplesOf(await readBoxBody(read, next), next.start));
+        }
+      } finally {
+        if (usedRanges.hasOverlap() || tracks.some((track) => track.hasDoubtfulSize)) flaws.isInconsistent = true;
       }
     }
     const frames: Media["frames"] = (interval) => readUntilDamage(readBatches(interval), flaws);
@@ -67,11 +76,11 @@ export async function openMp4(read: ReadRange): Promise<Mp4> {
   throw new UnreadableError();
 }
 
-/** Returns a function that reads samples, up to a mebibyte at a time. */
+/** Returns a function that reads samples, up to a mebibyte at a time. All are added to `usedRanges`, read or not. */
 function createFrameReader(
   read: ReadRange,
   tracks: readonly Mp4Track[],
-  flaws: MediaFlaws,
+  { flaws, usedRanges }: { readonly flaws: MediaFlaws; readonly usedRanges: OverlapFinder },
   interval: Interval | undefined,
 ): (samples: Iterable<Sample>) => AsyncGenerator<readonly Frame[]> {
   const decoders = tracks.map(createDecoder);
@@ -107,6 +116,7 @@ function createFrameReader(
     for (const sample of samples) {
       sampleCount += 1;
       if (sampleCount > maxFrames || sample.size > maxBoxBytes || sample.offset < 0) throw new UnreadableError();
+      usedRanges.add(sample.offset, sample.offset + sample.size);
       if (!isInInterval(sample)) continue;
       const fits = batch.length < maxBatchSamples && sample.offset + sample.size <= start + mebibyte;
       if (batch.length > 0 && (sample.offset < end || !fits)) {

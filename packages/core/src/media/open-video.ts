@@ -3,6 +3,7 @@ import { encodeHex } from "../bytes.ts";
 import { createMatroskaReader, type Matroska } from "./matroska.ts";
 import { ifReadableAsync, type ReadRange } from "./media.ts";
 import { type Mp4, openMp4 } from "./mp4.ts";
+import type { Mp4Options } from "./mp4-track.ts";
 import { openTransport, packetStrideOf, type TransportVideo } from "./transport-reader.ts";
 
 export { boundedReaderOf } from "./media.ts";
@@ -25,11 +26,11 @@ export function isPictureBrand(brands: Uint8Array): boolean {
 }
 
 /** Undefined if the content is not a video, or its header cannot be read. */
-export async function parseVideo(read: ReadRange): Promise<Video | undefined> {
+export async function parseVideo(read: ReadRange, options?: Mp4Options): Promise<Video | undefined> {
   const head = await read(0, 1024);
   const container = containerOf(head);
   const stride = packetStrideOf(head);
-  if (container === "mp4") return ifReadableAsync(() => openMp4(read));
+  if (container === "mp4") return ifReadableAsync(() => openMp4(read, options));
   if (container === "matroska") return createMatroskaReader(read);
   return stride === undefined ? undefined : openTransport(read, stride);
 }

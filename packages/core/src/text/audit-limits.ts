@@ -20,6 +20,10 @@ export const auditLimitTemplates = {
   "vault-keys":
     "No content was decrypted, since the keys were not given; changed segments are not detected without them.",
   retained: "Erased records whose encrypted content is kept until the storage's retention policy ends: {count}.",
+  "misread-copy":
+    "Whether the redacted copy {name} carries covered pictures in its sound. An earlier version misread its original. Make the copy again, and see in its custody report who got this one.",
+  "misread-recording":
+    "Whether clips of the recording {name} carry other pictures in their sound. An earlier version misread it. Its custody report lists the clips that were exported.",
   "unsigned-applications": "Unsigned applications are not in the log: a deleted one is not noticed.",
   "registers-damaged-log": "Applications, orders and names in registers were not checked, since the log is damaged.",
   "registers-not-upgraded":

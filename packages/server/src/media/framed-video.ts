@@ -39,7 +39,7 @@ async function readFrameTree(content: Content): Promise<FrameTree> {
   const marks = video?.isDamaged === false ? video.marks(3 * 2 ** 20) : [];
   if (marks.length > 0) return frameTreeOf(marks).tree;
   const message =
-    'Its frames cannot be read: the video is damaged, cut short or encrypted, or it was edited in place. A recipe with "isConverted": true releases what can be decoded.';
+    'Its frames cannot be read: the video is damaged, cut short or encrypted, its tables are inconsistent, or it was edited in place. A recipe with "isConverted": true releases what can be decoded.';
   throw new AttestryError("USAGE_FILE", message, { data: { problem: "damaged" } });
 }
 

@@ -5,7 +5,10 @@ import { proofOfPart } from "@attestry/core/frames";
 import {
   checkRecipeTexts,
   encodingToCbor,
+  hasInconsistentTables,
   mediaFormatOf,
+  parseSignedFrames,
+  parseSignedVideo,
   type RedactableFormat,
   recipeFromCbor,
   recipeToCbor,
@@ -62,11 +65,12 @@ export async function render(request: RenderRequest): Promise<RedactedCopy> {
     if (!(await hasDigest(bytesOf(content), proof.statement.digest))) throw new AttestryError("VERIFY_DIGEST");
   };
   const isSpliced = format === "video" && !job.recipe.isConverted;
+  const frames = isSpliced ? await findReliableFrames(request) : undefined;
   // Signed frames are checked one by one, as they are read.
-  if (!isSpliced || proof.frames === undefined) await checkDigest();
+  if (frames === undefined) await checkDigest();
   if (!isSpliced) return { ...(await renderWhole(job, format)), source: proofOfPart(proof, { recording }) };
 
-  const video = await openFramedVideo(content, proof.frames);
+  const video = await openFramedVideo(content, frames);
   const { channels, skippedChannels } = await chooseChannels(job, video);
   const recipe = withChannels(job.recipe, channels, video.signedFrames.tracks);
   // A later start says by itself that the beginning is missing.
@@ -78,8 +82,16 @@ export async function render(request: RenderRequest): Promise<RedactedCopy> {
     { ...job, recipe: { ...recipe, ...(droppedSeconds > 0 && { droppedSeconds }) } },
     video,
   );
-  const source = proofOfPart(proof, { recording, frames: proof.frames && rendering.clip?.frames });
+  const source = proofOfPart(proof, { recording, frames: frames && rendering.clip?.frames });
   return { ...rendering, skippedChannels, source };
+}
+
+/** The proof's frames, unless an earlier version signed them by tables that are inconsistent, or that it misread. */
+async function findReliableFrames({ content, proof: { frames } }: RenderRequest): Promise<ProofFile["frames"]> {
+  if (frames === undefined) return undefined;
+  const isInconsistent = await hasInconsistentTables(await parseSignedVideo(content, parseSignedFrames(frames)));
+  // A clip has no signed hash of its own to rely on instead. It is refused when its frames are read.
+  return isInconsistent && frames.layout === undefined ? undefined : frames;
 }
 
 /** Renders a file of which no frame is kept. */

@@ -45,7 +45,7 @@ type ExportStage =
   | { readonly name: "cutting" }
   | { readonly name: "checking"; readonly bytes: number }
   | { readonly name: "good"; readonly url: string; readonly clip?: ExportedClip | undefined }
-  | { readonly name: "bad" | "broken off" | "cancelled" | "too large" | "too long" | "empty" }
+  | { readonly name: "bad" | "broken off" | "cancelled" | "too large" | "too long" | "empty" | "unsafe" }
   | { readonly name: "failed"; readonly error: AttestryError };
 
 export function ExportCopy({ context, object, mode, clip, purpose, onAccessed }: ExportCopyProps): VNode {
@@ -115,6 +115,7 @@ export function ExportCopy({ context, object, mode, clip, purpose, onAccessed }:
       {stage.name === "too long" && <ErrorAlert text={context.words.route.tooLong} />}
       {stage.name === "cancelled" && <p role="status">{clip ? context.words.clip.cancelled : words.cancelled}</p>}
       {stage.name === "empty" && <ErrorAlert text={context.words.clip.empty} />}
+      {stage.name === "unsafe" && <ErrorAlert text={context.words.clip.unsafe} />}
       {stage.name === "bad" && <ErrorAlert text={words.hashMismatch} />}
       {stage.name === "broken off" && <ErrorAlert text={words.incomplete} />}
       {stage.name === "too large" && <ErrorAlert text={words.tooLarge} command={`attestry vault get ${object.hash}`} />}
@@ -187,7 +188,7 @@ async function downloadCopy({
 async function downloadClip(
   job: ExportJob,
   request: ClipRequest,
-): Promise<ExportedCopy | "bad" | "empty" | "too long"> {
+): Promise<ExportedCopy | "bad" | "empty" | "too long" | "unsafe"> {
   const pack = await preparePackage(job);
   try {
     const clip = await exportClip({ ...job, vault: job.context.vault }, request);
@@ -195,6 +196,7 @@ async function downloadClip(
     return { file: await pack(clip), clip };
   } catch (error) {
     if (isAttestryError(error) && error.code === "USAGE") return "empty";
+    if (isAttestryError(error) && error.data?.["problem"] === "damaged") return "unsafe";
     if (isAttestryError(error) && error.code === "POLICY_TOO_LARGE") return "too long";
     if (isAttestryError(error) && error.code === "VERIFY_DIGEST") return "bad";
     throw error;

@@ -224,6 +224,8 @@ export const words = {
     verified: (from: string, to: string): string => `The clip has ${from} to ${to}, as it was signed.`,
     widened: "That differs from your choice: a clip begins at a key frame, and holds only whole signed parts.",
     empty: "Nothing was recorded between these times. Nothing was exported.",
+    unsafe:
+      "A clip of this recording could carry pictures from outside these times, so nothing was exported. Make a redacted copy of these times instead.",
     cancelled: "Canceled. Nothing was saved.",
   },
   report: {

@@ -22,6 +22,10 @@ export const limitTexts: AuditLimitTexts = {
     "No se descifró ningún contenido, porque faltaban las claves; sin ellas no se detectan los segmentos cambiados.",
   retained: ({ count }) =>
     `Documentos borrados cuyo contenido cifrado se conserva hasta que termine la retención del almacenamiento: ${count}.`,
+  "misread-copy": ({ name }) =>
+    `Si la copia censurada ${name} lleva en su sonido imágenes que se taparon. Una versión anterior leyó mal su original. Haga la copia de nuevo y vea en su informe de custodia quién recibió esta.`,
+  "misread-recording": ({ name }) =>
+    `Si los fragmentos de la grabación ${name} llevan otras imágenes en su sonido. Una versión anterior la leyó mal. Su informe de custodia indica los fragmentos que se exportaron.`,
   "unsigned-applications": () =>
     "Las solicitudes sin firmar no constan en el historial de auditoría: no se nota si se borra una.",
   "registers-damaged-log": () =>

@@ -230,6 +230,8 @@ export const words: typeof en = {
     widened:
       "No coincide con lo que eligió: un fragmento empieza en un fotograma clave y solo tiene partes firmadas enteras.",
     empty: "No se grabó nada entre estos tiempos. No se exportó nada.",
+    unsafe:
+      "Un fragmento de esta grabación podría llevar imágenes de fuera de estos tiempos, así que no se exportó nada. Haga en su lugar una copia censurada de estos tiempos.",
     cancelled: "Cancelado. No se guardó nada.",
   },
   report: {

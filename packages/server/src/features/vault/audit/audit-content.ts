@@ -1,15 +1,17 @@
 /** Audits content: every stored segment decrypts at its position, and together they have the hash in the log. */
 
 import { createHash } from "node:crypto";
-import { encodeHex, equalBytes } from "@attestry/core";
+import { AttestryError, type Content, concatBytes, encodeHex, equalBytes } from "@attestry/core";
 import { fallbackIf, hasCode, isRefusal } from "@attestry/core/internal/fallback";
 import type { Finding } from "../../../log/audit/finding.ts";
 import { reasonOf } from "../../../log/audit/scan-store.ts";
 import type { NotaryState } from "../../../log/map/notary-state.ts";
 import type { Catalogue, ObjectFacts, StoredObject } from "../catalogue/catalogue.ts";
+import { segmentsOfRange } from "../format/segment-geometry.ts";
 import { createSegmentStream, parseHeader, type SegmentStream } from "../format/segment-stream.ts";
 import type { KeyWrapper } from "../keys/key-wrapper.ts";
 import type { ObjectStore } from "../objects/object-store.ts";
+import { describeMisreading } from "./misread-releases.ts";
 
 export interface ContentSources {
   readonly catalogue: Catalogue;
@@ -25,6 +27,8 @@ export interface ContentAudit extends ContentSources {
   checkedBytes: number;
   /** The number of erased objects whose ciphertext is in a storage with a retention policy. */
   retainedCount: number;
+  /** A sentence for each release that an earlier version may have made wrongly. */
+  readonly misreadings: string[];
   /** The objects whose header was found edited, so that it is not named twice. */
   readonly editedHeaders: Set<string>;
   /** The segments that do not decrypt at their positions. `reportDamage` finds out where they came from. */
@@ -105,6 +109,56 @@ export async function* checkContent(
   const found = hash.digest("hex");
   if (isIntact && found !== expected)
     yield { ...createFinding(facts, "changed", "has other content than was notarized."), expected, found };
+  else if (isIntact && object !== undefined && stream !== undefined)
+    // Damage to the other objects that are read for this is a finding about those.
+    await noteMisreading(audit, object, stream).catch(fallbackIf(hasCode("FATAL_CORRUPT"), undefined));
+}
+
+async function noteMisreading(audit: ContentAudit, object: StoredObject, stream: SegmentStream): Promise<void> {
+  const { catalogue, notaryState } = audit;
+  const { statement } =
+    (await notaryState.log.readEntry(object.entryIndex).catch(fallbackIf(isRefusal, undefined))) ?? {};
+  if (statement === undefined) return;
+  async function openContent(other: StoredObject): Promise<Content | undefined> {
+    if (other.state === "erased") return undefined;
+    const otherStream = await openStream(audit, other);
+    return otherStream && decryptedContentOf(audit, other, otherStream);
+  }
+  const content = decryptedContentOf(audit, object, stream);
+  const sentence = await describeMisreading({ catalogue, openContent }, { object, statement, content });
+  if (sentence !== undefined) audit.misreadings.push(sentence);
+}
+
+/** Its `read` throws FATAL_CORRUPT for a segment that is missing or damaged. */
+function decryptedContentOf({ objects }: ContentAudit, object: StoredObject, stream: SegmentStream): Content {
+  let last: { readonly index: number; readonly plaintext: Uint8Array } | undefined;
+  return {
+    size: object.size,
+    async read(start, end) {
+      const parts: Uint8Array[] = [];
+      for (const { index, from, to } of segmentsOfRange(start, end)) {
+        if (last?.index !== index) {
+          const ciphertext = await objects.readSegment(object.storageId, index);
+          const plaintext = ciphertext && tryDecryptSegment(stream, index, ciphertext, object.segments);
+          if (plaintext === undefined) throw new AttestryError("FATAL_CORRUPT");
+          last = { index, plaintext };
+        }
+        parts.push(last.plaintext.subarray(from, to));
+      }
+      return concatBytes(...parts);
+    },
+  };
+}
+
+/** Undefined if the object's key or header cannot be used. That is a finding where the object itself is checked. */
+async function openStream(
+  { keys }: ContentAudit,
+  { id, wrappedKey, header }: StoredObject,
+): Promise<SegmentStream | undefined> {
+  const dataKey = await keys?.unwrap(wrappedKey, id).catch(() => undefined); // harmless: optional
+  const stream = dataKey && tryOrUndefined(() => createSegmentStream(dataKey, id, header));
+  dataKey?.fill(0);
+  return stream;
 }
 
 /** Checks that the content's statement is in the log, at the entry that the first event names. */
@@ -202,15 +256,14 @@ export async function* reportDamage(audit: ContentAudit): AsyncGenerator<Finding
 
 /** @param candidates the object in which the segment is stored, then others */
 async function findOrigin(
-  { keys }: ContentAudit,
+  audit: ContentAudit,
   ciphertext: Uint8Array,
   segment: number,
   candidates: readonly StoredObject[],
 ): Promise<readonly [id: string, segment: number] | undefined> {
-  for (const [index, { id, wrappedKey, header, segments }] of candidates.entries()) {
-    const dataKey = await keys?.unwrap(wrappedKey, id).catch(() => undefined); // harmless: optional
-    const stream = dataKey && tryOrUndefined(() => createSegmentStream(dataKey, id, header));
-    dataKey?.fill(0);
+  for (const [index, object] of candidates.entries()) {
+    const { id, segments } = object;
+    const stream = await openStream(audit, object);
     const positions = nearestPositions(segment, segments, index === 0 ? maxTries : maxTriesElsewhere);
     const position =
       stream && positions.find((candidate) => tryDecryptSegment(stream, candidate, ciphertext, segments));

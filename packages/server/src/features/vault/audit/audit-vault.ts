@@ -34,7 +34,9 @@ export interface VaultAuditSummary {
 
 const contentBookmarkKey = "vault content";
 /** The last object that was checked, and the counts up to it. */
-type ContentBookmark = Partial<Record<"objects" | "events" | "bytes" | "retained", number> & { after: string }>;
+type ContentBookmark = Partial<
+  Record<"objects" | "events" | "bytes" | "retained", number> & { after: string; misreadings: readonly string[] }
+>;
 
 /** Yields each finding at once, and returns the summary. The vault may be in use meanwhile. */
 export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Finding, VaultAuditSummary> {
@@ -42,12 +44,14 @@ export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Fi
     after,
     bytes: checkedBytes = 0,
     retained: retainedCount = 0,
+    misreadings = [],
     ...counts
   } = (options.bookmarks?.get(contentBookmarkKey) ?? {}) as ContentBookmark;
   const audit: ContentAudit = {
     ...options,
     checkedBytes,
     retainedCount,
+    misreadings: [...misreadings],
     editedHeaders: new Set(),
     damagedSegments: [],
   };
@@ -57,6 +61,7 @@ export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Fi
     yield finding;
   }
   const limits = [
+    ...audit.misreadings,
     describeAuditLimit("uploads"),
     ...(audit.keys === undefined ? [describeAuditLimit("vault-keys")] : []),
     ...(audit.retainedCount > 0 ? [describeAuditLimit("retained", { count: audit.retainedCount })] : []),
@@ -96,6 +101,7 @@ async function* collectFindings(
         ...totals,
         bytes: checkedBytes,
         retained: retainedCount,
+        misreadings: [...audit.misreadings],
         after: id,
       } satisfies ContentBookmark);
     audit.onProgress?.(totals.objects);
