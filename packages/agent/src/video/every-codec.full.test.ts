@@ -47,6 +47,11 @@ const encoderOptions: readonly (readonly [RegExp, string])[] = [
   [/^libx265/, "-x265-params log-level=none:pools=none"],
 ];
 
+/** In Matroska, ffprobe adds headers to these codecs' frames. We only compare such files, and never sign or cut them. */
+const restoredInMatroska = /^(prores|wavpack)/;
+/** In a transport stream, ffprobe removes headers from these codecs' frames, which we sign with them. */
+const strippedInTransport = /opus$|^vc2$/;
+
 function listEncoders(): Encoder[] {
   const list = execFileSync("ffmpeg", ["-v", "error", "-encoders"], { encoding: "utf8" });
   const needsHardware = /_(nvenc|vaapi|qsv|v4l2m2m|omx|amf|vulkan|videotoolbox|mf|d3d12va)$|^nvenc/;
@@ -70,13 +75,15 @@ function writeSample({ name, kind }: Encoder, containerOptions: string, path: st
   );
 }
 
-/** The packets of each of the file's two tracks, as ffprobe reads them. */
+/** The packets of each of the file's two tracks, as ffprobe reads them. None if it cannot read what ffmpeg wrote. */
 async function probePackets(path: string, container: Video["container"]): Promise<Buffer[][]> {
   const args = [
     ...["-v", "quiet", "-show_data", "-show_entries", "packet=stream_index,data", "-of", "json"],
     ...(container === "mp4" ? ["-ignore_editlist", "1"] : []),
   ];
-  const { stdout } = await run("ffprobe", [...args, path], { encoding: "utf8", maxBuffer: 2 ** 28 });
+  const { stdout } = await run("ffprobe", [...args, path], { encoding: "utf8", maxBuffer: 2 ** 28 }).catch(() => ({
+    stdout: "{}",
+  }));
   const { packets = [] } = JSON.parse(stdout) as { packets?: { stream_index: number; data: string }[] };
   const parseDump = (dump: string): Buffer =>
     Buffer.from(
@@ -88,12 +95,14 @@ async function probePackets(path: string, container: Video["container"]): Promis
   );
 }
 
-async function listDifferences(video: Video, packets: readonly Buffer[][]): Promise<string[]> {
+async function listDifferences(video: Video, packets: readonly Buffer[][], { name }: Encoder): Promise<string[]> {
   const frames: Buffer[][][] = [[], []];
   for await (const batch of video.frames())
     for (const { track, units } of batch) frames[track]?.push(units.map((unit) => Buffer.from(unit)));
   return packets.flatMap((theirs, track) => {
     const ours = frames[track] ?? [];
+    const isStripped = video.container === "transport" && strippedInTransport.test(name);
+    if (isStripped && theirs.every((packet) => Buffer.concat(ours.flat()).includes(packet))) return [];
     // Our frames of the named codecs lack the headers and lengths that depend on the container.
     const isSame =
       video.tracks[track]?.codec === "other"
@@ -130,6 +139,7 @@ describe("our frames are ffprobe's packets, also in a clip, or they are not sign
       const unsigned: string[] = [];
       for (const [name, options] of Object.entries(containers)) {
         if (encoder.kind === "picture" && containersOfSound.includes(name)) continue;
+        if (name === "Matroska" && restoredInMatroska.test(encoder.name)) continue;
         if (!(await writeSample(encoder, options, path))) continue;
         const bytes = new Uint8Array(readFileSync(path));
         const read = boundedReaderOf(contentOf(bytes));
@@ -138,9 +148,13 @@ describe("our frames are ffprobe's packets, also in a clip, or they are not sign
           unsigned.push(name);
           continue;
         }
-        compared.push(name);
         const packets = await probePackets(path, video.container);
-        differences.push(...(await listDifferences(video, packets)).map((text) => `${name}: ${text}`));
+        if (packets.some((track) => Buffer.concat(track).length === 0)) {
+          t.diagnostic(`ffprobe cannot read what ffmpeg wrote: ${name}.`);
+          continue;
+        }
+        compared.push(name);
+        differences.push(...(await listDifferences(video, packets, encoder)).map((text) => `${name}: ${text}`));
         if (encoder.kind === "picture" || !name.startsWith("QuickTime")) continue;
         writeFileSync(
           clipPath,

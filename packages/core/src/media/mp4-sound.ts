@@ -2,7 +2,7 @@
  * Sound whose tables count single samples and not frames: uncompressed sound, and ADPCM (QuickTime File Format, "Sound
  * Sample Descriptions").
  */
-import { type Box, boxesIn } from "./boxes.ts";
+import { type Box, boxesIn, requireSingleBox } from "./boxes.ts";
 import { ifReadable, type Pcm, pcmOf, readUintBE, UnreadableError } from "./media.ts";
 
 /** Compressed sound in blocks of one size. Each block is a frame. */
@@ -37,6 +37,9 @@ const bitsOffset = 8 + 8 + 18;
 
 /** The bytes of one sample of all channels, as a player takes them. Undefined for other types. */
 function knownSampleBytesOf({ type, body }: Box): number | undefined {
+  // ISO 23003-5 §5.1 gives the bits in a box of their own.
+  if (type === "ipcm" || type === "fpcm")
+    return (readUintBE(body, 16, 2) * readUintBE(requireSingleBox(body.subarray(28), "pcmC"), 5, 1)) / 8;
   if (!fixedBits.has(type) && !plainTypes.has(type)) return undefined;
   const version = readUintBE(body, 8, 2);
   if (version === 1 && plainTypes.has(type)) return readUintBE(body, 36, 4) || undefined;
@@ -88,7 +91,7 @@ export function sampleGroupingOf(
   const knownBytes = ifReadable(() => knownSampleBytesOf(entry));
   if (size === 0 || readUintBE(durations, 4, 4) !== 1 || readUintBE(durations, 12, 4) !== 1)
     return { hasDoubtfulSize: size === 1 && knownBytes !== 1 };
-  if (size > 1) return { pcm: pcmOf(timescale, size), hasDoubtfulSize: (knownBytes ?? size) !== size };
+  if (size > 1) return { pcm: pcmOf(timescale, size), hasDoubtfulSize: knownBytes !== size };
   // Old QuickTime files give 1 as the size, and the true one in the description.
   const blocks = blocksOf(entry);
   if (blocks !== undefined) return { blocks };
