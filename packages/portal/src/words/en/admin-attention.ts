@@ -46,6 +46,7 @@ const codes: CodeWords = {
   "indexes-missing": () => "Lists of stored files are slow.",
   "snapshots-off": () => "The database lacks a setting, so searches and backups can fail.",
   "ffmpeg-missing": () => "Recordings cannot be redacted until ffmpeg is installed.",
+  "ffmpeg-unusable": () => "Videos cannot be redacted until a complete ffmpeg is installed.",
   "vault-key-missing": () => "A key of the stored files is missing.",
   "registers-key-unfinished": () => "The replacement of the key for names was not finished.",
   "registers-key-missing": () => "The key that protects names is missing.",

@@ -49,6 +49,7 @@ export const attention: typeof en = {
     "snapshots-off": () =>
       "A la base de datos le falta un ajuste, y las búsquedas y las copias de seguridad pueden fallar.",
     "ffmpeg-missing": () => "No se pueden censurar grabaciones hasta instalar ffmpeg.",
+    "ffmpeg-unusable": () => "No se pueden censurar videos hasta instalar un ffmpeg completo.",
     "vault-key-missing": () => "Falta una clave de los archivos guardados.",
     "registers-key-unfinished": () => "No se terminó de sustituir la clave de los nombres.",
     "registers-key-missing": () => "Falta la clave que protege los nombres.",

@@ -1,5 +1,6 @@
 /** The checks of the databases and the stored records. They change nothing, and work whether or not the notary runs. */
 
+import { isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { openRegisterStore } from "../../features/registers/store/register-store.ts";
 import { readWrappedKey } from "../../features/registers/store/tables/secret-queries.ts";
@@ -10,7 +11,7 @@ import { findVolumeProblem } from "../../features/vault/confirm-store.ts";
 import { createMissingKeyCheck, readKeyringStatus } from "../../features/vault/keyring-status.ts";
 import { readVaultConfig } from "../../features/vault/vault-config.ts";
 import { openIssuerStore } from "../../log/issuers/sql-issuer-store.ts";
-import { getPassthroughArgs } from "../../media/ffmpeg.ts";
+import { redactOneFrame } from "../../media/redact-one-frame.ts";
 import { listMissingSnapshotOptions } from "../../platform/db/sqlserver/snapshot-options.ts";
 import type { Storage } from "../../platform/db/storage.ts";
 import type { DataFolder } from "../../platform/folder/data-folder.ts";
@@ -24,6 +25,10 @@ export interface StorageSubject {
   /** Seconds of Unix time. */
   readonly now: number;
 }
+
+/** A trial starts several programs, and each view of the checklist runs the checks. So a success counts for a while. */
+const ffmpegTrialSeconds = 3600;
+let lastFfmpegTrial = Number.NEGATIVE_INFINITY;
 
 export const storageChecks: Checks<StorageSubject> = {
   async indexes({ storage }) {
@@ -40,12 +45,22 @@ export const storageChecks: Checks<StorageSubject> = {
     return statements.length === 0 ? { code: "snapshots-on" } : { code: "snapshots-off", names: statements };
   },
 
-  async ffmpeg({ storage }) {
+  async ffmpeg({ storage, now }) {
     const catalogue = await openCatalogue(storage, { readOnly: true });
     const newestObjects = await catalogue.findObjects({ limit: 1000 }).finally(catalogue.close);
     if (!newestObjects.some(({ contentType = "" }) => /^(video|audio)\//.test(contentType))) return [];
-    const isInstalled = await getPassthroughArgs().catch(fallbackIf(hasCode("USAGE"), undefined));
-    return { code: isInstalled ? "ffmpeg-present" : "ffmpeg-missing" };
+    try {
+      if (Math.abs(now - lastFfmpegTrial) >= ffmpegTrialSeconds) {
+        await redactOneFrame();
+        lastFfmpegTrial = now;
+      }
+      return { code: "ffmpeg-present" };
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      return error.data?.["problem"] === "no_ffmpeg"
+        ? { code: "ffmpeg-missing" }
+        : { code: "ffmpeg-unusable", problem: error.message };
+    }
   },
 
   async tokens({ storage, now }) {

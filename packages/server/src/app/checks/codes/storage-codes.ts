@@ -17,7 +17,7 @@ export type StorageCode =
   | `log-${"readable" | "unreadable"}`
   | `indexes-${"present" | "missing"}`
   | `snapshots-${"on" | "off"}`
-  | `ffmpeg-${"present" | "missing"}`
+  | `ffmpeg-${"present" | "missing" | "unusable"}`
   | "vault-key-missing"
   | `registers-key-${"present" | "unfinished" | "missing"}`;
 
@@ -158,10 +158,14 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
     snapshotsOffProblem,
     `${snapshotsOffCure} ${names.join(" ")}`,
   ]),
-  "ffmpeg-present": pass(() => "ffmpeg is there to redact."),
+  "ffmpeg-present": pass(() => "ffmpeg has redacted a trial frame."),
   "ffmpeg-missing": toDo(() => [
     "The vault has recordings, and none can be redacted without the program ffmpeg.",
     "Install it: apt-get install ffmpeg. Build a container's image without FFMPEG=no (docs/redact.md).",
+  ]),
+  "ffmpeg-unusable": toDo(({ problem }) => [
+    `The installed ffmpeg could not redact a trial frame, so no video can be redacted. ${problem}`,
+    "Install an ffmpeg that has the encoders libx264 and aac, such as Debian's: apt-get install ffmpeg.",
   ]),
   "vault-key-missing": fail("a key is missing", () => [vaultKeyMissingMessage, keyAdvice]),
   "registers-key-present": pass(() => "The keyring has the key that encrypts names in the registers."),
