@@ -6,6 +6,7 @@ import { existsSync } from "node:fs";
 import { equalBytes, isAttestryError, type Statement } from "@attestry/core";
 import type { ConnectResult } from "@attestry/core/client/judge";
 import { namesakesOf, parseFileSubject } from "@attestry/core/file-subject";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { isSidecar } from "@attestry/core/internal/sidecars";
 import { readProof } from "../files/read-proof.ts";
 import type { FileReport, VerifyContext } from "./judge-exhibit.ts";
@@ -32,14 +33,18 @@ export async function addSameNameNotes(
   const { statement, segments } = report;
   const adjacentSubjects = (segments ?? statement?.isRecording) && statement && namesakesOf(statement.subject);
   if (statement === undefined || adjacentSubjects === undefined) return report;
-  const laterQuery = { subject: adjacentSubjects.later, issuer: statement.issuer };
-  const hasLocalProof =
-    firstProof !== undefined &&
-    listLaterVersions(firstProof).some((version) => version.statement.subject === laterQuery.subject);
-  const laterResult = hasLocalProof ? { isFound: true } : await searchNotary(await reach?.(), laterQuery);
+  const localSubjects = firstProof === undefined ? [] : listSubjects(firstProof);
+  const search = async (subject: string): ReturnType<typeof searchNotary> =>
+    localSubjects.includes(subject)
+      ? { isFound: true }
+      : searchNotary(await reach?.(), { subject, issuer: statement.issuer });
+  const { possiblyEarlier, later } = adjacentSubjects;
+  const hasEarlier = possiblyEarlier !== undefined && (await search(possiblyEarlier)).isFound;
+  const earlier = hasEarlier ? possiblyEarlier : adjacentSubjects.earlier;
+  const laterResult = await search(later);
   const otherVersions = [
-    ...(adjacentSubjects.earlier === undefined ? [] : [`earlier, as ${adjacentSubjects.earlier}`]),
-    ...(laterResult.isFound ? [`later, as ${laterQuery.subject}`] : []),
+    ...(earlier === undefined ? [] : [`earlier, as ${earlier}`]),
+    ...(laterResult.isFound ? [`later, as ${later}`] : []),
   ];
   const notes = [
     ...(otherVersions.length > 0
@@ -70,6 +75,13 @@ async function searchNotary(
   }
   const isBehind = connection.status.behind !== undefined;
   return { isFound: false, uncertaintyReason: isBehind ? "the notary's copy of the log may be old." : undefined };
+}
+
+/** The subjects of all proofs that are named after one file. */
+function listSubjects(firstProof: string): string[] {
+  const firstStatement = existsSync(firstProof) ? ifValid(() => readProof(firstProof).statement) : undefined;
+  const statements = [firstStatement, ...listLaterVersions(firstProof).map(({ statement }) => statement)];
+  return statements.flatMap((statement) => statement?.subject ?? []);
 }
 
 function listLaterVersions(firstProof: string): { readonly path: string; readonly statement: Statement }[] {

@@ -39,13 +39,19 @@ export function parseRecordingName(subject: string): { readonly device: string; 
   return device === undefined || Number.isNaN(startMs) ? undefined : { device, began: startMs };
 }
 
-/** The subjects that the device gives the previous and the next content under the same file name. */
-export function namesakesOf(subject: string): { readonly earlier?: string; readonly later: string } | undefined {
+/**
+ * The subjects that the device gives the previous and the next content under the same file name. A file that may be a
+ * sidecar has `possiblyEarlier` in place of `earlier`, since its version may be its recording's.
+ */
+export function namesakesOf(
+  subject: string,
+): { readonly earlier?: string; readonly possiblyEarlier?: string; readonly later: string } | undefined {
   const parsed = parseFileSubject(subject);
   if (parsed === undefined) return undefined;
   const subjectAt = (versionOffset: number): string =>
     encodeFileSubject({ ...parsed, version: parsed.version + versionOffset });
-  return { ...(parsed.version > 1 && !isSidecar(parsed.file) && { earlier: subjectAt(-1) }), later: subjectAt(1) };
+  const earlier = isSidecar(parsed.file) ? { possiblyEarlier: subjectAt(-1) } : { earlier: subjectAt(-1) };
+  return { ...(parsed.version > 1 && earlier), later: subjectAt(1) };
 }
 
 /** Splits a path at the last dot of its file's name. `extension` includes the dot, and is empty if there is none. */

@@ -10,7 +10,7 @@ import { isAppendOnly, proofPathOf } from "@attestry/agent";
 import { isAttestryError } from "@attestry/core";
 import { canBeSigned } from "@attestry/core/file-subject";
 import { repeatUntilDone } from "@attestry/core/internal/every";
-import { companionNamesOf } from "@attestry/core/internal/sidecars";
+import { recordingNamesOf } from "@attestry/core/internal/sidecars";
 import { fileError } from "../../file-errors.ts";
 import { sanitize } from "../../terminal/output.ts";
 import { readHead, signFile } from "../record-file.ts";
@@ -107,7 +107,7 @@ async function signIfDue(
   const isFirstVersion = !existsSync(proofPathOf(context.folder, name, 1));
   if (!isComplete && !(hasGrown && isFirstVersion && isAppendOnly(await readHead(path)))) return false;
   // A sidecar waits for its recording. If it replaces one beside an older recording, the new one may be on its way.
-  const names = companionNamesOf(name, "recording");
+  const names = recordingNamesOf(name);
   const [mainRecording] = names
     .flatMap((otherName) => trackedFiles.get(otherName) ?? [])
     .sort((a, b) => b.seenSinceMs - a.seenSinceMs);

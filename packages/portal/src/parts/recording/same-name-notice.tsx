@@ -17,13 +17,14 @@ export function SameNameNotice({ words, statement: { subject, issuer } }: SameNa
     const findEntryIndex = async (name: string | undefined): Promise<number | undefined> =>
       name === undefined ? undefined : (await notary.find({ subject: name, issuer, limit: 1 })).entries[0]?.index;
     const [earlier, later, { behind }] = await Promise.all([
-      findEntryIndex(names.earlier),
+      findEntryIndex(names.earlier ?? names.possiblyEarlier),
       findEntryIndex(names.later),
       notary.status(),
     ]);
     return { earlier, later, isBehind: behind !== undefined };
   }, `${issuer} ${subject}`);
   if (names === undefined) return null;
+  const earlier = value?.earlier === undefined ? names.earlier : (names.earlier ?? names.possiblyEarlier);
   const renderNamesake = (label: string, name: string, index: number | undefined): VNode => (
     <p class="verdict__caution">
       {label} {index === undefined ? <bdi>{name}</bdi> : <a href={`/entry/${index}`}>{name}</a>}.
@@ -31,7 +32,7 @@ export function SameNameNotice({ words, statement: { subject, issuer } }: SameNa
   );
   return (
     <>
-      {names.earlier !== undefined && renderNamesake(words.earlier, names.earlier, value?.earlier)}
+      {earlier !== undefined && renderNamesake(words.earlier, earlier, value?.earlier)}
       {value?.later !== undefined && renderNamesake(words.later, names.later, value.later)}
       {value?.later === undefined && (problem !== undefined || value?.isBehind) && <p>{words.unknown}</p>}
     </>

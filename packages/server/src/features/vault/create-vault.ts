@@ -1,5 +1,6 @@
 /** Builds the vault from its components. */
 import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
 import { pino } from "pino";
 import { type CaseDeps, createCases } from "./case-actions.ts";
@@ -109,6 +110,8 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     async commitUpload(id, statement, actor) {
       const object = await uploads.commitUpload(id, statement, actor);
       await finishFiling(id);
+      // Damage to another file of the same stem is reported where it is found, and must not stop this upload.
+      await binding.noteStored(object).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
       feedVehicles.prepare(object);
       return object;
     },

@@ -7,8 +7,9 @@ import { buffer } from "node:stream/consumers";
 import { equalBytes, maxProofFileLength, parseProofFile } from "@attestry/core";
 import { parseFileSubject } from "@attestry/core/file-subject";
 import { ifValid } from "@attestry/core/internal/fallback";
-import { companionNamesOf } from "@attestry/core/internal/sidecars";
+import { recordingNamesOf } from "@attestry/core/internal/sidecars";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
+import { createSidecarSubjects } from "./sidecar-subjects.ts";
 import type { Vault } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 
@@ -16,11 +17,13 @@ export interface ExhibitPart extends ObjectFacts {
   readonly role: "proof" | "sidecar";
 }
 
-/** Both methods also return erased objects. @throws UNAVAILABLE_MISMATCH when an event is lost that may be of a part */
+/** Erased objects are returned too. @throws UNAVAILABLE_MISMATCH when an event is lost that may be of a part */
 export interface ExhibitBinding {
   partsOf(object: ObjectFacts): Promise<ExhibitPart[]>;
   /** The recordings that the object is a part of, newest first. There are several if one was stored twice. */
   recordingsOf(object: ObjectFacts): Promise<ObjectFacts[]>;
+  /** Notes in the map which sidecars and recordings share a new object's stem. Safe to repeat. */
+  noteStored(object: ObjectFacts): Promise<void>;
 }
 
 export interface ExhibitBindingDeps extends VaultDeps {
@@ -34,15 +37,18 @@ const maxLeadSeconds = 3600;
 const isProof = ({ subject, contentType }: ObjectFacts): boolean =>
   subject.endsWith(proofSuffix) && contentType === "application/cose";
 
-export function createExhibitBinding({ reader, issuer, contentReader }: ExhibitBindingDeps): ExhibitBinding {
+export function createExhibitBinding(deps: ExhibitBindingDeps): ExhibitBinding {
+  const { reader, issuer, contentReader } = deps;
+  const sidecarSubjects = createSidecarSubjects(deps);
   const objectsOfSubject = async (subject: string): Promise<ObjectFacts[]> =>
     [...(await reader.histories.readComplete(subject)).values()].map(({ facts }) => facts);
   const statementOf = async ({ entryIndex }: ObjectFacts) =>
     (await issuer.notaryState.log.readEntry(entryIndex)).statement;
 
   async function findCompanions(object: ObjectFacts, role: "recording" | "sidecar"): Promise<ObjectFacts[]> {
+    if (parseFileSubject(object.subject) === undefined) return [];
     const companions: ObjectFacts[] = [];
-    for (const subject of parseFileSubject(object.subject) ? companionNamesOf(object.subject, role) : [])
+    for (const subject of role === "sidecar" ? await sidecarSubjects.find(object) : recordingNamesOf(object.subject))
       for (const candidate of await objectsOfSubject(subject))
         if ((await statementOf(candidate)).issuer === (await statementOf(object)).issuer) companions.push(candidate);
     return companions;
@@ -92,6 +98,10 @@ export function createExhibitBinding({ reader, issuer, contentReader }: ExhibitB
         if ((await findRecordingsOfSidecar(sidecar)).some(({ id }) => id === object.id))
           parts.push({ ...sidecar, role: "sidecar" }, ...(await proofsOf(sidecar)));
       return [...new Map(parts.map((part) => [part.id, part])).values()];
+    },
+    async noteStored(object) {
+      for (const sidecar of await findCompanions(object, "sidecar")) await sidecarSubjects.add(object, sidecar);
+      for (const recording of await findCompanions(object, "recording")) await sidecarSubjects.add(recording, object);
     },
     async recordingsOf(object) {
       const recordings: ObjectFacts[] = [];

@@ -79,6 +79,32 @@ test("a hold, a class or an open case of any part keeps every part, also one tha
   await refusesAll([await storeProof(vault, other.subject, sampleContent(50, 8), "general")]);
 });
 
+test("any file with a recording's stem is a part of it, stored before or after, also once its row is deleted", async (t) => {
+  const { vault, db } = await dock(t);
+  const store = (subject: string) => vault.store(sampleContent(50, subject.length), { subject });
+  const early = await store("unit-2/MAX_3.ASS");
+  const video = await store("unit-2/MAX_3.MP4");
+  const late = await store("unit-2/MAX_3.csv");
+  for (const subject of ["unit-2/MAX_30.csv", "unit-2/MAX_3.old.csv", "unit-2/MAX_3.WAV"]) await store(subject);
+  const { parts } = await vault.readExhibit(video.id);
+  assert.deepEqual(
+    parts.map(({ subject }) => subject),
+    [early.subject, late.subject],
+  );
+  await vault.hold(video.id, "suit 7", access);
+  for (const { id } of [early, late]) await assert.rejects(vault.erase(id, "order 1", access), retained);
+
+  for (const [stem, order] of [
+    ["unit-3/A", ["ulg", "MP4"]],
+    ["unit-3/B", ["MP4", "ulg"]],
+  ] as const) {
+    const objects = await Array.fromAsync(order, (extension) => store(`${stem}.${extension}`));
+    db.prepare("DELETE FROM vault_object WHERE subject = ?").run(`${stem}.ulg`);
+    const recording = objects[order.indexOf("MP4")] ?? assert.fail();
+    assert.equal((await vault.readExhibit(recording.id)).parts[0]?.subject, `${stem}.ulg`);
+  }
+});
+
 test("of two recordings with one record number, each takes only its own proof with it", async (t) => {
   const vault = await openTestVault(t);
   const contents = [sampleContent(50, 1), sampleContent(50, 2)];

@@ -122,6 +122,8 @@ export type LoggedCustodyRow = CustodyRow & { readonly entryIndex: number };
 export interface ObjectQuery {
   readonly contentHash?: Uint8Array | undefined;
   readonly subject?: string | undefined;
+  /** Only objects whose subject begins with this text, which ends with a dot. */
+  readonly subjectStem?: string | undefined;
   readonly recordClass?: string | undefined;
   readonly state?: ObjectFacts["state"] | undefined;
   /** Leaves out the proofs that are stored beside recordings. */
