@@ -6,7 +6,7 @@ import { readTableSamples, type Sample } from "../media/mp4-samples.ts";
 import type { Mp4Track } from "../media/mp4-track.ts";
 import { containerOf } from "../media/open-video.ts";
 import type { Content } from "../recording/random-access-content.ts";
-import { readSubtitles } from "./subtitles.ts";
+import { readCue } from "./cues.ts";
 import type { TrackPoint } from "./track-types.ts";
 
 /** The samples lie between the pictures, so each costs a request. A longer flight is sampled evenly. */
@@ -16,21 +16,28 @@ const maxSampleBytes = 4096;
 /** A sample begins with the length of its text. One without text only ends the previous cue. */
 const lengthBytes = 2;
 
-/** Empty if no text track has a position in its first samples. */
+/**
+ * One point for each cue that was read; it is not on the earth if the cue has no position. Empty if no text track has a
+ * position in a few cues from all over it.
+ */
 export async function readMp4Subtitles(content: Content): Promise<TrackPoint[]> {
   const read = boundedReaderOf(content);
   const video = await ifReadableAsync(() => openMp4(read));
   for (const track of video?.tracks.filter(({ isText }) => isText) ?? []) {
-    const readSample = async ({ offset, size, time }: Sample): Promise<TrackPoint[]> => {
-      const [point] = readSubtitles(await read(offset, offset + Math.min(size, maxSampleBytes)));
+    const readSample = async ({ offset, size, time }: Sample): Promise<TrackPoint> => {
+      const [point] = readCue(await read(offset, offset + Math.min(size, maxSampleBytes)));
       const shownAtMs = Math.round(((time + track.edit.shift) * 1000) / track.timescale);
-      return point === undefined ? [] : [{ ...point, offset, shownAtMs }];
+      return { ...(point as TrackPoint), offset, shownAtMs };
     };
     const samples = ifReadable(() => chooseSamples(track)) ?? [];
+    // A drone may have no fix at first.
+    const probeStep = Math.ceil(samples.length / samplesPerBatch);
+    const probes = await Promise.all(samples.filter((_, index) => index % probeStep === 0).map(readSample));
+    if (probes.every(({ latitude }) => Number.isNaN(latitude))) continue;
     const points: TrackPoint[] = [];
-    for (let start = 0; start < samples.length && (start === 0 || points.length > 0); start += samplesPerBatch)
-      points.push(...(await Promise.all(samples.slice(start, start + samplesPerBatch).map(readSample))).flat());
-    if (points.length > 0) return points;
+    for (let start = 0; start < samples.length; start += samplesPerBatch)
+      points.push(...(await Promise.all(samples.slice(start, start + samplesPerBatch).map(readSample))));
+    return points;
   }
   return [];
 }

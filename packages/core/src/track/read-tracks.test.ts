@@ -123,6 +123,46 @@ test("positions are found in the subtitles of DJI's drones", () => {
     assert.deepEqual(rounded(textOf(`1\r\n00:00:00,000 --> 00:00:00,033\r\n${text}\r\n`)), [["", "40.4168 -3.7038"]]);
 });
 
+test("RTK cues and Autel's are read, and cues without a position are counted", () => {
+  const texts = ["GPS (0.0, 0.0, 0)", "GPS (-3.7, 40.4, 17)", "RTK (-3.8, 40.5, 28), HOME (-3.7, 40.4, 9m)", "ISO 100"];
+  const subRip = textOf(texts.map((text, at) => `${at}\n00:00:0${at},000 --> 00:00:0${at},900\n${text}\n\n`).join(""));
+  assert.deepEqual(rounded(subRip), [["", "40.4000 -3.7000", "40.5000 -3.8000"]]);
+  assert.equal(readTracks(subRip)[0]?.unreadCount, 2);
+  const cue = "Dialogue: 0,0:00:01.50,0:00:02.00,,,0,0,0,,HOME(W: 3.1, N: 40.1)\\NGPS(W: 3.7, S: 40.4, 174.21m)";
+  const autel = textOf(`[Script Info]\n[Events]\n${cue}\n`);
+  assert.deepEqual(rounded(autel), [["", "-40.4000 -3.7000"]]);
+  assert.equal(readTracks(autel)[0]?.positions[0]?.shownAtMs, 1500);
+});
+
+const noon = Date.UTC(2026, 11, 18, 12);
+for (const [header, row, expected] of [
+  ["Datetime (UTC),Latitude,Longitude,Altitude", "2026-12-18 12:00:00,40.4,-3.7,600", { time: noon }],
+  ["\ufefflon;lat;time", "-3,7;40,4;2026-12-18T13:00:00+01:00", { time: noon }],
+  ["note\ttimestamp\tgps_lat\tgps_lng", `\t${noon / 1000}\t40.4\t-3.7`, { time: noon }],
+  ["home_lat,home_lon,time(ms),datetime(utc),lat,lon", "1,2,100,2026-12-18 12:00:00,40.4,-3.7", { time: noon }],
+  ['"Street","Time","Lat","Long"', '"Main St, 7","12/18/2026 1:00:00 PM","40.4","-3.7"', { clockMs: 46_800_000 }],
+  ["time,latitude,longitude", "2026-12-18 12:00:00,40.4,-3.7", { clockMs: 43_200_000 }],
+  ["time (ms),latitude,longitude", "1500,40.4,-3.7", { clockMs: 1500 }],
+] as const)
+  test(`a table gives a route, and says UTC only if it knows: ${header}`, () => {
+    const [track] = readTracks(textOf(`${header}\r\n${row}\r\nno fix\r\n\r\n`));
+    const { latitude, longitude, time, clock } = track?.positions[0] ?? assert.fail();
+    assert.deepEqual(
+      { latitude, longitude, time, clockMs: clock?.ms, unreadCount: track?.unreadCount },
+      { latitude: 40.4, longitude: -3.7, time: undefined, clockMs: undefined, unreadCount: 1, ...expected },
+    );
+  });
+
+test("a table's vehicles are kept apart, its clock runs over midnight, and one without times is no route", () => {
+  const table = textOf("Unit,Time,Lat,Lon\n7,23:59:59,40,-3\n9,23:59:59,41,-4\n7,00:00:01,40.1,-3\n");
+  assert.deepEqual(rounded(table), [
+    ["7", "40.0000 -3.0000", "40.1000 -3.0000"],
+    ["9", "41.0000 -4.0000"],
+  ]);
+  assert.equal(readTracks(table)[0]?.positions[1]?.clock?.ms, 86_401_000);
+  assert.deepEqual(readTracks(textOf("hydrant,lat,lon\n1,40,-3\n")), []);
+});
+
 const lengthsOf = (content: Uint8Array, breaks: TrackBreaks = []): number[] =>
   linesOf(readTracks(content)[0]?.positions ?? [], breaks).map(({ length }) => length);
 

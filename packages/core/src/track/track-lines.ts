@@ -9,7 +9,7 @@ const shortPauseMs = 3000;
 
 /** @returns lines of at least one position each */
 export function linesOf(positions: readonly GeoPosition[], breaks: TrackBreaks): GeoPosition[][] {
-  const times = positions.map(({ time, shownAtMs }) => time ?? shownAtMs ?? Number.NaN);
+  const times = positions.map(({ time, clock, shownAtMs }) => time ?? clock?.ms ?? shownAtMs ?? Number.NaN);
   const intervalAt = (index: number, distance = 1): number =>
     (times[index] ?? Number.NaN) - (times[index - distance] ?? Number.NaN);
   const intervals = times.map((_, index) => intervalAt(index)).filter((interval) => interval > 0);

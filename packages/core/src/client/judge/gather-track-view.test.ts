@@ -69,11 +69,35 @@ test("a table or map has the verdict of its source, and none that is edited is v
     assert.deepEqual([verdict, isTrackView, proof], ["verified", true, undefined]);
     assert.equal((await judge(edit(view, "47.500977", "47.600977"))).verdict, "altered");
     assert.equal((await judge(edit(view, "bus%204402", "bus%204403"))).verdict, "altered");
-    assert.equal((await judge(edit(view, "track/1", "track/2"))).reason?.code, "UNSUPPORTED_FORMAT");
+    assert.equal((await judge(edit(view, "track/1", "track/2"))).verdict, "altered");
+    assert.equal((await judge(edit(view, "track/1", "track/3"))).reason?.code, "UNSUPPORTED_FORMAT");
     assert.equal((await judge(edit(view, "attestry", "other"))).verdict, "incomplete");
     assert.equal((await judge(view, null)).obstacle, "needs_source");
   }
   assert.equal((await judge(edit(table, /bus 4402.*\r\n$/, ""))).verdict, "altered", "a row is missing");
+});
+
+test("a table of version 1 keeps its verdict, and one of version 2 has RTK positions and counts the unread", async () => {
+  const cues = ["GPS (-97.1, 32.5, 17)", "RTK (-97.2, 32.6, 28)", "GPS (n/a)"];
+  const bytes = encodeUtf8(
+    cues.map((text, at) => `${at}\n00:00:0${at},000 --> 00:00:0${at},900\n${text}\n\n`).join(""),
+  );
+  const proof = await log.proof(log.append(await signStatement({ ...claims, digest: sha256(bytes) }, signer)));
+  const columns = "vehicle,label,time (UTC),second of the video,latitude,longitude\r\n";
+  const firstRow = ",,,0.000,32.500000,-97.100000\r\n";
+  const releasedTable = encodeUtf8(`attestry-track/1\r\n${columns}${firstRow}`);
+  assert.equal((await judge(releasedTable, { bytes, proof })).verdict, "verified");
+
+  const [track = assert.fail()] = readSourceTracks(bytes, parseProofFile(proof));
+  const note = "Entries of the source without a readable position: 1";
+  assert.equal(
+    decodeUtf8(writeTrackView("csv", track)),
+    `attestry-track/2\r\n${note}\r\n${columns}${firstRow},,,1.000,32.600000,-97.200000\r\n`,
+  );
+  for (const view of [writeTrackView("csv", track), writeTrackView("svg", track)]) {
+    assert.equal((await judge(view, { bytes, proof })).verdict, "verified");
+    assert.equal((await judge(edit(view, note, ""), { bytes, proof })).verdict, "altered");
+  }
 });
 
 test("a table that follows from forged bytes is altered", async () => {

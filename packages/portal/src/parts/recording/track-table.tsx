@@ -42,9 +42,9 @@ export function TrackTable({
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ name, offset, time, shownAtMs, latitude, longitude }, index) => (
+            {rows.map(({ name, offset, time, clock, shownAtMs, latitude, longitude }, index) => (
               <tr key={`${index}-${offset}`}>
-                <td>{time === undefined ? formatShownAt(shownAtMs) : <Time at={time / 1000} />}</td>
+                <td>{time === undefined ? (clock?.text ?? formatShownAt(shownAtMs)) : <Time at={time / 1000} />}</td>
                 {showsNames && <td>{name}</td>}
                 <td>{formatDegrees(latitude)}</td>
                 <td>{formatDegrees(longitude)}</td>

@@ -42,6 +42,7 @@ interface TrackViewsProps extends Omit<TrackedRecordingProps, "recording"> {
 export function TrackViews({ words, recording, tracks, playhead }: TrackViewsProps): VNode {
   const breaks = useMemo(() => (recording === undefined ? [] : breaksOf(recording)), [recording]);
   const table = useMemo(() => <TrackTable words={words.map} tracks={tracks} />, [words, tracks]);
+  const unreadCount = tracks[0]?.unreadCount ?? 0;
   const startTime = tracks[0]?.positions[0]?.time;
   const isPast = (position: GeoPosition): boolean => {
     if (playhead === undefined) return true;
@@ -52,6 +53,7 @@ export function TrackViews({ words, recording, tracks, playhead }: TrackViewsPro
   return (
     <>
       <TrackMap words={words.map} tracks={tracks} breaks={breaks} isPast={isPast} />
+      {unreadCount > 0 && <p class="verdict__caution">{words.map.unread(unreadCount)}</p>}
       {table}
     </>
   );

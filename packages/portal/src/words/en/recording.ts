@@ -91,6 +91,8 @@ export const recording = {
   },
   map: {
     gapsNote: "No line is drawn where positions are missing.",
+    unread: (count: number): string =>
+      `Entries of this file without a readable position: at least ${count}. The map and the table leave them out.`,
     label: "Track of the recording, with the position selected in the strip",
     note: "Drawn from the positions that the device recorded.",
     none: "There are no positions in it that this page can read. Export it to open it with another program.",

@@ -91,6 +91,8 @@ export const recording: typeof en = {
   },
   map: {
     gapsNote: "No se traza ninguna línea donde faltan posiciones.",
+    unread: (count) =>
+      `Entradas de este archivo sin posición legible: al menos ${count}. No figuran en el mapa ni en la tabla.`,
     label: "Recorrido de la grabación, con el lugar elegido en la franja",
     note: "Dibujado con las posiciones que registró el dispositivo.",
     none: "No hay en ella posiciones que esta página sepa leer. Expórtela para abrirla con otro programa.",

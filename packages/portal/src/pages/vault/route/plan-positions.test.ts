@@ -23,6 +23,12 @@ test("a clip takes only the segments with its positions, and says when they hold
   assert.equal(planPositions(file, { from: 7, to: 9 }), undefined);
 });
 
+test("a table goes from its first line on, without which its rows cannot be read", () => {
+  const tableTracks = tracks.map((track) => ({ ...track, needsHeader: true }) as const);
+  const plan = planPositions({ ...file, tracks: tableTracks }, { from: 2, to: 4 });
+  assert.deepEqual(plan, { bytes: { from: 0, to: 4 * cueBytes }, seconds: { from: 0, to: 3 }, isWider: true });
+});
+
 test("a file that was not signed in segments goes as a whole, and says so", () => {
   assert.deepEqual(planPositions({ ...file, segmentList: undefined }, { from: 2, to: 4 }), {
     bytes: { from: 0, to: content.length },

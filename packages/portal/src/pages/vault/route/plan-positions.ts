@@ -28,7 +28,7 @@ export function planPositions(
     secondsOf(position) >= clip.from && secondsOf(position) < clip.to;
   const offsets = positions.filter(isInClip).map(({ offset }) => offset);
   if (offsets.length === 0) return undefined;
-  const wanted = spanOf(offsets);
+  const wanted = spanOf(tracks.some(({ needsHeader }) => needsHeader) ? [0, ...offsets] : offsets);
   const segments = segmentList === undefined ? [{ offset: 0, length: object.size }] : segmentsOf(segmentList.recording);
   const bytes = spanOf(
     segments

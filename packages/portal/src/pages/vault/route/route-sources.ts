@@ -24,6 +24,9 @@ export interface RouteFile {
 }
 
 const logExtensions = ["tlog", "TLOG", "klv", "KLV"];
+/** The sidecars that may have positions. Reading one is recorded, so thumbnails and the like are not tried. */
+const sidecarPattern = /\.(srt|ass|ssa|gpx|geojson|csv|tsv|txt|tlog|klv)$/i;
+const caseLogExtensions = [".tlog", ".csv"];
 const maxLogsOfCase = 50;
 /** A video may begin this long before its flight log, while the drone has no position yet. */
 const maxLeadSeconds = 300;
@@ -40,14 +43,20 @@ export async function findRouteSources(vault: VaultClient, video: VaultObject): 
   const { subject, parts = [], cases = [] } = video;
   const stem = subject.replace(/\.\w+$/, "");
   const [sidecars, namedPages, casePages] = await Promise.all([
-    Promise.all(parts.filter((part) => /\.(srt|gpx)$/i.test(part.subject)).map(({ id }) => vault.object(id))),
+    Promise.all(parts.filter((part) => sidecarPattern.test(part.subject)).map(({ id }) => vault.object(id))),
     Promise.all(logExtensions.map((extension) => vault.find({ subject: `${stem}.${extension}`, state: "whole" }))),
-    Promise.all(cases.map(({ number }) => vault.find({ case: number, text: ".tlog", limit: maxLogsOfCase }))),
+    Promise.all(
+      cases.flatMap(({ number }) =>
+        caseLogExtensions.map((text) => vault.find({ case: number, text, limit: maxLogsOfCase })),
+      ),
+    ),
   ]);
   const namedLogs = namedPages.flatMap(({ objects }) => objects);
   // Cards reuse names, so of several logs with the video's name none is taken for granted.
   const namedAlike = [...sidecars, ...(namedLogs.length === 1 ? namedLogs : [])];
-  const caseLogs = casePages.flatMap(({ objects }) => objects).filter((log) => /\.tlog$/i.test(log.subject));
+  const caseLogs = casePages
+    .flatMap(({ objects }) => objects)
+    .filter((log) => caseLogExtensions.some((extension) => log.subject.toLowerCase().endsWith(extension)));
   return [...namedAlike, ...namedLogs, ...caseLogs]
     .filter((object, index, all) => object.state === "whole" && all.findIndex(({ id }) => id === object.id) === index)
     .map((object) => ({ object, isNamedAlike: namedAlike.includes(object) }));

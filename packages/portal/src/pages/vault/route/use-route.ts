@@ -1,7 +1,7 @@
 /** A video's route: where its positions come from, and when the video shows each. */
 import type { AttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
-import type { Track } from "@attestry/core/internal/track";
+import type { GeoPosition, Track } from "@attestry/core/internal/track";
 import { useMemo, useState } from "preact/hooks";
 import { useRemote } from "../../../use-remote.ts";
 import type { VaultContext } from "../vault-context.ts";
@@ -44,7 +44,7 @@ export function useRoute({ vault }: VaultContext, video: VaultObject, purpose: s
   const { sourceId = defaultSource?.object.id ?? "" } = choice;
   const source = sources.find(({ object }) => object.id === sourceId);
   const read = useRemote(async () => source && readRouteFile(vault, video, source.object, purpose), sourceId);
-  const firstTimeMs = read.value?.tracks[0]?.positions[0]?.time;
+  const firstTimeMs = read.value?.tracks[0]?.positions.map(clockMsOf).find((ms) => ms !== undefined);
   const offsetText =
     firstTimeMs === undefined ? undefined : (choice.offsetText ?? String(read.value?.clockOffsetSeconds ?? 0));
   const offsetSeconds = parseOffsetSeconds(offsetText ?? "") ?? 0;
@@ -65,12 +65,15 @@ export function useRoute({ vault }: VaultContext, video: VaultObject, purpose: s
   };
 }
 
+const clockMsOf = ({ time, clock }: GeoPosition): number | undefined => time ?? clock?.ms;
+
 function alignFile(file: RouteFile, videoStartMs: number): RouteFile {
-  const tracks = file.tracks.map(({ name, positions }) => ({
-    name,
-    positions: positions.map((position) =>
-      position.time === undefined ? position : { ...position, shownAtMs: position.time - videoStartMs },
-    ),
+  const tracks = file.tracks.map((track) => ({
+    ...track,
+    positions: track.positions.map((position) => {
+      const clockMs = clockMsOf(position);
+      return clockMs === undefined ? position : { ...position, shownAtMs: clockMs - videoStartMs };
+    }),
   }));
   return { ...file, tracks };
 }
