@@ -181,7 +181,10 @@ function createTextReporter(output: Output, data: string, clearProgress: () => v
       if (findingCount > 0 && witness === undefined) output.line("  Stop the notary, and run attestry repair.");
       for (const { origin, treeSize } of witness?.logs ?? []) output.line(`  ${sanitize(origin)}: size ${treeSize}`);
       for (const entry of unentitled) output.line(`${output.style("yellow", "!")} ${sanitize(entry)}`);
-      for (const limit of limits) output.line(`  Not checked: ${sanitize(limit)}`);
+      for (const limit of limits) {
+        const mark = vault?.misreadings?.includes(limit) ? output.style("yellow", "!") : " ";
+        output.line(`${mark} Not checked: ${sanitize(limit)}`);
+      }
     },
   };
 }

@@ -194,6 +194,7 @@ async function* auditAll(
     erased: registersSummary.erased,
   };
   const limits = [
+    ...(vault?.misreadings ?? []),
     ...settingsResult.unknown,
     ...witnesses,
     ...settingsResult.limits,

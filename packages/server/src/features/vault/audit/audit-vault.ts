@@ -30,6 +30,8 @@ export interface VaultAuditSummary {
   readonly findings: number;
   /** One sentence for each thing that this audit did not or cannot check. */
   readonly limits: readonly string[];
+  /** One sentence for each release that an earlier version may have made wrongly. Absent if there is none. */
+  readonly misreadings?: readonly string[];
 }
 
 const contentBookmarkKey = "vault content";
@@ -61,12 +63,16 @@ export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Fi
     yield finding;
   }
   const limits = [
-    ...audit.misreadings,
     describeAuditLimit("uploads"),
     ...(audit.keys === undefined ? [describeAuditLimit("vault-keys")] : []),
     ...(audit.retainedCount > 0 ? [describeAuditLimit("retained", { count: audit.retainedCount })] : []),
   ];
-  return { ...totals, bytes: audit.checkedBytes, limits };
+  return {
+    ...totals,
+    bytes: audit.checkedBytes,
+    limits,
+    ...(audit.misreadings.length > 0 && { misreadings: audit.misreadings }),
+  };
 }
 
 async function* collectFindings(

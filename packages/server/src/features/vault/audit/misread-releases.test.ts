@@ -30,7 +30,7 @@ async function start(t: TestContext) {
       const { catalogue, objects, keys, issuer } = vault;
       const { done, value } = await auditVault({ catalogue, objects, keys, notaryState: issuer.notaryState }).next();
       assert.ok(done, JSON.stringify(value));
-      return value.limits.flatMap((sentence) => /\((.+)\) carr/.exec(sentence)?.[1] ?? []).sort();
+      return (value.misreadings ?? []).flatMap((sentence) => /\((.+)\) carr/.exec(sentence)?.[1] ?? []).sort();
     },
   };
 }
