@@ -15,9 +15,8 @@ import { contentOf } from "../../../core/test-kit/recording.ts";
 import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { signVideo } from "../../../core/test-kit/video.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { probePackets } from "../../test-kit/packets.ts";
 import { withoutFfmpeg } from "../../test-kit/videos.ts";
-
-const run = promisify(execFile);
 
 interface Encoder {
   readonly name: string;
@@ -69,30 +68,16 @@ function writeSample({ name, kind }: Encoder, containerOptions: string, path: st
   const args = `-v quiet -nostdin -y ${inputs} ${codecs} -strict experimental ${options} ${containerOptions}`.split(
     " ",
   );
-  return run("ffmpeg", [...args, path]).then(
+  return promisify(execFile)("ffmpeg", [...args, path]).then(
     () => true,
     () => false,
   );
 }
 
 /** The packets of each of the file's two tracks, as ffprobe reads them. None if it cannot read what ffmpeg wrote. */
-async function probePackets(path: string, container: Video["container"]): Promise<Buffer[][]> {
-  const args = [
-    ...["-v", "quiet", "-show_data", "-show_entries", "packet=stream_index,data", "-of", "json"],
-    ...(container === "mp4" ? ["-ignore_editlist", "1"] : []),
-  ];
-  const { stdout } = await run("ffprobe", [...args, path], { encoding: "utf8", maxBuffer: 2 ** 28 }).catch(() => ({
-    stdout: "{}",
-  }));
-  const { packets = [] } = JSON.parse(stdout) as { packets?: { stream_index: number; data: string }[] };
-  const parseDump = (dump: string): Buffer =>
-    Buffer.from(
-      Array.from(dump.matchAll(/^\w{8}: (.{40})/gm), ([, hex = ""]) => hex.replaceAll(" ", "")).join(""),
-      "hex",
-    );
-  return [0, 1].map((track) =>
-    packets.filter(({ stream_index }) => stream_index === track).map(({ data }) => parseDump(data)),
-  );
+async function probeTracks(path: string, container: Video["container"]): Promise<Buffer[][]> {
+  const packets = await probePackets(path, ...(container === "mp4" ? ["-ignore_editlist", "1"] : [])).catch(() => []);
+  return [0, 1].map((track) => packets.filter((packet) => packet.track === track).map(({ bytes }) => bytes));
 }
 
 async function listDifferences(video: Video, packets: readonly Buffer[][], { name }: Encoder): Promise<string[]> {
@@ -148,7 +133,7 @@ describe("our frames are ffprobe's packets, also in a clip, or they are not sign
           unsigned.push(name);
           continue;
         }
-        const packets = await probePackets(path, video.container);
+        const packets = await probeTracks(path, video.container);
         if (packets.some((track) => Buffer.concat(track).length === 0)) {
           t.diagnostic(`ffprobe cannot read what ffmpeg wrote: ${name}.`);
           continue;
@@ -160,7 +145,7 @@ describe("our frames are ffprobe's packets, also in a clip, or they are not sign
           clipPath,
           await buffer((await clipRecording(await signVideo(bytes), contentOf(bytes), {})).bytes()),
         );
-        const [, clipSound = []] = await probePackets(clipPath, "mp4");
+        const [, clipSound = []] = await probeTracks(clipPath, "mp4");
         if (!Buffer.concat(clipSound).equals(Buffer.concat(packets[1] ?? [])))
           differences.push(`${name}: the clip has other sound`);
       }

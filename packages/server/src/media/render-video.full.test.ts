@@ -1,4 +1,4 @@
-/** Renders seeded recipes for many kinds of video, decodes each release, and looks for what was to be hidden. */
+/** Renders seeded recipes for many kinds of video, and looks for what was to be hidden: decoded, and in the bytes. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,20 +8,25 @@ import { buffer } from "node:stream/consumers";
 import { after, describe, test } from "node:test";
 import { type Recipe, type RecordingSpan, sha256 } from "@attestry/core";
 import { ffmpeg, withoutFfmpeg } from "../../../agent/test-kit/videos.ts";
+import { readMisreadSample } from "../../../core/test-kit/misread-sound.ts";
 import { contentOf } from "../../../core/test-kit/recording.ts";
+import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { signVideo } from "../../../core/test-kit/video.ts";
-import { randomFrom } from "../../test-kit/marked-media.ts";
+import { useNewestFfmpeg, withoutNewestFfmpeg } from "../../test-kit/newest-ffmpeg.ts";
+import {
+  describeCamera,
+  type SeededCamera,
+  seededCameras,
+  soundRate,
+  writeSeededVideo,
+} from "../../test-kit/seeded-video.ts";
 import { render } from "./render.ts";
 import { openScratchFile } from "./scratch-file.ts";
+import { makeWorkingCopy } from "./working-copy.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "attestry-render-"));
 after(() => rmSync(folder, { recursive: true }));
 const at = (name: string): string => join(folder, name);
-const seed = Number(process.env["ATTESTRY_TEST_SEED"] ?? 51);
-const [width, height, side, seconds, soundRate] = [96, 64, 12, 9, 48_000];
-
-const isIn = (spans: readonly RecordingSpan[], time: number): boolean =>
-  spans.some(({ from, to }) => time >= from && time < to);
 
 function decoded(path: string, ...options: string[]): Buffer {
   return execFileSync("ffmpeg", ["-v", "error", "-xerror", "-i", path, ...options, "-"], { maxBuffer: 2 ** 26 });
@@ -44,118 +49,69 @@ function look(path: string): {
   };
 }
 
-async function release(path: string, recipe: Recipe, out: string): Promise<void> {
+/** Returns the original's proof as the release's own includes it. */
+async function release(path: string, recipe: Recipe, out: string): Promise<Uint8Array> {
   const bytes = new Uint8Array(readFileSync(path));
   const proof = await signVideo(bytes);
   await using scratch = await openScratchFile(folder);
   const made = await render({ content: contentOf(bytes), proof, recipe, scratch, onProgress() {} });
   assert.equal(readdirSync(folder).filter((name) => name.startsWith(".")).length, 0, "the scratch file has no name");
   writeFileSync(out, await buffer(made.bytes()));
+  return made.source;
 }
 
-const cameras = [
-  { rate: 1, rotation: 0, keys: 4, container: "mp4", codec: "libx264", sound: "aac" },
-  { rate: 29.97, rotation: 90, keys: 1, container: "mp4", codec: "libx264", sound: "aac" },
-  { rate: 12.5, rotation: 180, keys: 9, container: "mov", codec: "libx264", sound: "pcm_s16le" },
-  { rate: 5, rotation: 270, keys: 2.5, container: "mp4", codec: "libx265", sound: "aac" },
-  { rate: 25, rotation: 0, keys: 0.5, container: "ts", codec: "libx264", sound: "mp2" },
-] as const;
+async function checkSeededRelease(camera: SeededCamera): Promise<void> {
+  const original = at(`original.${camera.container}`);
+  const out = at(`release.${camera.container}`);
+  const { recipe, findLeaks } = await writeSeededVideo(camera, original);
+  const before = look(original);
+  assert.ok(before.marks > 0 && before.tone > 0);
+  const sourceProof = await release(original, recipe, out);
+  assert.deepEqual([...findLeaks(readFileSync(out)), ...findLeaks(sourceProof)], [], JSON.stringify(recipe));
+  const { marks, tone, grey, hum } = look(out);
+  assert.deepEqual({ marks, tone }, { marks: 0, tone: 0 }, JSON.stringify(recipe));
+  assert.ok(grey > 0.6 && hum > 1, `the rest is there: ${grey} of the pixels, ${hum} seconds of sound`);
+}
 
 describe("a release", { skip: withoutFfmpeg }, () => {
-  for (const [number, { rate, rotation, keys, container, codec, sound }] of cameras.entries()) {
-    const name = `${rate} pictures a second, turned by ${rotation}°, key frames every ${keys} s, ${codec} and ${sound} in ${container}`;
-    test(`has nothing of the marked pattern and tone: ${name} (seed ${seed})`, async () => {
-      const random = randomFrom(seed * 7919 + number * 104_729);
-      const [shownWidth, shownHeight] = rotation % 180 === 0 ? [width, height] : [height, width];
-      const moments = [random(1, 2), random(3, 4), random(5, 7)].map((time) => ({
-        ...{ at: time, x: random(0, 0.7), y: random(0, 0.7) },
-        ...{ width: (side + 2) / shownWidth, height: (side + 2) / shownHeight },
-      }));
-      const box = { reason: "a minor", from: random(1, 3), to: random(5, 8), moments };
-      const [mute, cut] = [
-        { reason: "a name", from: random(2, 3), to: random(3.2, 4) },
-        { from: random(4.5, 5), to: random(5.2, 5.5) },
-      ];
-      const recipe = { boxes: [box], mutes: [mute], from: random(0.3, 1), to: random(7.5, 8.5), without: [cut] };
-      const withheld = [{ from: 0, to: recipe.from }, cut, { from: recipe.to, to: seconds + 1 }];
+  for (const camera of seededCameras)
+    test(`has nothing of the marked pattern, tone and name: ${describeCamera(camera)}`, () =>
+      checkSeededRelease(camera));
 
-      const count = Math.ceil(seconds * rate);
-      const pixels = new Uint8Array(count * width * height).fill(110);
-      for (let frame = 0; frame < count; frame++) {
-        const time = frame / rate;
-        const [before = moments[0], later = moments[2]] = [
-          moments.findLast((one) => one.at <= time),
-          moments.find((one) => one.at > time),
-        ];
-        assert.ok(before && later);
-        const share = later.at > before.at ? (time - before.at) / (later.at - before.at) : 0;
-        const left = Math.ceil((before.x + share * (later.x - before.x)) * shownWidth);
-        const top = Math.ceil((before.y + share * (later.y - before.y)) * shownHeight);
-        const marked = (x: number, y: number): boolean =>
-          isIn(withheld, time + 0.003) ||
-          (isIn([box], time + 0.003) && x >= left && x < left + side && y >= top && y < top + side);
-        for (let pixel = 0; pixel < width * height; pixel++) {
-          const [x, y] = [pixel % shownWidth, Math.floor(pixel / shownWidth)];
-          if (marked(x, y)) pixels[frame * width * height + pixel] = ((x >> 1) + (y >> 1)) % 2 === 0 ? 235 : 20;
-        }
-      }
-      // MPEG's sound is decoded 10 milliseconds late.
-      const loud = [mute, ...withheld].map(({ from, to }) => ({
-        from: from + 0.004,
-        to: to - (sound === "mp2" ? 0.015 : 0.004),
-      }));
-      const samples = Int16Array.from({ length: seconds * soundRate }, (_, sample) =>
-        isIn(loud, sample / soundRate) ? 20_000 * Math.sin(sample / 5) : 1500 * Math.sin(sample / 30),
-      );
-      writeFileSync(at("pixels"), pixels);
-      writeFileSync(at("samples"), samples);
-      const [upright, original, out] = ["upright", "original", "release"].map((file) => at(`${file}.${container}`)) as [
-        string,
-        string,
-        string,
-      ];
-      const turn = { 0: "null", 90: "transpose=clock", 180: "hflip,vflip", 270: "transpose=cclock" }[rotation];
-      ffmpeg(
-        ...[
-          "-f",
-          "rawvideo",
-          "-pix_fmt",
-          "gray",
-          "-s",
-          `${shownWidth}x${shownHeight}`,
-          "-r",
-          `${rate}`,
-          "-i",
-          at("pixels"),
-        ],
-        ...[
-          "-f",
-          "s16le",
-          "-ar",
-          `${soundRate}`,
-          "-i",
-          at("samples"),
-          "-vf",
-          turn,
-          "-pix_fmt",
-          "yuv420p",
-          "-c:v",
-          codec,
-        ],
-        ...["-preset", "veryfast", "-crf", "12", "-g", `${Math.round(keys * rate)}`, "-sc_threshold", "0"],
-        ...(codec === "libx265" ? ["-x265-params", "log-level=none:pools=none:scenecut=0"] : []),
-        ...["-c:a", sound, "-b:a", "192k", rotation === 0 ? original : upright],
-      );
-      if (rotation !== 0) turnTrack(upright, original, rotation);
-
-      const before = look(original);
-      assert.ok(before.marks > 0 && before.tone > 0);
-      await release(original, recipe, out);
-      const { marks, tone, grey, hum } = look(out);
-      assert.deepEqual({ marks, tone }, { marks: 0, tone: 0 }, JSON.stringify(recipe));
-      assert.ok(grey > 0.6 && hum > 1, `the rest is there: ${grey} of the pixels, ${hum} seconds of sound`);
+  for (const camera of sampleCases(seededCameras, 1))
+    test(`by the newest ffmpeg has nothing of them: ${describeCamera(camera)}`, { skip: withoutNewestFfmpeg }, (t) => {
+      useNewestFfmpeg(t);
+      return checkSeededRelease(camera);
     });
-  }
+
+  test("of a recording that version 0.4.0 misread has its true sound", async () => {
+    const { bytes, proof } = readMisreadSample("recording");
+    const boxes = [{ reason: "a plate", moments: [{ at: 0, x: 0, y: 0, width: 0.5, height: 0.5 }] }];
+    await using scratch = await openScratchFile(folder);
+    const made = await render({
+      content: contentOf(bytes),
+      proof,
+      recipe: { boxes, mutes: [] },
+      scratch,
+      onProgress() {},
+    });
+    writeFileSync(at("silent.mov"), await buffer(made.bytes()));
+    assert.deepEqual(decoded(at("silent.mov"), "-map", "0:a", "-f", "s16le"), Buffer.alloc(2 * 2 * 8000));
+  });
+
+  test("of a video with a byte in two samples is converted, and never spliced", async () => {
+    const { bytes: sample, proof: signed } = readMisreadSample("recording");
+    const bytes = Buffer.from(sample);
+    const firstSound = bytes.lastIndexOf("stco") + 12;
+    bytes.writeUInt32BE(bytes.readUInt32BE(firstSound) - 8, firstSound);
+    const proof = { ...signed, statement: { ...signed.statement, digest: sha256(bytes) } };
+    await using scratch = await openScratchFile(folder);
+    const job = { content: contentOf(bytes), scratch, onProgress() {} };
+    const recipe = { boxes: [], mutes: [{ reason: "a name", from: 0, to: 1 }] };
+    await assert.rejects(render({ ...job, proof, recipe }), { data: { problem: "damaged" } });
+    const copy = await makeWorkingCopy({ ...job, choice: { picture: 1, sound: 2, dropsEarlySound: false } });
+    assert.equal((await render({ ...job, proof, recipe: { ...recipe, ...copy.recipe } })).recipe.isConverted, true);
+  });
 
   test("hides what was named on both sides of a jump in the time stamps, and refuses other times", async () => {
     const mark = "color=0x6e6e6e:s=96x64:r=10:d=6,drawbox=8:8:12:12:white:fill:enable='gte(t,4)+lt(t,2)'";
@@ -223,15 +179,3 @@ describe("a release", { skip: withoutFfmpeg }, () => {
     assert.match(readFileSync(at("with.mp4"), "latin1"), /Dana at 47\.61N/);
   });
 });
-
-/** Writes the rotation, counter-clockwise, into the first track's matrix. ffmpeg's option for it depends on its version. */
-function turnTrack(from: string, to: string, degrees: number): void {
-  const file = readFileSync(from);
-  const [cos, sin] = [Math.cos, Math.sin].map((of) => Math.round(of((degrees * Math.PI) / 180)) * 65_536) as [
-    number,
-    number,
-  ];
-  const matrix = file.indexOf("tkhd", file.lastIndexOf("moov")) + 44;
-  for (const [index, value] of [cos, -sin, 0, sin, cos].entries()) file.writeInt32BE(value, matrix + 4 * index);
-  writeFileSync(to, file);
-}
