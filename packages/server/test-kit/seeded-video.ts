@@ -9,7 +9,7 @@ import { type Packet, probePackets } from "../../agent/test-kit/packets.ts";
 import { ffmpeg } from "../../agent/test-kit/videos.ts";
 import { randomFrom } from "./marked-media.ts";
 
-export const seed: number = Number(process.env["ATTESTRY_TEST_SEED"] ?? 51);
+const seed = Number(process.env["ATTESTRY_TEST_SEED"] ?? 51);
 export const soundRate = 48_000;
 export const privateName = "Interview_of_victim_Jane_Roe";
 const [width, height, side, seconds] = [96, 64, 12, 9];

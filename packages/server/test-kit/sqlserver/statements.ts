@@ -228,6 +228,7 @@ async function catalogueStatements(made: Map<string, NamedStatement>): Promise<v
     readObject: () => catalogue.readObject(id),
     listObjects: () => catalogue.listObjects(id, 5),
     listIds: () => catalogue.listIds(id, 5),
+    listSubjects: () => catalogue.listSubjects("a."),
     findObjects: () => catalogue.findObjects(every),
     listMissingIndexes: () => catalogue.listMissingIndexes(),
     addEvent: () => catalogue.addEvent({ objectId: id, sequence: 0, event: key.wrappedKey, statement: key.wrappedKey }),

@@ -330,8 +330,8 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
       (await catalogue.findObjects({ limit: 50, ...query })).map(({ storedIndex }) => storedIndex);
     assert.deepEqual(await indexes({ device: "CAM-7" }), [2, 1, 0]);
     assert.deepEqual(await indexes({ withoutProofs: true }), [3, 2, 0]);
-    assert.deepEqual(await indexes({ subjectStem: "cam-7-20261218T164400Z." }), [1]);
-    assert.deepEqual(await indexes({ subjectStem: "cam-7." }), []);
+    assert.deepEqual(await catalogue.listSubjects("cam-7-20261218T164400Z."), ["cam-7-20261218T164400Z.mp4.proof"]);
+    assert.deepEqual(await catalogue.listSubjects("cam-7."), []);
     assert.deepEqual(await indexes({ labelPartPrefix: "case abc " }), [2]);
     const never = { from: 0, to: 1, days: ["2020-01-01"], labelParts: ["day 2020-01-01"] };
     assert.deepEqual(await indexes({ timeWindow: { ...never, from: 400, to: 600 } }), [3]);

@@ -17,7 +17,6 @@ export interface SidecarSubjects {
 
 /** Versions up to 0.4.0 stored such sidecars without listing them, so the map is always asked for these. */
 const unlistedExtensions = ["srt", "vtt", "gpx", "nmea", "xml", "xmp", "json", "thm", "lrv", "lrf"];
-const pageSize = 200;
 
 export function createSidecarSubjects({ catalogue, issuer }: Pick<VaultDeps, "catalogue" | "issuer">): SidecarSubjects {
   // Each item is the index of a sidecar's statement. Subjects are public, so the lists need no secret.
@@ -31,21 +30,11 @@ export function createSidecarSubjects({ catalogue, issuer }: Pick<VaultDeps, "ca
     return [...withExtensions(stem, unlistedExtensions), ...entries.map(({ statement }) => statement.subject)];
   }
 
-  async function suggestSubjects(subjectStem: string): Promise<string[]> {
-    const subjects: string[] = [];
-    for (let beforeStoredIndex: number | undefined; ; ) {
-      const rows = await catalogue.findObjects({ subjectStem, beforeStoredIndex, limit: pageSize });
-      subjects.push(...rows.map(({ subject }) => subject));
-      if (rows.length < pageSize) return subjects.sort();
-      beforeStoredIndex = rows.at(-1)?.storedIndex;
-    }
-  }
-
   return {
     async find({ subject }) {
       const stem = sidecarStemOf(subject);
       if (stem === undefined) return [];
-      const subjects = new Set([...(await listKnownSubjects(stem)), ...(await suggestSubjects(stem))]);
+      const subjects = new Set([...(await listKnownSubjects(stem)), ...(await catalogue.listSubjects(stem))]);
       return [...subjects].filter((candidate) => isSidecarOfStem(candidate, stem));
     },
     async add(recording, { subject, entryIndex }) {

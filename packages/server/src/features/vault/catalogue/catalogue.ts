@@ -122,8 +122,6 @@ export type LoggedCustodyRow = CustodyRow & { readonly entryIndex: number };
 export interface ObjectQuery {
   readonly contentHash?: Uint8Array | undefined;
   readonly subject?: string | undefined;
-  /** Only objects whose subject begins with this text, which ends with a dot. */
-  readonly subjectStem?: string | undefined;
   readonly recordClass?: string | undefined;
   readonly state?: ObjectFacts["state"] | undefined;
   /** Leaves out the proofs that are stored beside recordings. */
@@ -189,6 +187,8 @@ export interface Catalogue {
   listObjects(afterId: string | undefined, limit: number): Promise<StoredObject[]>;
   /** Ids of the objects that have a row or an event, in order, after the given one. Reads no other columns. */
   listIds(afterId: string | undefined, limit: number): Promise<string[]>;
+  /** The subjects that begin with the stem, sorted. They only suggest where to look. @param stem ends with a dot */
+  listSubjects(stem: string): Promise<string[]>;
   /** Newest first. */
   findObjects(query: ObjectQuery): Promise<StoredObject[]>;
 

@@ -12,7 +12,7 @@ export function createSqlObjects({
   dialect,
 }: CatalogueDatabase): Pick<
   Catalogue,
-  "readObject" | "listObjects" | "listIds" | "findObjects" | "listMissingIndexes"
+  "readObject" | "listObjects" | "listIds" | "listSubjects" | "findObjects" | "listMissingIndexes"
 > {
   return {
     listMissingIndexes: async () => (await findMissingIndexes({ db, dialect })).map(({ name }) => name),
@@ -46,18 +46,24 @@ export function createSqlObjects({
       return [...new Set(lists.flat().map(({ id }) => id))].sort().slice(0, limit);
     },
 
+    async listSubjects(stem: string): Promise<string[]> {
+      // A slash follows the dot in every binary order, and a range can use the index.
+      const rows = await db
+        .selectFrom("vault_object")
+        .select("subject")
+        .where("subject", ">", stem)
+        .where("subject", "<", `${stem.slice(0, -1)}/`)
+        .execute();
+      return [...new Set(rows.map(({ subject }) => subject))].sort();
+    },
+
     async findObjects(filter: ObjectQuery): Promise<StoredObject[]> {
-      const { contentHash, subject, subjectStem, recordClass, state, beforeStoredIndex, limit } = filter;
-      // For a range of subjects, SQLite would rather walk the index of this order. A unary plus hides that index.
-      const order = dialect.name === "sqlite" && subjectStem !== undefined ? sql`+stored_index` : "stored_index";
-      let query = db.selectFrom("vault_object").selectAll().orderBy(order, "desc");
+      const { contentHash, subject, recordClass, state, beforeStoredIndex, limit } = filter;
+      let query = db.selectFrom("vault_object").selectAll().orderBy("stored_index", "desc");
       if (contentHash !== undefined) query = query.where("content_hash", "=", encodeHex(contentHash));
       if (subject !== undefined) query = query.where("subject", "=", subject);
       if (subject !== undefined && dialect.ignoresTrailingSpaces)
         query = query.where(lengthOf("subject"), "=", subject.length);
-      // A slash follows the dot in every binary order, and a range can use the index.
-      if (subjectStem !== undefined)
-        query = query.where("subject", ">", subjectStem).where("subject", "<", `${subjectStem.slice(0, -1)}/`);
       // SQLite has no statistics, and would prefer the index of a frequent class. A unary plus hides that index.
       const hidesIndex = dialect.name === "sqlite" && (contentHash ?? subject) !== undefined;
       const column = (name: string) => (hidesIndex ? sql<string>`+${sql.ref(name)}` : sql.ref<string>(name));
