@@ -113,6 +113,8 @@ test("a drone's route follows its picture, and goes with a clip", { skip: withou
   writeFileSync(join(home, "DJI_0042.SRT"), seconds.map(droneCue).join(""));
   const log = [-3, -2, -1, ...seconds].map((at) => globalPosition(takeOffMs + at * 1000, 40.4 + at / 5000, -3.7));
   writeFileSync(join(home, "flight.tlog"), Buffer.concat(log));
+  const tableRows = seconds.map((second) => `13:21:${10 + second},${second === 11 ? "" : 40.4 + second / 5000},-3.7\n`);
+  writeFileSync(join(home, "DJI_0042.csv"), ["Time,Latitude,Longitude\n", ...tableRows].join(""));
   const ffmpeg = (options: string): unknown =>
     execFileSync("ffmpeg", ["-v", "error", ...options.split(" ")], { cwd: home });
   const created = `-metadata creation_time=${new Date(takeOffMs).toISOString()}`;
@@ -120,7 +122,7 @@ test("a drone's route follows its picture, and goes with a clip", { skip: withou
     `-f lavfi -i testsrc=s=320x180:r=10:d=12 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 10 ${created} DJI_0042.MP4`,
   );
   ffmpeg("-i DJI_0042.MP4 -i DJI_0042.SRT -c:v copy -c:s mov_text DJI_0043.MP4");
-  for (const name of ["DJI_0042.MP4", "DJI_0042.SRT", "DJI_0043.MP4", "flight.tlog"]) {
+  for (const name of ["DJI_0042.MP4", "DJI_0042.SRT", "DJI_0042.csv", "DJI_0043.MP4", "flight.tlog"]) {
     const { code, stderr } = await run(["record", name, ...agency.recordOptions], { home });
     assert.equal(code, 0, stderr);
   }
@@ -168,6 +170,16 @@ test("a drone's route follows its picture, and goes with a clip", { skip: withou
     .locator(".copy")
     .getByText(/from 0:03 to 0:08 go.*more than the clip shows/)
     .waitFor();
+
+  await page.getByLabel("Positions from").selectOption({ label: "drone-2/DJI_0042.csv" });
+  await page.getByText("Entries of this file without a readable position: at least 1.").waitFor();
+  await checkInStep(page, 7.5, 7);
+  const ofTable = await exportClip(agency, "table");
+  assert.deepEqual(await verifyByCommand(agency, ofTable.paths), allVerified);
+  assert.match(
+    readFileSync(ofTable.paths[1] ?? "", "utf8"),
+    /^attestry-track\/2\r\n.*: 1\r\n.*as stated\r\n.*,13:21:10\r/,
+  );
 
   await page.goto(`${server.url}/vault/${await idOf("DJI_0043.MP4")}`);
   await show(page, "Play here");
