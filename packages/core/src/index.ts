@@ -196,6 +196,7 @@ export {
   type SegmentMark,
   type StartMark,
 } from "./recording/recording-mark.ts";
+export type { RecipeEdit } from "./recording/redaction-edits.ts";
 export type { Recipe, RecipeBox, RecipeMute, Rectangle } from "./recording/redaction-recipe.ts";
 export type { RecordingSpan, RecordingSpan as Span, SegmentsReport } from "./recording/segment-differences.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/renewal-rule.ts";

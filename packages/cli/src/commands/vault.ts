@@ -5,6 +5,7 @@ import { setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { rethrowRefusalAsUsageError } from "../settings/cli-settings.ts";
+import { type FileCopyOptions, fileRedactedCopy } from "../vault/file-redacted-copy.ts";
 import { changeCase, listCases, parseNoteOptions } from "../vault/vault-cases.ts";
 import { changeClass, listClasses, rotateKeys, sweepVault } from "../vault/vault-maintenance.ts";
 import type { VaultOptions } from "../vault/vault-options.ts";
@@ -184,6 +185,27 @@ function configureCases(command: Command): void {
   };
   setAction<VaultOptions>(fileCommand, ({ output }, options, refs) =>
     changeRecords(options, refs as string[], fileInCase, output),
+  );
+
+  const copyCommand = addCommonOptions(
+    command
+      .command("file-copy")
+      .description("Files a record that was redacted elsewhere as the redacted copy of another."),
+  );
+  copyCommand.argument("<what>", recordHelp).requiredOption("--of <what>", "its original, named in the same way");
+  withPurpose(
+    copyCommand.requiredOption("--reason <text>", "why it is redacted; public in the log, so no personal data"),
+  );
+  addExamplesHelp(copyCommand, {
+    'attestry vault file-copy edited.docx --of report.docx --reason "a minor" --purpose discovery':
+      "after both were stored",
+  });
+  addNotesHelp(copyCommand, [
+    "The copy is a new record with the same content and a neutral name, in its original's cases and class. Its verdict " +
+      "says that it rests on your word. Whatever the file still holds, such as metadata, stays in it.",
+  ]);
+  setAction<FileCopyOptions>(copyCommand, ({ output }, options, ref) =>
+    fileRedactedCopy(options, ref as string, output),
   );
 
   const setNotes: RecordChange = async (vault, ref, options) => {

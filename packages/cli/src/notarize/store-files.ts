@@ -224,11 +224,13 @@ async function uploadFile(job: StoreJob, knownEntry: JournalEntry | undefined): 
 async function labelUpload({ file: { path, labelFolder }, reader, connection }: StoreJob, id: string): Promise<void> {
   const modifiedAt = reader.modifiedAt?.toISOString();
   const file = { name: basename(path), ...(modifiedAt && { modifiedAt }) };
-  await connection.vault.labelUpload(id, { file: { ...file, ...(labelFolder && { folder: labelFolder }) } }).catch((error: unknown) => {
-    // A notary before 0.5.0 refuses a label with a folder.
-    if (labelFolder === undefined || !isAttestryError(error) || error.code !== "MALFORMED_REQUEST") throw error;
-    return connection.vault.labelUpload(id, { file });
-  });
+  await connection.vault
+    .labelUpload(id, { file: { ...file, ...(labelFolder && { folder: labelFolder }) } })
+    .catch((error: unknown) => {
+      // A notary before 0.5.0 refuses a label with a folder.
+      if (labelFolder === undefined || !isAttestryError(error) || error.code !== "MALFORMED_REQUEST") throw error;
+      return connection.vault.labelUpload(id, { file });
+    });
 }
 
 async function beginUpload({ file, reader, options, connection }: StoreJob): Promise<JournalEntry> {

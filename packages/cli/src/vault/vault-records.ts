@@ -181,7 +181,7 @@ function describeRetention(until: string | undefined): string {
   return Date.parse(until) >= Date.UTC(9999, 11, 31) ? ", kept forever" : `, kept until ${until}`;
 }
 
-function printRecord(object: VaultObject, output: Output, notes?: Notes): void {
+export function printRecord(object: VaultObject, output: Output, notes?: Notes): void {
   output.printJson({ ...object, ...(notes && { notes }) });
   output.line(output.style("bold", `object ${sanitize(object.id)}`));
   const rows: [string, string | undefined][] = [

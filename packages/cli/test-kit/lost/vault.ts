@@ -27,6 +27,12 @@ export const vaultScenarios: Readonly<Record<string, Scenario>> = {
   "vault file": onRecord("--case 7", ({ cases }) => cases?.[0].number === "7"),
   "vault dispose": onRecord("--purpose schedule", ({ disposalAt }) => disposalAt !== undefined),
 
+  async "vault file-copy"(office, id) {
+    const [original, edited] = [await stored(office, id), await stored(office, `${id}-edited`)];
+    const isDone = async () => (await office.get(`/v1/objects/${original}`)).releases?.length === 1;
+    return { args: `${edited} --of ${original} --reason minor --purpose case`, isDone };
+  },
+
   async "vault describe"(office, id) {
     const object = await stored(office, id);
     const isDone = async () => (await office.get(`/v1/objects/${object}/label`)).notes?.title === "stop";

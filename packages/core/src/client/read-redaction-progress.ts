@@ -22,7 +22,7 @@ const lineSchema = looseObject({
 /** Returns the redacted copy's id. @throws the notary's errors, with `data.problem`; UNAVAILABLE_SERVER */
 export async function readRedactionProgress(
   response: AsyncIterable<Uint8Array>,
-  job: RedactionRequest,
+  job: Pick<RedactionRequest, "signal" | "onProgress">,
 ): Promise<string> {
   const decoder = new TextDecoder();
   let partialLine = "";

@@ -2,6 +2,8 @@
 import { AttestryError } from "../errors.ts";
 import type { Recipe } from "../recording/redaction-recipe.ts";
 import type {
+  HiddenArea,
+  KeptPage,
   MediaDescription,
   MediaFailure,
   RedactionJob,
@@ -13,6 +15,15 @@ import { createSend, type HttpOptions, isErrorCode } from "./http.ts";
 import { getJson, postJson, toSearchParams } from "./json-requests.ts";
 
 export type { MediaDescription, RedactionJob, WorkingCopyIndex };
+
+/** What to hide in a PDF or scan. Pages are those of the original, and an area lies on its page as that is turned. */
+export interface PageChanges {
+  readonly areas: readonly (HiddenArea & { readonly reason: string })[];
+  readonly removed?: readonly { readonly page: number; readonly reason: string }[];
+  readonly turned?: readonly KeptPage[];
+}
+
+export type RedactionOrder = { readonly recipe: Recipe } | { readonly pages: PageChanges };
 
 export interface TrackChoice {
   /** Channels of the `MediaDescription`; 0 for none. */
@@ -40,11 +51,13 @@ export interface WorkingCopyRequest {
 export interface RedactionClient {
   describe(): Promise<MediaDescription>;
   openWorkingCopy(request: WorkingCopyRequest): Promise<OpenWorkingCopy>;
+  /** For a PDF or scan. @throws MALFORMED_REQUEST, with `data.fault` */
+  countPages(purpose: string): Promise<number>;
   readDraft(): Promise<StoredRedactionDraft>;
   /** Returns the new revision. @throws CONFLICT_EXISTS */
   saveDraft(draft: StoredRedactionDraft): Promise<number>;
   readJob(): Promise<RedactionJob>;
-  startJob(recipe: Recipe, purpose: string): Promise<RedactionJob>;
+  startJob(order: RedactionOrder, purpose: string): Promise<RedactionJob>;
   endJob(): Promise<RedactionJob>;
 }
 
@@ -76,10 +89,12 @@ export function createRedactionClient(options: HttpOptions, objectId: string): R
         onProgress?.(progress); // the notary has waited a second before it answered
       }
     },
+    countPages: async (purpose) =>
+      (await getJson<{ pages: number }>(send, `${base}/paper?${toSearchParams({ purpose })}`, ["pages"])).pages,
     readDraft: () => getJson(send, `${base}/redaction-draft`, ["revision"]),
     saveDraft: async (draft) => (await postJson<StoredRedactionDraft>(send, `${base}/redaction-draft`, draft)).revision,
     readJob: () => getJson(send, `${base}/redaction-job`, ["state"]),
-    startJob: (recipe, purpose) => postJson(send, `${base}/redaction-job`, { recipe, purpose }),
+    startJob: (order, purpose) => postJson(send, `${base}/redaction-job`, { ...order, purpose }),
     endJob: () => postJson(send, `${base}/redaction-job/end`, {}),
   };
 }

@@ -110,6 +110,11 @@ export interface VaultClient {
   export(ref: string, purpose: string): Promise<AsyncIterable<Uint8Array>>;
   /** Has the notary render a redacted copy, and file it beside the object (role custodian). Returns its id. */
   redact(ref: string, order: RedactionRequest): Promise<string>;
+  /**
+   * Files the stored `file`, which was redacted elsewhere, as a redacted copy of the object (role custodian). The
+   * `reason` is public. Returns the copy's id, which is the same if the call is repeated.
+   */
+  fileRedactedCopy(ref: string, order: Readonly<Record<"file" | "reason" | "purpose", string>>): Promise<string>;
   custody(ref: string, options?: { readonly forOutsider?: boolean }): Promise<Custody>;
   hold(ref: string, order: string, purpose: string): Promise<VaultObject>;
   release(ref: string, order: string, purpose: string): Promise<VaultObject>;
@@ -198,6 +203,11 @@ export function createVaultClient(options: HttpOptions): VaultClient {
       readRedactionProgress(
         await postForStream(objectPath(ref, "/redactions"), { purpose: order.purpose, recipe: order.recipe }),
         order,
+      ),
+    fileRedactedCopy: async (ref, { file, reason, purpose }) =>
+      readRedactionProgress(
+        await postForStream(objectPath(ref, "/redactions"), { purpose, elsewhere: { file, reason } }),
+        {},
       ),
     custody: (ref, { forOutsider } = {}) =>
       getJson(send, objectPath(ref, forOutsider ? "/custody?forOutsider=true" : "/custody"), ["issuer", "events"]),

@@ -5,6 +5,7 @@ export { parseVideo } from "../media/open-video.ts";
 export { withBlockCache } from "../recording/block-cache.ts";
 export { coveredArea, positionAt } from "../recording/box-position.ts";
 export type { FrameTree } from "../recording/frame-tree.ts";
+export { editsFromCbor, editsToCbor } from "../recording/redaction-edits.ts";
 export { encodingToCbor, recipeFromCbor, recipeLimits, recipeToCbor } from "../recording/redaction-recipe.ts";
 export { checkRecipeTexts, isSubject } from "../statement/statement-claims.ts";
 export { clipFrames } from "./clip-frames.ts";

@@ -1,6 +1,7 @@
 /** What a redactor covered, muted and cut, in the form that the statement signs (docs/format/recording.md, "Recipe"). */
 import { asArray, asInteger, asText, type CborValue } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
+import type { RecipeEdit } from "./redaction-edits.ts";
 
 /** Seconds of the recording. */
 export interface RecipeRange {
@@ -69,6 +70,8 @@ export interface Recipe {
   readonly droppedSeconds?: number | undefined;
   /** The recording's tracks that are not released: not chosen, or not decodable. The renderer sets it. */
   readonly omittedTracks?: readonly OmittedTrack[] | undefined;
+  /** What was hidden in a paper's pages, or that another program made the copy. The notary sets it. */
+  readonly edits?: readonly RecipeEdit[] | undefined;
 }
 
 const code = "MALFORMED_STATEMENT";

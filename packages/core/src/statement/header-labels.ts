@@ -84,6 +84,8 @@ export const headerLabels = {
   recipe: "attestry/recipe",
   /** Beside a recipe: what was encoded anew as a whole. Older versions ignore it. */
   encoding: "attestry/encoding",
+  /** Beside a recipe: what was hidden in pages, or by another program. Older versions ignore it. */
+  edits: "attestry/edits",
   /**
    * Beside the statement of a recording: the hardware evidence that its start mark names. The label is an integer,
    * which older versions ignore.

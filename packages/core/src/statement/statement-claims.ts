@@ -137,8 +137,8 @@ export function checkClaims(claims: ParsedClaims): void {
 }
 
 /** @throws MALFORMED_STATEMENT */
-export function checkRecipeTexts({ boxes, mutes, by }: Recipe): void {
-  for (const { reason } of [...boxes, ...mutes]) checkText("reason", reason, variationSelectors);
+export function checkRecipeTexts({ boxes, mutes, edits = [], by }: Recipe): void {
+  for (const { reason } of [...boxes, ...mutes, ...edits]) checkText("reason", reason, variationSelectors);
   if (by !== undefined) checkText("redactor's name", by, variationSelectors);
 }
 

@@ -12,6 +12,7 @@ import { AttestryError } from "../errors.ts";
 import { quotedCheckpointFromCbor, quotedCheckpointToCbor } from "../note/quoted-checkpoint.ts";
 import { recordingHeadFromCbor } from "../recording/recording-head.ts";
 import { redactionFromCbor, redactionToCbor } from "../recording/redaction.ts";
+import { editsFromCbor, editsToCbor } from "../recording/redaction-edits.ts";
 import { encodingToCbor, recipeFromCbor, recipeToCbor } from "../recording/redaction-recipe.ts";
 import { findExtraItems, parseUnproven, type UnknownFeature } from "../unknown-feature.ts";
 import { cwtClaimKeys, headerLabels, sha256Algorithm } from "./header-labels.ts";
@@ -95,6 +96,7 @@ export async function signStatement(
   if (claims.recipe !== undefined) header.set(headerLabels.recipe, recipeToCbor(claims.recipe));
   const encoding = claims.recipe && encodingToCbor(claims.recipe);
   if (encoding !== undefined) header.set(headerLabels.encoding, encoding);
+  if (claims.recipe?.edits !== undefined) header.set(headerLabels.edits, editsToCbor(claims.recipe.edits));
   if (claims.request !== undefined) header.set(headerLabels.request, claims.request);
   if (claims.facts !== undefined) header.set(headerLabels.facts, encodeFacts(claims.facts));
   if (claims.also !== undefined) header.set(headerLabels.also, [...claims.also]);
@@ -192,6 +194,9 @@ export function statementFromSign1(sign1: Sign1): Statement {
   if (frames !== undefined) claims.frames = recordingHeadFromCbor(frames, code);
   if (redaction !== undefined) claims.redaction = redactionFromCbor(redaction);
   if (recipe !== undefined) claims.recipe = recipeFromCbor(recipe, header.get(headerLabels.encoding));
+  const edits = claims.recipe && header.get(headerLabels.edits);
+  if (claims.recipe !== undefined && edits !== undefined)
+    claims.recipe = { ...claims.recipe, edits: editsFromCbor(edits) };
   if (request instanceof Uint8Array) claims.request = request;
   if (facts !== undefined) claims.facts = facts;
   if (additionalSubjects !== undefined) claims.also = additionalSubjects;

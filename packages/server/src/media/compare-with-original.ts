@@ -42,6 +42,12 @@ export async function compareWithOriginal(
   const { statement, source } = redactedCopy.proof;
   if (statement.recipe === undefined || source === undefined)
     throw new AttestryError("USAGE", "This file's proof has no recipe and source, so it cannot be made again.");
+  if (statement.recipe.edits !== undefined) {
+    if (!(await hasDigest(bytesOf(original.content), source.proof.statement.digest)))
+      throw new AttestryError("VERIFY_DIGEST");
+    const message = "That is its original, but only a recording or photo that Attestry redacted can be made again.";
+    throw new AttestryError("USAGE", `${message} Open both files, and compare them.`);
+  }
   const { frames: _, ...sourceProof } = source.proof;
   const isSameProof =
     original.proof !== undefined && equalBytes(original.proof.statement.entry, sourceProof.statement.entry);

@@ -4,6 +4,8 @@ import { AttestryError, isAttestryError, type ProofFile, type Recipe, selectMark
 import { proofOfPart } from "@attestry/core/frames";
 import {
   checkRecipeTexts,
+  editsFromCbor,
+  editsToCbor,
   encodingToCbor,
   hasInconsistentTables,
   mediaFormatOf,
@@ -39,11 +41,14 @@ const maxReasonBytes = 16_000;
 /** The recipe as a statement holds it, with its numbers rounded. @throws with that code */
 export function normalizeRecipe(input: Recipe, code: "USAGE" | "MALFORMED_REQUEST" = "USAGE"): Recipe {
   try {
-    const recipe = recipeFromCbor(recipeToCbor(input), encodingToCbor(input));
+    const edits = input.edits && editsFromCbor(editsToCbor(input.edits));
+    const recipe = { ...recipeFromCbor(recipeToCbor(input), encodingToCbor(input)), ...(edits && { edits }) };
     checkRecipeTexts(recipe);
-    const reasons = [...recipe.boxes, ...recipe.mutes].map(({ reason }) => reason);
+    const reasons = [...recipe.boxes, ...recipe.mutes, ...(edits ?? [])].map(({ reason }) => reason);
     if (reasons.some((reason) => reason.trim() === ""))
-      throw createRecipeMismatchError("Each box and each muted range has a reason.");
+      throw createRecipeMismatchError(
+        edits ? "Each change has a reason." : "Each box and each muted range has a reason.",
+      );
     if (Buffer.byteLength(reasons.join("")) > maxReasonBytes)
       throw createRecipeMismatchError("The reasons are too long. Shorten them.");
     return recipe;
@@ -68,7 +73,7 @@ export async function render(request: RenderRequest): Promise<RedactedCopy> {
   const frames = isSpliced ? await findReliableFrames(request) : undefined;
   // Signed frames are checked one by one, as they are read.
   if (frames === undefined) await checkDigest();
-  if (!isSpliced) return { ...(await renderWhole(job, format)), source: proofOfPart(proof, { recording }) };
+  if (!isSpliced) return { ...(await renderWhole(job, format)), source: encodeUnprovenSource(proof) };
 
   const video = await openFramedVideo(content, frames);
   const { channels, skippedChannels } = await chooseChannels(job, video);
@@ -116,4 +121,9 @@ export async function hasDigest(bytes: AsyncIterable<Uint8Array>, digest: Uint8A
   const hash = createHash("sha256");
   for await (const chunk of bytes) hash.update(chunk);
   return hash.digest().equals(digest);
+}
+
+/** The `source` of a redacted copy of which nothing can be proven to be original. */
+export function encodeUnprovenSource(proof: ProofFile): Uint8Array {
+  return proofOfPart(proof, { recording: proof.recording && selectMarks(proof.recording, () => false) });
 }

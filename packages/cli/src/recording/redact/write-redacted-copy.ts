@@ -117,7 +117,10 @@ function planByRecipe(request: RedactedCopyRequest, note: PrintNote): ComposeCop
   const { frames } = proof;
   if (editedPath !== undefined && frames === undefined) {
     const reason = `The frames of ${path} were not signed, so nothing would tie another program's edit to it.`;
-    throw new AttestryError("USAGE", `${reason} Leave out --redacted, and cover it with --box, --blur or --recipe.`);
+    const remedy =
+      "To file the edit on your word, store both files and run attestry vault file-copy. For a video or photo, you can " +
+      "instead leave out --redacted, and cover it with --box, --blur or --recipe.";
+    throw new AttestryError("USAGE", `${reason} ${remedy}`);
   }
   const signedRecipe = normalizeRecipe(buildRecipe(request));
   return async () => {

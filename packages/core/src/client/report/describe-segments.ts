@@ -1,6 +1,7 @@
 /** Describes the segments of a recording that a file contains. */
 
 import { hasNoOriginalPicture } from "../../recording/original-pictures.ts";
+import type { RecipeEdit } from "../../recording/redaction-edits.ts";
 import type { Recipe } from "../../recording/redaction-recipe.ts";
 import type { RecordingSpan, SegmentsReport } from "../../recording/segment-differences.ts";
 
@@ -110,7 +111,21 @@ export function describeRecipe(recipe: Recipe, report: SegmentsReport | undefine
     ...(recipe.omittedTracks ?? []).map(({ channel, kind }) => `all the ${kind} of channel ${channel}`),
     ...(recipe.droppedSeconds ? [`${recipe.droppedSeconds} seconds of sound before the first picture`] : []),
   ];
+  const editsOf = (kind: RecipeEdit["kind"]): string[] =>
+    (recipe.edits ?? [])
+      .filter((edit) => edit.kind === kind)
+      .map(({ reason, pages }) =>
+        pages.length === 0
+          ? JSON.stringify(reason)
+          : `${pages.length === 1 ? "page" : "pages"} ${pages.join(", ")} (${JSON.stringify(reason)})`,
+      );
   const lists = [
+    [
+      "It was redacted with another program, and only its maker's word ties it to the original. Reason",
+      editsOf("elsewhere"),
+    ],
+    ["Blacked out in parts of the original", editsOf("covered")],
+    ["Removed from the original", editsOf("removed")],
     ["Released", (recipe.from ?? recipe.to) === undefined ? [] : [formatRange(recipe)]],
     ["Left out", leftOut],
     ["Cut out", recipe.without?.map(formatRange) ?? []],

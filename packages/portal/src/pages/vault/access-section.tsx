@@ -7,13 +7,12 @@ import { useState } from "preact/hooks";
 import { Button, SubmitButton } from "../../parts/button.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { useRemote } from "../../use-remote.ts";
-import { isScan } from "./describe-object.ts";
 import { ExportCopy } from "./export-copy.tsx";
 import { DisclosureList } from "./hand-over/disclosure-list.tsx";
 import { ExportButtons } from "./hand-over/export-buttons.tsx";
 import { findSegmentLists } from "./segment-list.ts";
 import type { VaultContext } from "./vault-context.ts";
-import { mediaKindOf, Viewer } from "./viewer.tsx";
+import { isPaper, mediaKindOf, Viewer } from "./viewer.tsx";
 
 export interface AccessSectionProps {
   readonly context: VaultContext;
@@ -44,7 +43,7 @@ export function AccessSection({ context, object, onAccessed }: AccessSectionProp
     async () => kind === "file" && context.hasPermission("object:read") && (await isTelemetry(context, object)),
     object.id,
   ).value;
-  const hasPages = isScan(object) && context.hasGlobalPermission("object:read");
+  const hasPages = isPaper(object) && context.hasPermission("object:read");
   const isViewable = kind !== "file" || isRecording === true || hasPages;
   if (!context.hasPermission("object:read", "object:export")) return null;
   const requestAccess = (mode: AccessRequest["mode"]): void => {

@@ -17,6 +17,8 @@ import { describeKind, isScan, recordName } from "./describe-object.ts";
 import { mediaTypeOf } from "./download-content.ts";
 import { NotesSection } from "./notes.tsx";
 import { ObjectCases } from "./object-cases.tsx";
+import { mayRedact } from "./player/redactable.tsx";
+import { RedactedElsewhere } from "./redacted-elsewhere.tsx";
 import { RegistrationWarning } from "./registration-warning.tsx";
 import { RelatedObjects } from "./related-objects.tsx";
 import { RetentionBanner } from "./retention-state.tsx";
@@ -75,6 +77,9 @@ export function ObjectPage({ context, reference }: ObjectPageProps): VNode {
         <>
           <RegistrationWarning words={words} object={object} />
           {object.state === "whole" && <AccessSection context={context} object={object} onAccessed={onCustodyEvent} />}
+          {object.state === "whole" && mayRedact(context, object) && (
+            <RedactedElsewhere context={context} object={object} onDone={reload} />
+          )}
           <RetentionBanner words={words.state} object={object} erasure={erasure} />
           <ObjectFacts context={context} object={object} label={label} instrument={instrument} />
           {label && (

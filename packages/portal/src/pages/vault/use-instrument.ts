@@ -12,13 +12,10 @@ export interface Instrument {
   /** "Mortgage 2026-000002" */
   readonly title: string;
   readonly href: string;
-  readonly pageCount: number | undefined;
 }
 
 const answerSchema = v.object({
-  instrument: v.optional(
-    v.object({ register: v.string(), number: v.string(), title: v.string(), pages: v.optional(v.number()) }),
-  ),
+  instrument: v.optional(v.object({ register: v.string(), number: v.string(), title: v.string() })),
 });
 
 /** Undefined until it is loaded, and for any other object. */
@@ -33,7 +30,6 @@ export function useInstrument(context: VaultContext, object: VaultObject | undef
     return {
       title: instrument.title,
       href: recordHref(instrument.register, instrument.number),
-      pageCount: instrument.pages,
     };
   }, `${id} ${language}`).value;
 }

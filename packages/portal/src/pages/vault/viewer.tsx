@@ -5,13 +5,12 @@
  */
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { ScanViewer } from "../../parts/scan-viewer.tsx";
 import { isScan } from "./describe-object.ts";
 import { baseMediaTypeOf } from "./download-content.ts";
+import { PaperView } from "./paper/paper-view.tsx";
 import { MediaView } from "./player/media-view.tsx";
 import { Redactable } from "./player/redactable.tsx";
 import { TelemetryView } from "./player/telemetry.tsx";
-import { useInstrument } from "./use-instrument.ts";
 import type { VaultContext } from "./vault-context.ts";
 
 export type MediaKind = "video" | "audio" | "image" | "file";
@@ -41,6 +40,11 @@ export function mediaKindOf(object: VaultObject): MediaKind {
   );
 }
 
+/** Whether it is a PDF or a scan, whose pages the notary can draw. */
+export function isPaper(object: VaultObject): boolean {
+  return isScan(object) || ["application/pdf", "image/tiff"].includes(baseMediaTypeOf(object));
+}
+
 export interface ViewerProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
@@ -53,22 +57,25 @@ export function Viewer(props: ViewerProps): VNode {
   const kind = mediaKindOf(props.object);
   return (
     <div class="viewer">
-      {kind === "file" && (isScan(props.object) ? <StoredScan {...props} /> : <TelemetryView {...props} />)}
+      {kind === "file" && !isPaper(props.object) && <TelemetryView {...props} />}
+      {kind === "file" && isPaper(props.object) && (
+        <Redactable
+          {...props}
+          loadEditor={() => import("./paper/paper-editor.tsx")}
+          renderEditor={({ PaperEditor }) => <PaperEditor {...props} />}
+        >
+          <PaperView {...props} />
+        </Redactable>
+      )}
       {kind !== "file" && (
-        <Redactable {...props} kind={kind}>
+        <Redactable
+          {...props}
+          loadEditor={() => import("./player/redact/redaction-editor.tsx")}
+          renderEditor={({ RedactionEditor }) => <RedactionEditor {...props} kind={kind} />}
+        >
           <MediaView {...props} kind={kind} />
         </Redactable>
       )}
     </div>
-  );
-}
-
-function StoredScan({ context, object, purpose, onAccessed }: ViewerProps): VNode {
-  return (
-    <ScanViewer
-      urlOf={(page) => `/v1/objects/${object.id}/pages/${page}?${new URLSearchParams({ purpose })}`}
-      pageCount={useInstrument(context, object)?.pageCount}
-      onShown={onAccessed}
-    />
   );
 }

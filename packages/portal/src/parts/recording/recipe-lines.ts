@@ -12,6 +12,9 @@ export function describeRecipe(words: RecordingWords, recipe: Recipe, language: 
       ? labels.throughout
       : words.range(formatTimecode(from ?? 0, language), to === undefined ? labels.end : formatTimecode(to, language));
   return [
+    ...(recipe.edits ?? []).map(
+      ({ kind, pages, reason }) => [labels.edits[kind](pages.join(", "), pages.length), reason] as const,
+    ),
     ...((recipe.from ?? recipe.to) === undefined ? [] : [[labels.released(formatRange(recipe))] as const]),
     ...(recipe.omittedTracks ?? []).map(({ channel, kind }) => [labels.omitted[kind](String(channel))] as const),
     ...(recipe.droppedSeconds ? [[labels.dropped(recipe.droppedSeconds.toLocaleString(language))] as const] : []),

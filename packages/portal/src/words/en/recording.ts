@@ -28,6 +28,14 @@ export const recording = {
     converted: "The whole recording was encoded anew. None of it is proven to be original.",
     reencoded: (track: string): string =>
       `Track ${track} was encoded anew as a whole. None of it is proven to be original.`,
+    edits: {
+      covered: (pages: string, count: number): string =>
+        `Parts are blacked out on ${count === 1 ? "page" : "pages"} ${pages} of the original.`,
+      removed: (pages: string, count: number): string =>
+        `Left out: ${count === 1 ? "page" : "pages"} ${pages} of the original.`,
+      elsewhere: (_pages: string, _count: number): string =>
+        "It was redacted with another program. Only its maker’s word says that it was made from that original, and nothing shows what was changed.",
+    },
     reason: "Reason:",
   },
   redacted: {

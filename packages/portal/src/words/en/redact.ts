@@ -93,5 +93,21 @@ export const redact = {
     failed: "Your last changes are not saved yet. Keep this page open: it tries again.",
     conflict: "You changed this draft in another window, so your changes here are not saved.",
   },
+  paper: {
+    heading: "Black out areas, or remove pages",
+    scan: {
+      hiddenAreaCount: (count: number): string => `Black areas in the copy: ${count}.`,
+      hint: "Drag over what the recipient must not see. The arrow keys move an area, with Shift they resize it, and Delete removes it.",
+    },
+    restore: (page: number): string => `Put back page ${page} of the original`,
+    areaReason: (area: number, page: number): string => `Reason for area ${area}, on page ${page} of the original`,
+    removalReason: (page: number): string => `Reason for removing page ${page} of the original`,
+    noReason: "Give a reason, in up to 512 ordinary characters.",
+    empty: "Nothing is blacked out or removed yet.",
+    publicNotice:
+      "Your name, the reasons and their page numbers are signed, and are public for good. Put no personal data into a reason. The copy has only gray pictures of the pages, and no text that can be searched or copied.",
+    discard: "Discard all changes",
+    unchanged: "Nothing was released, and your changes are kept.",
+  },
   loadOther: "Load the saved draft",
 };

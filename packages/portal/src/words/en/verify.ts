@@ -11,7 +11,7 @@ export const words = {
   recipe: {
     title: "Verified: a redacted copy",
     sentence: (name: string, maker: string): string =>
-      `Its signer says that this is a copy of “${name}”, redacted by “${maker}”. That nothing else was changed in it is that person’s word; whoever has the original can check it.`,
+      `Its signer says that this is a copy of ${name.startsWith("ni:///") ? "a registered file without a record number" : `“${name}”`}, redacted by “${maker}”. That nothing else was changed in it is that person’s word; whoever has the original can check it.`,
   },
   remuxed: {
     title: "The same pictures and sound, in another file",

@@ -29,6 +29,13 @@ export const recording: typeof en = {
     converted: "Toda la grabación se codificó de nuevo. No está probado que ninguna parte sea original.",
     reencoded: (track) =>
       `La pista ${track} se codificó de nuevo entera. No está probado que ninguna parte de ella sea original.`,
+    edits: {
+      covered: (pages, count) =>
+        `Hay partes tachadas en ${count === 1 ? "la página" : "las páginas"} ${pages} del original.`,
+      removed: (pages, count) => `Omitido: ${count === 1 ? "la página" : "las páginas"} ${pages} del original.`,
+      elsewhere: () =>
+        "Se censuró con otro programa. Solo la palabra de su autor dice que procede de ese original, y nada muestra qué se cambió.",
+    },
     reason: "Motivo:",
   },
   redacted: {

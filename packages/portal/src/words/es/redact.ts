@@ -96,5 +96,21 @@ export const redact: typeof en = {
     failed: "Sus últimos cambios aún no están guardados. Mantenga esta página abierta: lo intentará de nuevo.",
     conflict: "Cambió este borrador en otra ventana, así que los cambios de aquí no se guardan.",
   },
+  paper: {
+    heading: "Tachar zonas o quitar páginas",
+    scan: {
+      hiddenAreaCount: (count) => `Zonas tachadas en la copia: ${count}.`,
+      hint: "Arrastre sobre lo que el destinatario no debe ver. Las flechas mueven una zona, con Mayús cambian su tamaño y Supr la quita.",
+    },
+    restore: (page) => `Reponer la página ${page} del original`,
+    areaReason: (area, page) => `Motivo de la zona ${area}, en la página ${page} del original`,
+    removalReason: (page) => `Motivo para quitar la página ${page} del original`,
+    noReason: "Escriba un motivo, de hasta 512 caracteres normales.",
+    empty: "Aún no hay nada tachado ni quitado.",
+    publicNotice:
+      "Su nombre, los motivos y sus números de página se firman, y son públicos para siempre. No ponga datos personales en un motivo. La copia solo tiene imágenes grises de las páginas, sin texto que se pueda buscar o copiar.",
+    discard: "Descartar todos los cambios",
+    unchanged: "No se entregó nada, y sus cambios se conservan.",
+  },
   loadOther: "Cargar el borrador guardado",
 };

@@ -11,7 +11,7 @@ export const words: typeof en = {
   recipe: {
     title: "Verificado: una copia con partes ocultas",
     sentence: (name, maker) =>
-      `Quien lo firmó dice que es una copia de «${name}», con partes que ocultó «${maker}». Que no se cambió nada más es la palabra de esa persona; quien tenga el original puede comprobarlo.`,
+      `Quien lo firmó dice que es una copia de ${name.startsWith("ni:///") ? "un archivo registrado sin número" : `«${name}»`}, con partes que ocultó «${maker}». Que no se cambió nada más es la palabra de esa persona; quien tenga el original puede comprobarlo.`,
   },
   remuxed: {
     title: "Las mismas imágenes y el mismo sonido, en otro archivo",

@@ -62,6 +62,9 @@ function turnClockwise({ width, height, columns, rows, grey }: RenderedPage): Re
   return { width: height, height: width, columns: rows, rows: columns, grey: turned };
 }
 
+const turn = (page: RenderedPage, turns: number): RenderedPage =>
+  turns === 0 ? page : turn(turnClockwise(page), turns - 1);
+
 /**
  * One page as a PNG (PNG §5, §11.2). Undefined if there is no such page.
  * @param turns quarter turns, clockwise
@@ -70,9 +73,7 @@ function turnClockwise({ width, height, columns, rows, grey }: RenderedPage): Re
 export function renderPagePng(pdf: Uint8Array, page: number, turns = 0): Promise<Uint8Array | undefined> {
   return withDocument(pdf, async (document) => {
     if (page > document.getPageCount()) return undefined;
-    let rendered = await renderPage(document, page - 1, 120);
-    for (let turn = 0; turn < turns; turn++) rendered = turnClockwise(rendered);
-    const { columns, rows, grey } = rendered;
+    const { columns, rows, grey } = turn(await renderPage(document, page - 1, 120), turns);
     const lines = new Uint8Array((columns + 1) * rows);
     for (let row = 0; row < rows; row++)
       lines.set(grey.subarray(row * columns, (row + 1) * columns), row * (columns + 1) + 1);
@@ -94,10 +95,20 @@ export function renderPagePng(pdf: Uint8Array, page: number, turns = 0): Promise
 /** Pixels by which a black area is widened, since smoothing spreads what is under it. */
 const paddingPixels = 3;
 
-/** A picture of one page, with those of the areas black that are on it. @param page from 1 @throws MALFORMED_REQUEST */
-export function redrawPage(pdf: Uint8Array, page: number, hiddenAreas: readonly HiddenArea[]): Promise<PicturePage> {
+/**
+ * A picture of one page, with those of the areas black that are on it.
+ * @param page from 1
+ * @param turns quarter turns, clockwise, before the areas are drawn
+ * @throws MALFORMED_REQUEST
+ */
+export function redrawPage(
+  pdf: Uint8Array,
+  page: number,
+  hiddenAreas: readonly HiddenArea[],
+  turns = 0,
+): Promise<PicturePage> {
   return withDocument(pdf, async (document) => {
-    const { width, height, columns, rows, grey } = await renderPage(document, page - 1, 200);
+    const { width, height, columns, rows, grey } = turn(await renderPage(document, page - 1, 200), turns);
     for (const area of hiddenAreas.filter((hiddenArea) => hiddenArea.page === page)) {
       const [left, right] = toPaddedPixelSpan(area.left, area.width, columns);
       const [top, bottom] = toPaddedPixelSpan(area.top, area.height, rows);

@@ -19,7 +19,7 @@ import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
 import { FormRefusal } from "./form-refusal.tsx";
 import { CheckboxGroup, emptyIndexInput, IndexFields, indexFaultOf, toInstrumentFields } from "./index-fields.tsx";
-import { type Arrangement, recordedPagesOf } from "./page-arrangement.ts";
+import { type Arrangement, pageUrlOf, recordedPagesOf } from "./page-arrangement.ts";
 import { resolveReferences } from "./references.tsx";
 import { ScanPages } from "./scan-pages.tsx";
 
@@ -209,8 +209,7 @@ export function ShieldForm({
         {isOpen && scan && (
           <ScanPages
             words={words}
-            register={context.register}
-            scanId={scan}
+            urlOf={(page) => pageUrlOf(context.register, scan, page)}
             arrangement={arrangement}
             onChange={setArrangement}
           />

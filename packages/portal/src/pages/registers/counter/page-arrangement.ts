@@ -1,10 +1,13 @@
 /** Turns and removes the pages of a scan before it is recorded. The black areas stay on what they cover. */
 import type { HiddenArea, KeptPage } from "@attestry/core/client";
 
+/** The vault's editor asks a reason for each area. The counter does not. */
+type Area = HiddenArea & { readonly reason?: string };
+
 export interface Arrangement {
   readonly pages: readonly KeptPage[];
   /** On the pages as they are arranged. */
-  readonly areas: readonly HiddenArea[];
+  readonly areas: readonly Area[];
 }
 
 export const allPagesOf = (pageCount: number): KeptPage[] =>
@@ -12,8 +15,8 @@ export const allPagesOf = (pageCount: number): KeptPage[] =>
 
 /** A quarter turn clockwise. @param position counts the kept pages, from 1 */
 export function turnPage({ pages, areas }: Arrangement, position: number): Arrangement {
-  const turnArea = ({ page, left, top, width, height }: HiddenArea): HiddenArea => ({
-    ...{ page, left: Number(Math.max(0, 1 - top - height).toFixed(4)), top: left },
+  const turnArea = ({ left, top, width, height, ...rest }: Area): Area => ({
+    ...{ ...rest, left: Number(Math.max(0, 1 - top - height).toFixed(4)), top: left },
     ...{ width: height, height: width },
   });
   return {

@@ -12,7 +12,7 @@ import { ChargeFields, chargeOf, emptyChargeInput } from "./charge-fields.tsx";
 import { type CounterContext, type CounterWords, officeToday } from "./counter-context.ts";
 import { FormRefusal, isProtectedWarning } from "./form-refusal.tsx";
 import { CheckboxGroup, emptyIndexInput, IndexFields, indexFaultOf, toInstrumentFields } from "./index-fields.tsx";
-import { type Arrangement, allPagesOf } from "./page-arrangement.ts";
+import { type Arrangement, allPagesOf, pageUrlOf } from "./page-arrangement.ts";
 import { resolveReferences } from "./references.tsx";
 import { ScanPages } from "./scan-pages.tsx";
 
@@ -143,8 +143,7 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
       </form>
       <ScanPages
         words={words}
-        register={register}
-        scanId={scan.scan}
+        urlOf={(page) => pageUrlOf(register, scan.scan, page)}
         arrangement={arrangement}
         isArrangeable
         onChange={setArrangement}

@@ -8,19 +8,12 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
 import type { CounterWords } from "./counter-context.ts";
-import {
-  type Arrangement,
-  pageUrlOf,
-  type RemovedPage,
-  removePage,
-  restorePage,
-  turnPage,
-} from "./page-arrangement.ts";
+import { type Arrangement, type RemovedPage, removePage, restorePage, turnPage } from "./page-arrangement.ts";
 
 interface ScanPagesProps {
-  readonly words: CounterWords;
-  readonly register: string;
-  readonly scanId: string;
+  readonly words: Pick<CounterWords, "scan" | "pages">;
+  /** The address of a page's picture. */
+  urlOf(page: KeptPage): string;
   readonly arrangement: Arrangement;
   /** Whether pages can still be turned and removed. */
   readonly isArrangeable?: boolean;
@@ -57,8 +50,7 @@ function applyArrowKey(area: HiddenArea, [dx, dy]: readonly [number, number], re
 
 export function ScanPages({
   words: { scan: words, pages: pageWords },
-  register,
-  scanId,
+  urlOf,
   arrangement,
   isArrangeable,
   onChange,
@@ -71,7 +63,7 @@ export function ScanPages({
   const [failedUrl, setFailedUrl] = useState<string>();
   const [isEnlarged, setEnlarged] = useState(false);
   const [removedPages, setRemovedPages] = useState<readonly RemovedPage[]>([]);
-  const url = pageUrlOf(register, scanId, pages[page - 1] as KeptPage);
+  const url = urlOf(pages[page - 1] as KeptPage);
   const onHiddenAreasChange = (change: (areas: readonly HiddenArea[]) => readonly HiddenArea[]): void =>
     onChange((previous) => ({ ...previous, areas: change(previous.areas) }));
   const lastRemoved = removedPages.at(-1);
@@ -207,7 +199,9 @@ export function ScanPages({
                   aria-label={words.area(areaIndex + 1)}
                   aria-describedby="areas-hint"
                   onKeyDown={(event) => onAreaKeyDown(event, areaIndex)}
-                />
+                >
+                  {area.reason !== undefined && areaIndex + 1}
+                </button>
               ),
           )}
           {draftArea && <span class="counter__area" style={styleOf(draftArea)} />}

@@ -1,26 +1,36 @@
-/** Offers the editor of redactions in place of a player or picture. The editor is loaded on demand. */
+/** Offers the editor of redactions in place of a player, picture or paper. The editor is loaded on demand. */
+import type { VaultObject } from "@attestry/core/client";
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
 import { LoadError } from "../../../parts/load-error.tsx";
 import { useRemote } from "../../../use-remote.ts";
-import type { RedactionEditorProps } from "./redact/redaction-props.ts";
+import type { VaultContext } from "../vault-context.ts";
 import { isRedactedCopyName } from "./redacted-copy-name.ts";
 
-export function Redactable({
+interface RedactableProps<Editor> {
+  readonly context: VaultContext;
+  readonly object: VaultObject;
+  loadEditor(): Promise<Editor>;
+  renderEditor(editor: Editor): VNode;
+  readonly children: ComponentChildren;
+}
+
+export const mayRedact = (context: VaultContext, { subject }: VaultObject): boolean =>
+  context.hasPermission("object:export") && !isRedactedCopyName(subject);
+
+export function Redactable<Editor>({
+  context,
+  object,
+  loadEditor,
+  renderEditor,
   children,
-  ...props
-}: RedactionEditorProps & { readonly children: ComponentChildren }): VNode {
-  const { context, object } = props;
+}: RedactableProps<Editor>): VNode {
   const [isOpen, setOpen] = useState(false);
-  const { value, problem } = useRemote(
-    async () => (isOpen ? import("./redact/redaction-editor.tsx") : undefined),
-    `${isOpen}`,
-  );
-  const isOffered = context.hasPermission("object:export") && !isRedactedCopyName(object.subject);
+  const { value, problem } = useRemote(async () => (isOpen ? loadEditor() : undefined), `${isOpen}`);
   return (
     <>
-      {isOffered && (
+      {mayRedact(context, object) && (
         <p>
           <Button
             label={isOpen ? context.words.access.closeRedact : context.words.access.redact}
@@ -29,7 +39,7 @@ export function Redactable({
         </p>
       )}
       {problem && <LoadError />}
-      {value === undefined ? children : <value.RedactionEditor {...props} />}
+      {value === undefined ? children : renderEditor(value)}
     </>
   );
 }

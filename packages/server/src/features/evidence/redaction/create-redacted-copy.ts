@@ -3,6 +3,7 @@
  * The redacted copy becomes an object in the last step; until then it is an encrypted upload that nobody sees.
  */
 import { randomBytes } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import {
   AttestryError,
   type Content,
@@ -14,6 +15,7 @@ import {
   type ProofFile,
   parseProofFile,
   type Recipe,
+  type RecipeEdit,
   signStatement,
   withTreeEvidence,
 } from "@attestry/core";
@@ -21,7 +23,7 @@ import { isHiddenFileSubject, isPublicFileSubject, parseFileSubject } from "@att
 import { ifValid } from "@attestry/core/internal/fallback";
 import { withBlockCache } from "@attestry/core/internal/rendering";
 import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
-import { type RedactedCopy, render } from "../../../media/render.ts";
+import { encodeUnprovenSource, type RedactedCopy, render } from "../../../media/render.ts";
 import { openScratchFile } from "../../../media/scratch-file.ts";
 import type { Notary } from "../../../notary/notary.ts";
 import { checkRoom } from "../../../platform/folder/spare-room.ts";
@@ -29,7 +31,7 @@ import type { Actor, CompleteUpload, Vault, VaultObject } from "../../vault/vaul
 
 export interface RedactedCopyDeps {
   readonly vault: Vault;
-  readonly notary: Pick<Notary, "proofFile">;
+  readonly notary: Pick<Notary, "proofFile" | "entry">;
   readonly issuer: Pick<NotaryIssuer, "name" | "signer" | "submit">;
   /** For the encrypted scratch file. */
   readonly scratchFolder: string;
@@ -53,27 +55,79 @@ export interface FiledCopy {
   readonly skippedChannels?: readonly number[];
 }
 
+interface CopyContent {
+  readonly contentType: string;
+  /** With its dot. */
+  readonly extension: string;
+  readonly bytes: AsyncIterable<Uint8Array> | Uint8Array[];
+}
+
+/** How a copy is made whose recipe has only edits. */
+export interface EditedCopyPlan {
+  readonly edits: readonly RecipeEdit[];
+  /** The copy's SHA-256, if that is known beforehand. */
+  readonly digest?: Uint8Array;
+  produce(request: RedactedCopyRequest): Promise<CopyContent>;
+}
+
 /** @throws as `render`, and the vault's errors */
 export async function createRedactedCopy(deps: RedactedCopyDeps, request: RedactedCopyRequest): Promise<FiledCopy> {
-  const { vault, notary, issuer } = deps;
-  const { source, actor, signal } = request;
-  await request.checkMayRedact();
-  const proof = await readSourceProof(deps, source, actor);
-  if (proof.statement.redaction !== undefined)
-    throw new AttestryError("USAGE", "This is a redacted copy already. Redact its original.", {
-      data: { problem: "redacted" },
-    });
+  const proof = await readOriginalProof(deps, request);
   await using scratch = await openScratchFile(deps.scratchFolder, () => checkRoom(deps.scratchFolder));
-  const redactedCopy = await render({
-    content: createContentReader(vault, request),
+  const rendered = await render({
+    content: createContentReader(deps.vault, request),
     proof,
     scratch,
-    signal,
+    signal: request.signal,
     usesDefaultTracks: true,
-    recipe: { ...request.recipe, by: actor.who },
+    recipe: { ...request.recipe, by: request.actor.who },
     onProgress: (fraction) => request.onProgress(0.9 * fraction),
   });
+  const { recipe, skippedChannels = [] } = rendered;
+  return {
+    release: await fileCopy(deps, request, proof, { ...rendered, bytes: rendered.bytes() }),
+    ...(recipe.droppedSeconds !== undefined && { droppedSeconds: recipe.droppedSeconds }),
+    ...(skippedChannels.length > 0 && { skippedChannels }),
+  };
+}
 
+/** If the plan knows its digest, a repeated request returns the copy that the first one filed. */
+export async function createEditedCopy(
+  deps: RedactedCopyDeps,
+  request: RedactedCopyRequest,
+  { digest, produce }: EditedCopyPlan,
+): Promise<FiledCopy> {
+  const { vault, notary } = deps;
+  const proof = await readOriginalProof(deps, request);
+  const recipe = { ...request.recipe, by: request.actor.who };
+  for (const id of digest === undefined ? [] : (await vault.readExhibit(request.source.id)).redactedCopyIds) {
+    const { state, entryIndex } = await vault.readObject(id);
+    const { statement } = await notary.entry(entryIndex);
+    const isSameOrder =
+      isDeepStrictEqual(statement.recipe, recipe) && statement.redaction?.subject === proof.statement.subject;
+    if (state === "whole" && isSameOrder && digest && equalBytes(statement.digest, digest)) return { release: id };
+  }
+  const copy = { ...(await produce(request)), recipe, source: encodeUnprovenSource(proof) };
+  return { release: await fileCopy(deps, request, proof, copy) };
+}
+
+async function readOriginalProof(deps: RedactedCopyDeps, request: RedactedCopyRequest): Promise<ProofFile> {
+  await request.checkMayRedact();
+  const proof = await readSourceProof(deps, request.source, request.actor);
+  if (proof.statement.redaction === undefined) return proof;
+  throw new AttestryError("USAGE", "This is a redacted copy already. Redact its original.", {
+    data: { problem: "redacted" },
+  });
+}
+
+/** Signs the copy, and files it with its proof. Returns its id. @param proof the original's */
+async function fileCopy(
+  { vault, notary, issuer }: RedactedCopyDeps,
+  request: RedactedCopyRequest,
+  proof: ProofFile,
+  redactedCopy: CopyContent & Pick<RedactedCopy, "recipe" | "source">,
+): Promise<string> {
+  const { source, actor, signal } = request;
   const uploadIds: string[] = [];
   async function upload(contentType: string, bytes: AsyncIterable<Uint8Array> | Uint8Array[]): Promise<CompleteUpload> {
     const { id } = await vault.beginUpload({ who: actor.who, recordClass: source.recordClass, contentType });
@@ -86,7 +140,7 @@ export async function createRedactedCopy(deps: RedactedCopyDeps, request: Redact
     return signStatement({ ...claims, ...(contentType && { contentType }), ...extraClaims }, issuer.signer);
   };
   try {
-    const fileUpload = await upload(redactedCopy.contentType, redactedCopy.bytes());
+    const fileUpload = await upload(redactedCopy.contentType, redactedCopy.bytes);
     await vault.whileUnerased(source.id, actor, async () => {
       signal.throwIfAborted();
       await request.checkMayRedact();
@@ -105,12 +159,7 @@ export async function createRedactedCopy(deps: RedactedCopyDeps, request: Redact
       await vault.commitUpload(proofUpload.id, await sign(proofUpload, `${subject}.proof`), actor);
       await vault.commitUpload(fileUpload.id, { entryIndex: index }, actor);
     });
-    const { recipe, skippedChannels = [] } = redactedCopy;
-    return {
-      release: fileUpload.id,
-      ...(recipe.droppedSeconds !== undefined && { droppedSeconds: recipe.droppedSeconds }),
-      ...(skippedChannels.length > 0 && { skippedChannels }),
-    };
+    return fileUpload.id;
   } catch (error) {
     await Promise.allSettled(uploadIds.map((id) => vault.cancelUpload(id))); // harmless: clean-up; the sweep removes the rest
     throw error;
@@ -121,7 +170,7 @@ export async function createRedactedCopy(deps: RedactedCopyDeps, request: Redact
  * A unique name for each redacted copy, so that its proof belongs to no other. Of its source's name it has only the
  * device, since the rest may be the very name that was taken out.
  */
-function createRedactedCopyName({ subject }: VaultObject, { extension }: RedactedCopy): string {
+function createRedactedCopyName({ subject }: VaultObject, { extension }: CopyContent): string {
   const name = `redacted-${randomBytes(8).toString("hex")}${extension}`;
   const isOfDevice = isHiddenFileSubject(subject) || isPublicFileSubject(subject);
   return isOfDevice ? `${parseFileSubject(subject)?.device.slice(0, 64)}/${name}` : name;

@@ -120,7 +120,7 @@ test("a person's copy is rendered without them, and is not handed over until the
   const { link } = await createStaffClient({ url: server.url, token: server.token }).invite("Lee", ["custodian"]);
   const lee = { url: server.url, fetch: (await acceptLink(server.url, link)).fetch };
   const editor = createRedactionClient(lee, id);
-  await editor.startJob({ boxes: [], mutes: [mute] }, "discovery");
+  await editor.startJob({ recipe: { boxes: [], mutes: [mute] } }, "discovery");
   await eventually("it is rendered", async () => (await editor.readJob()).state !== "running");
   const { release = assert.fail("no release") } = await editor.readJob();
 

@@ -1,8 +1,9 @@
 /** Renders a redaction of one of the vault's objects, while its client waits or without it, and keeps its draft. */
 import { tmpdir } from "node:os";
 import { PassThrough } from "node:stream";
-import { checkCustodyText, type Recipe } from "@attestry/core";
+import { AttestryError, checkCustodyText, type Recipe } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
+import type { PageChanges } from "@attestry/core/internal/redaction";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../../access/access-hook.ts";
@@ -15,15 +16,23 @@ import { defineResource } from "../../../platform/http/resource.ts";
 import { limitToCases } from "../../vault/routes/case-scope.ts";
 import { actorOf } from "../../vault/routes/object-routes.ts";
 import { type RefParams, refParams, strict } from "../../vault/routes/vault-schemas.ts";
-import { createRedactedCopy, type FiledCopy } from "./create-redacted-copy.ts";
+import { createEditedCopy, createRedactedCopy, type FiledCopy } from "./create-redacted-copy.ts";
+import { planCopyFromFile, planPaperCopy } from "./edited-copies.ts";
+import { addPaperRoutes } from "./paper-routes.ts";
 import { createRedactionJobs } from "./redaction-jobs.ts";
 import { failureSchema, progressSchema, redactionBody } from "./redaction-schemas.ts";
+import { createStoredPapers } from "./stored-papers.ts";
 import { createWorkQueue, type Work } from "./work-queue.ts";
 import { type RedactionRouteContext, readUnerased } from "./working-copy-routes.ts";
 
 interface RedactionRoute {
   readonly Params: RefParams;
-  readonly Body: { readonly purpose: string; readonly recipe: Recipe };
+  readonly Body: {
+    readonly purpose: string;
+    readonly recipe?: Recipe;
+    readonly pages?: PageChanges;
+    readonly elsewhere?: { readonly file: string; readonly reason: string };
+  };
 }
 
 const config = { permission: "object:export", allowsCaseScope: true } as const;
@@ -66,7 +75,11 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
   const { principals, people } = access;
   const queue = createWorkQueue(isStopping, app.log);
   const jobs = createRedactionJobs(vault, app.log);
-  app.addHook("onClose", () => queue.close().then(jobs.idle));
+  // Papers take seconds, and must not wait for a video that takes hours.
+  const editQueue = createWorkQueue(isStopping, app.log);
+  const papers = createStoredPapers(vault);
+  app.addHook("onClose", () => Promise.all([queue.close(), editQueue.close()]).then(jobs.idle).finally(papers.close));
+  addPaperRoutes(app, vault, papers);
   const idOf = async ({ params }: { readonly params: RefParams }) => (await readUnerased(vault, params.ref)).id;
 
   /** Checks the request, and returns a function that queues its rendering. */
@@ -74,8 +87,11 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
     const actor = actorOf(request, request.body.purpose);
     checkCustodyText(actor.purpose, "purpose");
     const source = await readUnerased(deps.vault, request.params.ref);
-    const recipe = normalizeRecipe(request.body.recipe, "MALFORMED_REQUEST");
+    const { recipe, pages, elsewhere } = request.body;
     const maker = principalOf(request);
+    const editedFile =
+      elsewhere &&
+      (await readUnerased(deps.vault, (await deps.vault.authorize(maker, config.permission, elsewhere.file)).id));
     // The work outlasts the maker's session, so it counts as a session of its own.
     const sessionStart = Math.floor(Date.now() / 1000);
     async function checkMayRedact(): Promise<void> {
@@ -83,10 +99,23 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
       const person = maker.kind === "person" ? await people.read(maker.id) : undefined;
       await deps.vault.authorize(person ? principalOfPerson(person) : maker, config.permission, source.id);
     }
+    const order = { source, actor, checkMayRedact };
+    const hasOneKind = [recipe, pages, elsewhere].filter((kind) => kind !== undefined).length === 1;
+    if (hasOneKind && recipe !== undefined) {
+      const rendering = { ...order, recipe: normalizeRecipe(recipe, "MALFORMED_REQUEST") };
+      return () => queue.add((signal, onProgress) => createRedactedCopy(deps, { ...rendering, signal, onProgress }));
+    }
+    const plan = pages
+      ? planPaperCopy(papers, pages)
+      : editedFile && planCopyFromFile(deps.vault, source, editedFile, elsewhere.reason);
+    if (!hasOneKind || plan === undefined)
+      throw new AttestryError("MALFORMED_REQUEST", 'Give one of "recipe", "pages" and "elsewhere".');
+    const editing = {
+      ...order,
+      recipe: normalizeRecipe({ boxes: [], mutes: [], edits: plan.edits }, "MALFORMED_REQUEST"),
+    };
     return () =>
-      queue.add((signal, onProgress) =>
-        createRedactedCopy(deps, { source, recipe, actor, signal, checkMayRedact, onProgress }),
-      );
+      editQueue.add((signal, onProgress) => createEditedCopy(deps, { ...editing, signal, onProgress }, plan));
   }
 
   app.post<RedactionRoute>("/v1/objects/:ref/redactions", {

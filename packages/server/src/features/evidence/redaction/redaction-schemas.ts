@@ -1,7 +1,8 @@
 /** The schemas that the routes of working copies and redactions share. */
 import { type TSchema, Type } from "typebox";
+import { maxScanPages } from "../../../pdf/scan/scan-error.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
-import { strict } from "../../vault/routes/vault-schemas.ts";
+import { refSchema, strict } from "../../vault/routes/vault-schemas.ts";
 
 const secondsSchema = Type.Number({ minimum: 0, maximum: 1e7, description: "Seconds of the recording" });
 const fractionSchema = Type.Number({ minimum: 0, maximum: 1, description: "Share of the picture as it is shown" });
@@ -34,7 +35,38 @@ const recipeSchema = Type.Object(
 
 export const purposeSchema: TSchema = Type.String({ minLength: 1, maxLength: 512 });
 
-export const redactionBody: TSchema = Type.Object({ purpose: purposeSchema, recipe: recipeSchema }, strict);
+export const pageNumberSchema: TSchema = Type.Integer({ minimum: 1, maximum: maxScanPages });
+export const turnsSchema: TSchema = Type.Integer({ minimum: 0, maximum: 3, description: "Quarter turns, clockwise" });
+
+const page = pageNumberSchema;
+const offsetSchema = Type.Number({ minimum: 0, maximum: 1, description: "Share of the page as it is turned" });
+const lengthSchema = Type.Number({ exclusiveMinimum: 0, maximum: 1 });
+const areaSchema = Type.Object(
+  { page, left: offsetSchema, top: offsetSchema, width: lengthSchema, height: lengthSchema, reason },
+  strict,
+);
+const pagesSchema = Type.Object(
+  {
+    areas: Type.Array(areaSchema, { maxItems: 5000 }),
+    removed: Type.Optional(Type.Array(Type.Object({ page, reason }, strict), { maxItems: maxScanPages })),
+    turned: Type.Optional(Type.Array(Type.Object({ page, turns: turnsSchema }, strict), { maxItems: maxScanPages })),
+  },
+  { ...strict, description: "For a PDF or scan. Pages are those of the original, from 1" },
+);
+const elsewhereSchema = Type.Object(
+  { file: refSchema, reason },
+  { ...strict, description: "A stored file that was redacted elsewhere, and is filed on your word" },
+);
+
+export const redactionBody: TSchema = Type.Object(
+  {
+    purpose: purposeSchema,
+    recipe: Type.Optional(recipeSchema),
+    pages: Type.Optional(pagesSchema),
+    elsewhere: Type.Optional(elsewhereSchema),
+  },
+  { ...strict, description: "It has one of `recipe`, `pages` and `elsewhere`" },
+);
 
 export const progressSchema: TSchema = Type.Optional(
   Type.Number({ description: "From 0 to 1. Missing while others come first" }),

@@ -9,6 +9,7 @@ import { useShell } from "../../../../shell.ts";
 import { useRemote } from "../../../../use-remote.ts";
 import { redact as en } from "../../../../words/en/redact.ts";
 import { redact as es } from "../../../../words/es/redact.ts";
+import { MediaView } from "../media-view.tsx";
 import { CopyStatus, MediaProblem } from "../working-copy/copy-status.tsx";
 import { TrackChooser } from "../working-copy/track-chooser.tsx";
 import { defaultChoiceOf, useRedactionClient, useWorkingCopy } from "../working-copy/use-media.ts";
@@ -107,7 +108,11 @@ function LoadedEditor({ words, client, media, loaded, onReload, ...props }: Load
       {copy && index && (
         <RedactionWorkspace key={copy.path} {...{ words, copy, index, draftState, job }} kind={media.kind} />
       )}
-      <RedactionResult {...props} {...{ words, job }} kind={media.kind} />
+      <RedactionResult
+        {...props}
+        {...{ words, job }}
+        renderCopy={(copy) => <MediaView {...props} kind={media.kind} object={copy} onAccessed={() => {}} />}
+      />
     </>
   );
 }

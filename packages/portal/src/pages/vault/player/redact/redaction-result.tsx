@@ -1,6 +1,12 @@
 /** A rendering under way, and then the rendered file, or why there is none. The rendering does not need this page. */
-import type { AttestryError, Recipe } from "@attestry/core";
-import { errorOfFailure, type RedactionClient, type RedactionJob } from "@attestry/core/internal/redaction";
+import type { AttestryError } from "@attestry/core";
+import type { VaultObject } from "@attestry/core/client";
+import {
+  errorOfFailure,
+  type RedactionClient,
+  type RedactionJob,
+  type RedactionOrder,
+} from "@attestry/core/internal/redaction";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Alert } from "../../../../parts/alert.tsx";
@@ -8,7 +14,6 @@ import { Button } from "../../../../parts/button.tsx";
 import { Progress } from "../../../../parts/progress.tsx";
 import { useAction } from "../../../../use-action.ts";
 import { useRemote } from "../../../../use-remote.ts";
-import { MediaView } from "../media-view.tsx";
 import { MediaProblem } from "../working-copy/copy-status.tsx";
 import type { RedactionEditorProps, RedactWords } from "./redaction-props.ts";
 
@@ -17,7 +22,7 @@ export interface JobState {
   readonly job: RedactionJob | undefined;
   readonly isBusy: boolean;
   readonly problem: AttestryError | undefined;
-  start(recipe: Recipe): void;
+  start(order: RedactionOrder): void;
   end(): void;
 }
 
@@ -35,13 +40,18 @@ export function useRedactionJob(client: RedactionClient, purpose: string): JobSt
     job: busy ? undefined : job,
     isBusy: busy || job?.state === "running",
     problem: error ?? problem,
-    start: (recipe) => change(() => client.startJob(recipe, purpose)),
+    start: (order) => change(() => client.startJob(order, purpose)),
     end: () => change(client.endJob),
   };
 }
 
-interface RedactionResultProps extends RedactionEditorProps {
+interface ResultProps extends Pick<RedactionEditorProps, "context" | "onAccessed"> {
   readonly words: RedactWords;
+  /** Shows the finished copy. */
+  renderCopy(copy: VaultObject): VNode;
+}
+
+interface RedactionResultProps extends ResultProps {
   readonly job: JobState;
 }
 
@@ -72,13 +82,12 @@ export function RedactionResult({ words, job: { job, problem, end }, ...props }:
   );
 }
 
-interface ReleaseProps extends RedactionEditorProps {
-  readonly words: RedactWords;
+interface ReleaseProps extends ResultProps {
   readonly id: string;
   onClose(): void;
 }
 
-function Release({ words, id, onClose, context, purpose, kind, onAccessed }: ReleaseProps): VNode {
+function Release({ words, id, onClose, context, renderCopy, onAccessed }: ReleaseProps): VNode {
   const { value: release, problem } = useRemote(() => context.vault.object(id), id);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -94,7 +103,7 @@ function Release({ words, id, onClose, context, purpose, kind, onAccessed }: Rel
         {words.reviewNote} <a href={`/vault/${id}`}>{words.open}</a>
       </p>
       {problem && <MediaProblem context={context} error={problem} />}
-      {release && <MediaView {...{ context, purpose, kind }} object={release} onAccessed={() => {}} />}
+      {release && renderCopy(release)}
       <p>
         <Button label={words.closeResult} onClick={onClose} />
       </p>

@@ -160,7 +160,7 @@ export function RedactionWorkspace({ words, kind, copy, index, draftState, job }
         isBusy={job.isBusy}
         onSubmit={() => {
           clock.pause();
-          job.start(recipeOf(draft, clock.length, copy.recipe));
+          job.start({ recipe: recipeOf(draft, clock.length, copy.recipe) });
         }}
       />
     </>

@@ -62,7 +62,7 @@ export function useRedactionDraft(client: RedactionClient, loaded: LoadedDraft):
     });
   return {
     draft,
-    saving: useSaving(client, loaded, draft),
+    saving: useSaving(client, loaded, draft, emptyDraft),
     undo: past.length > 0 ? undo : undefined,
     redo: future.length > 0 ? redo : undefined,
     update: (change, gesture) =>
@@ -74,8 +74,14 @@ export function useRedactionDraft(client: RedactionClient, loaded: LoadedDraft):
   };
 }
 
-function useSaving(client: RedactionClient, loaded: LoadedDraft, draft: RedactionDraft): DraftState["saving"] {
-  const [outcome, setOutcome] = useState<{ readonly saved: RedactionDraft; readonly problem?: "failed" | "conflict" }>({
+/** Keeps the notary's draft up to date. @param noDraft the value that is stored as no draft at all */
+export function useSaving<Draft>(
+  client: RedactionClient,
+  loaded: { readonly revision: number; readonly draft: Draft },
+  draft: Draft,
+  noDraft: Draft,
+): DraftState["saving"] {
+  const [outcome, setOutcome] = useState<{ readonly saved: Draft; readonly problem?: "failed" | "conflict" }>({
     saved: loaded.draft,
   });
   const stored = useRef({ ...loaded, latest: draft, sentText: "", lock: createLock() }).current;
@@ -85,12 +91,12 @@ function useSaving(client: RedactionClient, loaded: LoadedDraft, draft: Redactio
     const { latest, sentText: earlierText } = stored;
     if (latest === stored.draft) return;
     const text = JSON.stringify(latest);
-    const write = (revision: number) => client.saveDraft({ revision, ...(latest !== emptyDraft && { text }) });
+    const write = (revision: number) => client.saveDraft({ revision, ...(latest !== noDraft && { text }) });
     stored.sentText = text;
     stored.revision = await write(stored.revision).catch(async (error: unknown) => {
       if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
       // The other writer may be this page, if an answer was lost.
-      const { revision, text: storedText = JSON.stringify(emptyDraft) } = await client.readDraft();
+      const { revision, text: storedText = JSON.stringify(noDraft) } = await client.readDraft();
       if (storedText !== text && storedText !== earlierText) throw error;
       return write(revision);
     });

@@ -34,6 +34,6 @@ export async function listRevealedNames(
 }
 
 function reasonsOf({ redaction, recipe, relation }: Statement): string[] {
-  const reasoned = [redaction, relation, ...(recipe?.boxes ?? []), ...(recipe?.mutes ?? [])];
+  const reasoned = [redaction, relation, ...(recipe?.boxes ?? []), ...(recipe?.mutes ?? []), ...(recipe?.edits ?? [])];
   return reasoned.flatMap((claim) => claim?.reason ?? []);
 }
