@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """A second verifier of Attestry's proofs, written from docs/format/ alone. It needs Python 3.9, and no network.
 
-    python3 verify.py FILE --trust TRUST.json [--proof FILE.proof] [--now SECONDS] [--json]
+    python3 verify.py FILE --trust TRUST.json [--proof FILE.proof] [--now SECONDS] [--in-force] [--json]
 
 It covers plain proofs, witnesses, later statements, status, authority, copies, sealed PDFs, rows, ZIP archives, EVM
 anchors, and what is too new in these. Of anything else it says "cannot tell": search for CannotTell.
 Exit codes: 0 verified, 3 incomplete, 1 any other verdict, 2 misuse. An archive gets that of its worst document.
+With --in-force, a verified file gets 1 if it has ended, and 3 if no recent status proof shows that it holds.
 
 Parts 1 to 3 are public standards and the reading of bytes. Parts 4 to 7 decide the verdict, in the order of
 docs/format/verification.md, and part 8 opens archives. Bytes that break a rule raise ValueError. No secret is handled, so
@@ -1296,6 +1297,8 @@ class Report:
     documents: dict[str, Report] = field(default_factory=dict)  # of an archive, by their paths
     skipped: dict[str, str] = field(default_factory=dict)  # of an archive: the code of each other member
     cannot_tell: str | None = None
+    standing: dict[str, str] = field(default_factory=lambda: unknown("unproven"))  # `main` decides it
+    current_as_of: int | None = None  # the time of its status proof
 
     @property
     def verdict(self) -> str:
@@ -1333,7 +1336,58 @@ def judge_proof(data: bytes, digest: bytes | None, trust: Trust, now: int, conte
             checks.append(check_status(status, [proof.iss, *revokers_of(proof, lists, trust)], trust, now))
     checks += check_authority(entry, lists, trust) + later
     capacity = capacity_of(proof, content) if any(proof.kid in operator.keys for operator in lists) else None
-    return Report(checks, who_stands_behind(entry, lists, capacity, trust), proof, endings, capacity)
+    signer = who_stands_behind(entry, lists, capacity, trust)
+    if signer and mark_of(proof, "void") and worst(checks) in ("verified", "incomplete"):
+        checks.append(Check("void", "revoked", "a court has struck the instrument"))
+    is_current = any(c[:2] == ("status", PASS) for c in checks)
+    return Report(checks, signer, proof, endings, capacity, current_as_of=status.as_of if is_current else None)
+
+
+def mark_of(proof: Proof, name: str) -> list[str]:
+    """The parts of the subject in "attestry/also" that begins with this name, without the closing hash."""
+    return next((subject.split(":")[1:-1] for subject in proof.also if subject.startswith(name + ":")), [])
+
+
+def ended(reason: str) -> dict[str, str]:
+    reasons = ("revoked", "replaced", "expired", "void", "released", "vacated", "suspended")
+    return {"state": "ended", "reason": reason if reason in reasons else "closed"}
+
+
+def unknown(cause: str) -> dict[str, str]:
+    return {"state": "unknown", "cause": cause}
+
+
+def standing_of(report: Report, trust: Trust, now: int) -> dict[str, str]:
+    """See standing.md. No notary is asked, so only a recent status proof shows that a paper is in force."""
+    proof, verdict = report.proof, report.verdict
+    if proof is None or verdict not in ("verified", "revoked", "superseded"):
+        return unknown("unproven")
+    if verdict != "verified":
+        withdrawn = next((r for r in [report, *report.seals] if r.endings and r.verdict == verdict), report)
+        ending = min(withdrawn.endings, key=lambda later: later.relation != "revokes", default=None)
+        if ending is None:
+            return ended("void" if withdrawn.proof and mark_of(withdrawn.proof, "void") else "revoked")
+        if ending.content_type == "application/vnd.attestry.register-outdated":
+            return ended(next(iter(mark_of(ending, "force")), "expired" if ending.relation == "revokes" else "replaced"))
+        return ended("revoked" if ending.relation == "revokes" else "replaced")
+    force, until = mark_of(proof, "force"), mark_of(proof, "until")
+    if len(until) == 2 and until[1].isdecimal() and now > int(until[1]):
+        return {**ended("expired"), "lastDay": until[0]}
+    if force and force[0] != "pending":
+        return ended(force[0])
+    sources = [standing_of(seal, trust, now) for seal in report.seals if seal.verdict == "verified"]
+    for source in sources:
+        if source["state"] == "ended":
+            return source
+    if force:
+        return unknown("pending")
+    if report.current_as_of is None:
+        return unknown("not_asked")
+    if now - report.current_as_of > (86400 if trust.max_status_age is None else trust.max_status_age):
+        return unknown("stale")
+    if report.capacity in ("copy", "unknown"):
+        return unknown("register")
+    return unknown("source") if any(source["state"] != "in_force" for source in sources) else {"state": "in_force"}
 
 
 def with_sources(report: Report, trust: Trust) -> Report:
@@ -1824,7 +1878,8 @@ def judge_archive(name: str, archive: bytes, trust: Trust, now: int) -> Report:
 
 
 def to_json(name: str, report: Report) -> dict[str, Any]:
-    result = {"file": name, "verdict": report.verdict, "signer": report.signer, "cannotTell": report.cannot_tell}
+    result = {"file": name, "verdict": report.verdict, "standing": report.standing, "signer": report.signer}
+    result["cannotTell"] = report.cannot_tell
     documents = [to_json(path, document) for path, document in report.documents.items()]
     return {**result, "checks": [c._asdict() for c in report.checks], "documents": documents, "skipped": report.skipped}
 
@@ -1841,8 +1896,12 @@ def show(name: str, report: Report, as_json: bool) -> None:
     elif report.verdict == "altered" and report.signer:
         words = f"The proof is of other content, which is this: {words}"
     lines = [f"{name}: {report.verdict}. {words}."]
-    if report.verdict == "verified" and not any(c[:2] == ("status", PASS) for c in report.checks):
+    if report.standing["state"] == "ended":
+        lines.append(f"It is NOT IN FORCE: it is {report.standing['reason']}.")
+    elif report.standing.get("cause") == "not_asked":
         lines.append("Without a status proof, nothing shows that it was not revoked or superseded since.")
+    elif report.verdict == "verified" and report.standing["state"] == "unknown":
+        lines.append(f"Nothing shows that it is in force today ({report.standing['cause']}).")
     lines += [f"  {c.result:<11}{c.name:<11}{c.detail}" for c in report.checks]
     for line in lines + [f"  {'skipped':<11}{path} ({code})" for path, code in report.skipped.items()]:
         encoding = sys.stdout.encoding or "ascii"  # a file's text must neither steer the terminal nor stop the output
@@ -1858,6 +1917,7 @@ def main(arguments: list[str]) -> int:
     parser.add_argument("--trust", required=True, help="the agency's trust file")
     parser.add_argument("--proof", help="the proof file; by default FILE.proof, if there is one")
     parser.add_argument("--now", metavar="SECONDS", type=int, default=int(time.time()), help="the time, since 1970")
+    parser.add_argument("--in-force", action="store_true", help="exit with 0 only if it is shown to hold today")
     parser.add_argument("--json", action="store_true", help="print the result for programs")
     options = parser.parse_args(arguments)
     try:
@@ -1868,6 +1928,8 @@ def main(arguments: list[str]) -> int:
         except ValueError as error:
             parser.error(f"{options.trust} is no valid trust file: {ascii(str(error))[1:-1]}")
         report = judge(options.file, content, proof, trust, options.now)
+        for each in [report, *report.documents.values()]:
+            each.standing = standing_of(each, trust, options.now)
     except OSError as error:
         parser.error(f"cannot read {error.filename}: {error.strerror}")
     except CannotTell as error:
@@ -1876,6 +1938,9 @@ def main(arguments: list[str]) -> int:
         report = cannot_tell("files that are so large or so deeply nested")
     show(options.file, report, options.json)
     verdict = min((r.verdict for r in report.documents.values()), key=VERDICTS.index, default=report.verdict)
+    states = {r.standing["state"] for r in report.documents.values() or [report]}
+    if options.in_force and verdict in ("verified", "incomplete") and states != {"in_force"}:
+        return 1 if "ended" in states else 3
     return {"verified": 0, "incomplete": 3}.get(verdict, 1)
 
 

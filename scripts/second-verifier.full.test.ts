@@ -68,6 +68,7 @@ interface Vector {
     readonly check?: string;
     readonly currentAsOf?: number;
     readonly documents?: Record<string, string>;
+    readonly standing?: object;
   };
 }
 
@@ -75,6 +76,7 @@ interface Answer {
   readonly code: number | null;
   readonly error: string;
   readonly verdict: string;
+  readonly standing: { readonly state: string; readonly lastDay?: string };
   readonly signer: string | null;
   readonly cannotTell: string | null;
   readonly checks: readonly { readonly name: string; readonly result: string }[];
@@ -140,6 +142,9 @@ test("the second verifier gives the verdict of every vector that it covers, and 
     if (answer.verdict !== verdict || answer.code !== code || !passes || (isCovered && answer.cannotTell !== null)) {
       wrong.push(`${name}: expected ${expect.verdict}, got ${JSON.stringify(answer)}`);
     }
+    const { lastDay: _, ...standing } = answer.standing;
+    if (expect.standing !== undefined && !isDeepStrictEqual(standing, expect.standing))
+      wrong.push(`${name}: its standing is ${JSON.stringify(standing)}`);
     if (isCovered) decided += 1;
   }
   assert.deepEqual(wrong, []);

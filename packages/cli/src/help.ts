@@ -32,8 +32,8 @@ Start here:
   attestry init                        set up a notary for your office
   attestry up                          start a notary on this machine (leave it running)
   attestry notarize deed.pdf           hash the file, register the hash, write deed.pdf.proof
-  attestry verify deed.pdf             check the file against its proof
-  attestry verify deed.pdf --offline   the same, without a network
+  attestry verify deed.pdf --in-force  check that it is genuine, and holds today
+  attestry verify deed.pdf --offline   check it against its proof, without a network
   attestry notarize --store deed.pdf   also store the file at the notary, encrypted
 
 Without --store the file itself never leaves this machine: only its hash, signed with your key, is registered.

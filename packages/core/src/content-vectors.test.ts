@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { type ContentVector, features, kinds } from "../test-kit/content-vectors/case.ts";
 import { contentOf } from "./client/judge/read-content.ts";
-import { type Exhibit, type JudgedDocument, type JudgeResult, judgeContent } from "./client/judging.ts";
+import { type Exhibit, type JudgedContent, type JudgedDocument, judgeContent } from "./client/judging.ts";
 import { decodeBase64, decodeUtf8, parseTrustFile, sha256, type Verdict } from "./index.ts";
 
 const published = join(import.meta.dirname, "../../../vectors/content.json");
@@ -16,7 +16,7 @@ function paperAt(address: string): Exhibit["paper"] {
   return { register, record, version: Number(searchParams.get("version")), fragment: hash.slice(1) };
 }
 
-function judgeOffline({ kind, fileName, content, proof, trust, now, options }: ContentVector): Promise<JudgeResult> {
+function judgeOffline({ kind, fileName, content, proof, trust, now, options }: ContentVector): Promise<JudgedContent> {
   const bytes = decodeBase64(content);
   const shown =
     kind === "qr-facts"
@@ -34,13 +34,14 @@ function verdictByName({ name, found }: JudgedDocument): [string, Verdict] {
 
 for (const vector of vectors) {
   test(`the published vector gets its verdict, for its reason: ${vector.name}`, async () => {
-    const { verdict, report, contents } = await judgeOffline(vector);
+    const { verdict, report, contents, standing } = await judgeOffline(vector);
     const check = report?.checks.find(
       ({ name, status }) => name === vector.expect.check && (status === "pass") === (verdict === "verified"),
     );
     const found = {
       verdict,
       ...(check && { check: check.name }),
+      ...(vector.expect.standing && { standing: JSON.parse(JSON.stringify(standing, ["state", "reason", "cause"])) }),
       ...(Array.isArray(contents) && { documents: Object.fromEntries(contents.map(verdictByName)) }),
     };
     assert.deepEqual(found, vector.expect, `${JSON.stringify(found)}: ${report?.summary}`);

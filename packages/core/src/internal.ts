@@ -5,6 +5,13 @@ export { listSeals } from "./document/sealed-pdf.ts";
 export { upgradeNoticeSubject } from "./document/upgrade-notice.ts";
 export { authorSubjects, type CopySource, copySubjects, sourcesOf, voidSubject } from "./statement/capacity.ts";
 export { checkOperatorStatement, signOperatorStatement } from "./statement/operator-statement.ts";
+export {
+  type EndReason,
+  endReasons,
+  outdatedContentType,
+  type StandingMarks,
+  standingSubjects,
+} from "./statement/standing-marks.ts";
 export { type AuditLimitTexts, describeAuditLimit, translateAuditLimit } from "./text/audit-limits.ts";
 export { imitatesName, skeletonOf } from "./text/skeleton.ts";
 export { describeIssuer } from "./verify/issued-by.ts";

@@ -27,7 +27,7 @@ import { chooseNotaries, withConnections } from "../verify/choose-notary.ts";
 import { createClipReportTracker } from "../verify/clip-reports.ts";
 import { listPrintedReports } from "../verify/container-reports.ts";
 import { createFailFastFetch } from "../verify/fail-fast-fetch.ts";
-import { exitCodeByVerdict, type FileReport, type VerifyContext } from "../verify/judge-exhibit.ts";
+import { exitCodeOf, type FileReport, type VerifyContext } from "../verify/judge-exhibit.ts";
 import { createManifestTracker } from "../verify/manifest-tracker.ts";
 import { createMissingFileTracker } from "../verify/missing-files.ts";
 import {
@@ -41,6 +41,7 @@ import { readStandardInput } from "../verify/standard-input.ts";
 import { createVerifySummary } from "../verify/verify-summary.ts";
 
 const flags = {
+  "--in-force": "exit with 0 only if each file holds today: not ended, not disputed, and known to be so",
   "--proof <file>": "the proof file; for several files, the folder with their proofs",
   "--revision <file>": "if something was added to a PDF, save its registered revision there",
   "--original <file>": "for a redacted file: check that nothing else differs from this; needs ffmpeg",
@@ -96,14 +97,18 @@ export function configure(command: Command): void {
     .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input');
   addOptions(command, flags);
   addExamplesHelp(command, {
-    "attestry verify deed.pdf": "with deed.pdf.proof; asks the notary for later statements",
+    "attestry verify deed.pdf --in-force": "before you rely on it: is it genuine, and does it hold today?",
+    "attestry verify deed.pdf": "is it genuine? A true copy of a released mortgage passes too",
     "attestry verify deed.pdf --offline --trust court.json": "for a court's expert: no network, and agreed trust",
     "attestry verify declaration.pdf --key mother.pem": "a paper behind a step of a record that is not public",
-    "attestry verify scans/ --proof proofs --json": "a whole folder; JSON for a script",
+    "attestry verify scans/ --proof proofs --in-force --json": "a whole folder; JSON for a script",
     "attestry verify release.mp4 --original cam-7.mp4": "makes the redaction again, and compares",
     "attestry verify - --proof deed.pdf.proof < deed.pdf": "from standard input",
   });
-  addExitCodesHelp(command, "0 all verified · 1 a negative verdict · 2 wrong usage or an unreadable file · 3 unknown");
+  addExitCodesHelp(
+    command,
+    "0 all verified · 1 a negative verdict; with --in-force also ended or disputed · 2 wrong usage or an unreadable file · 3 unknown",
+  );
   addNotesHelp(command, notes);
   setAction(command, (context, options: Omit<Options, "isFolderServer">, paths: readonly string[]) =>
     verifyPaths(context, { ...options, isFolderServer: command.getOptionValueSource("server") === "config" }, paths),
@@ -129,7 +134,8 @@ async function verifyPaths({ output }: CommandContext, options: Options, paths: 
   if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, { ...verifyContext, cache }, output);
   const input = { ...(await readStandardInput()), path: undefined, nonce: options.nonce, audience: options.audience };
   const report = await verifyHashedFile(input, locateProof(undefined), verifyContext);
-  return printReport(standardInput, report, output, options.verbose ? "all" : "brief");
+  printReport(standardInput, report, output, options.verbose ? "all" : "brief");
+  return exitCodeOf(report, options.inForce === true);
 }
 
 /** @throws USAGE when one proof is named for several files */
@@ -193,11 +199,22 @@ async function createVerifyContext(
 
 async function verifyFiles(
   paths: readonly string[],
-  { proof, exclude, revision: revisionPath, original: originalPath, manifest, nonce, audience, verbose }: Options,
+  options: Options,
   locateProof: (file: FoundFile) => ProofLocation | undefined,
   verifyContext: VerifyContext,
   output: Output,
 ): Promise<ExitCode> {
+  const {
+    proof,
+    exclude,
+    revision: revisionPath,
+    original: originalPath,
+    manifest,
+    nonce,
+    audience,
+    verbose,
+  } = options;
+  const mustBeInForce = options.inForce === true;
   await reportUnmatchedExcludes(paths, exclude, output);
   const isDetailed = isOneFile(paths);
   const levelOf = (isOnlyFile: boolean): DetailLevel => {
@@ -205,7 +222,11 @@ async function verifyFiles(
     return isOnlyFile ? "brief" : "hash";
   };
   const progress = createProgress("Verifying", !output.json);
-  const summary = createVerifySummary(verifyContext.trust !== undefined);
+  const summary = createVerifySummary(verifyContext.trust !== undefined, mustBeInForce);
+  const count = (file: string, report: FileReport, level: DetailLevel): void => {
+    printReport(file, report, output, level);
+    summary.add(exitCodeOf(report, mustBeInForce), report);
+  };
   const skippedPaths: string[] = [];
   let comparisonExitCode: ExitCode = 0;
   const fail = (path: string, error: AttestryError): void => {
@@ -250,7 +271,7 @@ async function verifyFiles(
         for (const { path: name, ...itemReport } of listPrintedReports(path, report)) {
           if (name !== path || report.contents === undefined) manifests.addDocument(name, name !== path);
           if (clipReports.defer(name, itemReport)) continue;
-          summary.add(printReport(name, itemReport, output, levelOf(isDetailed && name === path)), itemReport);
+          count(name, itemReport, levelOf(isDetailed && name === path));
         }
         for (const line of report.container ? describeContainer(report.container) : []) output.line(sanitize(line));
         if (basename(path) === manifestName) output.note("To compare the files with this manifest, name its folder.");
@@ -266,13 +287,12 @@ async function verifyFiles(
     }
   }
   progress.finish();
-  for (const { file, report } of inventory.listMissing())
-    summary.add(printReport(file, report, output, levelOf(false)));
+  for (const { file, report } of inventory.listMissing()) count(file, report, levelOf(false));
   for (const [path, report] of await manifests.finish())
     if (isAttestryError(report)) fail(path, report);
-    else summary.add(printReport(path, report, output, levelOf(false)), report);
+    else count(path, report, levelOf(false));
   for (const { path, report, caveat } of clipReports.finish())
-    if (caveat === undefined) summary.add(printReport(path, report, output, levelOf(false)), report);
+    if (caveat === undefined) count(path, report, levelOf(false));
     else {
       output.line(sanitize(caveat));
       output.printJson({ ...reportToJson(path, report), isCounted: false });
@@ -323,7 +343,7 @@ async function verifyGroup(
   return results;
 }
 
-function printReport(file: string, report: FileReport, output: Output, level: DetailLevel): ExitCode {
+function printReport(file: string, report: FileReport, output: Output, level: DetailLevel): void {
   const attachmentLines = describeAttachments(report);
   output.line(
     [
@@ -336,7 +356,6 @@ function printReport(file: string, report: FileReport, output: Output, level: De
   for (const warning of report.warnings.filter((text) => !attachmentLines.includes(text)))
     output.note(sanitize(warning));
   if (output.capturesValues) output.printJson(reportToJson(file, report));
-  return exitCodeByVerdict[report.verdict];
 }
 
 function nothingToVerifyError(skippedPath: string | undefined): AttestryError {

@@ -4,6 +4,7 @@
  */
 import type { Check, PublicKey, Report, SegmentsReport, Signer, Trust, Verdict } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
+import type { Standing } from "@attestry/core/client/judge";
 import type { ContainerRefusal, ContainerSignature, SkippedMember } from "@attestry/core/container";
 import type { ShownRow } from "@attestry/core/row";
 
@@ -138,8 +139,10 @@ export interface VerifyFileOptions extends NotaryOptions {
 
 /** The verdict on a file. It also has the other members of `Report`, such as `statement` and `notAfter`. */
 export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
-  /** Only `verified` is a pass. */
+  /** Whether the file is genuine. Only `verified` is a pass. */
   readonly verdict: Verdict;
+  /** Whether it holds today. Rely on the file only if `standing.state` is `in_force`. */
+  readonly standing: Standing;
   /** The verdict as a sentence for people. */
   readonly summary: string;
   /** Each check, with its result and what it relies on. */
@@ -181,6 +184,8 @@ export interface VerifyFolderOptions
 export interface FolderVerification {
   /** `verified` if every one of `files` is; otherwise the first other verdict. */
   readonly verdict: FileVerification["verdict"];
+  /** `in_force` if every one of `files` is; otherwise the first that is `ended`, or else `disputed`, or else `unknown`. */
+  readonly standing: Standing;
   /** Set if `unanswered` is set for at least one of the files. */
   readonly unanswered?: true | undefined;
   /** The verdict on each file. Manifests come first. */

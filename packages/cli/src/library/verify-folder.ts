@@ -1,6 +1,7 @@
 /** The library's `verifyFolder`. */
 import { statSync } from "node:fs";
 import { AttestryError, createVerifyCache, isAttestryError } from "@attestry/core";
+import { worstStanding } from "@attestry/core/internal/standing";
 import { hashFile } from "../files/hash-file.ts";
 import { withExportedFallback } from "../files/read-proof.ts";
 import { walkFiles } from "../files/walk-files.ts";
@@ -41,5 +42,6 @@ export async function verifyFolder(folder: string, options: VerifyFolderOptions)
   const files = [...manifestReports, ...documents];
   if (files.length === 0) throw folderError("has no file to verify.");
   const verdict = files.find((file) => file.verdict !== "verified")?.verdict ?? "verified";
-  return { verdict, files, ...(files.some((file) => file.unanswered) && { unanswered: true }) };
+  const standing = worstStanding(files.map((file) => file.standing));
+  return { verdict, standing, files, ...(files.some((file) => file.unanswered) && { unanswered: true }) };
 }

@@ -1,6 +1,12 @@
 /** Calls core's `judgeContent`, and turns its result into a report. */
 import type { Verdict } from "@attestry/core";
-import { type Exhibit, type JudgeContext, type JudgeResult, judgeContent } from "@attestry/core/client/judge";
+import {
+  type Exhibit,
+  type JudgeContext,
+  type JudgedContent,
+  judgeContent,
+  type Standing,
+} from "@attestry/core/client/judge";
 import { describeResult, type FileReport, type ReportContext } from "@attestry/core/internal/report";
 import type { ExitCode } from "../command.ts";
 import { changedKeysWarning, type PinStore } from "../settings/pin-store.ts";
@@ -26,13 +32,25 @@ export const exitCodeByVerdict: Readonly<Record<Verdict, ExitCode>> = {
   incomplete: 3,
 };
 
+const exitCodeByStanding: Readonly<Record<Standing["state"], ExitCode>> = {
+  in_force: 0,
+  ended: 1,
+  disputed: 1,
+  unknown: 3,
+};
+
+/** @param mustBeInForce whether `--in-force` was given */
+export function exitCodeOf({ verdict, standing }: FileReport, mustBeInForce: boolean): ExitCode {
+  return exitCodeByVerdict[verdict] || (mustBeInForce ? exitCodeByStanding[standing.state] : 0);
+}
+
 /** The user may have been given a proof from a log that is not known here yet, so its keys are taken from the proof. */
-export function judgeExhibit(exhibit: Exhibit, context: VerifyContext): Promise<JudgeResult> {
+export function judgeExhibit(exhibit: Exhibit, context: VerifyContext): Promise<JudgedContent> {
   return judgeContent(exhibit, { ...context, takesKeysOfProofs: true });
 }
 
 export async function buildReport(
-  judgement: JudgeResult,
+  judgement: JudgedContent,
   { reach, pins }: VerifyContext,
   location: Pick<ReportContext, "proofSource" | "expectedProofPath">,
 ): Promise<FileReport> {

@@ -1,8 +1,10 @@
 /** Compares folders with their manifests. The result is part of the verdict on the manifest itself. */
+
 import { statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { type AttestryError, belowManifest, encodeHex, isManifestPath, manifestName } from "@attestry/core";
 import { judgeFolder } from "@attestry/core/internal/judge";
+import { unknownStanding } from "@attestry/core/internal/standing";
 import { type ManifestReport, manifestVerdict, type PresentFile } from "@attestry/core/manifest";
 import { asAttestryError } from "../file-errors.ts";
 import { toComparablePath } from "../files/bag-paths.ts";
@@ -87,8 +89,8 @@ function compareWithFolder(
   bytes: Uint8Array,
   files: Iterable<PresentFile>,
 ): FileReport {
-  const { verdict, folder } = judgeFolder(report, { path, bytes, files });
-  return folder === undefined ? report : describeFolder({ ...report, verdict }, folder ?? undefined);
+  const { verdict, standing, folder } = judgeFolder(report, { path, bytes, files });
+  return folder === undefined ? report : describeFolder({ ...report, verdict, standing }, folder ?? undefined);
 }
 
 /** Adds to the report on a manifest how its folder differs from it. */
@@ -126,5 +128,5 @@ export function listDifferences(report: ManifestReport): [kind: string, path: st
 function missingManifestReport(document: string): FileReport {
   const summary = `No manifest covers ${document}, so files may have been removed. Name the whole folder; if its manifest is gone, ask for it.`;
   const checks = [{ name: "proof", status: "fail", detail: summary, trust: "the option --manifest" }] as const;
-  return { verdict: "not_found", summary, checks, later: [], warnings: [] };
+  return { verdict: "not_found", standing: unknownStanding("unproven"), summary, checks, later: [], warnings: [] };
 }

@@ -1,7 +1,9 @@
 /** Finds missing files: those whose proofs exist, although the files themselves do not. */
+
 import { globSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { encodeHex, isAttestryError, type ProofFile } from "@attestry/core";
+import { unknownStanding } from "@attestry/core/internal/standing";
 import { fromBagProofFile } from "../files/bag-paths.ts";
 import { findPatternsMatchingFolders } from "../files/exclude.ts";
 import { readProof } from "../files/read-proof.ts";
@@ -91,5 +93,5 @@ function createReport(
   proof: string,
 ): FileReport {
   const checks = [{ name: "proof", status, detail: summary, trust: "the proof file's name" }] as const;
-  return { verdict, summary, checks, later: [], proof, warnings: [] };
+  return { verdict, standing: unknownStanding("unproven"), summary, checks, later: [], proof, warnings: [] };
 }

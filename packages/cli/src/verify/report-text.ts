@@ -1,5 +1,6 @@
 /** Formats a verdict as text for a terminal. */
 import { defaultSubject, encodeHex, type Verdict, type VouchedBy } from "@attestry/core";
+import type { UnknownCause } from "@attestry/core/client/judge";
 import { formatIsoTime } from "@attestry/core/internal/report";
 import { type Output, sanitize } from "../terminal/output.ts";
 import type { FileReport } from "./judge-exhibit.ts";
@@ -10,7 +11,7 @@ const verdictLabels: Readonly<Record<Verdict, string>> = {
   altered: "ALTERED",
   not_found: "not found",
   incomplete: "cannot tell yet",
-  superseded: "SUPERSEDED",
+  superseded: "REPLACED",
   revoked: "REVOKED",
   issuer_revoked: "SIGNER NO LONGER ACCEPTED",
   untrusted: "NOT TRUSTED",
@@ -45,11 +46,36 @@ function describeBasis({ signer, time }: VouchedBy, { notAfter, confirmedBy = []
 
 export const notCheckedLabel = "REVOCATION NOT CHECKED";
 
-function verdictLabelOf({ verdict, ownEntry, ownProof, unanswered, segments, issuedBy }: FileReport): string {
+/** Somebody who passes `--offline` knows that nobody was asked, and an old status proof is shown with its time. */
+const caveatLabels: { readonly [cause in UnknownCause]?: string } = {
+  unanswered: notCheckedLabel,
+  register: "NOT KNOWN TO BE IN FORCE",
+  source: "NOT KNOWN TO BE IN FORCE",
+  pending: "but NOT IN FORCE YET",
+  attachment: "but A DOCUMENT INSIDE IS NOT IN FORCE",
+};
+
+/** A paper that has ended is named by the reason alone, whatever its verdict. */
+function verdictLabelOf({ verdict, standing, ownEntry, ownProof, segments }: FileReport): string {
   if (verdict === "altered" && segments?.isRemux) return "ANOTHER CONTAINER";
-  const caveats = [...(issuedBy?.voidedBy ? ["but VOID"] : []), ...(unanswered ? [notCheckedLabel] : [])];
-  if (verdict === "verified" && caveats.length > 0) return [verdictLabels.verified, ...caveats].join(", ");
-  return ownEntry === undefined && ownProof === undefined ? verdictLabels[verdict] : "HAS ANOTHER PROOF";
+  if ((ownEntry ?? ownProof) !== undefined) return "HAS ANOTHER PROOF";
+  if (standing.state === "ended" || standing.state === "disputed") {
+    const word = (standing.state === "ended" ? standing.reason : standing.state).toUpperCase();
+    return verdict === "verified" ? `genuine, but ${word}` : word;
+  }
+  const caveat = verdict === "verified" && standing.state === "unknown" ? caveatLabels[standing.cause] : undefined;
+  return caveat === undefined ? verdictLabels[verdict] : `${verdictLabels[verdict]}, ${caveat}`;
+}
+
+/** Only what is in force is green. */
+function appearanceOf({ verdict, standing, vouchedBy }: FileReport): {
+  color: "green" | "yellow" | "red";
+  symbol: string;
+} {
+  if (standing.state === "in_force") return { color: vouchedBy?.signer === "nobody" ? "yellow" : "green", symbol: "✓" };
+  if (standing.state === "disputed") return { color: "yellow", symbol: "!" };
+  if (standing.state === "unknown" && verdict === "verified") return { color: "yellow", symbol: "✓" };
+  return verdict === "incomplete" ? { color: "yellow", symbol: "?" } : { color: "red", symbol: "✗" };
 }
 
 /** The verdict's own label would blame the content, when the file could not be read as a whole. */
@@ -60,19 +86,13 @@ function unreadLabelOf({ container, isCutShort }: FileReport): string | undefine
 
 /** The verdict, its sentence and its basis, in one line. */
 export function formatVerdictLine(file: string, report: FileReport, output: Output): string {
-  const { verdict, vouchedBy, unanswered, currentAsOf, issuedBy } = report;
-  const isUncertain =
-    verdict === "incomplete" ||
-    (verdict === "verified" && (unanswered || issuedBy?.voidedBy || vouchedBy?.signer === "nobody"));
-  const certainColor = verdict === "verified" ? "green" : "red";
-  const colour = isUncertain ? "yellow" : certainColor;
-  const unverifiedSymbol = verdict === "incomplete" ? "?" : "✗";
-  const symbol = verdict === "verified" ? "✓" : unverifiedSymbol;
+  const { verdict, vouchedBy, currentAsOf } = report;
+  const { color, symbol } = appearanceOf(report);
   const basis = verdict === "verified" && vouchedBy !== undefined ? ` ${describeBasis(vouchedBy, report)}` : "";
   const asOf =
     verdict === "verified" && currentAsOf !== undefined ? `, current as of ${formatUtcTime(currentAsOf)}` : "";
   const label = unreadLabelOf(report) ?? verdictLabelOf(report);
-  return `${output.style([colour, "bold"], `${symbol} ${sanitize(file)}: ${label}`)}${asOf}. ${sanitize(report.summary)}${basis}`;
+  return `${output.style([color, "bold"], `${symbol} ${sanitize(file)}: ${label}`)}${asOf}. ${sanitize(report.summary)}${basis}`;
 }
 
 /** `hash` is for one of many files. `brief` is `all` for a file that is not verified, whose reader looks for the cause. */

@@ -17,10 +17,17 @@ export interface VerifySummary {
   formatLines(): string[];
 }
 
+const inForceLabels = [
+  "in force",
+  "not in force, or with a negative verdict",
+  "that could not be read",
+  "with an unknown result",
+];
 const resultLabels = ["verified", "with a negative verdict", "that could not be read", "with an unknown result"];
 
 /** @param hasTrustFile whether the logs' keys come from a trust file */
-export function createVerifySummary(hasTrustFile: boolean): VerifySummary {
+export function createVerifySummary(hasTrustFile: boolean, mustBeInForce: boolean): VerifySummary {
+  const labels = mustBeInForce ? inForceLabels : resultLabels;
   const countByExitCode: Record<ExitCode, number> = { 0: 0, 1: 0, 2: 0, 3: 0 };
   const caveats = new Map<string, number>();
   const trustFileUrls = new Set<string>();
@@ -33,7 +40,7 @@ export function createVerifySummary(hasTrustFile: boolean): VerifySummary {
       mirrorAsOf ??= report?.mirrorAsOf;
       if (report?.asked?.source === "trust_file") trustFileUrls.add(report.asked.url);
       if (report?.verdict !== "verified") return;
-      if (report.unanswered) unansweredCount++;
+      if (report.standing.state === "unknown" && report.standing.cause === "unanswered") unansweredCount++;
       for (const caveat of caveatsOf(report, hasTrustFile)) caveats.set(caveat, (caveats.get(caveat) ?? 0) + 1);
     },
     fileCount,
@@ -41,7 +48,9 @@ export function createVerifySummary(hasTrustFile: boolean): VerifySummary {
     formatLines() {
       const uncheckedNote = unansweredCount === 0 ? "" : ` (${notCheckedLabel} for ${formatNumber(unansweredCount)})`;
       const parts = Object.values(countByExitCode).flatMap((count, exit) =>
-        count === 0 ? [] : `${formatNumber(count)} ${resultLabels[exit]}${exit === 0 ? uncheckedNote : ""}`,
+        count === 0
+          ? []
+          : `${formatNumber(count)} ${labels[exit]}${exit === (mustBeInForce ? 3 : 0) ? uncheckedNote : ""}`,
       );
       return [
         ...(fileCount() > countByExitCode[2] ? [`Checked at ${formatUtcTime(Math.floor(Date.now() / 1000))}.`] : []),
@@ -55,10 +64,13 @@ export function createVerifySummary(hasTrustFile: boolean): VerifySummary {
 }
 
 function* caveatsOf(
-  { vouchedBy, checks, currentAsOf, issuedBy }: FileReport,
+  { vouchedBy, checks, currentAsOf, standing }: FileReport,
   hasTrustFile: boolean,
 ): Generator<string> {
-  if (issuedBy?.voidedBy !== undefined) yield "a court has struck the instrument.";
+  if (standing.state === "ended") yield `the paper is NOT IN FORCE: it is ${standing.reason}.`;
+  if (standing.state === "disputed") yield "the paper is DISPUTED.";
+  if (standing.state === "unknown" && ["register", "source", "pending", "attachment"].includes(standing.cause))
+    yield "nothing shows that the paper is in force.";
   if (vouchedBy?.signer === "nobody")
     yield "the log's keys came from the proofs themselves, and anybody can make both. Use the agency's trust file (--trust).";
   else if (!hasTrustFile) yield "the log's keys are those pinned at first contact; no trust file confirms them.";

@@ -1188,9 +1188,15 @@ export interface PaperStep {
     readonly registeredAt: string;
     /** A day in the agency's time zone: 2026-12-31 */
     readonly day: string;
+    readonly reason?: "revoked" | "replaced" | "expired" | "void" | "released" | "vacated" | "suspended" | "closed";
+    /** The number under which the release or the court's order is recorded */
+    readonly instrument?: string;
     /** Some of it is still in effect */
     readonly isPartly?: boolean;
   };
+  readonly disputed?: RecordEnding;
+  /** The register cannot tell whether its effect has ended */
+  readonly incomplete?: boolean;
 }
 
 /** A user who is signed in at the portal */
@@ -1230,6 +1236,21 @@ export interface RecordClass {
   readonly retention: number | "forever";
 }
 
+/** Why, when and by whom, as far as the caller may see that */
+export interface RecordEnding {
+  readonly reason: "revoked" | "replaced" | "expired" | "void" | "released" | "vacated" | "suspended" | "closed";
+  /** ISO 8601 */
+  readonly at?: string;
+  /** The signer's name */
+  readonly by?: string;
+  /** The number under which the release or the court's order is recorded */
+  readonly instrument?: string;
+  /** The signer's own words */
+  readonly note?: string;
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly lastDay?: string;
+}
+
 /** A related record */
 export interface RecordLink {
   readonly kind: string;
@@ -1250,6 +1271,21 @@ export interface RecordOnLedger {
   readonly block?: number;
   /** The ledger's step that approvals of the next step build on */
   readonly made?: string;
+}
+
+/** What has become of a record */
+export interface RecordStanding {
+  readonly record: string;
+  readonly ended?: RecordEnding;
+  readonly disputed?: RecordEnding;
+  /** It is not in force yet */
+  readonly isPending?: boolean;
+  /** It is not public, so it may have ended in a way that this does not tell */
+  readonly isClosed?: boolean;
+  /** The notary is still indexing, so records may be missing. Ask again shortly */
+  readonly incomplete?: boolean;
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
 }
 
 /** The caller's last rendering of an object */

@@ -35,7 +35,7 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
   const responseWatch = watchAnswers(options.fetch);
   const connection = await connectWithWatch(options, responseWatch);
   if ("error" in connection) return connection;
-  const { notary, findPaper } = connection;
+  const { notary, findPaper, findRecordStanding } = connection;
   const enqueue = createQueue();
   const fetchState = createStateBatcher(createSend({ ...options, fetch: responseWatch.fetch }));
   return {
@@ -47,6 +47,9 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
       find: (query) => enqueue(() => notary.find(query)),
     },
     ...(findPaper && { findPaper: (digest: Uint8Array) => enqueue(() => findPaper(digest)) }),
+    ...(findRecordStanding && {
+      findRecordStanding: (register: string, record: string) => enqueue(() => findRecordStanding(register, record)),
+    }),
     async isUnchanged({ index, leafHash }) {
       if (connection.mirror !== undefined) return false; // a mirror has no such route
       const state = await fetchState(index);

@@ -11,7 +11,7 @@ import { isInUse } from "../log-keys/pins.ts";
 import type { SignedOperator } from "../statement/operator-statement.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { emptyTrust, type Trust } from "../trust/trust-file.ts";
-import type { EnrolledIssuer, PaperStep } from "./api-types.ts";
+import type { EnrolledIssuer, PaperStep, RecordStanding } from "./api-types.ts";
 import { showsTrustedKeys } from "./fetch-later-statements.ts";
 import { createSend } from "./http.ts";
 import { getJson } from "./json-requests.ts";
@@ -51,6 +51,8 @@ export interface ConnectedNotary {
   isUnchanged?(entry: { readonly index: number; readonly leafHash: Uint8Array }): Promise<boolean>;
   /** The registered steps that have a document with this SHA-256. A mirror cannot say. @throws NOT_FOUND, UNAVAILABLE_* */
   findPaper?(digest: Uint8Array): Promise<InstrumentSearchResult>;
+  /** What has become of a register's record. A mirror cannot say. @throws NOT_FOUND, UNAVAILABLE_* */
+  findRecordStanding?(register: string, record: string): Promise<RecordStanding>;
 }
 
 interface InstrumentSearchResult {
@@ -92,6 +94,7 @@ export async function connectWithWatch(
       ...(connection.mirror === undefined && {
         answers: responseWatch,
         findPaper: (digest: Uint8Array) => searchInstruments(options, digest),
+        findRecordStanding: (register: string, record: string) => fetchRecordStanding(options, register, record),
       }),
       issuers: () => (issuers ??= listIssuers()),
     };
@@ -107,6 +110,19 @@ async function searchInstruments(options: NotaryClientOptions, digest: Uint8Arra
   const path = `/v1/papers/${encodeHex(digest)}`;
   const steps = v.array(v.object({ record: v.string() }));
   return getJson<InstrumentSearchResult>((exchange) => send({ ...exchange, headers }), path, { steps });
+}
+
+async function fetchRecordStanding(
+  options: NotaryClientOptions,
+  register: string,
+  record: string,
+): Promise<RecordStanding> {
+  const send = createSend(options);
+  const headers = (await options.viewer?.()) ?? {};
+  const path = `/v1/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}/standing`;
+  const ending = v.optional(v.object({ reason: v.string() }));
+  const members = { record: v.literal(record), ended: ending, disputed: ending };
+  return getJson<RecordStanding>((exchange) => send({ ...exchange, headers }), path, members);
 }
 
 /** @throws MALFORMED_* if the status's operator statement is damaged */

@@ -2,6 +2,7 @@
  * `@attestry/core/client/judge`: verification with a notary's help, without the clients of the notary's other features.
  */
 
+export type { EndReason } from "../statement/standing-marks.ts";
 export { type EntryState, maxEntryStates, reachNotaryForMany, withinRate } from "./batched-notary.ts";
 export {
   type ConnectedNotary,
@@ -34,9 +35,11 @@ export type {
   ContainerFindings,
   ContainerRefusalReport,
   ContainerRefusalReport as Refused,
+  CopyAddress,
   Exhibit,
   InnerSeal,
   JudgeContext,
+  JudgedContent,
   JudgedDocument,
   JudgeOutcome,
   JudgeOutcome as Outcome,
@@ -48,6 +51,7 @@ export type {
   StatementQuery,
   StatementQuery as Question,
 } from "./judge/judge-types.ts";
+export type { Ending, Standing, UnknownCause } from "./judge/standing-types.ts";
 export {
   followPin,
   keysToPin,

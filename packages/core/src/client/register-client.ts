@@ -19,6 +19,7 @@ import type {
   NewFollow,
   NewsQuery,
   OldRecord,
+  RecordStanding,
   RegisterNews,
   RegisterProfile,
   RegisterRecord,
@@ -141,6 +142,8 @@ export interface RegisterClient extends CaseworkClient {
    * @throws NOT_FOUND for a version that is unknown, or not shown to the caller
    */
   versionStatus(register: string, number: string, version: number, paper?: Hash): Promise<VersionStatus>;
+  /** Whether a record has ended, or is disputed. For a paper, `judgeContent` asks this and gives its `standing`. */
+  standing(register: string, number: string): Promise<RecordStanding>;
   extract(
     register: string,
     number: string,
@@ -287,6 +290,7 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       getJson(send, `${recordPath(register, number)}/extracts/${version}${paper ? `?paper=${paper}` : ""}`, [
         "standing",
       ]),
+    standing: (register, number) => getJson(send, `${recordPath(register, number)}/standing`, ["record"]),
     async extract(register, number, language = "en") {
       const response = await postJson<{ pdf: string; proof: string }>(
         send,

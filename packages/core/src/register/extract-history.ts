@@ -19,11 +19,14 @@ import {
   type UnknownFeature,
   unsupportedError,
 } from "../unknown-feature.ts";
+import type { PaperRecord } from "../verify/verify-report.ts";
 import { bytesCodec, type CborCodec, listCodec, mapCodec, optionalCodec, stepErrorCode } from "./cbor-codec.ts";
+import { findVoidingOrder, voidLinkKind } from "./counter-fields.ts";
 import { type Erasure, erasureContentType, parseErasure } from "./erasure.ts";
 import { headOf, ledgerRecord } from "./ledger/ledger-record.ts";
 import type { LedgerAddress } from "./ledger-address.ts";
 import { hashOfValue, nameFieldOf } from "./party-names.ts";
+import { describeRecordForce } from "./record-force.ts";
 import type { Hash, RecordState, RegisterParty } from "./record-state.ts";
 import { closedSubject } from "./record-subject.ts";
 import { canExpire } from "./record-validity.ts";
@@ -108,6 +111,8 @@ export interface CheckedHistory {
   /** The record's last day in force: undefined if it does not expire, and empty if the history hides that day. */
   readonly lastDay?: string | undefined;
   readonly record: RecordState;
+  /** What the record's state means. Undefined without a rule file. */
+  readonly force: PaperRecord | undefined;
   readonly steps: number;
   /** The erasures by lawful order, oldest first. */
   readonly erasures: readonly Erasure[];
@@ -167,6 +172,7 @@ export async function checkHistory(
   const valuesByHash = new Map(values.map(({ salt, field, value }) => [hashOfValue(salt, field, value), value]));
   const replacedParties = new Map<RegisterParty, RegisterParty>();
   let previousIndex = -1; // the log index of the previous step
+  let stateStepName: string | undefined; // the last step that changed the record's state
   let lastStepHash: Hash | undefined; // the last step that changed the record
   for (const entry of provedSteps) {
     const { content: bytes, index } = entry;
@@ -182,6 +188,7 @@ export async function checkHistory(
     if (index <= previousIndex) throw historyError(`Step ${step.at.number} is not in log order.`);
     previousIndex = index;
     if (replay.records.get(number) !== previousState) lastStepHash = encodeHex(sha256(bytes));
+    if (replay.records.get(number)?.state !== previousState?.state) stateStepName = step.name;
     trackReplacements(step, ruleFiles, replacedParties);
   }
   const record = replay.records.get(number);
@@ -194,8 +201,13 @@ export async function checkHistory(
     provedErasures.push(erasure);
   }
   if (unknownFeature !== undefined) throw unsupportedError(unknownFeature);
+  const lastRules = ruleFiles.at(-1);
   return {
     record,
+    force: lastRules && {
+      ...describeRecordForce(lastRules, record.state, stateStepName),
+      ...(isStruck(record, valuesByHash) && { force: "void" }),
+    },
     steps: steps.length,
     lastDay: lastDayOf(record, ruleFiles.at(-1), valuesByHash),
     erasures: provedErasures,
@@ -295,6 +307,14 @@ function findPartyName(
 
 function historyError(message: string): AttestryError {
   return new AttestryError("VERIFY_REGISTER", message);
+}
+
+/** False if the history hides which references were indexed in error, since the order may be one of them. */
+function isStruck({ links, fields }: RecordState, valuesByHash: ReadonlyMap<Hash, string>): boolean {
+  if (!links.some(({ kind }) => kind === voidLinkKind)) return false;
+  const digest = fields.find(({ name }) => name === "counter-wrong")?.digest;
+  const wrongValue = digest && valuesByHash.get(digest);
+  return (digest === undefined || wrongValue !== undefined) && findVoidingOrder(links, wrongValue) !== undefined;
 }
 
 function lastDayOf(

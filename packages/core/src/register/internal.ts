@@ -44,8 +44,10 @@ export {
 } from "./profile/profile-labels.ts";
 export * from "./profile/register-profile.ts";
 export { formatStampLines } from "./profile/stamp-lines.ts";
+export { forceOf, hasCounterSteps } from "./record-force.ts";
 export { normalizeRecordNumber } from "./record-numbers.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
 export { renameRules } from "./rename-rules.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
 export { findSoleHolderWarning, isRequiredForAmendment } from "./sole-holders.ts";
+export { endReasonOfStep } from "./step-end-reasons.ts";

@@ -11,6 +11,7 @@ import { leafHash } from "../merkle/hash.ts";
 import { entryHashes } from "../statement/entry-hashes.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import { readStatementEnvelope } from "../statement/signed-header.ts";
+import { outdatedContentType, standingMarksOf, toEndReason } from "../statement/standing-marks.ts";
 import type { Statement } from "../statement/statement.ts";
 import type { Trust } from "../trust/trust-file.ts";
 import type { UnknownFeature } from "../unknown-feature.ts";
@@ -193,7 +194,7 @@ function classifyCandidate(
   if (!isEntitled(candidate, target))
     return `one is by ${issuer}, who is neither the issuer nor named for this in the trust file`;
   const { kind, reason } = relation;
-  const statement = { kind, issuer, reason, issuedAt, index: verification.index };
+  const statement = { kind, issuer, reason, issuedAt, index: verification.index, ...endingFieldOf(candidate) };
   const result = { statement, leafHashHex: encodeHex(leafHash(entry)), verification };
   if (target.from === "elsewhere" && verification.fatalCheck === undefined) {
     if (verification.status !== "refuted" && isSameIssuer(candidate, verification, target)) return result;
@@ -207,6 +208,15 @@ function classifyCandidate(
   if (verification.origin !== undefined && !isSameIssuer(candidate, verification, target))
     return `one is in the log ${verification.origin}, which cannot identify ${issuer} for ${target.origin}`;
   return result;
+}
+
+/** Without a mark, a register supersedes a paper whose record has changed, and revokes one whose record has expired. */
+function endingFieldOf(statement: Statement): Pick<LaterStatement, "ending"> {
+  if (statement.contentType !== outdatedContentType) return {};
+  const { force, order } = standingMarksOf(statement);
+  const unmarkedReason = statement.relation?.kind === "revokes" ? "expired" : "replaced";
+  const reason = force === undefined ? unmarkedReason : toEndReason(force);
+  return { ending: { reason, ...(order !== undefined && { instrument: order }) } };
 }
 
 /**

@@ -16,13 +16,14 @@ import { equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import type { Erasure } from "../register/erasure.ts";
 import { checkHistory, type ExpectedLedgerVersion, type ProveEntry } from "../register/extract-history.ts";
+import { isDay } from "../register/field-rules.ts";
 import { isExpiredOn } from "../register/record-validity.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import { unsupportedError } from "../unknown-feature.ts";
 import type { EntryVerification } from "./check-later-statements.ts";
 import { unknownFinding } from "./check-tree.ts";
 import { type CheckFinding, formatIsoTime, runCheck } from "./run-check.ts";
-import type { Check } from "./verify-report.ts";
+import type { Check, PaperRecord } from "./verify-report.ts";
 
 /** The `trust` text of this check, which says what its result relies on. */
 const rulesTrustText = "the register's rules and the parties' signatures";
@@ -36,7 +37,7 @@ function describeErasure({ record, digests, order, time }: Erasure): string {
   return ` ${valueCount} of ${record} erased on ${new Date(time * 1000).toISOString().slice(0, 10)} by the order with SHA-256 ${order}.`;
 }
 
-/** By the extract's own time, since this device's clock proves nothing. A later expiry is a revocation in the log. */
+/** By the extract's own time. Whether its last day has passed since is for the standing to say. */
 function describeState(state: string, lastDay: string | undefined, issuedAt: number): string {
   if (lastDay === undefined) return state;
   if (lastDay === "") return "with a last day in force that this proof does not show";
@@ -53,10 +54,11 @@ export async function checkRegister(
   origin: string | undefined,
   verifyEntry: (proof: ProofFile) => Promise<EntryVerification>,
   ledgers: readonly TrustedLedger[] = [],
-): Promise<Check[]> {
+): Promise<{ readonly checks: Check[]; readonly record?: PaperRecord | undefined }> {
   const { statement, evidence } = proof;
   const { extract, issuer } = statement;
-  if (extract === undefined) return [];
+  if (extract === undefined) return { checks: [] };
+  let shownRecord: PaperRecord | undefined;
   const { history } = evidence;
   const prove: ProveEntry = async (bytes, digest) => {
     const entry = parseProofFile(bytes);
@@ -88,8 +90,10 @@ export async function checkRegister(
         nameOf,
         ledger,
         lastDay,
+        force,
       } = await checkHistory(history, extract, issuer, prove);
       const ledgerFinding = ledger === undefined ? undefined : await checkLedger(ledger, ledgers);
+      shownRecord = { ...force, ...(lastDay && isDay(lastDay) && { lastDay }) };
       const holders = record.holders.map(({ party, share }) => `${share.join("/")} ${nameOf(party) ?? party}`);
       const { register, number, version } = record;
       const state = describeState(record.state, lastDay, statement.issuedAt ?? 0);
@@ -115,7 +119,8 @@ export async function checkRegister(
       throw error;
     }
   };
-  return [await runCheck("register", engineTrustText, check)];
+  const checks = [await runCheck("register", engineTrustText, check)];
+  return { checks, record: shownRecord };
 }
 
 /**

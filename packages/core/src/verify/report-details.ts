@@ -1,9 +1,11 @@
 /** Builds the descriptive parts of a report. Nothing here affects the verdict. */
 import { leafHash } from "../merkle/hash.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
+import { standingMarksOf } from "../statement/standing-marks.ts";
+import type { Statement } from "../statement/statement.ts";
 import type { OperatorKeys } from "./check-authority.ts";
 import type { TreeFinding } from "./check-tree.ts";
-import type { Check, Confirmation, Report, TimeBound } from "./verify-report.ts";
+import type { Check, Confirmation, PaperRecord, Report, TimeBound } from "./verify-report.ts";
 
 /** The results of the checks that need only the proof file. */
 export interface ProofFindings {
@@ -45,4 +47,16 @@ export function buildReportDetails(
     ...(notBefore && { notBefore }),
     ...(confirmations.length > 0 && { confirmedBy: confirmations }),
   };
+}
+
+/**
+ * Undefined for anything but an extract, or a statement with marks.
+ * @param shownRecord what the extract's history shows, if it was checked
+ */
+export function paperRecordOf(statement: Statement, shownRecord: PaperRecord | undefined): PaperRecord | undefined {
+  const { force, term } = standingMarksOf(statement);
+  if (statement.extract !== undefined) return { ...term, ...shownRecord };
+  // The notary issues a certificate or credential only of a record in force, unless it marks another force.
+  const isMarked = (force ?? term) !== undefined && statement.relation === undefined;
+  return isMarked ? { force: force ?? "full", ...term } : undefined;
 }

@@ -1,6 +1,7 @@
 /** Summarises a verdict in one or two readable sentences. */
 import type { AttestryError } from "../errors.ts";
 import { isWhole } from "../recording/recording.ts";
+import { describeVoid } from "../register/describe-void.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { SourceResult } from "./check-source.ts";
 import { describeAttestation } from "./describe-attestation.ts";
@@ -17,11 +18,11 @@ interface SummaryInput {
 
 /** @param problem the check that prevents a better verdict */
 export function summarizeVerdict(verdict: Verdict, problem: Check | undefined, input: SummaryInput): string {
+  const voidedBy = verdict === "revoked" ? input.issuedBy?.voidedBy : undefined;
+  if (voidedBy !== undefined) return `The instrument is ${describeVoid(voidedBy, "en")}.`;
   const finding = describeVerdict(verdict, problem, input);
   if (verdict !== "verified" || input.issuedBy === undefined) return finding;
-  const { voidedBy } = input.issuedBy;
-  const voidText = voidedBy === undefined ? "" : `The instrument is VOID by the court order recorded as ${voidedBy}. `;
-  return `${voidText}${describeIssuer(input.issuedBy)}. ${finding}`;
+  return `${describeIssuer(input.issuedBy)}. ${finding}`;
 }
 
 function describeVerdict(
@@ -59,6 +60,8 @@ function describeVerdict(
     case "altered":
       return "This is not the content that was signed: the file was changed, or the proof belongs to another file.";
     case "revoked":
+      if (decisiveStatement === undefined && relation?.kind !== "revokes")
+        return "The instrument is VOID by a court's order.";
       if (decisiveStatement === undefined)
         return `This is the revocation of an earlier entry, by ${issuer}: ${relation?.reason}`;
       return `${subjectText} was registered, and then revoked by ${decisiveStatement.issuer}: ${decisiveStatement.reason}`;

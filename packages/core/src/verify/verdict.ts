@@ -23,6 +23,11 @@ export function verdictOf(
   return relation?.kind === "revokes" ? "revoked" : "verified";
 }
 
+/** A paper whose proof shows that a court has struck it is revoked, even if no later statement says so. */
+export function withStrike(verdict: Verdict, isStruck: boolean): Verdict {
+  return isStruck && (verdict === "verified" || verdict === "incomplete") ? "revoked" : verdict;
+}
+
 /** Whether the check makes the proof invalid, regardless of the trust file. */
 export function isFatalFailure({ name, status, code }: Check): boolean {
   return status === "fail" && essentialChecks.includes(name) && !untrustedCodes.includes(code ?? "");

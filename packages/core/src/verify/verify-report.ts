@@ -3,6 +3,7 @@
 import type { QuotedCheckpoint } from "../note/quoted-checkpoint.ts";
 import type { Redaction } from "../recording/redaction.ts";
 import type { Recipe } from "../recording/redaction-recipe.ts";
+import type { EndReason, Force } from "../statement/standing-marks.ts";
 import type { Relation } from "../statement/statement-claims.ts";
 
 /**
@@ -101,6 +102,20 @@ export interface LaterStatement {
   /** The time of issue by the issuer's clock, in whole seconds since 1970. */
   readonly issuedAt: number;
   readonly index: number;
+  /** Set if a register has ended its own paper: why, and the number of the court's order that made it void. */
+  readonly ending?: { readonly reason: EndReason; readonly instrument?: string };
+}
+
+/** What a register's paper says of its record, as of the day of issue. */
+export interface PaperRecord {
+  /** Absent if the proof does not show it. */
+  readonly force?: Force;
+  /** The last day in force, like 2027-01-31. */
+  readonly lastDay?: string;
+  /** The last second of that day in the agency's time zone, if the statement names it. */
+  readonly endsAt?: number;
+  /** Set for a counter's instrument, which another instrument can release without changing its record. */
+  readonly isInstrument?: true;
 }
 
 /** The strength of `verified`: who confirms the signer's identity, and whose clock gives the time. */
@@ -153,6 +168,8 @@ export interface Report {
   readonly vouchedBy?: VouchedBy;
   /** Absent unless the signature, the entry and the signer's right to sign it are proven. */
   readonly issuedBy?: IssuedBy;
+  /** For an extract, and for a certificate or credential that has a last day or is not in full force. */
+  readonly record?: PaperRecord;
   readonly checks: readonly Check[];
   readonly statement?: {
     readonly issuer: string;

@@ -19,13 +19,13 @@ import { listConfirmations } from "./confirmations.ts";
 import type { ProofVersion } from "./find-trusted-versions.ts";
 import { followProofKeys } from "./follow-proof-keys.ts";
 import { issuedByOf } from "./issued-by.ts";
-import { buildReportDetails, type ProofFindings } from "./report-details.ts";
+import { buildReportDetails, type ProofFindings, paperRecordOf } from "./report-details.ts";
 import { needsNewerVerifier, runCheck, toUnsupportedCheck, trustMathematics } from "./run-check.ts";
-import { findBlockingCheck, isFatalFailure, isUnresolved, optionalChecks, verdictOf } from "./verdict.ts";
+import { findBlockingCheck, isFatalFailure, isUnresolved, optionalChecks, verdictOf, withStrike } from "./verdict.ts";
 import { summarizeUnreadable, summarizeVerdict } from "./verdict-summary.ts";
 import { noCache, type VerifyCache } from "./verify-cache.ts";
 import type { PostRegistrationOption, RecordStatusOptions, VerifyOptions } from "./verify-options.ts";
-import type { Check, RecordStatusReport, Report } from "./verify-report.ts";
+import type { Check, PaperRecord, RecordStatusReport, Report } from "./verify-report.ts";
 import { determineVouchedBy } from "./vouched-by.ts";
 
 /**
@@ -139,9 +139,9 @@ async function buildReport(
   } = await checkLaterStatements(target, candidates, verifyOther);
   const laterStatements = [...ownLater, ...(source?.report.later ?? [])];
   // Checks that few proofs need are imported on demand, here and below.
-  const registerChecks =
+  const { checks: registerChecks, record: shownRecord }: { checks: Check[]; record?: PaperRecord | undefined } =
     proof.statement.extract === undefined || (options.isOfEntry && proof.evidence.history === undefined)
-      ? []
+      ? { checks: [] }
       : await (await import("./check-register.ts")).checkRegister(proof, tree?.origin, verifyOther, trust.registers);
   const statusProofs = { embeddedProof: proof.evidence.status, fetchedProof: options.status };
   const statusFinding =
@@ -167,10 +167,12 @@ async function buildReport(
     ...statusChecks,
     ...laterChecks,
   ];
-  const verdict = verdictOf(checks, laterStatements, hasUnprovenLater, proof.statement.relation);
+  const checkedVerdict = verdictOf(checks, laterStatements, hasUnprovenLater, proof.statement.relation);
   const vouchedBy = determineVouchedBy(findings.checks, findings.notAfter, proof.statement.request !== undefined);
-  const origin = tree?.isIncluded && verdict !== "invalid" ? tree.origin : undefined;
+  const origin = tree?.isIncluded && checkedVerdict !== "invalid" ? tree.origin : undefined;
   const issuedBy = issuedByOf(proof.statement, { checks, signer: vouchedBy.signer, origin }, operators);
+  const record = issuedBy && paperRecordOf(proof.statement, shownRecord);
+  const verdict = withStrike(checkedVerdict, issuedBy?.voidedBy !== undefined || record?.force === "void");
   return {
     ...buildReportDetails(proof, findings),
     verdict,
@@ -183,6 +185,7 @@ async function buildReport(
     }),
     vouchedBy,
     ...(issuedBy && { issuedBy }),
+    ...(record && { record }),
     checks,
     later: laterStatements,
     ...(["verified", "incomplete"].includes(verdict) &&

@@ -33,6 +33,12 @@ export const features = [
 /** The verdict of each document in a mail or archive, by its path. */
 type Documents = Readonly<Record<string, Verdict>>;
 
+interface ExpectedStanding {
+  readonly state: string;
+  readonly reason?: string;
+  readonly cause?: string;
+}
+
 export interface ContentVector {
   readonly name: string;
   readonly kind: (typeof kinds)[number];
@@ -48,6 +54,7 @@ export interface ContentVector {
     readonly verdict: Verdict;
     readonly check?: CheckName | undefined;
     readonly documents?: Documents | undefined;
+    readonly standing?: ExpectedStanding | undefined;
   };
 }
 
@@ -56,6 +63,7 @@ interface Input extends Pick<ContentVector, "kind" | "feature" | "fileName" | "t
   readonly proof?: Uint8Array | undefined;
   readonly now?: number;
   readonly documents?: Documents;
+  readonly standing?: ExpectedStanding;
 }
 
 /** The verdict is written down from the specification, and never computed. */
@@ -74,6 +82,7 @@ export function vectorsOf(usual: Input, cases: readonly Case[]): ContentVector[]
       now = time + 60,
       options,
       documents,
+      standing,
     } = { ...usual, ...input };
     const [verdict, check] = expected.split(" by ") as [Verdict, CheckName?];
     return {
@@ -86,7 +95,7 @@ export function vectorsOf(usual: Input, cases: readonly Case[]): ContentVector[]
       trust,
       now,
       options,
-      expect: { verdict, check, documents },
+      expect: { verdict, check, documents, standing },
     };
   });
 }

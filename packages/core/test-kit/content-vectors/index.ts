@@ -10,6 +10,7 @@ import { certificateVectors, keyChangeVectors, renewalVectors, rsaVectors } from
 import { copyVectors, rankingVectors } from "./ranking.ts";
 import { recordingVectors } from "./recordings.ts";
 import { rowVectors } from "./rows.ts";
+import { standingVectors } from "./standing.ts";
 import { anchorVectors, timeStampVectors } from "./times.ts";
 import { versionVectors } from "./versions.ts";
 
@@ -18,7 +19,7 @@ export async function makeContentVectors(): Promise<ContentVector[]> {
     ...[plainVectors, witnessVectors, laterVectors, statusVectors, authorityVectors, quotingVectors],
     ...[anchorVectors, timeStampVectors, rsaVectors, certificateVectors, keyChangeVectors, renewalVectors],
     ...[pdfVectors, extractVectors, credentialVectors, rowVectors, recordingVectors, containerVectors, factsVectors],
-    ...[archiveVectors, versionVectors, rankingVectors, copyVectors],
+    ...[archiveVectors, versionVectors, rankingVectors, copyVectors, standingVectors],
   ];
   return (await Promise.all(groups.map((make) => make()))).flat();
 }

@@ -15,9 +15,10 @@ interface LaterStatementNoteProps {
 
 export function LaterStatementNote({
   words,
-  later: { kind, issuer, issuedAt, reason, index },
+  later: { kind, issuer, issuedAt, reason, index, ending },
   signer,
-}: LaterStatementNoteProps): VNode {
+}: LaterStatementNoteProps): VNode | null {
+  if (ending !== undefined) return null; // the standing says why a register has ended its own paper
   const { facts } = words;
   const name = isKeyName(issuer) ? facts.unnamedSigner : issuer;
   return (

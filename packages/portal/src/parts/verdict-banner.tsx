@@ -1,43 +1,26 @@
 /** Shows a verdict as a sentence, a symbol and a colour. Each of the three can be understood by itself. */
 import type { Check, IssuedBy, Report } from "@attestry/core";
+import type { Standing } from "@attestry/core/client";
 import type { ComponentChildren, Ref, VNode } from "preact";
+import { isMirror } from "../mirror.ts";
 import type { JudgeOutcome } from "../verify/verify-messages.ts";
 import type { verdicts } from "../words/en/verdicts.ts";
-import { Icon, type IconName } from "./icons.tsx";
+import { Icon } from "./icons.tsx";
 import { signerLabelOf } from "./signer-label.ts";
+import { StandingDetails } from "./standing-details.tsx";
 import { Time } from "./time.tsx";
 import { describeBasis } from "./verdict-basis.ts";
-import { verdictHeadlineOf, voidingOrderOf } from "./verdict-headline.ts";
+import { appearanceOf, verdictHeadlineOf } from "./verdict-headline.ts";
 import { describeSigner } from "./verification-facts.tsx";
 
 export type VerdictWords = typeof verdicts;
 
-/**
- * How far the user can rely on the file. `good`: fully. `fair`: as far as they trust the notary. `bad`: not at all.
- * `caution`: they should ask first. `open`: there is no result yet.
- */
-type Tone = "good" | "fair" | "bad" | "caution" | "open";
-
-const appearances: Readonly<Record<JudgeOutcome, { readonly tone: Tone; readonly icon: IconName }>> = {
-  verified: { tone: "good", icon: "check" },
-  registered: { tone: "open", icon: "info" },
-  altered: { tone: "bad", icon: "cross" },
-  other_file: { tone: "caution", icon: "warning" },
-  not_found: { tone: "caution", icon: "warning" },
-  incomplete: { tone: "open", icon: "question" },
-  unreachable: { tone: "open", icon: "question" },
-  superseded: { tone: "caution", icon: "replaced" },
-  revoked: { tone: "bad", icon: "cross" },
-  issuer_revoked: { tone: "caution", icon: "warning" },
-  untrusted: { tone: "caution", icon: "warning" },
-  invalid: { tone: "bad", icon: "cross" },
-};
-
-const voidAppearance = { tone: "caution", icon: "warning" } as const;
-
 export interface VerdictBannerProps {
   readonly words: VerdictWords;
   readonly outcome: JudgeOutcome;
+  readonly standing: Standing;
+  /** The register whose step has the file. */
+  readonly register?: string | undefined;
   /** Replaces the usual sentence where that would overstate the result. */
   readonly sentence?: string | undefined;
   readonly title?: string | undefined;
@@ -56,6 +39,8 @@ export interface VerdictBannerProps {
 export function VerdictBanner({
   words,
   outcome,
+  standing,
+  register,
   title,
   sentence,
   report,
@@ -64,13 +49,21 @@ export function VerdictBanner({
   headingRef,
   children,
 }: VerdictBannerProps): VNode {
-  const { tone: defaultTone, icon } =
-    voidingOrderOf({ outcome, report }) === undefined ? appearances[outcome] : voidAppearance;
+  const { tone: defaultTone, icon } = appearanceOf({ outcome, standing });
   const vouchedBy = outcome === "verified" || outcome === "registered" ? report?.vouchedBy : undefined;
+  // A fair paper holds as far as the user trusts the notary.
   const tone = defaultTone === "good" && vouchedBy?.independent === false ? "fair" : defaultTone;
-  const { title: defaultTitle, sentence: defaultSentence } = verdictHeadlineOf(words, { outcome, report, reason });
+  const { title: defaultTitle, sentence: defaultSentence } = verdictHeadlineOf(words, {
+    outcome,
+    standing,
+    report,
+    reason,
+  });
+  const paperRegister = register ?? /^register:([^/]+)\//.exec(report?.statement?.subject ?? "")?.[1];
+  // A signer's own withdrawal is told by `LaterStatementNote`, with a link to it.
+  const isToldElsewhere = standing.state === "ended" && standing.note !== undefined;
   return (
-    <section class={`verdict verdict--${tone}`} data-outcome={outcome}>
+    <section class={`verdict verdict--${tone}`} data-outcome={outcome} data-standing={standing.state}>
       <div class="verdict__symbol">
         <Icon name={icon} size={40} />
       </div>
@@ -82,6 +75,9 @@ export function VerdictBanner({
           <IssuerLine words={words} issuedBy={report.issuedBy} name={describeSigner(words.facts, report)} />
         )}
         <p>{sentence ?? defaultSentence}</p>
+        {!isToldElsewhere && (
+          <StandingDetails words={words} standing={standing} register={isMirror ? undefined : paperRegister} />
+        )}
         {vouchedBy !== undefined && (
           <p class="verdict__basis" data-signer={vouchedBy.signer} data-time={vouchedBy.time}>
             {describeBasis(words.vouched, vouchedBy, report?.notAfter, keeperName)}

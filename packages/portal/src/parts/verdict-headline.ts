@@ -1,32 +1,77 @@
-/** A verdict's title and sentence, on every page that shows one. */
+/** A verdict's title, sentence and color, on every page that shows one. For a genuine paper they follow from its standing. */
 import type { Check } from "@attestry/core";
-import type { VerifyResult } from "../verify/verify-messages.ts";
+import type { Standing } from "@attestry/core/client";
+import type { JudgeOutcome, VerifyResult } from "../verify/verify-messages.ts";
 import type { verdicts } from "../words/en/verdicts.ts";
+import type { IconName } from "./icons.tsx";
 
 export interface Headline {
   readonly title: string;
   readonly sentence: string;
 }
 
+export interface Appearance {
+  /** How far the user can rely on the paper. `good`: fully. `bad`: not at all. `caution`: they should ask first. */
+  readonly tone: "good" | "bad" | "caution" | "open";
+  readonly icon: IconName;
+}
+
+type Judged = Pick<VerifyResult, "outcome" | "standing">;
+
 export function verdictHeadlineOf(
   words: typeof verdicts,
-  { outcome, report, reason }: Pick<VerifyResult, "outcome" | "report" | "reason">,
+  { outcome, standing, report, reason }: Judged & Pick<VerifyResult, "report" | "reason">,
 ): Headline {
   if (outcome === "incomplete" && isTooNew(reason)) return words.tooNew;
-  const order = voidingOrderOf({ outcome, report });
-  if (order !== undefined)
-    return {
-      title: outcome === "verified" ? words.struck.title : words.struck.titleWithoutFile,
-      sentence: words.struck.sentence(order),
-    };
+  const ofStanding = standingHeadlineOf(words, standing);
+  if (ofStanding !== undefined) return ofStanding;
   // Lists and screen readers give the title alone, where a copy must not pass for the agency's own document.
   if (outcome === "verified" && report?.issuedBy?.capacity === "copy") return words.copy;
   return words.outcomes[outcome];
 }
 
-/** The court's order that has struck the instrument, if nothing else speaks against its copy or extract. */
-export function voidingOrderOf({ outcome, report }: Pick<VerifyResult, "outcome" | "report">): string | undefined {
-  return outcome === "verified" || outcome === "registered" ? report?.issuedBy?.voidedBy : undefined;
+/** Undefined if the paper is in force, or if its verdict says all. A page that asks nobody says so itself. */
+export function standingHeadlineOf({ standing: words }: typeof verdicts, standing: Standing): Headline | undefined {
+  if (standing.state === "in_force") return undefined;
+  if (standing.state !== "unknown") return standing.state === "ended" ? words.ended[standing.reason] : words.disputed;
+  const { cause } = standing;
+  if (cause === "pending" || cause === "attachment") return words[cause];
+  if (cause === "unproven" || cause === "signer" || cause === "not_asked") return undefined;
+  return { title: words.unknown.title, sentence: words.unknown.sentences[cause] };
+}
+
+const caution: Appearance = { tone: "caution", icon: "warning" };
+const bad: Appearance = { tone: "bad", icon: "cross" };
+const open: Appearance = { tone: "open", icon: "question" };
+
+/** For a paper whose standing is not known. */
+const appearanceByOutcome: Readonly<Record<JudgeOutcome, Appearance>> = {
+  verified: caution,
+  registered: caution,
+  altered: bad,
+  other_file: caution,
+  not_found: caution,
+  incomplete: open,
+  unreachable: open,
+  superseded: caution,
+  revoked: bad,
+  issuer_revoked: caution,
+  untrusted: caution,
+  invalid: bad,
+};
+
+/** Only what is in force is green. */
+export function appearanceOf({ outcome, standing }: Judged): Appearance {
+  switch (standing.state) {
+    case "in_force":
+      return outcome === "registered" ? { tone: "open", icon: "info" } : { tone: "good", icon: "check" };
+    case "ended":
+      return standing.reason === "replaced" ? { tone: "caution", icon: "replaced" } : bad;
+    case "disputed":
+      return caution;
+    default:
+      return standing.cause === "not_asked" ? { tone: "open", icon: "info" } : appearanceByOutcome[outcome];
+  }
 }
 
 /** Whether the check is open because a later version wrote what it checks (docs/format/versions.md). */

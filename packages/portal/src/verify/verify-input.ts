@@ -23,7 +23,7 @@ import type { EntryLink, Pin, VerifyInput, VerifyResult, VerifyWarning } from ".
  * @throws MALFORMED_TRUST_FILE; as `checkFirstContact`; USAGE_FILE when the file cannot be read any more
  */
 export async function verifyInput(
-  { notary, hash, file: content, name, proof: savedProof, link, paper, trust, pass, source }: VerifyInput,
+  { notary, hash, file: content, name, proof: savedProof, link, paper, copy, trust, pass, source }: VerifyInput,
   customFetch?: typeof fetch,
   onRead?: (bytes: number) => void,
 ): Promise<VerifyResult> {
@@ -54,6 +54,7 @@ export async function verifyInput(
     name,
     proof,
     paper,
+    copy,
     record: recordOf(link),
     findSource: async () =>
       source && {

@@ -1,5 +1,5 @@
 /** Messages between the page and the verifier in the worker. */
-import type { JudgeResult as Judged, LogKeys, PaperAddress, Pin } from "@attestry/core/client";
+import type { CopyAddress, JudgedContent as Judged, LogKeys, PaperAddress, Pin } from "@attestry/core/client";
 import type { RecordingReport } from "./describe-recording.ts";
 import type { RemoteContent } from "./file-content.ts";
 
@@ -29,6 +29,8 @@ export interface VerifyInput {
   readonly source?: { readonly file: Blob; readonly proof: Blob } | undefined;
   /** The facts in an extract's QR code. */
   readonly paper?: PaperAddress;
+  /** The address in a certified copy's QR code. */
+  readonly copy?: CopyAddress;
   /** Bytes of a given proof file. */
   readonly proof?: Uint8Array;
   readonly link?: EntryLink;

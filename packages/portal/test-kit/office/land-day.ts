@@ -263,7 +263,7 @@ async function freeze(day: Day, extract: readonly TestFile[]): Promise<void> {
   await look(page, "record-frozen-phone");
 
   await phone.open(undefined, "/registers/land/extracts/4711?version=4");
-  await heading(page, "No longer current");
+  await heading(page, "Replaced by a later version");
   await sees(page, "Transfer");
   assert.doesNotMatch(await page.locator("main").innerText(), /Moreau|Müller|Okafor/);
   await page.locator("input[type=file]").setInputFiles(deed);
@@ -272,7 +272,7 @@ async function freeze(day: Day, extract: readonly TestFile[]): Promise<void> {
   await sees(page, "Genuine.");
   await look(page, "extract-phone");
   await verify(day, extract, "superseded");
-  assert.equal(await page.locator(".verdict h2").innerText(), "No longer current");
+  assert.equal(await page.locator(".verdict h2").innerText(), "Replaced by a later version");
   assert.match(await page.locator(".summary").innerText(), /4711 \(Land register\), version 4/);
 }
 

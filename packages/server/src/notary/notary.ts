@@ -200,7 +200,7 @@ export interface Notary
    */
   certificate(
     index: number,
-    options: Pick<CertificateOptions, "language" | "base" | "sourceVerdict">,
+    options: Pick<CertificateOptions, "language" | "base" | "judgment">,
     anonymousNetwork?: string,
   ): Promise<Uint8Array>;
   /** The PDF with the agency's signature; unchanged if the notary has no certificate for that. @throws UNAVAILABLE_KEYS */

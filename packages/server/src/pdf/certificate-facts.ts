@@ -31,7 +31,7 @@ import {
   type Verdict,
   type VerifierKey,
 } from "@attestry/core";
-import { type JudgeContext, judgeContent, type Withdrawal } from "@attestry/core/client/judge";
+import { type JudgeContext, judgeContent, type Standing, type Withdrawal } from "@attestry/core/client/judge";
 
 /** All times are whole seconds of Unix time. */
 export interface CertificateFacts {
@@ -43,8 +43,8 @@ export interface CertificateFacts {
   readonly signingAgency: string | undefined;
   /** Set if it signed a copy of somebody else's paper. */
   readonly copy: Pick<IssuedBy, "instrument"> | undefined;
-  /** As `IssuedBy.voidedBy`. */
-  readonly voidedBy: string | undefined;
+  /** As far as the proof shows it. */
+  readonly standing: Standing;
   readonly statement: Statement;
   readonly origin: string;
   readonly index: number;
@@ -125,6 +125,7 @@ export async function readCertificateFacts({
   const context = { trust, pins: { list: () => [], add() {} }, ownIssuers: revokedIssuers };
   const {
     verdict,
+    standing,
     report,
     reason,
     ended: issuerRevocation,
@@ -154,7 +155,7 @@ export async function readCertificateFacts({
     issuerRevocation,
     signingAgency: report.issuedBy?.role === "notary" ? report.issuedBy.name : undefined,
     copy: report.issuedBy?.capacity === "copy" ? report.issuedBy : undefined,
-    voidedBy: report.issuedBy?.voidedBy,
+    standing,
     statement,
     origin,
     index,

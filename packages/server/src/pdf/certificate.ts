@@ -2,7 +2,9 @@
  * The printable certificate of an entry: a PDF for a clerk to hand out and a court to read. It describes what the
  * entry's proof file shows, and how to check that without trusting the certificate.
  */
+
 import { encodeHex, type LaterStatement, type QuotedCheckpoint, thumbprintUri, type Verdict } from "@attestry/core";
+import type { JudgedContent, UnknownCause } from "@attestry/core/client/judge";
 import { formatDay, formatTime } from "@attestry/core/internal/format";
 import { type CertificateFacts, type EntryToCertify, readCertificateFacts } from "./certificate-facts.ts";
 import { type CertificateMessages, certificateMessages, type TimeStyle } from "./localization.ts";
@@ -18,8 +20,8 @@ export interface CertificateOptions extends EntryToCertify, TimeStyle {
   /** Whole seconds of Unix time. */
   readonly now: number;
   readonly agency?: Letterhead | undefined;
-  /** For a copy: its verdict together with the sealed documents that it names. */
-  readonly sourceVerdict?: Verdict | undefined;
+  /** For a register's paper: what the registers, and the sealed documents that it names, add to its proof. */
+  readonly judgment?: Pick<JudgedContent, "standing" | "seals"> | undefined;
 }
 
 /** @throws FATAL_CORRUPT when the proof is not valid: then there is nothing to certify; UNAVAILABLE_FONT */
@@ -75,36 +77,43 @@ interface CertificateFormatters {
 function buildNotices(
   facts: CertificateFacts,
   { messages, formatTime }: CertificateFormatters,
-  { now, language, sourceVerdict = "verified" }: CertificateOptions,
+  { now, language, judgment }: CertificateOptions,
 ): PaperNotice[] {
   const { relation } = facts.statement;
-  const boxes: PaperNotice[] = facts.laterStatements.map(
-    ({ kind, issuer, issuedAt, index, reason }: LaterStatement) => {
-      const boxMessages = kind === "revokes" ? messages.revoked : messages.superseded;
-      const tone = kind === "revokes" ? "bad" : "warn";
-      return {
-        tone,
-        heading: boxMessages.heading,
-        text: boxMessages.text(nameForPeople(issuer, messages), formatTime(issuedAt), index, reason),
-      };
-    },
-  );
-  const { verdict, issuerRevocation, voidedBy } = facts;
-  if (verdict === "verified") boxes.push(...voidNoticesOf(voidedBy, language));
-  if (verdict === "issuer_revoked" && issuerRevocation !== undefined) {
+  const signersStatements = facts.laterStatements.filter(({ ending }) => ending === undefined);
+  const boxes: PaperNotice[] = signersStatements.map(({ kind, issuer, issuedAt, index, reason }: LaterStatement) => {
+    const boxMessages = kind === "revokes" ? messages.revoked : messages.superseded;
+    const tone = kind === "revokes" ? "bad" : "warn";
+    return {
+      tone,
+      heading: boxMessages.heading,
+      text: boxMessages.text(nameForPeople(issuer, messages), formatTime(issuedAt), index, reason),
+    };
+  });
+  const { issuerRevocation } = facts;
+  const { standing } = judgment ?? facts;
+  if (facts.verdict === "issuer_revoked" && issuerRevocation !== undefined) {
     const { heading, text } = messages.issuerRevoked;
     boxes.push({
       tone: "bad",
       heading,
       text: text(formatTime(Date.parse(issuerRevocation.at) / 1000), issuerRevocation.reason),
     });
-  } else if (verdict === "verified" && sourceVerdict !== "verified" && sourceVerdict !== "incomplete")
-    boxes.push({ tone: "bad", ...messages.sourceWithdrawn });
-  else if (verdict === "verified" && sourceVerdict === "verified" && !facts.mayLackLaterStatements) {
-    if (voidedBy === undefined)
+  } else if (boxes.length === 0 && relation?.kind !== "revokes") {
+    if (judgment?.seals?.some(({ decides, verdict }) => decides && verdict !== "incomplete"))
+      boxes.push({ tone: "bad", ...messages.sourceWithdrawn });
+    else if (standing.state === "in_force")
       boxes.push({ tone: "good", heading: messages.inForce.heading, text: messages.inForce.text(formatTime(now)) });
-  } else if (verdict === "verified" || verdict === "incomplete")
-    boxes.push({ tone: "warn", ...(facts.mayLackLaterStatements ? messages.unconfirmed : messages.incomplete) });
+    else if (standing.state === "unknown")
+      boxes.push({ tone: "warn", ...messages[unknownMessageOf(standing.cause, facts)] });
+    else if (standing.state === "disputed") boxes.push({ tone: "warn", ...messages.disputed });
+    else if (standing.reason === "void" && standing.instrument !== undefined)
+      boxes.push(...voidNoticesOf(standing.instrument, language));
+    else {
+      const tone = standing.reason === "replaced" ? "warn" : "bad";
+      boxes.push({ tone, heading: messages.ended.headings[standing.reason], text: messages.ended.text });
+    }
+  }
   if (relation !== undefined) {
     const boxMessages = messages[relation.kind];
     const description = boxMessages.text(relation.reason);
@@ -115,6 +124,11 @@ function buildNotices(
     });
   }
   return boxes;
+}
+
+function unknownMessageOf(cause: UnknownCause, { mayLackLaterStatements }: CertificateFacts) {
+  if (mayLackLaterStatements) return "unconfirmed";
+  return cause === "unproven" ? "incomplete" : "notKnown";
 }
 
 /** Whether a subject or an issuer's name was made for programs: a hash, a key, or one of our own prefixes. */

@@ -9,6 +9,7 @@ import { isAttestryError } from "../../errors.ts";
 import { fallbackIf } from "../../fallback.ts";
 import { checkNotary } from "../check-notary.ts";
 import { collectEntries } from "../find-entries.ts";
+import { conclude } from "./conclude.ts";
 import { judge } from "./judge-proof.ts";
 import type { CopiedRecord, JudgeContext, JudgeResult } from "./judge-types.ts";
 import type { ReadPdf } from "./read-content.ts";
@@ -30,7 +31,7 @@ export async function findCopiedRecords(readPdf: ReadPdf, context: JudgeContext)
   });
   const recordsBySubject = new Map<string, CopiedRecord>();
   for (const proof of traces?.proofs ?? []) {
-    const entries = toCopiedEntries(await judge({ proof }, context));
+    const entries = await toCopiedEntries(await judge({ proof }, context), context);
     const subject = entries[0]?.report.statement?.subject;
     if (subject !== undefined) recordsBySubject.set(subject, { subject, entries });
   }
@@ -50,13 +51,13 @@ export async function findCopiedRecords(readPdf: ReadPdf, context: JudgeContext)
   return [...recordsBySubject.values(), ...officePapers];
 }
 
-function toCopiedEntries(result: JudgeResult): CopiedRecord["entries"] {
-  const { outcome, report } = result;
-  const isLaterChecked = report?.checks.some(({ name, status }) => name === "later" && status !== "unknown");
-  if (report === undefined || !isGenuine(result)) return [];
+async function toCopiedEntries(result: JudgeResult, context: JudgeContext): Promise<CopiedRecord["entries"]> {
+  if (!isGenuine(result)) return [];
+  const { outcome, report, standing } = await conclude({ claims: [{ kind: "named", result }] }, context, {});
+  if (report === undefined) return [];
   if (outcome === "revoked" || outcome === "superseded" || outcome === "issuer_revoked")
-    return [{ status: outcome, report }];
-  return [{ status: outcome === "registered" && isLaterChecked ? "in_force" : "unknown", report }];
+    return [{ status: outcome, standing, report }];
+  return [{ status: standing.state === "in_force" ? "in_force" : "unknown", standing, report }];
 }
 
 /** The newest PDFs under a record number. Nothing tells which of them the copy was made from. */
@@ -69,6 +70,6 @@ async function fetchRecordEntries(subject: string, context: JudgeContext): Promi
   const copiedEntries: CopiedRecord["entries"][number][] = [];
   for (const { index, relation, contentType } of entries)
     if (copiedEntries.length < maxEntries && contentType === "application/pdf" && relation?.kind !== "revokes")
-      copiedEntries.push(...toCopiedEntries(await judge({ record: index }, context)));
+      copiedEntries.push(...(await toCopiedEntries(await judge({ record: index }, context), context)));
   return copiedEntries.filter(({ report }) => report.statement?.subject === subject);
 }

@@ -14,10 +14,10 @@ import { beginsLikePdf } from "../../document/pdf-search.ts";
 import { decodeSavedProof } from "../../document/saved-proof.ts";
 import { isAttestryError } from "../../errors.ts";
 import type { Content } from "../../recording/random-access-content.ts";
-import type { ContainerRefusalReport, Exhibit, JudgedAttachment, JudgeResult } from "./judge-types.ts";
+import type { ContainerRefusalReport, Exhibit, JudgedAttachment, JudgedContent } from "./judge-types.ts";
 import { contentOf, mayHaveAttachments, type ReadPdf } from "./read-content.ts";
 
-type Judge = (exhibit: Exhibit) => Promise<JudgeResult>;
+type Judge = (exhibit: Exhibit) => Promise<JudgedContent>;
 type Listing = readonly Contained[] | ContainerRefusalReport;
 
 /** What may still be unpacked, at all depths together. */
@@ -37,7 +37,7 @@ const tooMuch: ContainerRefusalReport = {
 };
 
 /** Undefined if it has none. */
-export async function judgePdfAttachments(readPdf: ReadPdf, judge: Judge): Promise<JudgeResult["attachments"]> {
+export async function judgePdfAttachments(readPdf: ReadPdf, judge: Judge): Promise<JudgedContent["attachments"]> {
   const budget = createBudget();
   return judgeListing((await readPdf((pdf) => listPdfFiles(pdf, budget))) ?? [], budget, judge);
 }
@@ -50,7 +50,7 @@ export function judgeContainerAttachments(
   name: string,
   { size, read }: Content,
   judge: Judge,
-): Promise<JudgeResult["attachments"]> {
+): Promise<JudgedContent["attachments"]> {
   return memoryLock.run(async () => {
     const budget = createBudget();
     const listing = size > maxBytes ? tooMuch : await listContainerFiles(name, await read(0, size), budget);
@@ -58,7 +58,7 @@ export function judgeContainerAttachments(
   });
 }
 
-async function judgeListing(listing: Listing, budget: Budget, judge: Judge): Promise<JudgeResult["attachments"]> {
+async function judgeListing(listing: Listing, budget: Budget, judge: Judge): Promise<JudgedContent["attachments"]> {
   if ("refusal" in listing) return listing;
   const results: JudgedAttachment[] = [];
   // The loop also visits the files that it adds.

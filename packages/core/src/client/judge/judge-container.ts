@@ -13,7 +13,13 @@ import type { Content } from "../../recording/random-access-content.ts";
 import { sourceNameOf } from "../../track/track-view-header.ts";
 import { findSignatureFault } from "./container-signature-check.ts";
 import { withFolderComparison } from "./judge-folder.ts";
-import type { ContainerFindings, ContainerRefusalReport, Exhibit, JudgedDocument, JudgeResult } from "./judge-types.ts";
+import type {
+  ContainerFindings,
+  ContainerRefusalReport,
+  Exhibit,
+  JudgedContent,
+  JudgedDocument,
+} from "./judge-types.ts";
 import { contentOf } from "./read-content.ts";
 
 /** Many files may be judged at once, and only one container is unpacked. */
@@ -23,7 +29,7 @@ const memoryLock = createLock();
 export function judgeDocuments(
   name: string,
   { size, read }: Content,
-  judge: (exhibit: Exhibit) => Promise<JudgeResult>,
+  judge: (exhibit: Exhibit) => Promise<JudgedContent>,
 ): Promise<ContainerFindings> {
   return memoryLock.run(async () => {
     if (size > maxContainerLength) return { contents: toRefusalReport(containerRefusalError("limit")) };
@@ -52,7 +58,7 @@ function toRefusalReport({ data, message }: AttestryError): ContainerRefusalRepo
 
 async function judgeEach(
   contents: readonly Contained[],
-  judge: (exhibit: Exhibit) => Promise<JudgeResult>,
+  judge: (exhibit: Exhibit) => Promise<JudgedContent>,
 ): Promise<JudgedDocument[]> {
   const hashedFiles = contents.map((file) => ({ ...file, digest: file.bytes && sha256(file.bytes) }));
   const presentFiles = hashedFiles.flatMap(({ name, digest }): PresentFile[] =>

@@ -1,6 +1,6 @@
 /**
  * The single entry point for verdicts (docs/format/verification.md). It gathers every claim on the content, and then
- * `decide` ranks them. The command, the library, the portal and certificates supply content and a way to reach a
+ * `decide` ranks them, and `decideStanding` says whether the content holds today. The command, the library, the portal and certificates supply content and a way to reach a
  * notary, and only format the result. The code for rarer kinds of content is loaded on demand. That for
  * PDFs is not, so that an open page verifies one without a network.
  */
@@ -9,12 +9,11 @@ import { isContainerName } from "../../document/container-name.ts";
 import { isPdfCutShort } from "../../document/pdf-cut-short.ts";
 import type { Content } from "../../recording/random-access-content.ts";
 import { type Gathered, incompleteLimit, mergeGathered } from "./claims.ts";
-import { decide } from "./decide.ts";
+import { conclude } from "./conclude.ts";
 import { gatherFile } from "./gather-file.ts";
-import { withNamedSources } from "./gather-named-sources.ts";
 import { gatherPdf } from "./gather-pdf.ts";
 import { tryParseProof } from "./judge-proof.ts";
-import type { ContainerFindings, Exhibit, JudgeContext, JudgeResult } from "./judge-types.ts";
+import type { ContainerFindings, Exhibit, JudgeContext, JudgedContent, JudgeResult } from "./judge-types.ts";
 import {
   createReadPdf,
   createRehasher,
@@ -39,12 +38,20 @@ interface GatheredContent extends Gathered {
  * or the facts in a QR code. Bad content, a bad proof and a bad answer of a notary each give a verdict.
  * @throws only what `content.read` or `context.rehash` throws
  * @example
- * const { verdict } = await judgeContent({ digest: sha256(bytes), content: contentOf(bytes), proof }, { trust, pins });
+ * const { verdict, standing } = await judgeContent({ digest: sha256(bytes), content: contentOf(bytes), proof }, { trust, pins });
  */
-export async function judgeContent(exhibit: Exhibit, context: JudgeContext): Promise<JudgeResult> {
+export async function judgeContent(exhibit: Exhibit, context: JudgeContext): Promise<JudgedContent> {
   const { details, ...gathered } = await gather(exhibit, context);
-  const complete = mergeGathered(await withNamedSources(gathered, context), gatherChallenge(gathered, exhibit));
-  return { ...decide(complete), ...details };
+  const options = { scanDigest: await findScanDigest(exhibit), attachments: details?.attachments };
+  const complete = mergeGathered(gathered, gatherChallenge(gathered, exhibit));
+  return { ...(await conclude(complete, context, options)), ...details };
+}
+
+/** The content's hash, if it may be a counter's scan: a PDF, a TIFF, or content of which only the hash is known. */
+async function findScanDigest({ digest, content, start, isOfEntry }: Exhibit): Promise<Uint8Array | undefined> {
+  const firstBytes = start ?? (content && (await readFirstBytes(content)));
+  const mayBeScan = firstBytes === undefined || /^(%PDF|II\*\0|MM\0\*)/.test(String.fromCharCode(...firstBytes));
+  return mayBeScan && !isOfEntry ? digest : undefined;
 }
 
 async function gather(exhibit: Exhibit, context: JudgeContext): Promise<GatheredContent> {
@@ -53,6 +60,7 @@ async function gather(exhibit: Exhibit, context: JudgeContext): Promise<Gathered
     const { judgePaperFacts } = await import("./judge-paper-facts.ts");
     return { claims: [{ kind: "named", result: await judgePaperFacts(paper, exhibit.proof, context) }] };
   }
+  if (exhibit.copy !== undefined) return (await import("./gather-copy-code.ts")).gatherCopyCode(exhibit.copy, context);
   if (content === undefined) {
     const isHashOnly = digest !== undefined && exhibit.start === undefined && !exhibit.isOfEntry;
     return isHashOnly ? (await import("./gather-hash.ts")).gatherHash(exhibit, context) : gatherFile(exhibit, context);
@@ -133,7 +141,7 @@ async function findCut({ claims }: Gathered, readPdf: ReadPdf): Promise<Pick<Det
 }
 
 /** Judges a file inside the content. The context's `rehash` is of the outer file. */
-function createInnerJudge(context: JudgeContext): (exhibit: Exhibit) => Promise<JudgeResult> {
+function createInnerJudge(context: JudgeContext): (exhibit: Exhibit) => Promise<JudgedContent> {
   return (exhibit) => judgeContent(exhibit, { ...context, rehash: undefined });
 }
 

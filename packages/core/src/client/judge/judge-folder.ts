@@ -8,7 +8,8 @@ import {
 import type { Report } from "../../verify/verify-report.ts";
 import { incompleteLimit, type Limit } from "./claims.ts";
 import { decide } from "./decide.ts";
-import type { JudgeResult } from "./judge-types.ts";
+import type { JudgedContent } from "./judge-types.ts";
+import { unknownStanding } from "./standing.ts";
 import { emptyResultDetails } from "./verdict-precedence.ts";
 
 type ManifestInput = Omit<ManifestQuestion, "statement">;
@@ -18,19 +19,26 @@ type ManifestInput = Omit<ManifestQuestion, "statement">;
  * any other verdict keeps it.
  * @param result the result for the manifest as a file
  */
-export function withFolderComparison(result: JudgeResult, manifestInput: ManifestInput): JudgeResult {
+export function withFolderComparison(result: JudgedContent, manifestInput: ManifestInput): JudgedContent {
   if (result.verdict !== "verified") return result;
   const folder = compareManifest({ ...manifestInput, statement: result.report?.statement });
-  return { ...decide({ claims: [{ kind: "named", result }], limits: limitsOf(folder) }), folder: folder ?? null };
+  const limited = decide({ claims: [{ kind: "named", result }], limits: limitsOf(folder) });
+  const standing = limited.verdict === "verified" ? result.standing : unknownStanding("unproven");
+  return { ...limited, standing, folder: folder ?? null };
 }
 
 /** As `withFolderComparison`, for a caller that has kept only the report on the manifest. */
 export function judgeFolder(
-  { verdict, summary, statement }: Pick<Report, "verdict" | "summary" | "statement">,
+  {
+    verdict,
+    summary,
+    statement,
+    standing,
+  }: Pick<Report, "verdict" | "summary" | "statement"> & Pick<JudgedContent, "standing">,
   manifestInput: ManifestInput,
-): Pick<JudgeResult, "verdict" | "folder"> {
+): Pick<JudgedContent, "verdict" | "standing" | "folder"> {
   const report = { verdict, summary, ...(statement && { statement }), checks: [], later: [] };
-  const result = { ...emptyResultDetails, verdict, outcome: verdict, contact: "not_asked", report } as const;
+  const result = { ...emptyResultDetails, verdict, outcome: verdict, contact: "not_asked", report, standing } as const;
   return withFolderComparison(result, manifestInput);
 }
 

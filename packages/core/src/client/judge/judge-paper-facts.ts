@@ -2,8 +2,10 @@
 import { encodeHex } from "../../bytes.ts";
 import { verifySignature } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
-import { type ParsedPaper, parsePaper } from "../../register/paper-facts.ts";
+import { type PaperFacts, type ParsedPaper, parsePaper } from "../../register/paper-facts.ts";
+import { describeRecordForce } from "../../register/record-force.ts";
 import { recordSubject } from "../../register/record-subject.ts";
+import { parseRules } from "../../register/rule-file.ts";
 import type { ProofFile } from "../../statement/proof-file.ts";
 import { defaultSubject } from "../../statement/statement.ts";
 import { toUnsupportedCheck } from "../../verify/run-check.ts";
@@ -46,7 +48,22 @@ export async function judgePaperFacts(
   if (!isGenuine(result)) return result;
   if (paper.unknownFeature !== undefined)
     return withCheck(result, toUnsupportedCheck("format", paper.unknownFeature), "incomplete");
-  return { ...result, paper: facts };
+  return { ...(await withPrintedForce(result, facts, context)), paper: facts };
+}
+
+/** The notary's proof of an extract has no history, so the register's rules must say what the printed state means. */
+async function withPrintedForce(result: JudgeResult, facts: PaperFacts, context: JudgeContext): Promise<JudgeResult> {
+  const { report, contact } = result;
+  const connection = await context.reach?.();
+  if (report === undefined || report.record?.force !== undefined || contact !== "reached" || !connection) return result;
+  try {
+    const rules = parseRules((await createRegisterClient({ url: connection.url }).rules(facts.register)).text);
+    const record = { ...report.record, ...describeRecordForce(rules, facts.state) };
+    return { ...result, report: { ...report, record } };
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return result; // its force stays unknown
+  }
 }
 
 async function matchesExtract(

@@ -13,11 +13,12 @@ import type { ReadRowProof } from "../../row/row-proof.ts";
 import type { Trust } from "../../trust/trust-file.ts";
 import type { VerifyOptions } from "../../verify/verify-options.ts";
 import type { Check, IssuedBy, Report, Verdict } from "../../verify/verify-report.ts";
-import type { EnrolledIssuer, PaperStep } from "../api-types.ts";
+import type { EnrolledIssuer, PaperStep, RecordStanding } from "../api-types.ts";
 import type { ConnectResult, NotaryWarning } from "../check-notary.ts";
 import type { Pins } from "../known-logs.ts";
 import type { LedgerNode } from "../ledger-nodes.ts";
 import type { NotaryContact, Withdrawal } from "../record-status.ts";
+import type { Standing } from "./standing-types.ts";
 
 /** A query about one statement, by hash. */
 export interface StatementQuery {
@@ -39,6 +40,12 @@ export interface PaperAddress extends Pick<PaperFacts, "register" | "record" | "
   readonly fragment: string;
 }
 
+/** The address in a certified copy's QR code. */
+export interface CopyAddress extends Pick<PaperFacts, "register" | "record"> {
+  /** When the copy was made, in whole seconds since 1970. */
+  readonly issuedAt?: number | undefined;
+}
+
 /** Content, and what came with it. `nonce` and `audience` are what the presenter of a credential was asked to sign. */
 export interface Exhibit extends Omit<StatementQuery, "segments">, PresentationChallenge {
   /** The content that has `digest`. Without it, the content counts as a plain file. */
@@ -58,6 +65,8 @@ export interface Exhibit extends Omit<StatementQuery, "segments">, PresentationC
     | undefined;
   /** In place of content: the facts on a printed extract. */
   readonly paper?: PaperAddress | undefined;
+  /** In place of content: the QR code of a printed certified copy. It does not show that the pages are the copy's. */
+  readonly copy?: CopyAddress | undefined;
 }
 
 export interface JudgeContext {
@@ -193,12 +202,21 @@ export interface JudgeResult extends Partial<ContainerFindings> {
   readonly copyOf?: readonly CopiedRecord[] | undefined;
   readonly lesserClaims?: readonly LesserClaim[] | undefined;
   readonly unchecked?: readonly Unchecked[] | undefined;
+  /** The notary's word on the record behind the paper. Read `standing`, which follows from it. */
+  readonly recordStanding?: RecordAnswer | undefined;
+}
+
+export type RecordAnswer = Omit<RecordStanding, "record">;
+
+/** The result of `judgeContent`: the verdict says whether the content is genuine, and the standing whether it holds. */
+export interface JudgedContent extends JudgeResult {
+  readonly standing: Standing;
 }
 
 export interface JudgedAttachment {
   /** The sender chose it, so it is not safe as a file name. */
   readonly name: string;
-  readonly answer: JudgeResult;
+  readonly answer: JudgedContent;
   /** Why the files inside it were not listed. */
   readonly unopened?: ContainerRefusalReport;
 }
@@ -210,6 +228,7 @@ export interface CopiedRecord {
   /** The record's proven entries, newest first. Empty if no trusted notary told of any. */
   readonly entries: readonly {
     readonly status: "in_force" | "revoked" | "superseded" | "issuer_revoked" | "unknown";
+    readonly standing: Standing;
     readonly report: Report;
   }[];
 }
@@ -244,7 +263,9 @@ export interface JudgedDocument {
   /** The proof file that came with it, as it was saved. */
   readonly proof: Uint8Array | undefined;
   /** Undefined when only its proof is there. */
-  readonly found: { readonly bytes: Uint8Array; readonly digest: Uint8Array; readonly answer: JudgeResult } | undefined;
+  readonly found:
+    | { readonly bytes: Uint8Array; readonly digest: Uint8Array; readonly answer: JudgedContent }
+    | undefined;
 }
 
 export interface ContainerRefusalReport {

@@ -30,7 +30,8 @@ export function describeClaims(summary: string, result: JudgeResult): string {
 export function describeSteps(steps: readonly PaperStep[]): string {
   const sentences = steps.map(({ register, record, name, day, ended }, index) => {
     const sentence = `${index === 0 ? "Registered" : "Also registered"} on ${register} ${record}, on ${day}, with the step "${name}".`;
-    if (ended === undefined) return sentence;
+    // A counter's steps say nothing by their names, so the standing tells of a release or a court's order.
+    if (ended === undefined || name === "record") return sentence;
     return `${sentence} The step "${ended.name}" of ${ended.day} has ended ${ended.isPartly ? "part of " : ""}its effect.`;
   });
   return sentences.join(" ");

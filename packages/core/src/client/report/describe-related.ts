@@ -2,15 +2,18 @@
 import { describeVoid } from "../../register/describe-void.ts";
 import { describeIssuer } from "../../verify/issued-by.ts";
 import type { CopiedRecord } from "../judge/judge-types.ts";
+import type { Standing } from "../judge/standing-types.ts";
 import type { FileReport } from "./file-report.ts";
 
-const statusTexts: Readonly<Record<CopiedRecord["entries"][number]["status"], string>> = {
-  in_force: "is in force",
-  revoked: "was REVOKED",
-  superseded: "was REPLACED",
-  issuer_revoked: "is by a signer who is no longer accepted",
-  unknown: "may have been revoked since",
-};
+function describeStatus(standing: Standing): string {
+  if (standing.state === "in_force") return "is in force";
+  if (standing.state === "unknown")
+    return standing.cause === "signer" ? "is by a signer who is no longer accepted" : "may have been revoked since";
+  if (standing.state === "disputed") return "is DISPUTED";
+  if (standing.reason === "void" && standing.instrument) return `is ${describeVoid(standing.instrument, "en")}`;
+  const verb = standing.reason === "revoked" || standing.reason === "replaced" ? "was" : "is";
+  return `${verb} ${standing.reason.toUpperCase()}${standing.note === undefined ? "" : `: ${standing.note}`}`;
+}
 
 /**
  * The records that are not in force come first. Empty if there is none.
@@ -18,7 +21,7 @@ const statusTexts: Readonly<Record<CopiedRecord["entries"][number]["status"], st
  */
 export function describeCopies(copies: readonly CopiedRecord[], notaryUrl?: string): string {
   if (copies.length === 0) return "";
-  const isInForce = ({ entries }: CopiedRecord): number => Number(entries[0]?.status === "in_force");
+  const isInForce = ({ entries }: CopiedRecord): number => Number(entries[0]?.standing.state === "in_force");
   const sentences = copies
     .toSorted((a, b) => isInForce(a) - isInForce(b))
     .map((copy) => describeCopiedRecord(copy, notaryUrl));
@@ -26,11 +29,9 @@ export function describeCopies(copies: readonly CopiedRecord[], notaryUrl?: stri
 }
 
 function describeCopiedRecord({ subject, address, entries }: CopiedRecord, notaryUrl: string | undefined): string {
-  const sentences = entries.map(({ status, report: { entry, issuedBy, later } }) => {
+  const sentences = entries.map(({ standing, report: { entry, issuedBy } }) => {
     const issuerText = issuedBy === undefined ? "" : ` (${describeIssuer(issuedBy)})`;
-    const order = status === "in_force" ? issuedBy?.voidedBy : undefined;
-    const statusText = order === undefined ? statusTexts[status] : `is marked ${describeVoid(order, "en")}`;
-    return ` Its entry ${entry?.index}${issuerText} ${statusText}${later[0] === undefined ? "" : `: ${later[0].reason}`}.`;
+    return ` Its entry ${entry?.index}${issuerText} ${describeStatus(standing)}.`;
   });
   const advice =
     notaryUrl !== undefined && address?.startsWith(`${notaryUrl}/`)

@@ -4,13 +4,15 @@ import { defaultSubject } from "../../statement/statement.ts";
 import { describeIssuer } from "../../verify/issued-by.ts";
 import type { Check, Report, Verdict } from "../../verify/verify-report.ts";
 import type { ConnectResult, NotaryWarning } from "../check-notary.ts";
-import type { JudgeResult } from "../judge/judge-types.ts";
+import type { JudgedContent, JudgeResult } from "../judge/judge-types.ts";
+import type { Standing } from "../judge/standing-types.ts";
 import type { Pin } from "../known-logs.ts";
 import { maxLookedUp } from "../look-up.ts";
 import { describeClaims, describeSteps } from "./describe-claims.ts";
 import { describeLesserClaim, describeUnchecked } from "./describe-notes.ts";
 import { describeAttachments, describeCopies } from "./describe-related.ts";
 import { describeCoverage, describeRecipe, describeRedacted, describeSegments } from "./describe-segments.ts";
+import { describeStanding } from "./describe-standing.ts";
 import { withUnreadReason } from "./describe-unread.ts";
 import type { FileReport } from "./file-report.ts";
 import { describeMirrorAge } from "./mirror-age.ts";
@@ -26,7 +28,7 @@ export interface ReportContext {
   describeChangedKeys?(pin: Pin): string;
 }
 
-export function describeResult(result: JudgeResult, context: ReportContext): FileReport {
+export function describeResult(result: JudgedContent, context: ReportContext): FileReport {
   const { connection } = context;
   const findings = withUnreadReason(withUnsignedSearch(describeFindings(result, context), result), result);
   const report = withNotes(withCopiesAndAttachments(findings, result, context), result);
@@ -89,7 +91,7 @@ function withUnsignedSearch(report: FileReport, { isSearchUnsigned }: JudgeResul
 }
 
 function describeFindings(
-  result: JudgeResult,
+  result: JudgedContent,
   { connection, proofSource, expectedProofPath, ...formatters }: ReportContext,
 ): FileReport {
   const serverLabel = `the ${connection !== undefined && "status" in connection && connection.mirror ? "mirror" : "notary"} at ${connection?.url}`;
@@ -104,16 +106,18 @@ function describeFindings(
     return {
       ...reportWithoutProof(result, serverLabel, treeSize, expectedProofPath),
       ...(behindSteps && { behindSteps }),
+      standing: result.standing,
       warnings,
     };
   }
   const checks = report.checks.map((check) =>
     check.name === "later" || check.name === "status" ? appendFailureReason(check, result.why) : check,
   );
-  const summary = describeClaims(
+  const claimsText = describeClaims(
     appendSegmentsText(describeVerdict(result, report, serverLabel), verdict, segments, report),
     result,
   );
+  const summary = withStandingText(claimsText, result);
   const proof = result.isProofInside ? "the file itself" : (proofSource ?? serverLabel);
   const findings = {
     revisionLength,
@@ -125,6 +129,7 @@ function describeFindings(
   };
   const baseReport = {
     ...report,
+    standing: result.standing,
     summary,
     checks,
     proof,
@@ -137,6 +142,13 @@ function describeFindings(
   if (verdict !== "verified" || !isUnanswered(result, report)) return baseReport;
   const caveat = `It may have been revoked or replaced since. ${result.why ?? ""}`.trimEnd();
   return { ...baseReport, summary: `${summary} ${caveat}`, unanswered: true };
+}
+
+/** What speaks against a verified paper comes first. The sentence of a withdrawn one is its standing already. */
+function withStandingText(summary: string, { verdict, standing }: JudgedContent): string {
+  const text = verdict === "verified" ? describeStanding(standing) : undefined;
+  if (text === undefined) return summary;
+  return standing.state === "ended" || standing.state === "disputed" ? `${text} ${summary}` : `${summary} ${text}`;
 }
 
 function toCredentialReport(credential: NonNullable<JudgeResult["credential"]>): Pick<FileReport, "credential"> {
@@ -174,11 +186,11 @@ function appendSegmentsText(
 }
 
 function describeVerdict(
-  { ended, ownEntry, outcome, revisionLength, seals, isTrackView, reason }: JudgeResult,
+  { ended, ownEntry, outcome, revisionLength, seals, isTrackView, reason, standing }: JudgedContent,
   report: Report,
   serverLabel: string,
 ): string {
-  const { summary } = report;
+  const summary = describeWithdrawal(standing, report) ?? report.summary;
   if (isTrackView && outcome === "verified")
     return `This table or map follows exactly from the signed positions in the file beside it. Of that file: ${summary}`;
   if (isTrackView && reason?.name !== "content") return `Of the file that this table or map follows from: ${summary}`;
@@ -191,6 +203,15 @@ function describeVerdict(
     return `The proof belongs to another file. This file has its own entry at ${serverLabel}: ${ownEntry}.`;
   if (ended === undefined || outcome !== "verified") return summary;
   return `${summary} The notary has not accepted its signer since ${ended.at.slice(0, 10)} (${ended.reason}); this was registered before, and stays good.`;
+}
+
+/** Why a register has ended its own paper. Undefined where the report's sentence has a signer's words, or the record. */
+function describeWithdrawal(standing: Standing, { verdict, checks }: Report): string | undefined {
+  if (standing.state !== "ended" || standing.note !== undefined || !["revoked", "superseded"].includes(verdict))
+    return undefined;
+  if (standing.reason !== "replaced") return describeStanding(standing);
+  const isExtract = verdict === "superseded" && checks.some(({ name }) => name === "register");
+  return isExtract ? undefined : `${describeStanding(standing)} Its record has changed since. Get a new one.`;
 }
 
 function describeSigner({ issuedBy, statement }: Report): string {
@@ -228,9 +249,9 @@ function reportWithoutProof(
   serverLabel: string,
   treeSize: number,
   expectedProofPath: string | undefined,
-): Omit<FileReport, "warnings"> {
+): Omit<FileReport, "warnings" | "standing"> {
   const noProofText = `There is no proof ${expectedProofPath === undefined ? "beside the file" : `at ${expectedProofPath}`}`;
-  const incompleteReport = (detail: string, trust = "nothing"): Omit<FileReport, "warnings"> =>
+  const incompleteReport = (detail: string, trust = "nothing"): Omit<FileReport, "warnings" | "standing"> =>
     noProofReport("incomplete", "unknown", detail, trust);
   if (reason?.status === "fail") return noProofReport(verdict, "fail", reason.detail, reason.trust);
   switch (obstacle) {
@@ -286,7 +307,7 @@ function noProofReport(
   status: Check["status"],
   detail: string,
   trust: string,
-): Omit<FileReport, "warnings"> {
+): Omit<FileReport, "warnings" | "standing"> {
   const summary = detail.charAt(0).toUpperCase() + detail.slice(1);
   return { verdict, summary, checks: [{ name: "proof", status, detail: summary, trust }], later: [] };
 }

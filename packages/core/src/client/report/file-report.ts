@@ -9,6 +9,7 @@ import type { ReadRowProof } from "../../row/row-proof.ts";
 import type { Check, Report } from "../../verify/verify-report.ts";
 import type { PaperStep } from "../api-types.ts";
 import type { CopiedRecord, InnerSeal, LesserClaim, Unchecked } from "../judge/judge-types.ts";
+import type { Standing } from "../judge/standing-types.ts";
 import type { Withdrawal } from "../record-status.ts";
 import type { ContainerReport } from "./container-report.ts";
 
@@ -22,6 +23,8 @@ export interface AskedNotary {
 }
 
 export interface FileReport extends Omit<Report, "checks"> {
+  /** Whether it holds today. */
+  readonly standing: Standing;
   readonly checks: readonly FileCheck[];
   /** SHA-256 of the file, as it was read. */
   readonly hash?: Uint8Array | undefined;

@@ -12,6 +12,7 @@ export function reportToJson(file: string | undefined, report: FileReport): obje
     file,
     hash: report.hash && encodeHex(report.hash),
     verdict,
+    standing: report.standing,
     summary,
     issuedBy: report.issuedBy,
     unanswered: report.unanswered,
@@ -41,7 +42,12 @@ export function reportToJson(file: string | undefined, report: FileReport): obje
     })),
     copyOf: report.copyOf?.map(({ entries, ...record }) => ({
       ...record,
-      entries: entries.map(({ status, report: { entry, issuedBy } }) => ({ index: entry?.index, status, issuedBy })),
+      entries: entries.map(({ status, standing, report: { entry, issuedBy } }) => ({
+        index: entry?.index,
+        status,
+        standing,
+        issuedBy,
+      })),
     })),
     asked: report.asked,
     attachments: report.attachments?.map((attachment) => reportToJson(attachment.name, attachment)),

@@ -90,9 +90,7 @@ function EntryResult({ words, index, state, result, onFiles }: EntryResultProps)
   // For a guard's scan, the page offers no file comparison. Users would drop a row's proof, which is not the registered
   // document, and so would show as altered.
   const isScan = outcome === "registered" && report?.statement?.contentType === guardScanContentType;
-  const isInForce =
-    report?.issuedBy?.voidedBy === undefined &&
-    report?.checks.some(({ name, status }) => name === "later" && status === "pass") === true;
+  const isInForce = result.standing.state === "in_force";
   const ownHeadline = isScan ? words.scan : outcome === "registered" && isInForce && words.inForce;
   const headline = ownHeadline && { title: ownHeadline.title, sentence: ownHeadline.sentence };
   return (
@@ -100,6 +98,7 @@ function EntryResult({ words, index, state, result, onFiles }: EntryResultProps)
       <VerdictBanner
         words={verdicts}
         outcome={outcome}
+        standing={result.standing}
         {...headline}
         report={report}
         keeperName={keeperNameOf(result)}

@@ -14,16 +14,18 @@ const icons: Readonly<Record<NoticeTone, IconName>> = {
 export interface NoticeProps {
   readonly tone: NoticeTone;
   readonly heading: string;
+  /** Default: that of the tone. */
+  readonly icon?: IconName;
   /** A ref to the heading, so that the caller can focus it after an action. */
   readonly headingRef?: Ref<HTMLHeadingElement>;
   readonly children?: ComponentChildren;
 }
 
-export function Notice({ tone, heading, headingRef, children }: NoticeProps): VNode {
+export function Notice({ tone, heading, icon = icons[tone], headingRef, children }: NoticeProps): VNode {
   return (
     <section class={`verdict verdict--${tone}`}>
       <div class="verdict__symbol">
-        <Icon name={icons[tone]} size={40} />
+        <Icon name={icon} size={40} />
       </div>
       <div class="verdict__words">
         <h2 tabIndex={-1} {...(headingRef && { ref: headingRef })}>

@@ -50,7 +50,7 @@ export function VerdictWarning({
   const { verdict, outcome, ended, report } = result;
   if (verdict === "verified") return null;
   return (
-    <VerdictBanner words={verdicts} outcome={outcome} reason={result.reason}>
+    <VerdictBanner words={verdicts} outcome={outcome} standing={result.standing} reason={result.reason}>
       {ended !== undefined && (
         <p class="verdict__reason">
           {verdicts.facts.reason}: {ended.reason}

@@ -39,7 +39,7 @@ export function containerTitle(
   if (documents.some(({ result }) => result?.folder && result.verdict === "altered")) return labels.folder.altered;
   const reports = findClipReports(documents);
   const counted = documents.filter((document) => !reports.includes(document));
-  return labels.title(counted.filter((document) => outcomeOf(document) === "verified").length, counted.length);
+  return labels.title(counted.filter(isGood).length, counted.length);
 }
 
 function findClipReports(documents: readonly DocumentResult[]): DocumentResult[] {
@@ -56,6 +56,13 @@ function outcomeOf({ result }: DocumentResult): string | undefined {
   return result?.outcome;
 }
 
+/** Whether a document is verified, and nothing is known or feared against it. A page without a network asks nobody. */
+function isGood({ result }: DocumentResult): boolean {
+  if (result?.outcome !== "verified") return false;
+  const { standing } = result;
+  return standing.state === "in_force" || (standing.state === "unknown" && standing.cause === "not_asked");
+}
+
 function describeTrackView({ result }: DocumentResult, words: typeof en.trackView): string {
   if (result?.verdict === "verified") return words.follows;
   if (result?.obstacle === "needs_source") return words.lacksSource;
@@ -67,8 +74,10 @@ function doubtfulAttachmentsOf({ result }: DocumentResult): string[] {
   const attachments = result?.attachments ?? [];
   return "refusal" in attachments
     ? []
-    : attachments.flatMap(({ name, answer: { report, verdict } }) =>
-        report && !["verified", "incomplete"].includes(verdict) ? name : [],
+    : attachments.flatMap(({ name, answer: { report, verdict, standing } }) =>
+        report && (!["verified", "incomplete"].includes(verdict) || ["ended", "disputed"].includes(standing.state))
+          ? name
+          : [],
       );
 }
 
@@ -112,8 +121,12 @@ export function ContainerResults({
         </p>
         <ul>
           {checked.map((document, index) => (
-            <li key={`${index} ${document.name}`} data-outcome={outcomeOf(document)}>
-              <Icon name={outcomeOf(document) === "verified" ? "check" : "warning"} />
+            <li
+              key={`${index} ${document.name}`}
+              data-outcome={outcomeOf(document)}
+              data-standing={document.result?.standing.state}
+            >
+              <Icon name={isGood(document) ? "check" : "warning"} />
               <p>
                 <strong>{titleOf(document)}</strong>
                 <bdi>{document.name}</bdi>

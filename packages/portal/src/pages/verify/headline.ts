@@ -3,8 +3,7 @@ import { hasNoOriginalPicture, type RecordingSpan } from "@attestry/core";
 import type { Language } from "../../language.ts";
 import { formatBytes } from "../../parts/format-bytes.ts";
 import { differenceKinds, formatTimecode, matchesNoSegment } from "../../parts/recording/positions.ts";
-import { type Headline, verdictHeadlineOf } from "../../parts/verdict-headline.ts";
-import { extractOf } from "../../parts/verdict-summary.tsx";
+import { type Headline, standingHeadlineOf, verdictHeadlineOf } from "../../parts/verdict-headline.ts";
 import { describeSigner } from "../../parts/verification-facts.tsx";
 import type { RecordingReport } from "../../verify/describe-recording.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
@@ -28,18 +27,19 @@ export function headlineOf(
     const intro = decidingSeal.isNamed ? words.seals.decidesCopy : words.seals.decides;
     return { ...defaultHeadline, sentence: `${intro} ${defaultHeadline.sentence}` };
   }
-  if (outcome === "superseded" && extractOf(report) !== undefined) return words.verdicts.extract.outdated;
+  if (standingHeadlineOf(words.verdicts, result.standing) !== undefined) return defaultHeadline;
   if (result.revisionLength !== undefined) return words.added;
   const isOriginalEnded = result.copyOf?.some(
-    ({ entries: [newest] }) => newest && !["in_force", "unknown"].includes(newest.status),
+    ({ entries: [newest] }) =>
+      newest &&
+      (newest.standing.state === "ended" ||
+        (newest.standing.state === "unknown" && newest.standing.cause === "signer")),
   );
   if (outcome === "not_found" && isOriginalEnded) return { ...defaultHeadline, title: words.copyOfRecord.endedTitle };
   if (outcome === "not_found" && result.isSearchUnsigned)
     return { ...defaultHeadline, sentence: words.unsignedSearch.not_found };
-  if (result.behindSteps !== undefined && outcome === "verified") {
-    const haveAllEnded = result.behindSteps.every(({ ended }) => ended !== undefined && !ended.isPartly);
-    return { title: haveAllEnded ? words.step.endedTitle : defaultHeadline.title, sentence: words.step.sentence };
-  }
+  if (result.behindSteps !== undefined && outcome === "verified")
+    return { ...defaultHeadline, sentence: words.step.sentence };
   if (result.row !== undefined && (outcome === "verified" || outcome === "altered"))
     return { ...defaultHeadline, sentence: words.row[outcome] };
   const { recipe, redaction } = report?.statement ?? {};

@@ -1,4 +1,5 @@
 /** What a PDF has besides its verdict: the records that it seems to be a copy of, and its attachments. */
+import type { Standing } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { LaterStatementNote } from "../../parts/later-statement.tsx";
 import { Time } from "../../parts/time.tsx";
@@ -16,15 +17,10 @@ export function CopyOfRecord({ words, source: { subject, address, entries } }: C
   return (
     <section>
       <h3>{words.copyOfRecord.heading(subject)}</h3>
-      {entries.map(({ status, report: { entry, later, statement, issuedBy } }) => (
+      {entries.map(({ standing, report: { entry, later, statement } }) => (
         <div key={entry?.index}>
           <p>
-            <strong>
-              {status === "in_force" && issuedBy?.voidedBy
-                ? words.verdicts.struck.sentence(issuedBy.voidedBy)
-                : words.copyOfRecord.statuses[status]}
-            </strong>{" "}
-            {words.copyOfRecord.entry(entry?.index ?? 0)}
+            <strong>{describeOriginal(words, standing)}</strong> {words.copyOfRecord.entry(entry?.index ?? 0)}
             {statement?.issuedAt !== undefined && (
               <>
                 , <Time at={statement.issuedAt} />
@@ -51,6 +47,14 @@ export function CopyOfRecord({ words, source: { subject, address, entries } }: C
   );
 }
 
+function describeOriginal({ copyOfRecord: { statuses }, verdicts }: VerifyWords, standing: Standing): string {
+  if (standing.state === "in_force") return statuses.in_force;
+  if (standing.state === "unknown") return statuses[standing.cause === "signer" ? "issuer_revoked" : "unknown"];
+  if (standing.state === "disputed") return `${verdicts.standing.disputed.title}.`;
+  if (standing.reason === "revoked") return statuses.revoked;
+  return standing.reason === "replaced" ? statuses.superseded : `${verdicts.standing.ended[standing.reason].title}.`;
+}
+
 interface AttachmentsProps {
   readonly words: VerifyWords;
   readonly attachments: NonNullable<VerifyResult["attachments"]>;
@@ -67,7 +71,7 @@ export function Attachments({ words, attachments }: AttachmentsProps): VNode {
           <p>{words.attachments.text}</p>
           <ul>
             {attachments.map(({ name, answer, unopened }, index) => (
-              <li key={index} data-outcome={answer.outcome}>
+              <li key={index} data-outcome={answer.outcome} data-standing={answer.standing.state}>
                 <bdi>{name}</bdi>: <strong>{verdictHeadlineOf(words.verdicts, answer).title}</strong>{" "}
                 {unopened && words.attachments.unopened}
               </li>

@@ -24,9 +24,11 @@ export function VerdictNotes({ words, result }: VerdictNotesProps): VNode {
         <SupportedStep key={step.entryIndex} words={words.step} step={step} />
       ))}
       <DecidingClaimNotes words={words} result={result} />
-      {result.lesserClaims?.map((claim) => (
-        <LesserClaimNote key={claim.kind} words={words} claim={claim} />
-      ))}
+      {result.lesserClaims
+        ?.filter(({ kind }) => kind === "step" || result.standing.state !== "disputed")
+        .map((claim) => (
+          <LesserClaimNote key={claim.kind} words={words} claim={claim} />
+        ))}
       {listRelevantUnchecked(result).map((code) => (
         <p key={code}>{words.unchecked[code]}</p>
       ))}
@@ -95,7 +97,7 @@ function SupportedStep({ words, step }: { words: VerifyWords["step"]; step: Pape
   return (
     <p>
       <strong>{words.registered(record, formatDay(day))}</strong>{" "}
-      {ended && words[ended.isPartly ? "partly" : "ended"](formatDay(ended.day))}{" "}
+      {ended && ended.instrument === undefined && words[ended.isPartly ? "partly" : "ended"](formatDay(ended.day))}{" "}
       <a href={`/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}`}>{words.open}</a>
     </p>
   );

@@ -50,6 +50,8 @@ export function VerificationResult({
       <VerdictBanner
         words={verdictWords}
         outcome={outcome}
+        standing={result.standing}
+        register={result.behindSteps?.[0]?.register}
         title={title}
         sentence={sentence}
         report={report}

@@ -1,7 +1,7 @@
 /** The documents in a dropped folder, mail or ZIP archive. */
 
 import { belowManifest, isManifestPath } from "@attestry/core";
-import type { JudgeResult as Judged } from "@attestry/core/client/judge";
+import type { JudgedContent as Judged } from "@attestry/core/client/judge";
 import { pairWithProofs } from "@attestry/core/container";
 import { sourceNameOf, withFolderComparison } from "@attestry/core/internal/judge";
 import { isCompanion, maxCompanionLength, maxManifestLength, type PresentFile } from "@attestry/core/manifest";

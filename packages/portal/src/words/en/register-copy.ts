@@ -1,19 +1,18 @@
 /** English words of the page behind a certified copy's QR code. */
 import { words as counter } from "./register-counter.ts";
+import { verdicts } from "./verdicts.ts";
 
 export const words = {
   title: "Certified copy",
   counter: counter as typeof counter,
+  verdicts: verdicts as typeof verdicts,
   heading: (number: string): string => `Certified copy of ${number}`,
   thisOffice: "this office",
   current: {
     heading: (agency: string): string => `Recorded by ${agency}`,
-    text: "Its index has not changed since this copy was made. The code alone does not prove that your pages are the recorded ones.",
+    text: "The office has no record that it was released, struck or revoked. The code alone does not prove that your pages are the recorded ones.",
   },
-  changed: {
-    heading: (agency: string): string => `Recorded by ${agency}, and changed since`,
-    text: "Its index or its redactions were changed after this copy was made. Get a new copy before you rely on it.",
-  },
+  changed: "Its index or its redactions were changed after this copy was made. A new copy shows that.",
   unknown: {
     heading: (agency: string): string => `Not confirmed by ${agency}`,
     text: "No recorded document matches this code. Do not rely on the paper, and ask the agency.",

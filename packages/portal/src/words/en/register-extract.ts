@@ -1,6 +1,5 @@
 /** English words of the page that an extract's QR code opens. */
 
-import { words as charges } from "./counter-charges.ts";
 import { office } from "./office-name.ts";
 import { terms } from "./register-terms.ts";
 import { verdicts } from "./verdicts.ts";
@@ -9,7 +8,6 @@ export const words = {
   title: "Extract",
   terms: terms as typeof terms,
   verdicts: verdicts as typeof verdicts,
-  voiding: charges.voiding as typeof charges.voiding,
   loading: "Asking the register…",
   heading: (number: string): string => `Extract of record ${number}`,
   version: (version: number): string => `version ${version}`,
@@ -19,22 +17,6 @@ export const words = {
   current: {
     heading: "This extract is still current",
     text: "Nothing has been registered since that changes what it says.",
-  },
-  inDoubt: {
-    heading: "This extract may be out of date",
-    text: "The register cannot tell now whether the record has changed. Ask the register before you rely on it.",
-  },
-  outdated: {
-    heading: "No longer current",
-    text: "The extract was correct when it was issued. The record has changed since.",
-  },
-  expired: {
-    heading: "Expired",
-    text: "The last day on which this record was in force has passed.",
-  },
-  revoked: {
-    heading: "Revoked",
-    text: "The record that this extract is about is no longer valid.",
   },
   unknown: {
     heading: "There is no such extract",

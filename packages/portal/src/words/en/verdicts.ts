@@ -2,6 +2,15 @@
 import type { VouchedBy } from "@attestry/core";
 import { office } from "./office-name.ts";
 
+const replaced: { title: string; sentence: string } = {
+  title: "Replaced by a later version",
+  sentence: "It was signed and registered, and then replaced. Ask for the version that counts now.",
+};
+const revoked: typeof replaced = {
+  title: "Revoked",
+  sentence: "It was signed and registered, and later revoked. Do not rely on it.",
+};
+
 export const verdicts = {
   outcomes: {
     verified: {
@@ -33,14 +42,8 @@ export const verdicts = {
       title: "Cannot tell: the system cannot be reached",
       sentence: "This says nothing about the file. Add its proof file to check it offline, or try again later.",
     },
-    superseded: {
-      title: "Replaced by a later version",
-      sentence: "It was signed and registered, and then replaced. Ask for the version that counts now.",
-    },
-    revoked: {
-      title: "Revoked",
-      sentence: "It was signed and registered, and later revoked. Do not rely on it.",
-    },
+    superseded: replaced as typeof replaced,
+    revoked: revoked as typeof revoked,
     issuer_revoked: {
       title: "Signer no longer accepted",
       sentence:
@@ -61,11 +64,51 @@ export const verdicts = {
     sentence:
       "It was made with a newer version than this page knows. Nothing shows that it is false, but do not rely on it yet. Reload this page. If that does not help, use the verify page of the agency that it comes from.",
   },
-  struck: {
-    title: "Genuine, but void",
-    titleWithoutFile: "On record, but void",
-    sentence: (order: string): string =>
-      `A court has struck this document by the order recorded as ${order}. It has no effect.`,
+  standing: {
+    ended: {
+      revoked: revoked as typeof revoked,
+      replaced: replaced as typeof replaced,
+      expired: {
+        title: "Expired",
+        sentence: "It is genuine, but its last day in force has passed. Do not rely on it.",
+      },
+      void: { title: "Void", sentence: "A court has struck this document. It stays on record, and has no effect." },
+      released: { title: "Released", sentence: "It is genuine, but a release is on record, so it no longer holds." },
+      vacated: { title: "Vacated", sentence: "It is genuine, but a court has set it aside. It has no effect." },
+      suspended: {
+        title: "Suspended",
+        sentence: "It is genuine, but it is not in force at present. Do not rely on it.",
+      },
+      closed: { title: "Closed", sentence: "It is genuine, but its record is not in force. Do not rely on it." },
+    },
+    disputed: {
+      title: "Disputed",
+      sentence:
+        "The office has recorded this document, but another signer has withdrawn it. That does not undo the recording. If they wrote it, ask them whether it still counts.",
+    },
+    pending: { title: "Not in force yet", sentence: "It is genuine, but its record has not come into force." },
+    attachment: {
+      title: "Genuine, but a document inside is not in force",
+      sentence: "Nothing in this file has changed. A file inside it has ended or is disputed: see the list below.",
+    },
+    unknown: {
+      title: "Genuine, but not known to be in force",
+      sentences: {
+        unanswered: "It is what was signed and registered. Nobody could say just now whether it still holds.",
+        stale: "It is what was signed and registered. What is known here is too old to show that it holds today.",
+        register:
+          "It is what was signed and registered. Only its register can say whether it still holds. Ask the agency.",
+        source:
+          "It is what was signed and registered. Nobody could say whether the document that it was made from still holds.",
+      },
+    },
+    since: "Not in force since",
+    withdrawnSince: "Withdrawn on",
+    by: "By",
+    until: (day: string): string => `It is in force until the end of ${day}.`,
+    lastDay: (day: string): string => `Its last day was ${day}.`,
+    order: (number: string): string => `The court’s order is recorded as ${number}.`,
+    release: (number: string): string => `The release is recorded as ${number}.`,
   },
   copy: {
     title: "Verified as a copy",
@@ -223,10 +266,6 @@ export const verdicts = {
   extract: {
     of: (record: string, version: string, title: string | undefined): string =>
       `${record}${title ? ` (${title})` : ""}, version ${version}`,
-    outdated: {
-      title: "No longer current",
-      sentence: "This extract was right when it was issued. The record has changed since: ask for a new extract.",
-    },
   },
   summary: {
     signer: "Signed by",

@@ -173,7 +173,6 @@ export const words = {
   step: {
     sentence:
       "This file is exactly the document behind a registered step. Nothing in it has changed. The office recorded it, and did not issue it.",
-    endedTitle: "Verified. A later step has ended its effect.",
     registered: (record: string, day: string): string => `Registered on record ${record}, on ${day}.`,
     ended: (day: string): string => `A later step, of ${day}, has ended its effect.`,
     partly: (day: string): string => `A later step, of ${day}, has ended part of its effect.`,

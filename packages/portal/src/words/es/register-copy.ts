@@ -1,20 +1,19 @@
 /** Spanish words of the page behind a certified copy's QR code. */
 import type { words as en } from "../en/register-copy.ts";
 import { words as counter } from "./register-counter.ts";
+import { verdicts } from "./verdicts.ts";
 
 export const words: typeof en = {
   title: "Copia certificada",
   counter,
+  verdicts,
   heading: (number) => `Copia certificada de ${number}`,
   thisOffice: "esta oficina",
   current: {
     heading: (agency) => `Inscrito por ${agency}`,
-    text: "Su índice no ha cambiado desde que se hizo esta copia. El código solo no prueba que sus páginas sean las inscritas.",
+    text: "A la oficina no le consta que se haya cancelado, anulado o revocado. El código solo no prueba que sus páginas sean las inscritas.",
   },
-  changed: {
-    heading: (agency) => `Inscrito por ${agency}, y modificado después`,
-    text: "Su índice o sus partes ocultas cambiaron después de hacerse esta copia. Obtenga una nueva antes de confiar en ella.",
-  },
+  changed: "Su índice o sus partes ocultas cambiaron después de hacerse esta copia. Una copia nueva lo muestra.",
   unknown: {
     heading: (agency) => `No confirmado por ${agency}`,
     text: "Ningún documento inscrito corresponde a este código. No confíe en el papel y consulte a la oficina.",

@@ -1,6 +1,5 @@
 /** Spanish words of the page that an extract's QR code opens. */
 import type { words as en } from "../en/register-extract.ts";
-import { words as charges } from "./counter-charges.ts";
 import { office } from "./office-name.ts";
 import { terms } from "./register-terms.ts";
 import { verdicts } from "./verdicts.ts";
@@ -9,7 +8,6 @@ export const words: typeof en = {
   title: "Extracto",
   terms,
   verdicts,
-  voiding: charges.voiding,
   loading: "Consultando el registro…",
   heading: (number) => `Extracto de la inscripción ${number}`,
   version: (version) => `versión ${version}`,
@@ -19,22 +17,6 @@ export const words: typeof en = {
   current: {
     heading: "Este extracto sigue vigente",
     text: "Desde entonces no se ha inscrito nada que cambie lo que dice.",
-  },
-  inDoubt: {
-    heading: "Este extracto puede estar desactualizado",
-    text: "El registro no puede saber ahora si la inscripción ha cambiado. Pregunte al registro antes de confiar en él.",
-  },
-  outdated: {
-    heading: "Ya no está al día",
-    text: "El extracto era correcto cuando se expidió. Hoy el registro dice otra cosa.",
-  },
-  expired: {
-    heading: "Vencido",
-    text: "Ya pasó el último día en que esta inscripción estaba vigente.",
-  },
-  revoked: {
-    heading: "Revocado",
-    text: "La inscripción de la que trata este extracto ya no es válida.",
   },
   unknown: {
     heading: "No hay tal extracto",

@@ -2,6 +2,15 @@
 import type { verdicts as en } from "../en/verdicts.ts";
 import { office } from "./office-name.ts";
 
+const replaced: { title: string; sentence: string } = {
+  title: "Sustituido por una versión posterior",
+  sentence: "Se firmó y se registró, y después se sustituyó. Pida la versión que vale ahora.",
+};
+const revoked: typeof replaced = {
+  title: "Revocado",
+  sentence: "Se firmó y se registró, y después se retiró. No se fíe de él.",
+};
+
 export const verdicts: typeof en = {
   outcomes: {
     verified: {
@@ -34,14 +43,8 @@ export const verdicts: typeof en = {
       sentence:
         "Esto no dice nada sobre el archivo. Añada su archivo de prueba para comprobarlo sin conexión, o inténtelo más tarde.",
     },
-    superseded: {
-      title: "Sustituido por una versión posterior",
-      sentence: "Se firmó y se registró, y después se sustituyó. Pida la versión que vale ahora.",
-    },
-    revoked: {
-      title: "Revocado",
-      sentence: "Se firmó y se registró, y después se retiró. No se fíe de él.",
-    },
+    superseded: replaced,
+    revoked,
     issuer_revoked: {
       title: "Firmante ya no aceptado",
       sentence:
@@ -62,11 +65,52 @@ export const verdicts: typeof en = {
     sentence:
       "Se hizo con una versión más reciente que la de esta página. Nada indica que sea falso, pero no se fíe todavía de él. Vuelva a cargar esta página. Si no basta, use la página de verificación de la agencia de la que procede.",
   },
-  struck: {
-    title: "Auténtico, pero nulo",
-    titleWithoutFile: "Consta, pero es nulo",
-    sentence: (order) =>
-      `Un tribunal anuló este documento por la orden inscrita con el número ${order}. No tiene efecto.`,
+  standing: {
+    ended: {
+      revoked,
+      replaced,
+      expired: { title: "Vencido", sentence: "Es auténtico, pero ya pasó su último día de vigencia. No se fíe de él." },
+      void: { title: "Nulo", sentence: "Un tribunal anuló este documento. Sigue inscrito, y no tiene efecto." },
+      released: {
+        title: "Cancelado",
+        sentence: "Es auténtico, pero consta su cancelación, así que ya no está vigente.",
+      },
+      vacated: { title: "Dejado sin efecto", sentence: "Es auténtico, pero un tribunal lo dejó sin efecto." },
+      suspended: { title: "Suspendido", sentence: "Es auténtico, pero ahora no está vigente. No se fíe de él." },
+      closed: { title: "Cerrado", sentence: "Es auténtico, pero su inscripción no está vigente. No se fíe de él." },
+    },
+    disputed: {
+      title: "En disputa",
+      sentence:
+        "La oficina inscribió este documento, pero otro firmante lo retiró. Eso no deshace la inscripción. Si ese firmante lo redactó, pregúntele si todavía vale.",
+    },
+    pending: {
+      title: "Todavía no está vigente",
+      sentence: "Es auténtico, pero su inscripción no ha entrado en vigor.",
+    },
+    attachment: {
+      title: "Auténtico, pero contiene un documento que no está vigente",
+      sentence:
+        "Nada ha cambiado en este archivo. Un archivo que contiene ya no vale o está en disputa: vea la lista de abajo.",
+    },
+    unknown: {
+      title: "Auténtico, pero no se sabe si está vigente",
+      sentences: {
+        unanswered: "Es lo que se firmó y se registró. Nadie pudo decir ahora si sigue vigente.",
+        stale:
+          "Es lo que se firmó y se registró. Lo que se sabe aquí es demasiado antiguo para mostrar que sigue vigente hoy.",
+        register:
+          "Es lo que se firmó y se registró. Solo su registro puede decir si sigue vigente. Pregunte a la agencia.",
+        source: "Es lo que se firmó y se registró. Nadie pudo decir si sigue vigente el documento del que se hizo.",
+      },
+    },
+    since: "No está vigente desde el",
+    withdrawnSince: "Retirado el",
+    by: "Por",
+    until: (day) => `Está vigente hasta el final del ${day}.`,
+    lastDay: (day) => `Su último día fue el ${day}.`,
+    order: (number) => `La orden judicial está inscrita con el número ${number}.`,
+    release: (number) => `La cancelación está inscrita con el número ${number}.`,
   },
   copy: {
     title: "Verificado como copia",
@@ -225,10 +269,6 @@ export const verdicts: typeof en = {
   },
   extract: {
     of: (record, version, title) => `${record}${title ? ` (${title})` : ""}, versión ${version}`,
-    outdated: {
-      title: "Ya no está al día",
-      sentence: "Este extracto era correcto cuando se expidió. Después hubo cambios: pida un extracto nuevo.",
-    },
   },
   summary: {
     signer: "Firmado por",

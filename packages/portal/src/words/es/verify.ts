@@ -171,7 +171,6 @@ export const words: typeof en = {
   step: {
     sentence:
       "Este archivo es exactamente el documento de un paso inscrito. Nada ha cambiado en él. La oficina lo inscribió, pero no lo expidió.",
-    endedTitle: "Verificado. Un paso posterior puso fin a su efecto.",
     registered: (record, day) => `Consta en la inscripción ${record} desde el ${day}.`,
     ended: (day) => `Un paso posterior, del ${day}, puso fin a su efecto.`,
     partly: (day) => `Un paso posterior, del ${day}, puso fin a una parte de su efecto.`,

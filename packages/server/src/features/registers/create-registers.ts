@@ -52,6 +52,7 @@ import { findStepsByDocument } from "./views/find-document-steps.ts";
 import { findNeighbours } from "./views/find-neighbours.ts";
 import { listApplications, listNews } from "./views/list-queries.ts";
 import { createOwnRecordService } from "./views/own-records.ts";
+import { showRecordStanding } from "./views/record-standing-view.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./views/register-view.ts";
 import { findLinkingRecords, searchRegister } from "./views/search-register.ts";
 
@@ -172,6 +173,8 @@ export function createRegisters(
       readDayBook(withCachedSecrets(context), viewOf(register, viewer), query),
     countSteps: async (register, query, viewer) => countSteps(context, viewOf(register, viewer), query),
     findStepsByDocument: (hash, viewerOfRegister) => findStepsByDocument(context, hash, viewerOfRegister),
+    showStanding: (register, number, viewer, readScanHash) =>
+      showRecordStanding(context, viewOf(register, viewer), number, readScanHash),
     findRecordNumbers: async (register, criterion, viewer) =>
       viewOf(register, viewer).readWholeRecords(() =>
         "parcel" in criterion

@@ -15,6 +15,7 @@ import type {
   MappedRecord,
   NameList,
   NameListQuery,
+  RecordStanding,
   RegisterNews,
   RegisterProfile,
   RegisterRecord,
@@ -49,6 +50,7 @@ import type { StrangerLimits } from "./store/state/stranger-quota.ts";
 import type { DocumentSteps } from "./views/find-document-steps.ts";
 import type { ApplicationPage, ApplicationQuery, NewsQuery } from "./views/list-queries.ts";
 import type { OwnRecordService } from "./views/own-records.ts";
+import type { ReadScanHash } from "./views/record-standing-view.ts";
 import type { Shown } from "./views/register-view.ts";
 import type { LinkingRecords, SearchResult } from "./views/search-register.ts";
 
@@ -107,6 +109,13 @@ export interface Registers extends OwnRecordService {
   countSteps(register: string, query: StepCountsQuery, viewer: Viewer): Promise<Shown<StepCounts>>;
   /** @param hash SHA-256 of a document */
   findStepsByDocument(hash: string, viewerOfRegister: ViewerOfRegister): Promise<DocumentSteps>;
+  /** What has become of a record, for those who check its papers. */
+  showStanding(
+    register: string,
+    number: string,
+    viewer: Viewer,
+    readScanHash: ReadScanHash,
+  ): Promise<Shown<RecordStanding>>;
   /** Numbers of the records with this holder or parcel. Case, accents and punctuation of a name are ignored. */
   findRecordNumbers(
     register: string,

@@ -1,6 +1,5 @@
 /** An entry's certificate for people, as a PDF. */
-import { AttestryError, parseProofFile, type Verdict } from "@attestry/core";
-import { sourcesOf } from "@attestry/core/internal/proofs";
+import { AttestryError, parseProofFile } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { printQueueLimits } from "../../pdf/printer.ts";
 import { networkOf } from "../../platform/http/rate-limit.ts";
@@ -24,13 +23,15 @@ export async function certificateRoutes(
 ): Promise<void> {
   const sealCertificate = access && createCertificateSealer(notary, access.notaryIssuer);
 
-  /** A copy's proof does not show what became of the documents that it names. Undefined for any other entry. */
-  async function judgeSources(index: number, request: FastifyRequest, base: string): Promise<Verdict | undefined> {
+  /**
+   * The proof of a register's paper does not show what became of its record, or of the documents that it was made from.
+   * Undefined for any other entry.
+   */
+  async function judgeRegisterPaper(index: number, request: FastifyRequest, base: string) {
     const proof = await notary.proofFile(index);
-    const { statement } = parseProofFile(proof);
-    if (sourcesOf(statement).length === 0) return undefined;
-    const exhibit = { proof, digest: statement.digest, isOfEntry: true };
-    return (await judgeAsCaller(exhibit, { app, request, notary, base })).judgment.verdict;
+    const { subject, contentType = "", digest } = parseProofFile(proof).statement;
+    if (!subject.startsWith("register:") || contentType.startsWith("application/vnd.attestry")) return undefined;
+    return (await judgeAsCaller({ proof, digest, isOfEntry: true }, { app, request, notary, base })).judgment;
   }
 
   app.get<{ Params: IndexParams; Querystring: CertificateQuery }>("/v1/entries/:index/certificate.pdf", {
@@ -53,7 +54,7 @@ export async function certificateRoutes(
       const options = {
         language: request.query.lang ?? "en",
         base,
-        sourceVerdict: await judgeSources(index, request, base),
+        judgment: await judgeRegisterPaper(index, request, base),
       };
       const pdf = await notary.certificate(index, options, anonymousNetwork);
       reply.type("application/pdf").header("cache-control", "no-cache");

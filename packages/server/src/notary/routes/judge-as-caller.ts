@@ -6,7 +6,7 @@ import { AttestryError, createVerifyCache } from "@attestry/core";
 import {
   type ConnectResult,
   type Exhibit,
-  type JudgeResult,
+  type JudgedContent,
   judgeContent,
   reachNotary,
 } from "@attestry/core/client/judge";
@@ -27,7 +27,7 @@ interface Caller {
 export async function judgeAsCaller(
   exhibit: Exhibit,
   { app, request, notary, base, viewer = {} }: Caller,
-): Promise<{ judgment: JudgeResult; connection: ConnectResult }> {
+): Promise<{ judgment: JudgedContent; connection: ConnectResult }> {
   const { fetch, throwIfFailed } = createSelfFetch(app, request.ip);
   const connection = withCachedProofs(await reachNotary({ url: base, fetch, viewer: async () => viewer }));
   const context = { trust: await notary.ownTrust(), pins: { list: () => [], add() {} }, reach: async () => connection };

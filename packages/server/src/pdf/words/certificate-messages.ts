@@ -1,4 +1,5 @@
 /** The texts that a certificate needs in each language. A missing translation does not compile. */
+import type { EndReason } from "@attestry/core/client/judge";
 
 export type CertificateLanguage = "en" | "es";
 
@@ -8,6 +9,9 @@ export interface CertificateMessages {
   readonly inForce: { readonly heading: string; readonly text: (time: string) => string };
   readonly unconfirmed: { readonly heading: string; readonly text: string };
   readonly incomplete: { readonly heading: string; readonly text: string };
+  readonly ended: { readonly headings: Readonly<Record<EndReason, string>>; readonly text: string };
+  readonly disputed: { readonly heading: string; readonly text: string };
+  readonly notKnown: { readonly heading: string; readonly text: string };
   readonly sourceWithdrawn: { readonly heading: string; readonly text: string };
   readonly issuerRevoked: { readonly heading: string; readonly text: (time: string, reason: string) => string };
   readonly revoked: { readonly heading: string; readonly text: LaterStatementText };

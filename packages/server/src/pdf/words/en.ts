@@ -17,6 +17,27 @@ export const en: CertificateMessages = {
     heading: "Cannot tell yet",
     text: "Nothing is wrong so far, but the proof of this registration is not complete. The QR code shows what is missing.",
   },
+  ended: {
+    headings: {
+      revoked: "Revoked",
+      replaced: "Replaced",
+      expired: "Expired",
+      void: "Void",
+      released: "Released",
+      vacated: "Vacated",
+      suspended: "Suspended",
+      closed: "Closed",
+    },
+    text: "This paper is genuine, but it is not in force. The QR code shows more.",
+  },
+  disputed: {
+    heading: "Disputed",
+    text: "The document is on record, but another signer has withdrawn it. The QR code shows more.",
+  },
+  notKnown: {
+    heading: "Not known to be in force",
+    text: "This paper is genuine, but this certificate cannot say whether it holds today. Ask the agency.",
+  },
   sourceWithdrawn: {
     heading: "Its original is no longer in force",
     text: "This is a copy of a sealed document that was revoked or replaced, or whose signer is no longer accepted. The QR code shows which.",

@@ -17,6 +17,27 @@ export const es: CertificateMessages = {
     heading: "Todavía no se puede saber",
     text: "Hasta ahora nada está mal, pero la prueba de este asiento no está completa. El código QR muestra qué falta.",
   },
+  ended: {
+    headings: {
+      revoked: "Revocado",
+      replaced: "Sustituido",
+      expired: "Vencido",
+      void: "Nulo",
+      released: "Cancelado",
+      vacated: "Dejado sin efecto",
+      suspended: "Suspendido",
+      closed: "Cerrado",
+    },
+    text: "Este documento es auténtico, pero no está vigente. El código QR muestra más.",
+  },
+  disputed: {
+    heading: "En disputa",
+    text: "El documento está inscrito, pero otro firmante lo retiró. El código QR muestra más.",
+  },
+  notKnown: {
+    heading: "No se sabe si está vigente",
+    text: "Este documento es auténtico, pero este certificado no puede decir si sigue vigente. Consulte a la agencia.",
+  },
   sourceWithdrawn: {
     heading: "Su original ya no está vigente",
     text: "Es una copia de un documento sellado que fue revocado o reemplazado, o cuyo firmante ya no se acepta. El código QR muestra qué ocurrió.",

@@ -3,7 +3,7 @@
  * pages, so the page vouches for the record alone, and offers today's copy to compare.
  */
 import type { RegisterRecord } from "@attestry/core/client";
-import { choiceLabel, findVoidingOrder, profileLabelOf } from "@attestry/core/internal/register";
+import { choiceLabel, profileLabelOf } from "@attestry/core/internal/register";
 import { isPublicRegister } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { agency } from "../../../agency.ts";
@@ -13,35 +13,42 @@ import { LabeledRows } from "../../../parts/labeled-rows.tsx";
 import { formatIsoDate } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
+import { loadTrustInput } from "../../../verify/trust-store.ts";
+import { requestVerification } from "../../../verify/verifier.ts";
+import type { VerifyResult } from "../../../verify/verify-messages.ts";
 import type { words as en } from "../../../words/en/register-copy.ts";
 import { type CounterContext, loadCounterContext } from "../counter/counter-context.ts";
 import { CounterError } from "../counter/counter-error.tsx";
 import { PaperButtons } from "../counter/paper-buttons.tsx";
-import { VoidNotice } from "../counter/void-form.tsx";
 import { Notice } from "../notice.tsx";
 import { findRecord } from "../register-client.ts";
 import { readRoute, recordHref } from "../register-hrefs.ts";
-import { copyStandingOf } from "./copy-standing.ts";
+import { StandingNotice } from "../standing-notice.tsx";
 import "../../../style/registers.scss";
 import "../../../style/answer.scss";
 
 type Words = typeof en;
-
-const tones = { current: "good", changed: "caution", unknown: "bad", closed: "open" } as const;
 
 const fieldOf = (record: RegisterRecord | undefined, field: string): string | undefined =>
   record?.fields.find(({ name }) => name === field)?.value;
 
 export function Page({ words, route }: PageProps<Words>): VNode {
   const { register, number } = readRoute(route);
+  const issued = route.query.get("issued");
+  const copy = { register, record: number, issuedAt: issued === null ? undefined : Number(issued) };
   const { value, problem } = useRemote(
-    () => Promise.all([loadCounterContext(register, undefined), findRecord(register, number)]),
-    route.path,
+    () =>
+      Promise.all([
+        loadCounterContext(register, undefined),
+        findRecord(register, number),
+        requestVerification({ notary: location.origin, trust: loadTrustInput(), copy }),
+      ]),
+    `${route.path} ${issued}`,
   );
-  const [context, record] = value ?? [];
-  const isPublic = context !== undefined && isPublicRegister(context.rules);
-  const standing = copyStandingOf(record, route.query.get("version") ?? "", isPublic);
-  const voidedBy = findVoidingOrder(record?.links ?? [], fieldOf(record, "counter-wrong"));
+  const [context, record, result] = value ?? [];
+  const version = route.query.get("version") ?? "";
+  const problemOfCode = context && result && findCodeProblem(context, record, version, result);
+  const agencyName = agency?.name ?? words.thisOffice;
   return (
     <div class="registers answer">
       <h1>
@@ -49,19 +56,42 @@ export function Page({ words, route }: PageProps<Words>): VNode {
       </h1>
       <CounterError words={words.counter} error={problem} />
       {!value && !problem && <p role="status">{words.counter.loading}</p>}
-      {voidedBy !== undefined && <VoidNotice words={words.counter} register={register} order={voidedBy} />}
-      {value && (
-        <Notice
-          tone={voidedBy !== undefined && standing === "current" ? "caution" : tones[standing]}
-          heading={words[standing].heading(agency?.name ?? words.thisOffice)}
-        >
-          <p>{words[standing].text}</p>
+      {problemOfCode !== undefined && (
+        <Notice tone={problemOfCode === "closed" ? "open" : "bad"} heading={words[problemOfCode].heading(agencyName)}>
+          <p>{words[problemOfCode].text}</p>
         </Notice>
       )}
-      {context && record && standing !== "unknown" && <Comparison words={words} context={context} record={record} />}
+      {result && problemOfCode === undefined && (
+        <StandingNotice
+          words={words.verdicts}
+          standing={result.standing}
+          register={register}
+          inForce={{ heading: words.current.heading(agencyName), text: words.current.text }}
+        >
+          {result.standing.state === "in_force" && Number(version) !== record?.version && <p>{words.changed}</p>}
+        </StandingNotice>
+      )}
+      {context && record && problemOfCode !== "unknown" && (
+        <Comparison words={words} context={context} record={record} />
+      )}
       <AgencyContact />
     </div>
   );
+}
+
+/**
+ * `unknown`: the office cannot have issued a copy with that code. `closed`: the log does not say whose copies are whose.
+ * @param version as the code has it
+ */
+function findCodeProblem(
+  { rules }: CounterContext,
+  record: RegisterRecord | undefined,
+  version: string,
+  { verdict }: VerifyResult,
+): "unknown" | "closed" | undefined {
+  if (verdict === "not_found") return isPublicRegister(rules) ? "unknown" : "closed";
+  const isVersion = /^[1-9]\d*$/.test(version) && Number(version) <= (record?.version ?? Number.POSITIVE_INFINITY);
+  return isVersion ? undefined : "unknown";
 }
 
 interface ComparisonProps {

@@ -35,7 +35,7 @@ export function CheckExtractFile({ words, verdicts, extract }: CheckExtractFileP
     try {
       const status = await registers.extractStatus(hash);
       const result = await requestVerification({ notary: location.origin, trust: loadTrustInput(), hash, file });
-      if (result.verdict !== "verified") setVerifyResult(result);
+      if (result.standing.state !== "in_force") setVerifyResult(result);
       if (["verified", "superseded", "revoked"].includes(result.verdict)) setMatchedExtract(status);
     } catch (error) {
       const code = isAttestryError(error) ? error.code : undefined;
@@ -48,12 +48,13 @@ export function CheckExtractFile({ words, verdicts, extract }: CheckExtractFileP
     (matchedExtract.register !== extract.register ||
       matchedExtract.number !== extract.number ||
       matchedExtract.version !== extract.version);
+  const matchTone = verifyResult === undefined ? "good" : "warn";
   return (
     <>
       <FileDrop label={words.drop} action={words.choose} hint={words.hint} compact onFiles={compare} />
       <p
         role="status"
-        class={matchedExtract === undefined ? undefined : `mark mark--${isOtherExtract ? "bad" : "good"}`}
+        class={matchedExtract === undefined ? undefined : `mark mark--${isOtherExtract ? "bad" : matchTone}`}
       >
         {message}
         {matchedExtract && (
@@ -63,7 +64,14 @@ export function CheckExtractFile({ words, verdicts, extract }: CheckExtractFileP
           </>
         )}
       </p>
-      {verifyResult && <VerdictBanner words={verdicts} outcome={verifyResult.outcome} reason={verifyResult.reason} />}
+      {verifyResult && (
+        <VerdictBanner
+          words={verdicts}
+          outcome={verifyResult.outcome}
+          standing={verifyResult.standing}
+          reason={verifyResult.reason}
+        />
+      )}
     </>
   );
 }

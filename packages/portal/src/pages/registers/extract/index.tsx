@@ -3,8 +3,8 @@
  * names that it shows come from the address's fragment, which no server gets.
  */
 import { isAttestryError, type Verdict } from "@attestry/core";
-import type { RegisterRecord, VersionStatus } from "@attestry/core/client";
-import { findVoidingOrder } from "@attestry/core/internal/register";
+import type { RegisterRecord, Standing, VersionStatus } from "@attestry/core/client";
+import { standingOfVersion } from "@attestry/core/internal/standing";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
@@ -16,10 +16,10 @@ import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestStatusProof, requestVerification } from "../../../verify/verifier.ts";
 import type { VerifyResult } from "../../../verify/verify-messages.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
-import { VoidNotice } from "../counter/void-form.tsx";
 import { Notice } from "../notice.tsx";
 import { fetchRules, registers } from "../register-client.ts";
 import { readRoute, recordHref } from "../register-hrefs.ts";
+import { StandingNotice } from "../standing-notice.tsx";
 import { formatTerm, registerTitleOf } from "../terms.ts";
 import { CheckExtractFile } from "./check-extract-file.tsx";
 import { ExtractFacts } from "./extract-facts.tsx";
@@ -31,17 +31,28 @@ type Words = typeof en;
 interface ExtractPageData {
   /** Undefined for a version that the notary does not know. */
   readonly status: VersionStatus | undefined;
+  /** By the notary's word. It counts for an address without signed facts. */
+  readonly standing?: Standing | undefined;
   /** The record, which is needed for the status proof. Only a public register has such proofs. */
   readonly record?: RegisterRecord | undefined;
   readonly rules: Rules;
 }
 
-async function loadExtractStatus(register: string, number: string, version: number): Promise<ExtractPageData> {
+async function loadExtractStatus(
+  register: string,
+  number: string,
+  version: number,
+  hasFacts: boolean,
+): Promise<ExtractPageData> {
   const rules = await fetchRules(register);
   if (!Number.isSafeInteger(version) || version < 1) return { status: undefined, rules };
   try {
     const record = isPublicRegister(rules) ? await registers.record(register, number) : undefined;
-    return { status: await registers.versionStatus(register, number, version), record, rules };
+    const status = await registers.versionStatus(register, number, version);
+    const standing = hasFacts
+      ? undefined
+      : standingOfVersion(status.standing, await registers.standing(register, number));
+    return { status, standing, record, rules };
   } catch (error) {
     if (isAttestryError(error) && error.code === "NOT_FOUND") return { status: undefined, rules };
     throw error;
@@ -73,12 +84,6 @@ const doubtsByVerdict: { readonly [verdict in Verdict]?: keyof Words["doubts"] }
   incomplete: "unknown",
 };
 
-/** The notary's status of the record, downgraded from "current" unless the extract's own proof is verified. */
-function statusOf(status: VersionStatus | undefined, paperResult: VerifyResult | undefined): VersionStatus | undefined {
-  if (status?.standing !== "current" || paperResult === undefined || paperResult.verdict === "verified") return status;
-  return { ...status, standing: paperResult.verdict === "revoked" ? "revoked" : "outdated" };
-}
-
 /**
  * The address's fragment, which holds the extract's facts. It is remembered, because the link that skips the page's
  * header replaces it with "#main".
@@ -94,14 +99,17 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   const version = Number(route.query.get("version"));
   const fragment = useFragment();
   const { value, problem, fetchedAt } = useRemote(
-    () => Promise.all([loadExtractStatus(register, number, version), loadFacts(register, number, version, fragment)]),
+    () =>
+      Promise.all([
+        loadExtractStatus(register, number, version, fragment !== ""),
+        loadFacts(register, number, version, fragment),
+      ]),
     `${route.path} ${version} ${fragment}`,
   );
   const [pageData, paperResult] = value ?? [];
   // If the QR code's facts are not confirmed, the page must not say "Still current", which would vouch for a forgery.
   const doubt = paperResult && pageData?.status && doubtsByVerdict[paperResult.verdict];
-  const { links = [], fields = [] } = pageData?.record ?? {};
-  const voidedBy = findVoidingOrder(links, fields.find(({ name }) => name === "counter-wrong")?.value);
+  const standing = paperResult?.standing ?? pageData?.standing;
   return (
     <div class="registers answer" data-verdict={paperResult?.verdict}>
       <h1>{words.heading(number)}</h1>
@@ -110,7 +118,6 @@ export function Page({ words, route }: PageProps<Words>): VNode {
       </p>
       {problem && <FailureAlert words={words} error={problem} />}
       {!pageData && !problem && <p role="status">{words.loading}</p>}
-      {voidedBy !== undefined && <VoidNotice words={words} register={register} order={voidedBy} />}
       {doubt !== undefined && (
         <Notice tone={doubt === "unknown" ? "caution" : "bad"} heading={words.doubts[doubt].heading}>
           <p>{words.doubts[doubt].text}</p>
@@ -119,7 +126,9 @@ export function Page({ words, route }: PageProps<Words>): VNode {
       {pageData && fetchedAt !== undefined && doubt === undefined && (
         <ExtractValidity
           words={words}
-          status={statusOf(pageData.status, paperResult)}
+          status={pageData.status}
+          standing={standing}
+          register={register}
           record={pageData.record}
           answeredAt={Math.floor(fetchedAt / 1000)}
         />
@@ -146,8 +155,9 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   );
 }
 
-interface ExtractValidityProps extends Pick<ExtractPageData, "status" | "record"> {
+interface ExtractValidityProps extends Pick<ExtractPageData, "status" | "standing" | "record"> {
   readonly words: Words;
+  readonly register: string;
   /** The time of the notary's answer, in seconds of Unix time. */
   readonly answeredAt: number;
 }
@@ -170,53 +180,34 @@ function ProvedTime({ words, record, children }: { words: Words; record: Registe
   );
 }
 
-function ExtractValidity({ words, status, record, answeredAt }: ExtractValidityProps): VNode {
+function ExtractValidity({ words, status, standing, register, record, answeredAt }: ExtractValidityProps): VNode {
   const asOfLine = (
     <p>
       {words.asOf} <Time at={answeredAt} />
     </p>
   );
-  if (status === undefined)
+  if (status === undefined || standing === undefined)
     return (
       <Notice tone="caution" heading={words.unknown.heading}>
         <p>{words.unknown.text}</p>
       </Notice>
     );
-  if (status.standing === "revoked" || status.standing === "expired")
-    return (
-      <Notice tone="bad" heading={words[status.standing].heading}>
-        <p>{words[status.standing].text}</p>
-        {asOfLine}
-      </Notice>
-    );
-  if (status.standing === "unknown")
-    return (
-      <Notice tone="caution" heading={words.inDoubt.heading}>
-        <p>{words.inDoubt.text}</p>
-      </Notice>
-    );
-  if (status.standing === "current")
-    return (
-      <Notice tone="good" heading={words.current.heading}>
-        <p>{words.current.text}</p>
-        {record === undefined ? (
-          asOfLine
-        ) : (
+  const isInForce = standing.state === "in_force";
+  const laterSteps = standing.state === "ended" ? status.since : [];
+  return (
+    <>
+      <StandingNotice words={words.verdicts} standing={standing} register={register} inForce={words.current}>
+        {isInForce && record !== undefined ? (
           <ProvedTime words={words} record={record}>
             {asOfLine}
           </ProvedTime>
+        ) : (
+          asOfLine
         )}
-      </Notice>
-    );
-  return (
-    <>
-      <Notice tone="caution" heading={words.outdated.heading}>
-        <p>{words.outdated.text}</p>
-        {asOfLine}
-      </Notice>
-      {status.since.length > 0 && <h2>{words.registeredSince}</h2>}
+      </StandingNotice>
+      {laterSteps.length > 0 && <h2>{words.registeredSince}</h2>}
       <ol class="history">
-        {status.since.map((step) => (
+        {laterSteps.map((step) => (
           <li key={step.version} class="history__step">
             <h3>{formatTerm(words.terms.steps, step.name)}</h3>
             <p>

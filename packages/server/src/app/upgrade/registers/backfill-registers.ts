@@ -10,7 +10,7 @@ import { type DerivedRegisters, deriveRegisters } from "../../../features/regist
 import type { DerivedRecord } from "../../../features/registers/audit/derive/replay-store.ts";
 import type { RegisterItemChange } from "../../../features/registers/store/register-store.ts";
 import { type BlindingSecret, blindingSubject } from "../../../features/registers/store/state/blinding.ts";
-import { createOutdatedEntry } from "../../../features/registers/store/state/draft-changes.ts";
+import { createEndingEntry, replaced } from "../../../features/registers/store/state/paper-endings.ts";
 import { createStateEntry } from "../../../features/registers/store/state/register-entries.ts";
 import {
   encodeTally,
@@ -132,7 +132,9 @@ async function backfillRecords(
     const extracts = replayStore.listExtracts(register, id);
     const value = extracts.filter(({ version }) => version >= (state?.since ?? 0));
     if (value.length > 0) initialFacts.push(toInitialFact({ kind: "extracts", register, id, value }));
-    outdatedEntries.push(...extracts.filter((extract) => !value.includes(extract)).map(createOutdatedEntry));
+    outdatedEntries.push(
+      ...extracts.filter((extract) => !value.includes(extract)).map((extract) => createEndingEntry(extract, replaced)),
+    );
   }
   // The log never recorded which values were supplied, so a value that is missing now counts as withheld.
   const hashes = records.flatMap(({ state }) => (state === undefined ? [] : hashesWithValues(state)));

@@ -1,5 +1,7 @@
 /** JSON schemas of the routes for programs. They take what other languages' libraries write by default. */
+
 import { AttestryError } from "@attestry/core";
+import { endReasons } from "@attestry/core/internal/proofs";
 import type { FastifyInstance, FastifyReply, FastifyRequest, HookHandlerDoneFunction } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { noExtraProperties, timeSchema, uintSchema } from "../../../platform/http/common-schemas.ts";
@@ -122,9 +124,26 @@ export const verdictSchema: TSchema = Type.Object(
         ...["verified", "altered", "not_found", "superseded", "revoked", "issuer_revoked", "untrusted", "invalid"],
         "incomplete",
       ),
-      description: "Accept the file only if this is `verified`",
+      description: "Whether the file is genuine. Only `verified` is a pass",
       examples: ["verified"],
     },
+    standing: Type.Object(
+      {
+        state: { ...oneOf("in_force", "ended", "disputed", "unknown"), examples: ["in_force"] },
+        reason: Type.Optional(Type.String({ description: `If it is ended or disputed: ${endReasons.join(", ")}` })),
+        at: Type.Optional(timeSchema),
+        by: optionalText,
+        instrument: Type.Optional(Type.String({ description: "The recorded release, or court order" })),
+        note: Type.Optional(Type.String({ description: "The words of the signer who withdrew it" })),
+        lastDay: optionalText,
+        cause: Type.Optional(Type.String({ description: "Why it is unknown" })),
+      },
+      {
+        title: "Standing",
+        description: "Whether it holds today. Rely on the file only if it is `verified` and `in_force`",
+        ...allowsExtraMembers,
+      },
+    ),
     summary: Type.String({ description: "The verdict in English, for people" }),
     hash: optionalText,
     issuedBy: Type.Optional(signerSchema("IssuedBy")),

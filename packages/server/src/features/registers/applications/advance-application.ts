@@ -173,10 +173,10 @@ async function registerStep(
     orders: await findSupportingOrders(tx, step),
     entered: enteredAt,
   });
-  const outdatedCopies = await findOutdatedCopies(tx, application, decision.record);
+  const voiding = await findOutdatedCopies(tx, application, decision.record);
   const courtEffects = await applyCourtStep(tx, { application, approvals, recordAfter: decision.record });
   const steps = [
-    { register, number, body, recordsAfter: updatedRecords, application, outdatedCopies },
+    { register, number, body, recordsAfter: updatedRecords, application, voiding },
     ...courtEffects.flatMap(({ newStep }) => newStep ?? []),
   ];
   const names = await findNamesToTransfer(tx, rules, step);

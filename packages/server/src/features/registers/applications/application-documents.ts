@@ -155,7 +155,7 @@ export interface MimeWrappedFile {
   readonly message: Uint8Array;
   readonly name: string;
   /** Nothing else is ever registered under this subject. */
-  readonly claims: { readonly contentType: string; readonly subject: string };
+  readonly claims: { readonly contentType: string; readonly subject: string; readonly also?: readonly string[] };
   readonly actor: Actor;
 }
 

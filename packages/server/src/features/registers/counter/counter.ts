@@ -21,6 +21,7 @@ import { readAccess } from "../records/audience/restricted-kinds.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
+import type { ReadScanHash } from "../views/record-standing-view.ts";
 import { createRegisterView, type RegisterView } from "../views/register-view.ts";
 import { correctIndex } from "./change-instrument.ts";
 import { readFieldValues, readRecordedValues } from "./counter-steps.ts";
@@ -67,6 +68,8 @@ export interface Counter {
   ): Promise<Uint8Array>;
   /** A page as a PNG, as a certified copy shows it, for whoever may have one. */
   renderPublicPage(request: CounterRequest, number: string, page: number): Promise<Uint8Array>;
+  /** The SHA-256 of an instrument's scan, for the notary's own use. */
+  readonly readScanHash: ReadScanHash;
   /** These are for the vault's readers, whatever their rights at a counter. */
   readonly storedScans: StoredScans;
   close(): Promise<void>;
@@ -206,6 +209,11 @@ export function createCounter(
       drawRecord(request, { number, kind: "certified", language: "en" }, (paperRequest) =>
         renderPublicPage(paperRequest, page),
       ),
+    async readScanHash(record) {
+      const fields = record.fields.filter(({ name }) => name === "counter-scan");
+      const id = (await readFieldValues(context, record, fields))["counter-scan"];
+      return id === undefined ? undefined : scans.readHash(record.register, id);
+    },
     storedScans: createStoredScans(context, vault, staffWorker, memory),
     close: async () => void (await Promise.all([staffWorker.close(), publicWorker.close(), memory.close()])),
   };

@@ -11,7 +11,7 @@ import type { Notary } from "../../../notary/notary.ts";
 import { createScanError } from "../../../pdf/scan/scan-error.ts";
 import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
 import { parseStoredJson } from "../../../platform/system/stored-json.ts";
-import { publicVoidSubjects } from "../records/voiding-order.ts";
+import { publicVoidSubjects, revokeAsVoid } from "../records/voiding-order.ts";
 import { findCopySources, withUpgradeNotice } from "./copy-sources.ts";
 import { toLocalTimeText } from "./counter-steps.ts";
 import { describeCopy } from "./describe-copy.ts";
@@ -61,7 +61,10 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
   const digest = sha256(signedPdf);
   const also = [...copySubjects(digest, sources), ...publicVoidSubjects(rules, request.voidedBy, digest)];
   const claims = { contentType: "application/pdf", subject: logSubjectOf(rules, number), also };
-  return sealPdf(signedPdf, await notary.proofFile((await context.issuer.register(signedPdf, claims)).index));
+  const { index, leafHash } = await context.issuer.register(signedPdf, claims);
+  if (request.voidedBy !== undefined)
+    await revokeAsVoid(context, rules, { subject: claims.subject, leafHash, order: request.voidedBy });
+  return sealPdf(signedPdf, await notary.proofFile(index));
 }
 
 /** A page of the certified copy as a PNG, without its stamp. Nothing is issued. @throws as `renderPaper` */

@@ -1,5 +1,5 @@
-/** The scans that a counter has taken in, as they arrived, in the vault. The log has only salted hashes of them. */
-import { AttestryError, concatBytes, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+/** The scans that a counter has taken in, as they arrived, in the vault. The log has only salted and masked hashes of them. */
+import { AttestryError, concatBytes, decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { Hash } from "@attestry/core/register";
 import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
 import { type DocumentVault, readMimeWrapped, storeMimeWrapped } from "../applications/application-documents.ts";
@@ -18,11 +18,15 @@ export interface ScanStore {
   store(register: string, file: Uint8Array, actorName: string): Promise<Scan & { readonly id: Hash }>;
   /** @param pdfWorker reads it, unless it was read a moment ago @throws NOT_FOUND, POLICY_ERASED */
   load(register: string, id: Hash, actorName: string, pdfWorker: PdfWorker): Promise<Scan>;
+  /** The SHA-256 of the file; undefined if it was erased. */
+  readHash(register: string, id: Hash): Promise<Hash | undefined>;
 }
 
 const contentType: string = "application/vnd.attestry.register-scan";
 /** Scans that stay in memory, since a clerk looks at one page after another. */
 const maxCachedScans = 3;
+const maxCachedHashes = 10_000;
+const maskedHashPrefix = "scan-hash:";
 
 const subjectOf = (register: string, id: Hash): string => `scan ${encodeHex(sha256(encodeUtf8(`${register} ${id}`)))}`;
 const messageHeadOf = (id: Hash): Uint8Array =>
@@ -42,11 +46,35 @@ export function createScanStore(
 ): ScanStore {
   const cache = memory.createCache<Scan>(maxCachedScans);
 
+  const hashCache = memory.createCache<Hash>(maxCachedHashes);
+
+  /** Hides a scan's hash from all but the notary, and uncovers a hidden one. */
+  async function toggleMask(id: Hash, hash: Hash): Promise<Hash> {
+    const mask = decodeHex((await context.loadSecrets()).messageIdOf(`hash of the scan ${id}`));
+    return encodeHex(decodeHex(hash).map((byte, position) => byte ^ (mask[position] ?? 0)));
+  }
+
   return {
+    async readHash(register, id) {
+      const { notaryState } = context.issuer;
+      const [index] = await notaryState.listEventIndexes(contentType, subjectOf(register, id));
+      if (index === undefined) return undefined;
+      const { also = [], digest } = (await notaryState.log.readEntry(index)).statement;
+      const masked = also.find((subject) => subject.startsWith(maskedHashPrefix));
+      if (masked !== undefined) return toggleMask(id, masked.slice(maskedHashPrefix.length));
+      // Up to version 0.4.0 the statement lacked it.
+      if ((await vault.readObject(encodeHex(digest))).state !== "whole") return undefined;
+      const actor = { who: "the notary", purpose: `a check of a paper from the register ${register}` };
+      return hashCache(`hash ${id}`, async () =>
+        encodeHex(sha256(await readMimeWrapped(vault, encodeHex(digest), actor, scanHeadBytes))),
+      );
+    },
     async store(register, file, actorName) {
       const parsedScan = await staffWorker.run("read", file);
-      const { id, saltedHash } = await computeScanHashes(context, register, encodeHex(sha256(file)));
-      const claims = { contentType, subject: subjectOf(register, id) };
+      const fileHash = encodeHex(sha256(file));
+      const { id, saltedHash } = await computeScanHashes(context, register, fileHash);
+      const also = [maskedHashPrefix + (await toggleMask(id, fileHash))];
+      const claims = { contentType, subject: subjectOf(register, id), also };
       const actor = { who: actorName, purpose: `the counter of the register ${register}` };
       await storeMimeWrapped(context, vault, {
         message: concatBytes(messageHeadOf(id), file),

@@ -1,11 +1,12 @@
-/** A counter's copy says whether its instrument is void. A step that changes this supersedes the copy. */
+/** A counter's copy says whether its instrument is void. A step that changes this ends the copy. */
 import { voidLinkKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type RecordState, recordSubject } from "@attestry/core/register";
 import { findAllEntries } from "../../../log/find-entries.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
-import type { LoggedPaper } from "../store/state/draft-changes.ts";
+import type { NewStep } from "../store/state/draft-changes.ts";
+import { type LoggedPaper, replaced } from "../store/state/paper-endings.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
-import { readVoidingOrder } from "./voiding-order.ts";
+import { isOrderPublic, readVoidingOrder } from "./voiding-order.ts";
 
 /** Anybody can ask for copies, so a record may have any number. */
 const batchSize = 100;
@@ -18,13 +19,14 @@ export async function findOutdatedCopies(
   tx: WriteLock,
   application: RegisterApplication,
   recordAfter: RecordState,
-): Promise<LoggedPaper[]> {
+): Promise<NewStep["voiding"]> {
   const { register, number, links } = recordAfter;
   if (!links.some(({ kind }) => kind === voidLinkKind) || !isPublicRegister(tx.ruleBook.current(register).rules))
-    return [];
+    return undefined;
   const recordBefore = await tx.reader.readRecord(register, number);
   const orderBefore = recordBefore && (await readVoidingOrder(tx, recordBefore));
-  if (orderBefore === (await readVoidingOrder(tx, recordAfter, application))) return [];
+  const order = await readVoidingOrder(tx, recordAfter, application);
+  if (orderBefore === order) return undefined;
   await tx.issuer.notaryState.log.refresh(); // another notary may have just made a copy
   const subject = recordSubject(register, number);
   const outdatedCopies: LoggedPaper[] = [];
@@ -42,5 +44,6 @@ export async function findOutdatedCopies(
       beforeIndex = entries[batchSize - 1]?.index;
     } while (beforeIndex !== undefined);
   }
-  return outdatedCopies;
+  const isVoid = isOrderPublic(tx.ruleBook.current(register).rules) && order !== undefined;
+  return { copies: outdatedCopies, ending: isVoid ? { reason: "void", order } : replaced };
 }

@@ -3,6 +3,7 @@ import { voidSubject } from "@attestry/core/internal/proofs";
 import { findVoidingOrder, voidLinkKind } from "@attestry/core/internal/register";
 import { isGranted, isPublicRegister, type RecordState, type Rules } from "@attestry/core/register";
 import type { RegisterApplication } from "../store/state/application-state.ts";
+import { endingClaimsOf } from "../store/state/paper-endings.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
@@ -29,8 +30,24 @@ export function publicVoidSubjects(
   order: string | undefined,
   digest: Uint8Array,
 ): string[] {
-  const isPublic = isPublicRegister(rules) && isGranted(rules.visibility.public, "links");
-  return order !== undefined && isPublic ? [voidSubject(order, digest)] : [];
+  return order !== undefined && isOrderPublic(rules) ? [voidSubject(order, digest)] : [];
+}
+
+export function isOrderPublic(rules: Pick<Rules, "visibility">): boolean {
+  return isPublicRegister(rules) && isGranted(rules.visibility.public, "links");
+}
+
+/**
+ * Revokes a paper that was just issued of a void instrument. Its proof then carries the revocation, so that no verifier
+ * of any version lets it pass, even offline.
+ */
+export async function revokeAsVoid(
+  { issuer }: Pick<ReadContext, "issuer">,
+  rules: Pick<Rules, "visibility">,
+  paper: { readonly subject: string; readonly leafHash: Uint8Array; readonly order: string },
+): Promise<void> {
+  const ending = { reason: "void", order: isOrderPublic(rules) ? paper.order : undefined } as const;
+  await issuer.register(paper.leafHash, endingClaimsOf(paper.subject, paper.leafHash, ending));
 }
 
 /** The step that has linked the order; undefined if the instrument is not void. @throws UNAVAILABLE_MISMATCH */

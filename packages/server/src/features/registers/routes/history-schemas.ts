@@ -1,4 +1,5 @@
 /** JSON schemas of what is found through a register's history: searches, links, the day book, counts and papers. */
+import { endReasons } from "@attestry/core/internal/proofs";
 import { type TSchema, Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { nameMatches } from "../fields/names/compare-names.ts";
@@ -190,6 +191,27 @@ export const stepCountsSchema: TSchema = defineResource(
   },
 );
 
+const endReasonSchema = Type.Union(endReasons.map((reason) => Type.Literal(reason)));
+const instrumentSchema = optionalText("The number under which the release or the court's order is recorded");
+const endingSchema = defineResource("RecordEnding", "Why, when and by whom, as far as the caller may see that", {
+  reason: endReasonSchema,
+  at: Type.Optional(timeSchema),
+  by: optionalText("The signer's name"),
+  instrument: instrumentSchema,
+  note: optionalText("The signer's own words"),
+  lastDay: Type.Optional(daySchema),
+});
+
+export const recordStandingSchema: TSchema = defineResource("RecordStanding", "What has become of a record", {
+  record: Type.String(),
+  ended: Type.Optional(endingSchema),
+  disputed: Type.Optional(endingSchema),
+  isPending: optionalFlag("It is not in force yet"),
+  isClosed: optionalFlag("It is not public, so it may have ended in a way that this does not tell"),
+  incomplete: incompleteSchema,
+  behind: behindSchema,
+});
+
 const registeredStepFields = { application: uintSchema, name: Type.String(), registeredAt: timeSchema, day: daySchema };
 
 export const paperParams: TSchema = Type.Object({ sha256: hashSchema }, strict);
@@ -206,10 +228,17 @@ export const paperResponse: TSchema = Type.Object({
       salt: optionalText("For a counter's scan: base64url, the salt of the hash that stands for it in the step"),
       ended: Type.Optional(
         Type.Object(
-          { ...registeredStepFields, isPartly: optionalFlag("Some of it is still in effect") },
+          {
+            ...registeredStepFields,
+            reason: Type.Optional(endReasonSchema),
+            instrument: instrumentSchema,
+            isPartly: optionalFlag("Some of it is still in effect"),
+          },
           { description: "The later step that ended its effect" },
         ),
       ),
+      disputed: Type.Optional(endingSchema),
+      incomplete: optionalFlag("The register cannot tell whether its effect has ended"),
     }),
   ),
   incomplete: incompleteSchema,

@@ -23,6 +23,7 @@ import { addRegistrarRoutes } from "./registrar-routes.ts";
 import { accountViewerOf } from "./request-viewer.ts";
 import { addRuleRoutes } from "./rule-routes.ts";
 import { addStaleResponseHook, findAbsenceError, type StalenessDeps } from "./stale-responses.ts";
+import { addStandingRoute } from "./standing-route.ts";
 
 export async function registerRoutes(app: FastifyInstance, context: RegisterRouteContext): Promise<void> {
   const { registers } = context;
@@ -36,8 +37,9 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   addOwnRecordRoutes(app, registers, context);
   addApplicationRoutes(app, registers);
   if (context.vault !== undefined) await addCaseworkRoutes(app, registers, registers.createCasework(context.vault));
-  if (context.vault !== undefined)
-    await addCounterRoutes(app, registers.createCounter(context.vault), context.publicUrl);
+  const counter = context.vault && registers.createCounter(context.vault);
+  if (counter !== undefined) await addCounterRoutes(app, counter, context.publicUrl);
+  addStandingRoute(app, registers, counter);
   addNewsRoutes(app, registers, context);
   addMailAlertRoutes(app, registers);
   addCourtOrderRoutes(app, registers);

@@ -2,7 +2,7 @@
 
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationWarning, RegisterValue } from "@attestry/core/client";
-import { findRequiredApprovers } from "@attestry/core/internal/register";
+import { findRequiredApprovers, hasCounterSteps } from "@attestry/core/internal/register";
 import {
   coversDecisions,
   type Grants,
@@ -24,7 +24,7 @@ import { readRecordsForRights } from "../records/audience/hide-damage.ts";
 import { decidesNextStep } from "../records/audience/next-step.ts";
 import { encodePlaceholderStep, placeholderParty } from "../records/audience/placeholder-step.ts";
 import { readRecordsBeforeStep } from "../records/audience/records-before-step.ts";
-import { hasCounterSteps, withholdRestricted } from "../records/audience/restricted-kinds.ts";
+import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import {
   hasKnownSigner,

@@ -2,13 +2,14 @@
  * The day book, and counts by kind and period. Both are about registered steps, by the days of the agency's time zone. At a
  * counter they are the day's work, so they leave out imported records.
  */
+
 import { AttestryError } from "@attestry/core";
 import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
-import { parseBill } from "@attestry/core/internal/register";
+import { hasCounterSteps, parseBill } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay, startOfDay } from "@attestry/core/internal/time-zone";
 import { isGranted, type Part, type RecordState, type Rules } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
-import { hasCounterSteps, withholdRestricted } from "../records/audience/restricted-kinds.ts";
+import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
 import { findSetDigest, kindField } from "../records/mentions.ts";
 import { describeChanges } from "../records/record-history.ts";
 import { parseTimeKey, timeRange } from "../store/index/index-keys.ts";

@@ -1,18 +1,27 @@
 /** Finds the registered steps that a document supports. A hidden step is treated as if it did not exist. */
 import { encodeBase64Url } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
+import { endReasonOfStep, forceOf, hasCounterSteps } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import { type Hash, isGranted, isPartlyGranted, recordsOf } from "@attestry/core/register";
+import {
+  type Grants,
+  type Hash,
+  isGranted,
+  isPartlyGranted,
+  type RecordState,
+  recordsOf,
+} from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
+import { findDispute } from "../records/find-dispute.ts";
 import { findStepEnding } from "../records/find-step-ending.ts";
 import { computeScanHashes, maySeeScanHash, type ScanHashes } from "../records/scan-hashes.ts";
-import { findVoidingStep } from "../records/voiding-order.ts";
 import { documentKey, exactRange } from "../store/index/index-keys.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import { findInstrumentEnding } from "./record-standing-view.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./register-view.ts";
 
 /** One deed may be for several titles, and the file of an import supports thousands of steps. */
@@ -95,11 +104,12 @@ async function describeStep(
     const seesWholeStep =
       [grants, ...otherGrants].every(grantsWholeStep) &&
       (step.registeredStep.orders.length === 0 || view.viewer.roles.length > 0);
-    const voidingStep = isGranted(grants, "links") ? await findVoidingStep(context, record, history) : undefined;
-    const ending = voidingStep
-      ? { step: voidingStep, isPartial: false }
-      : findStepEnding(view.rules, record, history, index);
-    const showsEnding = ending !== undefined && isGranted(grants, "step", ending.step.parsedStep.name);
+    const { ending, ...doubts } = await describeOutcome(
+      context,
+      view,
+      { record, history, index, grants },
+      isScan && hash,
+    );
     return {
       register,
       record: record.number,
@@ -107,7 +117,50 @@ async function describeStep(
       entryIndex: step.entry,
       ...(seesWholeStep && { step: encodeBase64Url(step.step) }),
       ...(isScan && { salt: encodeBase64Url(scan.salt) }),
-      ...(showsEnding && { ended: { ...summarizeStep(ending.step), ...(ending.isPartial && { isPartly: true }) } }),
+      ...(ending && { ended: { ...summarizeStep(ending.step), ...ending.details } }),
+      ...doubts,
     };
   });
+}
+
+interface StepInRecord {
+  readonly record: RecordState;
+  readonly history: readonly HistoryStep[];
+  /** The step's position in the history. */
+  readonly index: number;
+  readonly grants: Grants;
+}
+
+interface StepOutcome extends Pick<PaperStep, "disputed" | "incomplete"> {
+  readonly ending?: {
+    readonly step: HistoryStep;
+    readonly details: Pick<NonNullable<PaperStep["ended"]>, "reason" | "instrument" | "isPartly">;
+  };
+}
+
+/** What has become of the step's effect. @param scanHash set if the document is the counter's scan */
+async function describeOutcome(
+  context: ReadContext,
+  view: RegisterView,
+  { record, history, index, grants }: StepInRecord,
+  scanHash: Hash | false,
+): Promise<StepOutcome> {
+  const { rules } = view;
+  if (hasCounterSteps(rules)) {
+    if (!isGranted(grants, "links")) return { incomplete: true };
+    const { ending, isComplete } = await findInstrumentEnding(context, view, record, history, grants);
+    if (ending?.step !== undefined)
+      return { ending: { step: ending.step, details: { reason: ending.reason, instrument: ending.instrument } } };
+    const dispute = scanHash === false ? {} : await findDispute(context, scanHash);
+    return { ...dispute, ...((!isComplete || ending !== undefined) && { incomplete: true }) };
+  }
+  const ending = findStepEnding(rules, record, history, index);
+  if (ending === undefined || !isGranted(grants, "step", ending.step.parsedStep.name)) return {};
+  const { name } = ending.step.parsedStep;
+  const force = forceOf(rules, rules.steps[name]?.to ?? record.state, name);
+  // A step on the way to full force, such as a wedding after its license, ends nothing.
+  if (force === "pending" && rules.steps[name]?.to !== undefined) return {};
+  const isClosing = force !== "full" && force !== "pending" && rules.steps[name]?.to !== undefined;
+  const reason = isClosing ? force : (endReasonOfStep(name) ?? "replaced");
+  return { ending: { step: ending.step, details: { reason, ...(ending.isPartial && { isPartly: true }) } } };
 }

@@ -18,6 +18,7 @@ import type {
   RegisterRecord,
   RegisterSummary,
 } from "@attestry/core/client";
+import { hasCounterSteps } from "@attestry/core/internal/register";
 import {
   type Grants,
   isGranted,
@@ -33,7 +34,6 @@ import { createDescriber, describeOutcome } from "../applications/describe-appli
 import { orderNotFoundError, readOrder } from "../applications/orders/court-orders.ts";
 import { isConfidentialOrder, readPublicGrants } from "../records/audience/confidential.ts";
 import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
-import { hasCounterSteps } from "../records/audience/restricted-kinds.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeRecord, holdsOffice, isRecordParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { decryptOutline, describeRecord, describeState } from "../records/describe-record.ts";

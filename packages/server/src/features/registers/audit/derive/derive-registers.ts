@@ -2,6 +2,7 @@
  * Derives the registers from the log. It goes through the notary's own entries, takes each step's bytes from the store if
  * they have the entry's hash, and replays them under the rules then in force, with every signature checked.
  */
+
 import {
   encodeHex,
   equalBytes,
@@ -12,6 +13,7 @@ import {
   sha256,
 } from "@attestry/core";
 import { credentialContentType } from "@attestry/core/credential";
+import { outdatedContentType } from "@attestry/core/internal/proofs";
 import {
   createReplay,
   type Erasure,
@@ -24,7 +26,6 @@ import {
 } from "@attestry/core/register";
 import type { NotaryState } from "../../../../log/map/notary-state.ts";
 import { parcelsOpenedBy, type RegisterStore } from "../../store/register-store.ts";
-import { outdatedContentType } from "../../store/state/draft-changes.ts";
 import { parseHistoryStep } from "../../store/state/prove-history.ts";
 import type { RegisterTally } from "../../store/state/register-facts.ts";
 import type { RuleFiles } from "../../store/state/rule-files.ts";

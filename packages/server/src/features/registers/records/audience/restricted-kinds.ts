@@ -2,12 +2,15 @@
  * Withholds a counter's documents by their kinds. That is decided at each reading, so it also holds for what was recorded
  * before the kind was restricted, imported, or corrected to that kind.
  */
-import { type Access, accessOfRecord, isRestrictedFieldPublic, kindFields } from "@attestry/core/internal/register";
-import { type Grants, isGranted, type RecordState, type Rules } from "@attestry/core/register";
+import {
+  type Access,
+  accessOfRecord,
+  hasCounterSteps,
+  isRestrictedFieldPublic,
+  kindFields,
+} from "@attestry/core/internal/register";
+import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../../store/state/register-context.ts";
-
-/** By the rules, and not by the profile: taking its stamp away must not publish anything. */
-export const hasCounterSteps = ({ steps }: Rules): boolean => "record" in steps && "shield" in steps;
 
 /** @throws UNAVAILABLE_MISMATCH */
 export async function readAccess(context: ReadContext, record: RecordState): Promise<Access> {

@@ -25,6 +25,7 @@ import type { HistoryStep } from "../../store/state/prove-history.ts";
 import type { ReadContext, RegisterContext } from "../../store/state/register-context.ts";
 import { describeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
+import { readPaperSubjects } from "../paper-marks.ts";
 import { checkUnexpired } from "../record-expiry.ts";
 import { checkInForce, type IssueExtractOptions } from "./issue-extract.ts";
 
@@ -187,10 +188,11 @@ export async function issueCertificate(
       await tx.addExtract({ entry: index, leafHash, register, record: number, version });
       return index;
     };
-    const pagesIndex = await registerFile(pages, { also: authorSubjects(sha256(pages)) });
+    const subjectsOf = await readPaperSubjects(tx, storedRecord);
+    const pagesIndex = await registerFile(pages, { also: [...authorSubjects(sha256(pages)), ...subjectsOf(pages)] });
     const sealedPdf = sealPdf(pages, await notary.proofFile(pagesIndex));
     const extract = { register, record: number, version, step: sha256(step.step) };
-    await registerFile(sealedPdf, { extract, also: [defaultSubject(digest)] });
+    await registerFile(sealedPdf, { extract, also: [defaultSubject(digest), ...subjectsOf(sealedPdf)] });
     return sealedPdf;
   });
 }

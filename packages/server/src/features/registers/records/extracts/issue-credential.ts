@@ -1,13 +1,15 @@
 /** Credentials for wallets. Like extracts, they are registered, and marked as outdated once the record changes. */
-import type { PublicKey } from "@attestry/core";
+import { AttestryError, type PublicKey } from "@attestry/core";
 import { claimsOf, credentialContentType, issueCredential, signedPart } from "@attestry/core/credential";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type RecordState, recordSubject } from "@attestry/core/register";
 import type { RegisteredEvent } from "../../../../access/notary-issuer.ts";
 import type { Notary } from "../../../../notary/notary.ts";
-import type { RegisterContext, WriteLock } from "../../store/state/register-context.ts";
+import { type RegisterContext, recordNotFoundError, type WriteLock } from "../../store/state/register-context.ts";
 import { describeWholeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
+import { readPaperSubjects } from "../paper-marks.ts";
+import { readVoidingOrder } from "../voiding-order.ts";
 import { ageClaimsOf, listClaimedAges } from "./age-claims.ts";
 import { checkInForce } from "./issue-extract.ts";
 
@@ -48,13 +50,19 @@ export function issueRecordCredential(
   });
 }
 
-/** Registers the signed part, so that the record's next step supersedes it. */
+/** Registers the signed part, so that the record's next step supersedes it. @throws POLICY_FORBIDDEN if it is void */
 export async function registerCredential(
   tx: WriteLock,
   { register, number, version }: Pick<RecordState, "register" | "number" | "version">,
   credential: string,
 ): Promise<RegisteredEvent> {
-  const claims = { contentType: credentialContentType, subject: recordSubject(register, number) };
+  const record = await tx.reader.readRecord(register, number);
+  if (record === undefined) throw recordNotFoundError(register, number);
+  if ((await readVoidingOrder(tx, record)) !== undefined)
+    throw new AttestryError("POLICY_FORBIDDEN", `${number} is void: no credentials are issued for it.`);
+  const also = (await readPaperSubjects(tx, record))(signedPart(credential));
+  const subject = recordSubject(register, number);
+  const claims = { contentType: credentialContentType, subject, ...(also.length > 0 && { also }) };
   const { index, leafHash } = await tx.issuer.register(signedPart(credential), claims);
   await tx.addExtract({ entry: index, leafHash, register, record: number, version });
   return { index, leafHash };

@@ -47,9 +47,10 @@ import {
 } from "../../store/state/register-context.ts";
 import { describeWholeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
+import { readPaperSubjects } from "../paper-marks.ts";
 import { hasExpired } from "../record-expiry.ts";
 import { readRelatedSteps } from "../related-steps.ts";
-import { publicVoidSubjects, readVoidingOrder } from "../voiding-order.ts";
+import { isOrderPublic, publicVoidSubjects, readVoidingOrder, revokeAsVoid } from "../voiding-order.ts";
 
 export interface IssueExtractOptions {
   readonly notary: Pick<Notary, "find" | "extract" | "proofFile" | "origin" | "issuers">;
@@ -213,10 +214,18 @@ async function registerExtract(
   const claims = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
   const { rules } = tx.ruleBook.current(register);
   const voidedBy = await readVoidingOrder(tx, record);
+  const subjectsOf = await readPaperSubjects(tx, record);
   const registerAndProve = async (file: Uint8Array, values: History["values"]): Promise<Uint8Array> => {
-    const also = [defaultSubject(factsDigest), ...publicVoidSubjects(rules, voidedBy, sha256(file))];
+    const also = [
+      defaultSubject(factsDigest),
+      ...publicVoidSubjects(rules, voidedBy, sha256(file)),
+      ...subjectsOf(file),
+    ];
     const { index, leafHash } = await issuer.register(file, { ...claims, also });
-    await tx.addExtract({ entry: index, leafHash, register, record: number, version });
+    // The statement names the record, so in a closed register a revocation would tell everybody that it is void.
+    if (voidedBy !== undefined && isOrderPublic(rules))
+      await revokeAsVoid(tx, rules, { subject: claims.subject, leafHash, order: voidedBy });
+    else await tx.addExtract({ entry: index, leafHash, register, record: number, version });
     const { statement, evidence, receipts, later } = parseProofFile(await notary.proofFile(index));
     return encodeProofFile({
       statement,

@@ -5,23 +5,21 @@ import {
   partiesIn,
   partiesOf,
   type RecordState,
-  recordSubject,
+  type Rules,
   recordsOf,
   stepContentType,
   valuesIn,
 } from "@attestry/core/register";
 import type { ItemId } from "../../../../log/state/item-facts.ts";
-import { type EncryptedSecret, parcelsOpenedBy, type RegisterStore, type StoredExtract } from "../register-store.ts";
+import { type EncryptedSecret, parcelsOpenedBy, type RegisterStore } from "../register-store.ts";
 import { readSecrets } from "../tables/secret-queries.ts";
 import { encodeApplication, isPending, type RegisterApplication } from "./application-state.ts";
 import { draftValueStatuses, findNewHashes, hashesOf } from "./checked-secrets.ts";
+import { createEndingEntry, hasEnded, type LoggedPaper, type PaperEnding, publicEndingOf } from "./paper-endings.ts";
 import type { DraftEntry } from "./register-entries.ts";
 import type { ValueStatus } from "./register-facts.ts";
 import type { RegisterDraft, RegisterProver } from "./register-prover.ts";
 import { draftSuccessorFollowers } from "./subscriptions.ts";
-
-/** The content type of statements that mark an extract as outdated; they are about its entry's leaf hash. */
-export const outdatedContentType = "application/vnd.attestry.register-outdated";
 
 /** A step that the rules allow. */
 export interface NewStep {
@@ -33,8 +31,8 @@ export interface NewStep {
   readonly recordsAfter: readonly RecordState[];
   /** The step's application, with its latest approvals; undefined for an imported record, which has none. */
   readonly application?: RegisterApplication | undefined;
-  /** The papers that it supersedes besides its records' extracts. */
-  readonly outdatedCopies?: readonly LoggedPaper[];
+  /** Set if it changes whether its instrument is void: the copies that end with the record's extracts, and why all do. */
+  readonly voiding?: { readonly copies: readonly LoggedPaper[]; readonly ending: PaperEnding } | undefined;
 }
 
 export interface DraftContext {
@@ -43,6 +41,7 @@ export interface DraftContext {
   readonly store: RegisterStore;
   /** The subject under which the log has a record's steps. */
   readonly subjectOf: (register: string, record: string) => string;
+  readonly rulesOf: (register: string) => Rules;
 }
 
 /** Updates the application, its position in the queue of each of its records, and its claims on parcels. */
@@ -91,10 +90,13 @@ export async function draftSteps(
   let suppliedTags: Map<string, Uint8Array | undefined> | undefined; // most imports never need it
   const entries: DraftEntry[] = [];
   for (const step of steps) {
-    const { register, number, body, recordsAfter, application, outdatedCopies = [] } = step;
+    const { register, number, body, recordsAfter, application, voiding } = step;
     const recordsBefore = recordsAfter.flatMap(({ number: id }) => draft.get({ kind: "record", register, id }) ?? []);
-    for (const record of recordsAfter) entries.push(...draftRecord(draft, record));
-    for (const copy of outdatedCopies) entries.push(createOutdatedEntry(copy));
+    const rules = draftContext.rulesOf(register);
+    for (const record of recordsAfter)
+      for (const paper of draftRecord(draft, record, rules))
+        entries.push(createEndingEntry(paper, voiding?.ending ?? publicEndingOf(rules, record.state)));
+    if (voiding !== undefined) for (const copy of voiding.copies) entries.push(createEndingEntry(copy, voiding.ending));
     if (application !== undefined) {
       await draftApplication(draft, application);
       await draftSuccessorFollowers(draftContext, recordsAfter);
@@ -131,9 +133,12 @@ const isNewRecord = ({ version }: RecordState): boolean => version === 1;
 const hasPartyWithKey = (record: RecordState): boolean => ![...partiesOf(record)].every(isByName);
 const parcelsOf = ({ parcels }: RecordState): string[] => parcels.map(({ number }) => number);
 
-/** Updates the record and the items that depend on it, and returns the entries that outdate its extracts. */
-function draftRecord(draft: RegisterDraft, record: RecordState): DraftEntry[] {
-  const { register, number: id, since: oldestValidVersion } = record;
+/** Updates the record and the items that depend on it, and returns the extracts that are outdated now. */
+function draftRecord(draft: RegisterDraft, record: RecordState, rules: Rules): LoggedPaper[] {
+  const { register, number: id, state } = record;
+  // A step that changes only the state leaves `since` as it is, though it may revoke the record.
+  const hasJustEnded = draft.get({ kind: "record", register, id })?.state !== state && hasEnded(rules, state);
+  const oldestValidVersion = hasJustEnded ? record.version : record.since;
   draft.set({ kind: "record", register, id }, record);
   if (isNewRecord(record)) {
     for (const parcel of new Set(parcelsOf(record))) {
@@ -147,26 +152,7 @@ function draftRecord(draft: RegisterDraft, record: RecordState): DraftEntry[] {
     version < oldestValidVersion ? "outdated" : "current",
   );
   draft.set(item, current);
-  return outdated.map(createOutdatedEntry);
-}
-
-/** A paper's entry in the log, and its record. */
-export type LoggedPaper = Omit<StoredExtract, "version">;
-
-export const createOutdatedEntry = (extract: LoggedPaper): DraftEntry =>
-  createEndingEntry(extract, "supersedes", "the record has changed since");
-export const createExpiredEntry = (extract: StoredExtract): DraftEntry =>
-  createEndingEntry(extract, "revokes", "the record has expired");
-
-function createEndingEntry(
-  { register, record, entry, leafHash }: LoggedPaper,
-  kind: "supersedes" | "revokes",
-  reason: string,
-): DraftEntry {
-  const relation = { kind, target: leafHash, reason };
-  const about = { contentType: outdatedContentType, subject: recordSubject(register, record), relation };
-  const emptyFields = { body: new Uint8Array(), after: [], changes: [], facts: [] };
-  return { kind: "outdated", register, number: entry, about, needsNoPadding: true, ...emptyFields };
+  return outdated;
 }
 
 /**

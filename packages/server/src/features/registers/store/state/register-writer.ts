@@ -2,6 +2,7 @@
  * The one way to change the state of registers. Only a `WriteLock` has these methods (`RegisterContext.transact`). Each
  * change is in the log, with the facts about its rows, before the rows are written.
  */
+
 import { encodeUtf8, sha256 } from "@attestry/core";
 import type { KeyedLock } from "@attestry/core/lock";
 import {
@@ -45,14 +46,9 @@ import {
 } from "./application-state.ts";
 import type { BlindingSecret } from "./blinding.ts";
 import { draftValueStatuses, hashesOf } from "./checked-secrets.ts";
-import {
-  createExpiredEntry,
-  draftApplication,
-  draftSteps,
-  listValueHashesToLock,
-  type NewStep,
-} from "./draft-changes.ts";
+import { draftApplication, draftSteps, listValueHashesToLock, type NewStep } from "./draft-changes.ts";
 import { findNextNumber, type Numbering } from "./numbering.ts";
+import { createEndingEntry, type PaperEnding } from "./paper-endings.ts";
 import { createStateEntry, type DraftEntry } from "./register-entries.ts";
 import { registersSubject, rulesFactName } from "./register-facts.ts";
 import type { RegisterLogWriter } from "./register-log-writer.ts";
@@ -114,8 +110,8 @@ export interface RegisterWriter {
    * Records an extract, so that it is marked as outdated when its record changes. Return the extract only after this.
    */
   addExtract(extract: StoredExtract): Promise<void>;
-  /** Revokes these papers of one record in the log, because it has expired. */
-  revokeExtracts(extracts: readonly StoredExtract[]): Promise<void>;
+  /** Ends these papers of one record in the log, without a step. */
+  endExtracts(extracts: readonly StoredExtract[], ending: PaperEnding): Promise<void>;
   /** Begins subscriptions to alerts, or lets them follow further records. The write lock must cover those records. */
   addSubscriptions(register: string, requests: readonly FollowRequest[]): Promise<void>;
   /** Ends the subscription, if it has not ended already. The write lock must cover all registers. */
@@ -154,6 +150,7 @@ export function createRegisterWriter(
   { prover, readSet, reader }: WriteLockReads,
 ): RegisterWriter {
   const { store, logWriter, blinding, issuer, ruleBook, numbering, valueLocks, now } = deps;
+  const rulesOf = (register: string) => ruleBook.current(register).rules;
   const subjectOf = (register: string, record: string): string =>
     logSubjectOf(ruleBook.current(register).rules, record);
 
@@ -286,7 +283,7 @@ export function createRegisterWriter(
         application: application && withTimes(transition(application, status)),
       }));
       await valueLocks.run(listValueHashesToLock(steps, secrets), () =>
-        write((draft) => draftSteps({ draft, prover, subjectOf, store }, registeredSteps, secrets), secrets),
+        write((draft) => draftSteps({ draft, prover, subjectOf, rulesOf, store }, registeredSteps, secrets), secrets),
       );
       for (const { register, number } of steps.flatMap(({ recordsAfter }) => recordsAfter))
         deps.onRecordChanged?.(register, number);
@@ -321,7 +318,7 @@ export function createRegisterWriter(
         [...withoutThisEntry(extracts), extract].sort((a, b) => a.entry - b.entry),
       );
     },
-    async revokeExtracts(extracts) {
+    async endExtracts(extracts, ending) {
       const [firstExtract] = extracts;
       if (firstExtract === undefined) return;
       const item = { kind: "extracts", register: firstExtract.register, id: firstExtract.record } as const;
@@ -329,7 +326,8 @@ export function createRegisterWriter(
         await update(draft, item, (storedExtracts = []) =>
           storedExtracts.filter(({ entry }) => !extracts.some((revokedExtract) => revokedExtract.entry === entry)),
         );
-        return [...extracts.map(createExpiredEntry), createStateEntry(firstExtract.register, draft.takeChanges())];
+        const endings = extracts.map((extract) => createEndingEntry(extract, ending));
+        return [...endings, createStateEntry(firstExtract.register, draft.takeChanges())];
       });
     },
     addSubscriptions: (register, requests) =>

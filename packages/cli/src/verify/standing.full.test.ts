@@ -1,0 +1,200 @@
+/** Each kind of paper, with each way to end, in each place of checking: all give the same standing. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { test } from "node:test";
+import { inflateSync } from "node:zlib";
+import { decodeUtf8, encodeBase64, encodeHex, sha256 } from "@attestry/core";
+import type { Standing } from "@attestry/core/client";
+import type { Page } from "playwright-core";
+import { sampleCases } from "../../../core/test-kit/runs.ts";
+import { builtPortal, look } from "../../../portal/test-kit/browser.ts";
+import { verdicts } from "../../../portal/src/words/en/verdicts.ts";
+import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { postJson } from "../../../server/test-kit/notary.ts";
+import { scan } from "../../../server/test-kit/scan.ts";
+import { serveFolder } from "../../test-kit/mirror.ts";
+import { drop, noPlaces, openReader, save } from "../../test-kit/places.ts";
+import { type Json, run, runJson, temporaryHome } from "../../test-kit/program.ts";
+import { issuePapers, type Paper, type StandingWord } from "../../test-kit/standing-papers.ts";
+import { verifyFile } from "../library/verify.ts";
+
+const secondVerifier = join(import.meta.dirname, "../../../../examples/verify.py");
+const noPython = spawnSync("python3", ["--version"]).status !== 0 && "needs python3";
+
+const wordOf = (standing: Standing): StandingWord => (standing.state === "ended" ? standing.reason : standing.state);
+const byName = <T>(papers: readonly Paper[], valueOf: (paper: Paper) => T): Record<string, T> =>
+  Object.fromEntries(papers.map((paper) => [paper.name, valueOf(paper)]));
+const wordsOf = (reports: readonly Json[]): Record<string, StandingWord> =>
+  Object.fromEntries(reports.map(({ file, standing }) => [file, wordOf(standing)]));
+const jwtPartOf = (jwt: string): Json => JSON.parse(Buffer.from(jwt.split(/[.~]/)[1] ?? "", "base64url").toString());
+
+/** The standing as a person sees it: by the banner's color and its headline. */
+async function readBanner(page: Page): Promise<StandingWord> {
+  const banner = page.locator(".verdict").first();
+  const title = await banner.locator("h2").innerText();
+  if (/verdict--(good|fair)/.test((await banner.getAttribute("class")) ?? "")) return "in_force";
+  const headlines = Object.entries({ ...verdicts.standing.ended, disputed: verdicts.standing.disputed });
+  return (headlines.find(([, headline]) => headline.title === title)?.[0] ?? "unknown") as StandingWord;
+}
+
+test("a paper has one standing, wherever it is checked", { skip: noPlaces }, async (t) => {
+  let offsetMs = -2 * 86_400_000;
+  const clock = (): number => Date.now() + offsetMs;
+  const server = await startVaultServer(t, { portal: await builtPortal(), clock });
+  const papers = await issuePapers(server, clock, () => {
+    offsetMs = 0;
+  });
+  const reader = await openReader(t, { server, now: () => Math.floor(clock() / 1000) });
+  const { home, trust, page } = reader;
+  await page.context().clearCookies(); // a bank is not signed in
+  for (const paper of papers) save(paper, reader);
+  const names = papers.map(({ name }) => name);
+  const expected = byName(papers, ({ standing }) => standing);
+  const verify = (...args: string[]) => runJson(["verify", "--trust", trust, ...args], { home });
+
+  // It comes first, since asking for a status list makes the notary revoke what has expired.
+  await t.test("a wallet's status list", async () => {
+    const inWallets = papers.filter(({ name }) => name.endsWith("-wallet.sd-jwt"));
+    for (const { name, bytes, standing } of inWallets) {
+      const { uri, idx } = jwtPartOf(decodeUtf8(bytes)).status.status_list;
+      const bits = inflateSync(Buffer.from(jwtPartOf(await (await fetch(uri)).text()).status_list.lst, "base64url"));
+      assert.equal(((bits[idx >> 3] ?? 0) >> (idx & 7)) & 1, standing === "in_force" ? 0 : 1, name);
+    }
+  });
+
+  await t.test("the command", async () => {
+    const { values } = await verify(...names, "--server", server.url);
+    assert.deepEqual(wordsOf(values), expected);
+    const found = Object.fromEntries(values.map(({ file, verdict }) => [file, verdict]));
+    assert.deepEqual(
+      found,
+      byName(papers, ({ verdict }) => verdict),
+    );
+  });
+
+  await t.test("the command's headline, and its exit code with and without --in-force", async () => {
+    for (const [name, label, plainCode, inForceCode] of [
+      ["open-mortgage-copy.pdf", /^✓ \S+ verified\./, 0, 0],
+      ["released-mortgage-copy.pdf", /^✗ \S+ genuine, but RELEASED\. .* recorded as \d{4}-\d+/, 0, 1],
+      ["permit-signed-before-copy.pdf", /^! \S+ genuine, but DISPUTED\. .*"issued in error"/, 0, 1],
+      ["struck-lien-scan.pdf", /^✗ \S+ VOID\. .*court order recorded as \d{4}-\d+/, 1, 1],
+      ["license-revoked-certificate.pdf", /^✗ \S+ REVOKED\. (?!.*urn:)/, 1, 1],
+      ["license-applied.pdf", /verified, but NOT IN FORCE YET/, 0, 3],
+    ] as const) {
+      const args = ["verify", name, "--trust", trust, "--server", server.url];
+      const plain = await run(args, { home });
+      assert.match(plain.stdout, label);
+      assert.equal(plain.code, plainCode, name);
+      assert.equal((await run([...args, "--in-force"], { home })).code, inForceCode, name);
+    }
+    assert.equal((await verify("file-in-force.txt", "--offline")).code, 0);
+    assert.equal((await verify("file-in-force.txt", "--offline", "--in-force")).code, 3);
+  });
+
+  await t.test("the library", async () => {
+    for (const { name, standing } of sampleCases(papers, 8)) {
+      const report = await verifyFile(join(home, name), { server: server.url, trust, data: home });
+      assert.equal(wordOf(report.standing), standing, name);
+    }
+  });
+
+  await t.test("the API", async () => {
+    for (const { name, bytes, proof, standing } of sampleCases(
+      papers.filter(({ name }) => !name.endsWith("jwt")),
+      16,
+    )) {
+      const [path, body] = name.endsWith(".pdf")
+        ? ["/v1/verify/pdf", { pdf: encodeBase64(bytes) }]
+        : ["/v1/verify", { sha256: encodeHex(sha256(bytes)), proof: proof && encodeBase64(proof) }];
+      assert.equal(wordOf((await (await server.fetch(path, postJson(body))).json()).standing), standing, name);
+    }
+  });
+
+  await t.test("offline, nothing is in force, and a paper that shows its end has ended", async () => {
+    const { values } = await verify(...names, "--offline");
+    assert.deepEqual(
+      wordsOf(values),
+      byName(papers, ({ offline = "unknown" }) => offline),
+    );
+  });
+
+  await t.test("a mirror says the same, as far as the log shows it", async () => {
+    const folder = temporaryHome(t);
+    assert.equal((await run(["mirror", server.url, "--to", "."], { home: folder })).code, 0);
+    const { values } = await verify(...names, "--server", await serveFolder(t, folder));
+    assert.deepEqual(
+      wordsOf(values),
+      byName(papers, ({ standing, inLog = standing }) => inLog),
+    );
+  });
+
+  await t.test("the second verifier, where it can tell", { skip: noPython }, () => {
+    const covered = papers.filter(({ name }) => /^(file|sealed)-|-(copy|stamped|certificate)\.pdf$/.test(name));
+    const shown = covered.filter(({ offline }) => offline !== undefined);
+    for (const { name, offline = "unknown" } of new Set([...shown, ...sampleCases(covered, 2)])) {
+      const args = [secondVerifier, join(home, name), "--trust", trust, "--json", "--in-force"];
+      const { stdout, status } = spawnSync("python3", args, { encoding: "utf8" });
+      assert.equal(wordOf(JSON.parse(stdout).standing), offline, name);
+      assert.equal(status, offline === "unknown" ? 3 : 1, name);
+    }
+  });
+
+  const looked = [
+    "released-mortgage-copy.pdf",
+    "permit-signed-after-copy.pdf",
+    "license-expired-certificate.pdf",
+    "struck-lien-extract.pdf",
+  ];
+  const withLooked = (sample: readonly Paper[]): Set<Paper> =>
+    new Set([...papers.filter(({ name }) => looked.includes(name)), ...sample]);
+
+  await t.test("the portal", async () => {
+    for (const paper of withLooked(sampleCases(papers, 3))) {
+      await drop(paper, reader);
+      assert.equal(await readBanner(page), paper.standing, paper.name);
+      if (looked.includes(paper.name)) await look(page, `standing-file-${paper.name}`);
+    }
+  });
+
+  await t.test("the page behind its QR code", async () => {
+    for (const { name, bytes, standing } of withLooked(
+      sampleCases(
+        papers.filter(({ hasCode }) => hasCode),
+        3,
+      ),
+    )) {
+      await page.goto("about:blank");
+      await page.goto(scan(bytes));
+      assert.equal(await readBanner(page), standing, name);
+      if (looked.includes(name)) await look(page, `standing-code-${name}`);
+    }
+  });
+
+  await t.test("a closed record reveals nothing new to somebody without the paper", async () => {
+    const ask = async (path: string) => {
+      const response = await server.fetch(`/v1/registers/deaths/records/${path}`);
+      return { status: response.status, body: await response.json() };
+    };
+    const [hidden, absent] = [await ask("D2/standing"), await ask("D3/standing")];
+    assert.equal(hidden.status, 404);
+    assert.equal(JSON.stringify(hidden).replaceAll("D2", "D3"), JSON.stringify(absent));
+    assert.equal((await ask("D1/extracts/1")).body.standing, "revoked", "this route has always said so");
+    assert.deepEqual((await ask("D1/standing")).body, { record: "D1", isClosed: true, ended: { reason: "revoked" } });
+    const { entries } = await server.notary.find({ subject: "register:deaths/D1", limit: 100 });
+    assert.ok(entries.some(({ statement }) => statement.relation !== undefined));
+    for (const { statement } of entries)
+      assert.doesNotMatch(JSON.stringify([statement.also, statement.relation?.reason]), /force:|until:|revoked/);
+  });
+
+  await t.test("nobody confirms a guess at a blacked-out part by revoking it", async () => {
+    const answer = await verifyFile(join(home, "permit-guessed-copy.pdf"), { server: server.url, trust, data: home });
+    assert.deepEqual(answer.standing, { state: "in_force" });
+    const redacted = await verifyFile(join(home, "permit-redacted-copy.pdf"), {
+      server: server.url,
+      trust,
+      data: home,
+    });
+    assert.deepEqual(redacted.standing, { state: "disputed", reason: "revoked" }, "it does not point to the entry");
+  });
+});

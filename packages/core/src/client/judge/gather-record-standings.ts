@@ -1,0 +1,106 @@
+/**
+ * Asks the registers what has become of the record behind a paper. A release, a dispute, and the reason why a closed
+ * record has changed are not in the log (docs/format/standing.md).
+ */
+import { isAttestryError } from "../../errors.ts";
+import type { Report } from "../../verify/verify-report.ts";
+import type { ConnectedNotary } from "../check-notary.ts";
+import type { Gathered } from "./claims.ts";
+import type { JudgeContext, JudgeResult, RecordAnswer } from "./judge-types.ts";
+import { recordStandingOfSteps } from "./standing.ts";
+import { downgrade, isGenuine } from "./verdict-precedence.ts";
+
+/** @param scanDigest the content's hash, if it is of a kind that a counter records */
+export async function withRecordStandings(
+  gathered: Gathered,
+  scanDigest: Uint8Array | undefined,
+  context: JudgeContext,
+): Promise<Gathered> {
+  const { claims, sources = [] } = gathered;
+  const reached = await context.reach?.();
+  const connection = reached === undefined || "error" in reached ? undefined : askOnce(reached);
+  // A search for steps that has given its answer is not repeated.
+  const wasSearched =
+    claims.some(({ kind, result }) => kind === "step" && isGenuine(result)) ||
+    gathered.unchecked?.includes("closed_records");
+  const answers = new Map<JudgeResult, JudgeResult>();
+  async function complete(result: JudgeResult, digest?: Uint8Array): Promise<JudgeResult> {
+    const completed = answers.get(result) ?? withAnswer(result, await findAnswer(result, connection, digest));
+    answers.set(result, completed);
+    return completed;
+  }
+  const digest = wasSearched ? undefined : scanDigest;
+  return {
+    ...gathered,
+    claims: await Array.fromAsync(claims, async (claim) => ({
+      ...claim,
+      result: await complete(claim.result, digest),
+    })),
+    sources: await Array.fromAsync(sources, async (source) => ({ ...source, result: await complete(source.result) })),
+  };
+}
+
+type Registers = Pick<ConnectedNotary, "findPaper" | "findRecordStanding">;
+
+/** A sealed file with a proof beside it has two claims about one record. */
+function askOnce({ findPaper, findRecordStanding }: Registers): Registers {
+  let steps: ReturnType<NonNullable<typeof findPaper>> | undefined;
+  const answers = new Map<string, ReturnType<NonNullable<typeof findRecordStanding>>>();
+  return {
+    ...(findPaper && { findPaper: (digest: Uint8Array) => (steps ??= findPaper(digest)) }),
+    ...(findRecordStanding && {
+      findRecordStanding(register: string, record: string) {
+        const answer = answers.get(`${register}/${record}`) ?? findRecordStanding(register, record);
+        answers.set(`${register}/${record}`, answer);
+        return answer;
+      },
+    }),
+  };
+}
+
+/** A paper that a court has struck does not pass. */
+function withAnswer(result: JudgeResult, recordStanding: RecordAnswer | undefined): JudgeResult {
+  if (recordStanding === undefined) return result;
+  const answered = { ...result, recordStanding };
+  return recordStanding.ended?.reason === "void" ? downgrade(answered, "revoked", struckSummary) : answered;
+}
+
+const struckSummary = "A court has struck it.";
+
+async function findAnswer(
+  result: JudgeResult,
+  connection: Registers | undefined,
+  scanDigest: Uint8Array | undefined,
+): Promise<RecordAnswer | undefined> {
+  const { report, behindSteps, contact, verdict } = result;
+  if (report === undefined || !isGenuine(result) || connection === undefined) return undefined;
+  if (behindSteps !== undefined) return recordStandingOfSteps(behindSteps);
+  // The answer of a notary that is not trusted, or serves another log, is about other records.
+  if (contact !== "reached") return undefined;
+  try {
+    const paper = recordOfPaper(report);
+    if (paper !== undefined) return await connection.findRecordStanding?.(paper.register, paper.record);
+    if (scanDigest === undefined || verdict !== "verified" || report.issuedBy?.capacity === "copy") return undefined;
+    return await findScanStanding(scanDigest, connection);
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    // A notary of an earlier version has no such route, and none tells of a record that is closed.
+    return error.code === "NOT_FOUND" ? undefined : { incomplete: true };
+  }
+}
+
+/** A document with a seal or a proof of its own may have been recorded too, and then struck or released. */
+async function findScanStanding(digest: Uint8Array, connection: Registers): Promise<RecordAnswer | undefined> {
+  const { steps = [], incomplete, behind } = (await connection.findPaper?.(digest)) ?? {};
+  const recordings = steps.filter(({ name }) => name === "record");
+  if (recordings.length > 0) return recordStandingOfSteps(recordings);
+  return incomplete || behind !== undefined ? { incomplete: true } : undefined;
+}
+
+/** The record that an extract, certificate, credential or copy is about. Only the notary can use such a subject. */
+function recordOfPaper({ statement, issuedBy }: Report): { register: string; record: string } | undefined {
+  const [, register, record] = /^register:([^/]+)\/(.+)$/.exec(statement?.subject ?? "") ?? [];
+  const isPaper = ["application/pdf", "application/dc+sd-jwt"].includes(statement?.contentType ?? "");
+  if (register === undefined || record === undefined || !isPaper || issuedBy === undefined) return undefined;
+  return { register, record };
+}

@@ -1,0 +1,45 @@
+/** Whether a paper holds today, as `decideStanding` says it (docs/format/standing.md). */
+import type { EndReason } from "../../statement/standing-marks.ts";
+
+/** Why, when and by whom a paper was ended. All but the reason may be unknown, or closed to the reader. */
+export interface Ending {
+  readonly reason: EndReason;
+  /** ISO 8601. */
+  readonly at?: string;
+  /** The name of the signer or agency that ended it. */
+  readonly by?: string;
+  /** The number under which the release or the court's order is recorded. */
+  readonly instrument?: string;
+  /** The signer's own words. */
+  readonly note?: string;
+  /** For `expired`: the last day on which it held. */
+  readonly lastDay?: string;
+}
+
+/**
+ * Why it is not known whether a paper holds:
+ * - `unproven`: the verdict does not show that it is genuine
+ * - `signer`: it was registered after its signer was revoked
+ * - `not_asked`, `unanswered`: no notary was asked for revocations, or none answered
+ * - `stale`: the status proof or the mirror is too old
+ * - `register`: the register could not say what has become of its record
+ * - `source`: nobody could say what has become of a document that it was made from
+ * - `pending`: its record is not in force yet
+ * - `attachment`: a document inside it has ended, or is disputed
+ */
+export type UnknownCause =
+  | "unproven"
+  | "signer"
+  | "not_asked"
+  | "unanswered"
+  | "stale"
+  | "register"
+  | "source"
+  | "pending"
+  | "attachment";
+
+/** Whether a paper holds today. `disputed`: a register has recorded it, and another signer of it has withdrawn it. */
+export type Standing =
+  | { readonly state: "in_force"; readonly lastDay?: string }
+  | ({ readonly state: "ended" | "disputed" } & Ending)
+  | { readonly state: "unknown"; readonly cause: UnknownCause };

@@ -1,0 +1,194 @@
+/**
+ * Decides whether a paper holds today (docs/format/standing.md). The verdict says whether it is genuine. This asks nobody,
+ * and every headline, color and `--in-force` follows from its result alone.
+ */
+import { type Force, toEndReason } from "../../statement/standing-marks.ts";
+import type { LaterStatement, Report } from "../../verify/verify-report.ts";
+import type { PaperStep, VersionStatus } from "../api-types.ts";
+import type { JudgedAttachment, JudgeResult, RecordAnswer } from "./judge-types.ts";
+import type { Ending, Standing, UnknownCause } from "./standing-types.ts";
+import { isGenuine, isWithdrawn } from "./verdict-precedence.ts";
+
+export interface StandingContext {
+  /** Whole seconds since 1970. */
+  readonly now: number;
+  /** The trust file's. */
+  readonly maxStatusAge?: number | undefined;
+  /** The sealed documents that the content was made from. */
+  readonly sources?: readonly JudgeResult[];
+  readonly attachments?: readonly JudgedAttachment[];
+}
+
+/** How old a status proof or a mirror may be, if the trust file does not say. */
+const defaultMaxAgeSeconds = 24 * 3600;
+/** A day has ended in every time zone this long after it has ended in UTC. */
+const latestZoneSeconds = 12 * 3600;
+
+export const unknownStanding = (cause: UnknownCause): Standing => ({ state: "unknown", cause });
+
+/** @param result as `decide` gives it */
+export function decideStanding(result: JudgeResult, context: StandingContext): Standing {
+  if (!isGenuine(result)) return unknownStanding("unproven");
+  const { sources = [], attachments = [] } = context;
+  // A source that was only amended is withdrawn, and `decide` has found that this does not matter.
+  const sourceStandings = sources
+    .filter((source) => isGenuine(source) && !isWithdrawn(source))
+    .map((source) => standingOfEntry(source, context))
+    .filter((standing) => standing.state !== "unknown" || standing.cause !== "unproven");
+  const hasEndedAttachment = attachments.some(({ answer }) => ["ended", "disputed"].includes(answer.standing.state));
+  return worstStanding([
+    standingOfEntry(result, context),
+    ...disputesOf(result),
+    ...sourceStandings.map((standing) => (standing.state === "unknown" ? unknownStanding("source") : standing)),
+    ...(result.unchecked?.includes("source") ? [unknownStanding("source")] : []),
+    ...(hasEndedAttachment ? [unknownStanding("attachment")] : []),
+  ]);
+}
+
+/** The first of those that speak most against relying on a paper. With none, nothing is known. */
+export function worstStanding(standings: readonly Standing[]): Standing {
+  const order = ["ended", "disputed", "unknown", "in_force"] as const;
+  const [worst] = order.flatMap((state) => standings.filter((standing) => standing.state === state));
+  return worst ?? unknownStanding("unproven");
+}
+
+/** The standing of a record's extracts of one version, by the notary's word alone. It is for an address without facts. */
+export function standingOfVersion(version: VersionStatus["standing"], answer: RecordAnswer | undefined): Standing {
+  if (version === "outdated") return worstStanding([...standingsOfRecord(answer), ended({ reason: "replaced" })]);
+  const isKnown = version === "current" && answer !== undefined && !answer.isClosed;
+  return worstStanding([...standingsOfRecord(answer), isKnown ? { state: "in_force" } : unknownStanding("register")]);
+}
+
+function standingOfEntry(result: JudgeResult, context: StandingContext): Standing {
+  const { verdict, outcome, report } = result;
+  if (report === undefined) return unknownStanding("unproven");
+  if (verdict === "issuer_revoked") return unknownStanding("signer");
+  if (isWithdrawn(result)) return ended(endingOfWithdrawn(result, report));
+  if (outcome !== "verified" && outcome !== "registered") return unknownStanding("unproven");
+  const { force = "full", lastDay, endsAt } = report.record ?? {};
+  const hasExpired = lastDay !== undefined && context.now > (endsAt ?? endOfDayEverywhere(lastDay));
+  return worstStanding([
+    ...standingsOfRecord(result.recordStanding),
+    ...(hasExpired ? [ended({ reason: "expired", lastDay })] : []),
+    ...standingsOfForce(force),
+    ...findDoubts(result, report, context).map(unknownStanding),
+    { state: "in_force", ...(lastDay !== undefined && { lastDay }) },
+  ]);
+}
+
+const ended = (ending: Ending): Standing => ({ state: "ended", ...ending });
+
+const endOfDayEverywhere = (day: string): number => Date.parse(`${day}T23:59:59Z`) / 1000 + latestZoneSeconds;
+
+function standingsOfForce(force: Force): Standing[] {
+  if (force === "full") return [];
+  return [force === "pending" ? unknownStanding("pending") : ended({ reason: force })];
+}
+
+function standingsOfRecord(answer: RecordAnswer | undefined): Standing[] {
+  const { ended: ending, disputed: dispute, isPending, incomplete, behind } = answer ?? {};
+  return [
+    ...(ending ? [ended(toEnding(ending))] : []),
+    ...(dispute ? [{ state: "disputed", ...toEnding(dispute) } as const] : []),
+    ...(isPending ? [unknownStanding("pending")] : []),
+    ...(incomplete || behind !== undefined ? [unknownStanding("register")] : []),
+  ];
+}
+
+/** Takes only the members that this version knows from a notary's answer. */
+function toEnding({ reason, at, by, instrument, note, lastDay }: NonNullable<RecordAnswer["ended"]>): Ending {
+  const details = Object.entries({ at, by, instrument, note, lastDay }).filter(([, text]) => typeof text === "string");
+  return { reason: toEndReason(reason), ...Object.fromEntries(details) };
+}
+
+/** The log says that the paper has ended. Its register may know better why. */
+function endingOfWithdrawn({ recordStanding: answer }: JudgeResult, report: Report): Ending {
+  const logged = loggedEndingOf(report);
+  if (answer?.ended !== undefined) {
+    const ending = toEnding(answer.ended);
+    return ending.reason === logged.reason ? { ...logged, ...ending } : ending;
+  }
+  // The record holds again, as after an appeal, and only a new paper shows that.
+  const isRestored = answer !== undefined && !answer.isClosed && !answer.incomplete && logged.note === undefined;
+  if (!isRestored || logged.reason === "expired") return logged;
+  const { instrument: _, ...rest } = logged;
+  return { ...rest, reason: "replaced" };
+}
+
+function loggedEndingOf(report: Report): Ending {
+  const { later, statement, issuedBy, record } = report;
+  const decisive = later.find(({ kind }) => kind === "revokes") ?? later[0];
+  if (decisive !== undefined) {
+    const ending = endingOfStatement(decisive, report);
+    const lastDay = ending.reason === "expired" ? record?.lastDay : undefined;
+    return { ...ending, ...(lastDay !== undefined && { lastDay }) };
+  }
+  if (issuedBy?.voidedBy !== undefined) return { reason: "void", instrument: issuedBy.voidedBy };
+  if (record?.force === "void") return { reason: "void" };
+  return { reason: "revoked", ...(statement?.relation && { note: statement.relation.reason }) };
+}
+
+function endingOfStatement(later: LaterStatement, { statement, issuedBy }: Report): Ending {
+  const { kind, issuer, issuedAt, reason: note, ending } = later;
+  const isBySigner = issuer === statement?.issuer || ending !== undefined;
+  const name = issuer.startsWith("urn:") ? undefined : issuer;
+  const by = isBySigner ? issuedBy?.name : name;
+  const at = new Date(issuedAt * 1000).toJSON()?.replace(".000", "");
+  return {
+    ...(ending ?? { reason: kind === "revokes" ? "revoked" : "replaced", note }),
+    ...(at !== undefined && { at }),
+    ...(by !== undefined && { by }),
+  };
+}
+
+/** A register's step outranks another signer's entry, so that a stranger voids no deed. That signer may be its author. */
+function disputesOf({ lesserClaims = [] }: JudgeResult): Standing[] {
+  return lesserClaims.flatMap((claim) =>
+    claim.kind === "entry" && (claim.verdict === "revoked" || claim.verdict === "superseded")
+      ? { state: "disputed", ...loggedEndingOf(claim.report) }
+      : [],
+  );
+}
+
+function findDoubts(result: JudgeResult, report: Report, context: StandingContext): UnknownCause[] {
+  const { contact, mirrorAsOf, recordStanding: answer } = result;
+  const isFresh = (time: number): boolean => context.now - time <= (context.maxStatusAge ?? defaultMaxAgeSeconds);
+  const isAnswered = ({ checks }: Report): boolean =>
+    checks.some(({ name, status }) => name === "later" && status === "pass");
+  const doubts: UnknownCause[] = [];
+  if ([report, report.source ?? report].every(isAnswered)) {
+    if (mirrorAsOf !== undefined && !isFresh(mirrorAsOf)) doubts.push("stale");
+  } else if (report.currentAsOf === undefined || !isFresh(report.currentAsOf)) {
+    if (contact !== "not_asked") doubts.push("unanswered");
+    else doubts.push(report.currentAsOf === undefined ? "not_asked" : "stale");
+  }
+  if (needsRegister(result, report) && (answer === undefined || answer.isClosed)) doubts.push("register");
+  return doubts;
+}
+
+/** Whether the paper can end without a later statement in the log, or its proof does not show that it ever held. */
+function needsRegister({ behindSteps }: JudgeResult, { issuedBy, record }: Report): boolean {
+  if (behindSteps !== undefined || issuedBy?.capacity !== undefined) return true;
+  return record !== undefined && (record.isInstrument === true || record.force === undefined);
+}
+
+/**
+ * What a paper's steps say of it. It has ended if the effect of all has, so one that was recorded again still holds.
+ * @param steps at least one
+ */
+export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer {
+  const disputed = steps.find((step) => step.disputed !== undefined)?.disputed;
+  const incomplete = steps.some((step) => step.incomplete) && ({ incomplete: true } as const);
+  const endings = steps.flatMap(({ ended: step }) => {
+    if (step === undefined || step.isPartly) return [];
+    // A notary of version 0.4.0 gives no reason. Its only correction that ends anything is a court's.
+    const { reason = step.name === "correct-index" ? "void" : "closed", registeredAt: at, instrument } = step;
+    return { reason, at, ...(instrument !== undefined && { instrument }) };
+  });
+  const ending = endings.find(({ reason }) => reason !== "void") ?? endings[0];
+  return {
+    ...(ending && endings.length === steps.length && { ended: ending }),
+    ...(disputed && { disputed }),
+    ...incomplete,
+  };
+}

@@ -1,0 +1,40 @@
+/** Puts a paper's standing into words. */
+import type { EndReason } from "../../statement/standing-marks.ts";
+import type { Ending, Standing, UnknownCause } from "../judge/standing-types.ts";
+
+const endTexts: Readonly<Record<EndReason, string>> = {
+  revoked: "It was revoked",
+  replaced: "It was replaced",
+  expired: "It has expired",
+  void: "A court has struck it. It is VOID",
+  released: "It was released",
+  vacated: "It was vacated",
+  suspended: "It is suspended",
+  closed: "Its record was closed",
+};
+
+/** The causes that are left out are told by the verdict's own sentence, or by an open check. */
+const unknownTexts: { readonly [cause in UnknownCause]?: string } = {
+  stale: "What is known of its revocation is too old to show that it holds today.",
+  register: "Whether it holds today is not known: only its register can say that, and has not.",
+  pending: "Its record is not in force yet.",
+  attachment: "A document inside it is not in force.",
+};
+
+/** Undefined if there is nothing to add to the verdict. */
+export function describeStanding(standing: Standing): string | undefined {
+  if (standing.state === "unknown") return unknownTexts[standing.cause];
+  if (standing.state === "in_force") return standing.lastDay && `It is in force until the end of ${standing.lastDay}.`;
+  if (standing.state === "ended") return `${endTexts[standing.reason]}${describeEnding(standing)}`;
+  return `It is disputed. It is on record, but another signer has ${standing.reason} it${describeEnding(standing)} If they wrote it, ask them whether it still counts.`;
+}
+
+/** A signer's name and words are quoted, so that they cannot continue the sentence. */
+function describeEnding({ reason, at, by, instrument, note, lastDay }: Ending): string {
+  if (lastDay !== undefined) return `: its last day was ${lastDay}.`;
+  const paper = reason === "void" ? "court order" : "instrument";
+  const author = by === undefined ? "" : ` by ${JSON.stringify(by)}`;
+  const cause = instrument === undefined ? author : ` by the ${paper} recorded as ${instrument}`;
+  const time = at === undefined ? "" : `, as of ${at.slice(0, 16).replace("T", " ")} UTC`;
+  return `${cause}${time}${note === undefined ? "" : `: ${JSON.stringify(note)}`}.`;
+}

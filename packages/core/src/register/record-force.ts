@@ -1,0 +1,40 @@
+/** Says with one word whether a record holds, or why it does not (docs/format/standing.md). */
+import type { Force } from "../statement/standing-marks.ts";
+import type { PaperRecord } from "../verify/verify-report.ts";
+import { expiredState, legalForceOf } from "./record-validity.ts";
+import type { Rules } from "./register-rules.ts";
+import { endReasonOfStep } from "./step-end-reasons.ts";
+
+/**
+ * @param state as the record is shown, so possibly `expiredState`
+ * @param stepName the step that led to the state, if the reader may know it
+ */
+export function forceOf(rules: Rules, state: string, stepName?: string): Force {
+  const isFull = (candidate: string): boolean => legalForceOf(rules, candidate) === "full";
+  if (isFull(state)) return "full";
+  if (!rules.states.includes(state)) return state === expiredState ? "expired" : "closed";
+  const entering = Object.entries(rules.steps).filter(([, { to }]) => to === state);
+  const followsForce = entering.some(([, { from }]) => from.some(isFull));
+  // A paper that was rejected at the counter never held, and so was not revoked.
+  if (rules.revoked.includes(state)) return followsForce ? "revoked" : "closed";
+  if (leadsTo(rules, state, isFull)) return followsForce ? "suspended" : "pending";
+  const names = stepName === undefined ? entering.map(([name]) => name) : [stepName];
+  const reasons = new Set(names.map(endReasonOfStep));
+  return (reasons.size === 1 ? [...reasons][0] : undefined) ?? "closed";
+}
+
+/** What a paper that shows a record in this state says of its force. */
+export function describeRecordForce(rules: Rules, state: string, stepName?: string): PaperRecord {
+  return { force: forceOf(rules, state, stepName), ...(hasCounterSteps(rules) && { isInstrument: true }) };
+}
+
+/** By the rules, and not by the profile: taking its stamp away must not publish anything. */
+export const hasCounterSteps = ({ steps }: Rules): boolean => "record" in steps && "shield" in steps;
+
+function leadsTo({ steps }: Rules, state: string, isGoal: (state: string) => boolean): boolean {
+  const reached = new Set([state]);
+  // The loop also visits the states that it adds.
+  for (const current of reached)
+    for (const { from, to } of Object.values(steps)) if (to !== undefined && from.includes(current)) reached.add(to);
+  return [...reached].some(isGoal);
+}

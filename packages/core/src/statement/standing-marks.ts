@@ -1,0 +1,64 @@
+/**
+ * What the notary's statement says of a paper's force: its last day, and why it is not in force (docs/format/standing.md).
+ * Both are subjects in the claim `also`, which earlier verifiers pass over.
+ */
+import { encodeHex } from "../bytes.ts";
+import type { StatementClaims } from "./statement-claims.ts";
+
+/** Why a genuine paper no longer holds. `closed` is for a register's final state that none of the others describes. */
+export const endReasons = [
+  "revoked",
+  "replaced",
+  "expired",
+  "void",
+  "released",
+  "vacated",
+  "suspended",
+  "closed",
+] as const;
+
+export type EndReason = (typeof endReasons)[number];
+
+/** Whether a record holds: in `full`, not yet (`pending`), or no longer, for that reason. */
+export type Force = "full" | "pending" | EndReason;
+
+/** A paper's last day in force, and the last second of that day in the agency's time zone. */
+export interface Term {
+  readonly lastDay: string;
+  readonly endsAt: number;
+}
+
+export interface StandingMarks {
+  readonly force?: Force;
+  /** The number under which the order is recorded that has made the paper void. */
+  readonly order?: string;
+  readonly term?: Term;
+}
+
+/** The content type of the notary's statements that end a register's paper. They are about its entry's leaf hash. */
+export const outdatedContentType = "application/vnd.attestry.register-outdated";
+
+/** @param digest the statement's own payload, so that no two statements share a subject */
+export function standingSubjects({ force = "full", order, term }: StandingMarks, digest: Uint8Array): string[] {
+  const hash = encodeHex(digest);
+  return [
+    ...(force === "full" ? [] : [`force:${force}:${order === undefined ? "" : `${order}:`}${hash}`]),
+    ...(term === undefined ? [] : [`until:${term.lastDay}:${term.endsAt}:${hash}`]),
+  ];
+}
+
+/** A force that this version does not know reads as `closed`, and so never as in force. */
+export function standingMarksOf({ also = [] }: Pick<StatementClaims, "also">): StandingMarks {
+  const findMark = (pattern: RegExp): string[] => also.flatMap((subject) => pattern.exec(subject)?.slice(1) ?? []);
+  const [force, order] = findMark(/^force:([^:]+):(?:(.+):)?[0-9a-f]{64}$/);
+  const [lastDay, endsAt] = findMark(/^until:(\d{4}-\d\d-\d\d):(-?\d{1,12}):[0-9a-f]{64}$/);
+  return {
+    ...(force !== undefined && { force: force === "pending" ? force : toEndReason(force) }),
+    ...(order !== undefined && { order }),
+    ...(lastDay !== undefined && { term: { lastDay, endsAt: Number(endsAt) } }),
+  };
+}
+
+export function toEndReason(word: string): EndReason {
+  return endReasons.find((reason) => reason === word) ?? "closed";
+}

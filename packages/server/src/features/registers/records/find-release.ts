@@ -1,0 +1,56 @@
+/** Finds the recorded release of an instrument. A release does not change the record that it refers to. */
+import { parseWrongReferences, referenceLinkKind } from "@attestry/core/internal/register";
+import type { RecordState } from "@attestry/core/register";
+import { exactRange, linkKey } from "../store/index/index-keys.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import { readVoidingOrder } from "./voiding-order.ts";
+
+export interface ReleaseSearch {
+  /** The oldest first. */
+  readonly releases: readonly RecordState[];
+  /** False if the index may lack one. */
+  readonly isComplete: boolean;
+}
+
+const maxReferences = 1000;
+
+/** A release also names the deed of the land, or an earlier release, and ends neither. */
+const lastingKinds: readonly string[] = ["deed", "release", "court-order", "military-discharge"];
+
+/** An office may add kinds of its own, and an imported document keeps what it was called. */
+function isFullRelease({ kind = "", "old-kind": oldKind = "" }: Values): boolean {
+  return /release|satisfaction|reconveyance/i.test(kind) && !/\bpart(ial)?\b/i.test(`${kind} ${oldKind}`);
+}
+
+type Values = Readonly<Record<string, string | undefined>>;
+
+/** @throws UNAVAILABLE_MISMATCH */
+export async function findReleases(context: ReadContext, record: RecordState): Promise<ReleaseSearch> {
+  const { searchIndex, reader } = context;
+  const { register, number } = record;
+  if (lastingKinds.includes((await readKindValues(context, record))["kind"] ?? ""))
+    return { releases: [], isComplete: true };
+  const hasCaughtUp = await searchIndex.catchUp();
+  const entries = searchIndex.find([[exactRange(linkKey(`${register}/${number}`))]], { maxCount: maxReferences });
+  const numbers = (await searchIndex.readLoggedStepsAt(entries)).flatMap(({ parsedStep }) =>
+    parsedStep.register === register ? parsedStep.record : [],
+  );
+  const releases: RecordState[] = [];
+  for (const other of await reader.readRecords(register, [...new Set(numbers)])) {
+    if (!other.links.some((link) => link.kind === referenceLinkKind && link.record === number)) continue;
+    const values = await readKindValues(context, other);
+    if (!isFullRelease(values) || parseWrongReferences(values["counter-wrong"]).includes(number)) continue;
+    if ((await readVoidingOrder(context, other)) === undefined) releases.push(other);
+  }
+  if (releases.length > 0) return { releases, isComplete: true };
+  const isWhole = hasCaughtUp && entries.length < maxReferences;
+  return { releases, isComplete: isWhole && (await searchIndex.checkComplete().catch(skipMismatch(false))) };
+}
+
+async function readKindValues(context: ReadContext, record: RecordState): Promise<Values> {
+  const fields = record.fields.filter(({ name }) => ["kind", "old-kind", "counter-wrong"].includes(name));
+  const digests = fields.map(({ digest }) => digest);
+  const findOpening = await (await context.loadSecrets()).decryptAll(digests, undefined, [record]);
+  return Object.fromEntries(fields.map(({ name, digest }) => [name, findOpening(digest)?.value]));
+}

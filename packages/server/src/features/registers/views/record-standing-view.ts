@@ -1,0 +1,125 @@
+/**
+ * What has become of a record, for those who check its papers (docs/format/standing.md). Of a hidden record it says
+ * only what the status of its extracts says to everybody.
+ */
+import type { RecordStanding } from "@attestry/core/client";
+import { forceOf, hasCounterSteps } from "@attestry/core/internal/register";
+import { extractKind } from "@attestry/core/map";
+import { type Grants, type Hash, isGranted, type RecordState, recordSubject } from "@attestry/core/register";
+import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { findDispute } from "../records/find-dispute.ts";
+import { findReleases } from "../records/find-release.ts";
+import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
+import { hasExpired, lastDayOf } from "../records/record-expiry.ts";
+import { maySeeScanHash } from "../records/scan-hashes.ts";
+import { findVoidingStep, readVoidingOrder } from "../records/voiding-order.ts";
+import type { HistoryStep } from "../store/state/prove-history.ts";
+import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
+import type { RegisterView, Shown } from "./register-view.ts";
+
+type Answer = Omit<RecordStanding, "record">;
+
+/** The SHA-256 of an instrument's scan; undefined if it has none, or if that was erased. */
+export type ReadScanHash = (record: RecordState) => Promise<Hash | undefined>;
+
+/** @throws NOT_FOUND, also for a hidden record without an extract */
+export async function showRecordStanding(
+  context: ReadContext,
+  view: RegisterView,
+  number: string,
+  readScanHash: ReadScanHash,
+): Promise<Shown<RecordStanding>> {
+  const record = await view.readRecord(number);
+  const standing =
+    record &&
+    (await view.describeRecords([record], async ([grants = []]) => {
+      const isVisible = isGranted(grants, "state", record.state);
+      const answer = await (isVisible
+        ? describeVisible(context, view, record, grants, readScanHash)
+        : describeHidden(context, view, record));
+      return answer && { record: number, ...answer };
+    }));
+  if (standing === undefined) throw recordNotFoundError(view.rules.register, number);
+  return standing;
+}
+
+async function describeHidden(
+  { issuer: { notaryState } }: ReadContext,
+  view: RegisterView,
+  record: RecordState,
+): Promise<Answer | undefined> {
+  const index = (await notaryState.listEventIndexes(extractKind, recordSubject(record.register, record.number))).at(-1);
+  const extract = index === undefined ? undefined : (await notaryState.log.readEntry(index)).statement.extract;
+  if (extract === undefined) return undefined;
+  const { standing } = await view.showExtractStatus(record, extract.version);
+  if (standing === "revoked" || standing === "expired") return { isClosed: true, ended: { reason: standing } };
+  return { isClosed: true, ...(standing === "unknown" && { incomplete: true }) };
+}
+
+async function describeVisible(
+  context: ReadContext,
+  view: RegisterView,
+  record: RecordState,
+  grants: Grants,
+  readScanHash: ReadScanHash,
+): Promise<Answer> {
+  const { rules } = view;
+  if (await hasExpired(context, record)) {
+    const lastDay = isGranted(grants, "field", rules.expires) ? await lastDayOf(context, record) : undefined;
+    return { ended: { reason: "expired", ...(lastDay && { lastDay }) } };
+  }
+  const readHistory = () => context.reader.readSteps(record.register, record.number);
+  if (forceOf(rules, record.state) !== "full") {
+    const step = (await readHistory()).findLast(({ parsedStep }) => rules.steps[parsedStep.name]?.to === record.state);
+    const shownStep = step && isGranted(grants, "step", step.parsedStep.name) ? step : undefined;
+    const force = forceOf(rules, record.state, shownStep?.parsedStep.name);
+    if (force === "pending" || force === "full") return { isPending: true };
+    return { ended: { reason: force, ...(shownStep && { at: toIsoTime(shownStep.registeredStep.entered) }) } };
+  }
+  const isConfirmed = isConfirmedByLedger((await compareWithLedger(context, record))?.state);
+  const doubt = !isConfirmed && ({ incomplete: true } as const);
+  if (!hasCounterSteps(rules)) return { ...doubt };
+  if (!isGranted(grants, "links")) return { isClosed: true, ...doubt };
+  const history = await readHistory();
+  const { ending, isComplete } = await findInstrumentEnding(context, view, record, history, grants);
+  if (ending !== undefined) {
+    const { step, ...details } = ending;
+    return { ended: { ...details, ...(step && { at: toIsoTime(step.registeredStep.entered) }) } };
+  }
+  const scanHash = await readScanHash(record);
+  const hiddenSince = (await maySeeScanHash(context, record, grants)) ? undefined : (history[0]?.entry ?? 0);
+  const dispute = scanHash === undefined ? {} : await findDispute(context, scanHash, hiddenSince);
+  return { ...dispute, ...doubt, ...(!isComplete && { incomplete: true }) };
+}
+
+export interface InstrumentEnding {
+  readonly reason: "void" | "released";
+  /** The number of the court's order, or of the release. */
+  readonly instrument: string;
+  /** Undefined if the viewer may not see it. */
+  readonly step: HistoryStep | undefined;
+}
+
+/** Whether a court has struck an instrument, or a release is recorded. The viewer must be granted its links. */
+export async function findInstrumentEnding(
+  context: ReadContext,
+  view: RegisterView,
+  record: RecordState,
+  history: readonly HistoryStep[],
+  grants: Grants,
+): Promise<{ readonly ending?: InstrumentEnding; readonly isComplete: boolean }> {
+  const ifShown = (step: HistoryStep | undefined, stepGrants: Grants): HistoryStep | undefined =>
+    step && isGranted(stepGrants, "step", step.parsedStep.name) ? step : undefined;
+  const order = await readVoidingOrder(context, record);
+  if (order !== undefined) {
+    const step = ifShown(await findVoidingStep(context, record, history), grants);
+    return { ending: { reason: "void", instrument: order, step }, isComplete: true };
+  }
+  // An answer that depended on a hidden release would reveal it.
+  if (!view.seesInAllRecords(["record", "links"])) return { isComplete: false };
+  const { releases, isComplete } = await findReleases(context, record);
+  const [release] = releases;
+  if (release === undefined) return { isComplete };
+  const [step] = await context.reader.readSteps(release.register, release.number);
+  return { ending: { reason: "released", instrument: release.number, step: ifShown(step, view.grants) }, isComplete };
+}
