@@ -16,6 +16,8 @@ export interface IssuedDocuments {
   readonly genuine: readonly string[];
   /** Papers of a lien from before a court struck it. Their proofs do not show that. */
   readonly outdated: readonly string[];
+  /** Its papers from afterwards. */
+  readonly struck: readonly string[];
   /** Revokes `closed.pdf`, and `permit.pdf`, which `permit-stamped.pdf` contains. */
   revokePermits(): Promise<void>;
 }
@@ -49,7 +51,6 @@ export async function issueDocuments(t: Scope, { url, data }: RunningNotary, hom
   const genuine = [
     ...(await issueFiles(t, agency)),
     ...(await issueCopies(agency, office)),
-    ...lien.after,
     ...(await issueCertificates(agency)),
     ...(await issueExtracts(agency)),
     await issueAmendedExtract(agency),
@@ -59,6 +60,7 @@ export async function issueDocuments(t: Scope, { url, data }: RunningNotary, hom
   return {
     genuine,
     outdated: lien.before,
+    struck: lien.after,
     async revokePermits() {
       for (const file of ["permit.pdf", "closed.pdf"]) await agency.attestry(`revoke ${file} --reason void`);
     },

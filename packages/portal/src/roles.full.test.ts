@@ -1,6 +1,7 @@
 /** What each role finds: its home, the one search box, and the answers behind QR codes. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createCounterClient } from "@attestry/core/client";
 import type { Locator, Page } from "playwright-core";
 import { look, openBrowser, screenshot, widths } from "../test-kit/browser.ts";
 import { register, relationTo } from "../test-kit/records.ts";
@@ -96,6 +97,7 @@ test("homes, the search box and QR codes", async (t) => {
     await look(page, "qr-sealed");
     await goTo(page, `/entry/${county.permitIndex}`);
     await answers("On record, and not withdrawn");
+    await createCounterClient("instruments", { url: new URL(page.url()).origin }).paper(instrument, "certified-copy");
     await goTo(page, `/registers/instruments/copies/${instrument}?version=1`);
     await answers("Recorded by Larkspur County");
     await checkOnFirstScreen(page.getByText("ABBOTT, ADA"));

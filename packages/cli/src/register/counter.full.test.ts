@@ -55,7 +55,7 @@ test("two clerks, repeated requests and SIGKILL lose and double nothing", async 
   assert.equal(audit.code, 0, audit.stdout + audit.stderr);
 });
 
-test("show, find and verify say that a struck lien is void, and its superseded copies pass the audit", async (t) => {
+test("show, find and verify say that a struck lien is void, and its revoked copies pass the audit", async (t) => {
   const home = temporaryHome(t);
   const { url, data, stop } = await startNotary(t, home, ["--no-ledger"]);
   const token = await startInstruments({ url, token: readFileSync(join(data, "admin.token"), "utf8").trim() });
@@ -73,10 +73,10 @@ test("show, find and verify say that a struck lien is void, and its superseded c
     (await run(["verify", "copy.pdf", "extract.pdf", "--data", data, ...args], { home })).stdout;
   for (const text of [await verify("--server", url), await verify("--offline")]) {
     for (const file of ["copy", "extract"])
-      assert.match(text, new RegExp(`${file}.pdf: verified, but VOID.*VOID by the court order recorded as 77`));
-    assert.match(text, /For 2 of the verified files, a court has struck the instrument/);
+      assert.match(text, new RegExp(`${file}.pdf: VOID\\. .*VOID by the court order recorded as 77`));
+    assert.match(text, /2 files: 2 with a negative verdict/);
   }
-  assert.match(await verify("--server", url, "--json"), /"verdict":"verified".*"voidedBy":"77"/);
+  assert.match(await verify("--server", url, "--json"), /"verdict":"revoked".*"voidedBy":"77"/);
   await clerk.correct(number, { version: 2, note: "Another lien", wrongRefers: ["77"] });
   assert.doesNotMatch(await verify("--server", url), /VOID|: verified/);
   assert.doesNotMatch(await print("show", "instruments", number), /VOID/);

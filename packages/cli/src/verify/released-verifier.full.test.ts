@@ -66,7 +66,7 @@ test("released verifiers give today's documents their verdict, with today's trus
   await buildIfNeeded(); // a court package has the verifying page
   const home = temporaryHome(t);
   const notary = await startNotary(t, home, ["--no-ledger"]);
-  const { genuine, outdated, revokePermits } = await issueDocuments(t, notary, home);
+  const { genuine, outdated, struck, revokePermits } = await issueDocuments(t, notary, home);
   const verifiers = releases.list().map((archive) => [basename(archive), installVerifier(archive, home)] as const);
   const expect = async (expected: Verdicts, ...options: string[]): Promise<void> => {
     for (const [name, verify] of verifiers) {
@@ -81,11 +81,12 @@ test("released verifiers give today's documents their verdict, with today's trus
   };
   const expected = {
     ...each(genuine, "verified"),
+    ...each(struck, "revoked"),
     "gone.txt": "revoked",
     "permit-pictures.pdf": "verified",
   };
   await expect({ ...expected, ...each(outdated, "verified") }, "--offline");
-  await expect({ ...expected, ...each(outdated, "superseded") }, "--server", notary.url);
+  await expect({ ...expected, ...each(outdated, "revoked") }, "--server", notary.url);
   await expect({ "package.zip": "verified" }, "--offline", "--manifest");
 
   await revokePermits();

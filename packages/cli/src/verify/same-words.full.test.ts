@@ -90,9 +90,9 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "lesser-entry",
       deed,
       {
-        en: /Verified .*did not issue it.* A signer known only by a key also registered this file.* This does not undo the recording.* by order/,
-        es: /Verificado .*no lo expidió.* también registró este archivo.* Eso no anula la inscripción.* by order/,
-        command: /verified.* did not issue the file.* also registered this file.*"by order"\. That does not undo/,
+        en: /Disputed .*another signer has withdrawn it\. That does not undo the recording.* by order/,
+        es: /En disputa .*otro firmante lo retiró\. Eso no deshace la inscripción.* by order/,
+        command: /genuine, but DISPUTED.* did not issue the file.* also registered this file.*"by order"\. That does not undo/,
       },
       reader,
     );

@@ -17,6 +17,6 @@ test("only the notary's word makes a paper void", async () => {
     return [verdict, issuedBy?.voidedBy];
   };
   const trust = parseTrustFile(JSON.stringify(office.trustWithKeeper));
-  assert.deepEqual(await judge({ by: keeper }), ["verified", "B:77"]);
+  assert.deepEqual(await judge({ by: keeper }), ["revoked", "B:77"]);
   assert.deepEqual(await judge({}), ["untrusted", undefined]);
 });

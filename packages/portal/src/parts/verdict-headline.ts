@@ -24,7 +24,8 @@ export function verdictHeadlineOf(
 ): Headline {
   if (outcome === "incomplete" && isTooNew(reason)) return words.tooNew;
   const ofStanding = standingHeadlineOf(words, standing);
-  if (ofStanding !== undefined) return ofStanding;
+  if (ofStanding !== undefined)
+    return outcome === "verified" ? { ...ofStanding, sentence: `${words.standing.genuine} ${ofStanding.sentence}` } : ofStanding;
   // Lists and screen readers give the title alone, where a copy must not pass for the agency's own document.
   if (outcome === "verified" && report?.issuedBy?.capacity === "copy") return words.copy;
   return words.outcomes[outcome];

@@ -55,7 +55,8 @@ test("a deed is known, a former owner is found, and the day book is saved, by co
   const visitor = await openPage(t, server.url, { width: "phone" });
   if (visitor === undefined) return;
   await visitor.locator(".verify > .file-drop input").setInputFiles(join(home, "first.txt"));
-  await visitor.getByRole("heading", { name: "Verified. A later step has ended its effect." }).waitFor();
+  await visitor.getByRole("heading", { name: "Replaced by a later version" }).waitFor();
+  await visitor.getByText(/A later step, of .*, has ended its effect/).waitFor();
   await look(visitor, "paper-behind-step");
   await visitor.getByRole("link", { name: "See the record and its history" }).click();
   await visitor.getByText("The whole changed hands").first().waitFor();

@@ -70,38 +70,39 @@ export const verdicts = {
       replaced: replaced as typeof replaced,
       expired: {
         title: "Expired",
-        sentence: "It is genuine, but its last day in force has passed. Do not rely on it.",
+        sentence: "Its last day in force has passed. Do not rely on it.",
       },
       void: { title: "Void", sentence: "A court has struck this document. It stays on record, and has no effect." },
-      released: { title: "Released", sentence: "It is genuine, but a release is on record, so it no longer holds." },
-      vacated: { title: "Vacated", sentence: "It is genuine, but a court has set it aside. It has no effect." },
+      released: { title: "Released", sentence: "A release is on record, so it no longer holds." },
+      vacated: { title: "Vacated", sentence: "A court has set it aside. It has no effect." },
       suspended: {
         title: "Suspended",
-        sentence: "It is genuine, but it is not in force at present. Do not rely on it.",
+        sentence: "It is not in force at present. Do not rely on it.",
       },
-      closed: { title: "Closed", sentence: "It is genuine, but its record is not in force. Do not rely on it." },
+      closed: { title: "Closed", sentence: "Its record is not in force. Do not rely on it." },
     },
     disputed: {
       title: "Disputed",
       sentence:
         "The office has recorded this document, but another signer has withdrawn it. That does not undo the recording. If they wrote it, ask them whether it still counts.",
     },
-    pending: { title: "Not in force yet", sentence: "It is genuine, but its record has not come into force." },
+    pending: { title: "Not in force yet", sentence: "Its record has not come into force." },
     attachment: {
-      title: "Genuine, but a document inside is not in force",
-      sentence: "Nothing in this file has changed. A file inside it has ended or is disputed: see the list below.",
+      title: "A document inside is not in force",
+      sentence: "A file inside it has ended or is disputed: see the list below.",
     },
     unknown: {
-      title: "Genuine, but not known to be in force",
+      title: "Not known to be in force",
       sentences: {
-        unanswered: "It is what was signed and registered. Nobody could say just now whether it still holds.",
-        stale: "It is what was signed and registered. What is known here is too old to show that it holds today.",
+        unanswered: "Nobody could say just now whether it still holds.",
+        stale: "What is known here is too old to show that it holds today.",
         register:
-          "It is what was signed and registered. Only its register can say whether it still holds. Ask the agency.",
+          "Only its register can say whether it still holds. Ask the agency.",
         source:
-          "It is what was signed and registered. Nobody could say whether the document that it was made from still holds.",
+          "Nobody could say whether the document that it was made from still holds.",
       },
     },
+    genuine: "This file is genuine.",
     since: "Not in force since",
     withdrawnSince: "Withdrawn on",
     by: "By",

@@ -69,15 +69,15 @@ export const verdicts: typeof en = {
     ended: {
       revoked,
       replaced,
-      expired: { title: "Vencido", sentence: "Es auténtico, pero ya pasó su último día de vigencia. No se fíe de él." },
+      expired: { title: "Vencido", sentence: "Ya pasó su último día de vigencia. No se fíe de él." },
       void: { title: "Nulo", sentence: "Un tribunal anuló este documento. Sigue inscrito, y no tiene efecto." },
       released: {
         title: "Cancelado",
-        sentence: "Es auténtico, pero consta su cancelación, así que ya no está vigente.",
+        sentence: "Consta su cancelación, así que ya no está vigente.",
       },
-      vacated: { title: "Dejado sin efecto", sentence: "Es auténtico, pero un tribunal lo dejó sin efecto." },
-      suspended: { title: "Suspendido", sentence: "Es auténtico, pero ahora no está vigente. No se fíe de él." },
-      closed: { title: "Cerrado", sentence: "Es auténtico, pero su inscripción no está vigente. No se fíe de él." },
+      vacated: { title: "Dejado sin efecto", sentence: "Un tribunal lo dejó sin efecto." },
+      suspended: { title: "Suspendido", sentence: "Ahora no está vigente. No se fíe de él." },
+      closed: { title: "Cerrado", sentence: "Su inscripción no está vigente. No se fíe de él." },
     },
     disputed: {
       title: "En disputa",
@@ -86,24 +86,25 @@ export const verdicts: typeof en = {
     },
     pending: {
       title: "Todavía no está vigente",
-      sentence: "Es auténtico, pero su inscripción no ha entrado en vigor.",
+      sentence: "Su inscripción no ha entrado en vigor.",
     },
     attachment: {
-      title: "Auténtico, pero contiene un documento que no está vigente",
+      title: "Contiene un documento que no está vigente",
       sentence:
-        "Nada ha cambiado en este archivo. Un archivo que contiene ya no vale o está en disputa: vea la lista de abajo.",
+        "Un archivo que contiene ya no vale o está en disputa: vea la lista de abajo.",
     },
     unknown: {
-      title: "Auténtico, pero no se sabe si está vigente",
+      title: "No se sabe si está vigente",
       sentences: {
-        unanswered: "Es lo que se firmó y se registró. Nadie pudo decir ahora si sigue vigente.",
+        unanswered: "Nadie pudo decir ahora si sigue vigente.",
         stale:
-          "Es lo que se firmó y se registró. Lo que se sabe aquí es demasiado antiguo para mostrar que sigue vigente hoy.",
+          "Lo que se sabe aquí es demasiado antiguo para mostrar que sigue vigente hoy.",
         register:
-          "Es lo que se firmó y se registró. Solo su registro puede decir si sigue vigente. Pregunte a la agencia.",
-        source: "Es lo que se firmó y se registró. Nadie pudo decir si sigue vigente el documento del que se hizo.",
+          "Solo su registro puede decir si sigue vigente. Pregunte a la agencia.",
+        source: "Nadie pudo decir si sigue vigente el documento del que se hizo.",
       },
     },
+    genuine: "Este archivo es auténtico.",
     since: "No está vigente desde el",
     withdrawnSince: "Retirado el",
     by: "Por",

@@ -9,7 +9,7 @@ import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.
 import { findAllEntries } from "../../../log/find-entries.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 
-test("after a crash, a lien is struck and its copies are superseded, or neither", async (t) => {
+test("after a crash, a lien is struck and its copies are revoked, or neither", async (t) => {
   const data = temporaryFolder(t);
   const { exec } = DatabaseSync.prototype;
   let room = Number.POSITIVE_INFINITY;
@@ -48,8 +48,8 @@ test("after a crash, a lien is struck and its copies are superseded, or neither"
       const copies = entries.filter(({ statement }) => statement.contentType === "application/pdf");
       return `${version === 2 ? "struck" : "stands"}, ${await notary.statusesOf(copies)}`;
     });
-    assert.deepEqual([...new Set(outcomes)], ["stands, in_force", "struck, superseded"]);
-    assert.equal(outcomes.at(-2), "struck, superseded", "a start has completed a strike");
+    assert.deepEqual([...new Set(outcomes)], ["stands, in_force", "struck, revoked"]);
+    assert.equal(outcomes.at(-2), "struck, revoked", "a start has completed a strike");
   });
   assert.deepEqual(await findingsOf({ data }), []);
 });

@@ -28,13 +28,13 @@ test("copies end when their instrument becomes void, gets another order or stand
     );
     return [await notary.statusesOf(copies), steps[0]?.ended?.application];
   }
-  const superseded = (count: number): string[] => Array(count).fill("superseded");
+  const revoked = (count: number): string[] => Array(count).fill("revoked");
 
   assert.deepEqual(await correct({ refers: ["55"] }), [["in_force"], undefined]);
-  assert.deepEqual(await correct({ voidedBy: "77" }), [superseded(2), 3]);
-  assert.deepEqual(await correct({ wrongRefers: ["55"] }), [["in_force", ...superseded(2)], 3]);
-  assert.deepEqual(await correct({ wrongRefers: ["77"], voidedBy: "78" }), [superseded(4), 5]);
-  assert.deepEqual(await correct({ wrongRefers: ["78"] }), [superseded(5), undefined]);
+  assert.deepEqual(await correct({ voidedBy: "77" }), [revoked(2), 3]);
+  assert.deepEqual(await correct({ wrongRefers: ["55"] }), [revoked(3), 3]);
+  assert.deepEqual(await correct({ wrongRefers: ["77"], voidedBy: "78" }), [revoked(4), 5]);
+  assert.deepEqual(await correct({ wrongRefers: ["78"] }), [revoked(5), undefined]);
   const endings = (await findAllEntries(notary, query, 100)).filter(({ statement }) => statement.relation);
   assert.equal(endings.length, 5, "each copy ends once");
 });

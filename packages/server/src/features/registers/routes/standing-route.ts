@@ -1,5 +1,6 @@
 /** What has become of a record. Verifiers ask this for each paper of a register. */
 import type { FastifyInstance } from "fastify";
+import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Counter } from "../counter/counter.ts";
 import type { Registers } from "../registers.ts";
 import { recordStandingSchema } from "./history-schemas.ts";
@@ -9,6 +10,7 @@ import { type RecordParams, recordParams } from "./value-schemas.ts";
 /** @param counter undefined without a vault, and so without scans */
 export function addStandingRoute(app: FastifyInstance, registers: Registers, counter: Counter | undefined): void {
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/standing", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "Whether a record has ended, or is disputed",
       description:
