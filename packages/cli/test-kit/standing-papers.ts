@@ -101,7 +101,8 @@ async function addInstruments(server: VaultServer, { notarize, withdraw }: Signe
   async function addRecorded(name: string, kind: string, expected: Expected): Promise<string> {
     const scan = await paper(name);
     const number = await recordAs(kind, scan);
-    add(`${name}-scan.pdf`, { bytes: scan }, { ...expected, inLog: "unknown" });
+    // The log alone does not show that a scan was recorded, but it has the entry of a signer who disputes it.
+    add(`${name}-scan.pdf`, { bytes: scan }, { ...expected, inLog: expected.standing === "disputed" ? "revoked" : "unknown" });
     await addPapers(name, number, expected);
     return number;
   }

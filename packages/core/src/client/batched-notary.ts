@@ -3,6 +3,7 @@
  * to 128 of them. The others are asked about one by one, a few at a time, and within the notary's rate limit.
  */
 
+import type { RegisterSummary } from "./api-types.ts";
 import { createKeyedLock, createLock } from "../async/lock.ts";
 import { pause, retry } from "../async/retry.ts";
 import { encodeHex } from "../bytes.ts";
@@ -38,8 +39,10 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
   const { notary, findPaper, findRecordStanding } = connection;
   const enqueue = createQueue();
   const fetchState = createStateBatcher(createSend({ ...options, fetch: responseWatch.fetch }));
+  let hasCounter: Promise<boolean> | undefined;
   return {
     ...connection,
+    hasCounter: () => (hasCounter ??= enqueue(() => fetchHasCounter(createSend(options)))),
     notary: {
       ...notary,
       proofFile: (index) => enqueue(() => notary.proofFile(index)),
@@ -56,6 +59,12 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
       return state?.hasLater === false && state.leafHash === encodeHex(leafHash);
     },
   };
+}
+
+async function fetchHasCounter(send: Send): Promise<boolean> {
+  const members = { registers: v.array(v.object({ steps: v.array(v.string()) })) };
+  const { registers } = await getJson<{ registers: RegisterSummary[] }>(send, "/v1/registers", members);
+  return registers.some(({ steps }) => steps.includes("record"));
 }
 
 /** Sends one request at a time; the next one batches the lookups that arrived meanwhile. */

@@ -51,6 +51,8 @@ export interface ConnectedNotary {
   isUnchanged?(entry: { readonly index: number; readonly leafHash: Uint8Array }): Promise<boolean>;
   /** The registered steps that have a document with this SHA-256. A mirror cannot say. @throws NOT_FOUND, UNAVAILABLE_* */
   findPaper?(digest: Uint8Array): Promise<InstrumentSearchResult>;
+  /** Whether a register records scans, so that many files need no search each. @throws NOT_FOUND, UNAVAILABLE_* */
+  hasCounter?(): Promise<boolean>;
   /** What has become of a register's record. A mirror cannot say. @throws NOT_FOUND, UNAVAILABLE_* */
   findRecordStanding?(register: string, record: string): Promise<RecordStanding>;
 }

@@ -40,13 +40,14 @@ export async function withRecordStandings(
   };
 }
 
-type Registers = Pick<ConnectedNotary, "findPaper" | "findRecordStanding">;
+type Registers = Pick<ConnectedNotary, "findPaper" | "findRecordStanding" | "hasCounter">;
 
 /** A sealed file with a proof beside it has two claims about one record. */
-function askOnce({ findPaper, findRecordStanding }: Registers): Registers {
+function askOnce({ findPaper, findRecordStanding, hasCounter }: Registers): Registers {
   let steps: ReturnType<NonNullable<typeof findPaper>> | undefined;
   const answers = new Map<string, ReturnType<NonNullable<typeof findRecordStanding>>>();
   return {
+    ...(hasCounter && { hasCounter }),
     ...(findPaper && { findPaper: (digest: Uint8Array) => (steps ??= findPaper(digest)) }),
     ...(findRecordStanding && {
       findRecordStanding(register: string, record: string) {
@@ -91,7 +92,8 @@ async function findAnswer(
 
 /** A document with a seal or a proof of its own may have been recorded too, and then struck or released. */
 async function findScanStanding(digest: Uint8Array, connection: Registers): Promise<RecordAnswer | undefined> {
-  const { steps = [], incomplete, behind } = (await connection.findPaper?.(digest)) ?? {};
+  if (connection.findPaper === undefined || (await connection.hasCounter?.()) === false) return undefined;
+  const { steps, incomplete, behind } = await connection.findPaper(digest);
   const recordings = steps.filter(({ name }) => name === "record");
   if (recordings.length > 0) return recordStandingOfSteps(recordings);
   return incomplete || behind !== undefined ? { incomplete: true } : undefined;
