@@ -102,7 +102,11 @@ async function addInstruments(server: VaultServer, { notarize, withdraw }: Signe
     const scan = await paper(name);
     const number = await recordAs(kind, scan);
     // The log alone does not show that a scan was recorded, but it has the entry of a signer who disputes it.
-    add(`${name}-scan.pdf`, { bytes: scan }, { ...expected, inLog: expected.standing === "disputed" ? "revoked" : "unknown" });
+    add(
+      `${name}-scan.pdf`,
+      { bytes: scan },
+      { ...expected, inLog: expected.standing === "disputed" ? "revoked" : "unknown" },
+    );
     await addPapers(name, number, expected);
     return number;
   }

@@ -92,7 +92,8 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       {
         en: /Disputed .*another signer has withdrawn it\. That does not undo the recording.* by order/,
         es: /En disputa .*otro firmante lo retiró\. Eso no deshace la inscripción.* by order/,
-        command: /genuine, but DISPUTED.* did not issue the file.* also registered this file.*"by order"\. That does not undo/,
+        command:
+          /genuine, but DISPUTED.* did not issue the file.* also registered this file.*"by order"\. That does not undo/,
       },
       reader,
     );

@@ -18,20 +18,33 @@ export interface Appearance {
 
 type Judged = Pick<VerifyResult, "outcome" | "standing">;
 
-export function verdictHeadlineOf(
-  words: typeof verdicts,
-  { outcome, standing, report, reason }: Judged & Pick<VerifyResult, "report" | "reason">,
-): Headline {
+type HeadlineInput = Judged & Pick<VerifyResult, "report" | "reason"> & Partial<Pick<VerifyResult, "contact">>;
+
+export function verdictHeadlineOf(words: typeof verdicts, result: HeadlineInput): Headline {
+  return withStanding(words, result, outcomeHeadlineOf(words, result));
+}
+
+/** What the verdict alone says. */
+export function outcomeHeadlineOf(words: typeof verdicts, { outcome, report, reason }: HeadlineInput): Headline {
   if (outcome === "incomplete" && isTooNew(reason)) return words.tooNew;
-  const ofStanding = standingHeadlineOf(words, standing);
-  if (ofStanding !== undefined)
-    return outcome === "verified" ? { ...ofStanding, sentence: `${words.standing.genuine} ${ofStanding.sentence}` } : ofStanding;
   // Lists and screen readers give the title alone, where a copy must not pass for the agency's own document.
   if (outcome === "verified" && report?.issuedBy?.capacity === "copy") return words.copy;
   return words.outcomes[outcome];
 }
 
-/** Undefined if the paper is in force, or if its verdict says all. A page that asks nobody says so itself. */
+/** Puts the standing first. A verified file keeps its sentence, which says what is genuine about it. */
+export function withStanding(words: typeof verdicts, result: HeadlineInput, headline: Headline): Headline {
+  const { outcome, standing, contact } = result;
+  // A page that asks nobody, such as a court package's, says so itself, and shows the time of a status proof.
+  const isOffline = contact === "not_asked" && standing.state === "unknown" && standing.cause === "stale";
+  const ofStanding = isOffline ? undefined : standingHeadlineOf(words, standing);
+  if (ofStanding === undefined) return headline;
+  return outcome === "verified"
+    ? { ...ofStanding, sentence: `${ofStanding.sentence} ${headline.sentence}` }
+    : ofStanding;
+}
+
+/** Undefined if the paper is in force, or if its verdict says all. */
 export function standingHeadlineOf({ standing: words }: typeof verdicts, standing: Standing): Headline | undefined {
   if (standing.state === "in_force") return undefined;
   if (standing.state !== "unknown") return standing.state === "ended" ? words.ended[standing.reason] : words.disputed;

@@ -3,7 +3,7 @@ import { hasNoOriginalPicture, type RecordingSpan } from "@attestry/core";
 import type { Language } from "../../language.ts";
 import { formatBytes } from "../../parts/format-bytes.ts";
 import { differenceKinds, formatTimecode, matchesNoSegment } from "../../parts/recording/positions.ts";
-import { type Headline, standingHeadlineOf, verdictHeadlineOf } from "../../parts/verdict-headline.ts";
+import { type Headline, outcomeHeadlineOf, withStanding } from "../../parts/verdict-headline.ts";
 import { describeSigner } from "../../parts/verification-facts.tsx";
 import type { RecordingReport } from "../../verify/describe-recording.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
@@ -12,22 +12,22 @@ import type { VerifyWords } from "./verify-words.ts";
 /** The maximum number of spans that the sentence names; the list below the verdict has the others. */
 const maxNamedSpans = 3;
 
-export function headlineOf(
-  words: VerifyWords,
-  result: Omit<VerifyResult, "warnings" | "basis">,
-  language: Language,
-): Headline {
+type Result = Omit<VerifyResult, "warnings" | "basis">;
+
+export function headlineOf(words: VerifyWords, result: Result, language: Language): Headline {
+  const decidingSeal = result.seals?.find(({ decides }) => decides);
+  if (decidingSeal === undefined)
+    return withStanding(words.verdicts, result, contentHeadlineOf(words, result, language));
+  const { title, sentence } = withStanding(words.verdicts, result, outcomeHeadlineOf(words.verdicts, result));
+  return { title, sentence: `${decidingSeal.isNamed ? words.seals.decidesCopy : words.seals.decides} ${sentence}` };
+}
+
+function contentHeadlineOf(words: VerifyWords, result: Result, language: Language): Headline {
   const { outcome, report, recording } = result;
-  const defaultHeadline = verdictHeadlineOf(words.verdicts, result);
+  const defaultHeadline = outcomeHeadlineOf(words.verdicts, result);
   if (result.contents !== undefined && "refusal" in result.contents)
     return { title: words.container.notOpened, sentence: words.container.refusals[result.contents.refusal] };
   if (result.isCutShort) return words.cutShort;
-  const decidingSeal = result.seals?.find(({ decides }) => decides);
-  if (decidingSeal !== undefined) {
-    const intro = decidingSeal.isNamed ? words.seals.decidesCopy : words.seals.decides;
-    return { ...defaultHeadline, sentence: `${intro} ${defaultHeadline.sentence}` };
-  }
-  if (standingHeadlineOf(words.verdicts, result.standing) !== undefined) return defaultHeadline;
   if (result.revisionLength !== undefined) return words.added;
   const isOriginalEnded = result.copyOf?.some(
     ({ entries: [newest] }) =>

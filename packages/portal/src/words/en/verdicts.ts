@@ -96,13 +96,10 @@ export const verdicts = {
       sentences: {
         unanswered: "Nobody could say just now whether it still holds.",
         stale: "What is known here is too old to show that it holds today.",
-        register:
-          "Only its register can say whether it still holds. Ask the agency.",
-        source:
-          "Nobody could say whether the document that it was made from still holds.",
+        register: "Only its register can say whether it still holds. Ask the agency.",
+        source: "Nobody could say whether the document that it was made from still holds.",
       },
     },
-    genuine: "This file is genuine.",
     since: "Not in force since",
     withdrawnSince: "Withdrawn on",
     by: "By",

@@ -90,21 +90,17 @@ export const verdicts: typeof en = {
     },
     attachment: {
       title: "Contiene un documento que no está vigente",
-      sentence:
-        "Un archivo que contiene ya no vale o está en disputa: vea la lista de abajo.",
+      sentence: "Un archivo que contiene ya no vale o está en disputa: vea la lista de abajo.",
     },
     unknown: {
       title: "No se sabe si está vigente",
       sentences: {
         unanswered: "Nadie pudo decir ahora si sigue vigente.",
-        stale:
-          "Lo que se sabe aquí es demasiado antiguo para mostrar que sigue vigente hoy.",
-        register:
-          "Solo su registro puede decir si sigue vigente. Pregunte a la agencia.",
+        stale: "Lo que se sabe aquí es demasiado antiguo para mostrar que sigue vigente hoy.",
+        register: "Solo su registro puede decir si sigue vigente. Pregunte a la agencia.",
         source: "Nadie pudo decir si sigue vigente el documento del que se hizo.",
       },
     },
-    genuine: "Este archivo es auténtico.",
     since: "No está vigente desde el",
     withdrawnSince: "Retirado el",
     by: "Por",
