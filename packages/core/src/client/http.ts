@@ -2,7 +2,6 @@
 import { readBodyUpTo } from "../async/read-body.ts";
 import { AttestryError, type ErrorCode, errorCatalogue } from "../errors.ts";
 import { anyObject, looseObject, tryParseJson, v } from "../json/json-schema.ts";
-import { describeTlsError, findTlsErrorCode } from "./tls-error.ts";
 
 export interface HttpOptions {
   /** Base address of the notary, e.g. "https://notary.example.gov". Credentials in it are refused. */
@@ -44,7 +43,7 @@ export function createSend(options: HttpOptions): Send {
     try {
       return await readBody(response, maxResponseBytes);
     } catch (cause) {
-      throw cause instanceof AttestryError ? cause : unreachableError(baseUrl, signal, cause);
+      throw cause instanceof AttestryError ? cause : await unreachableError(baseUrl, signal, cause);
     }
   };
 }
@@ -93,7 +92,7 @@ function createRequestStarter(
       if (!response.ok) throw toResponseError(response, await readBody(response, 1024 * 1024));
       return { response, signal, baseUrl };
     } catch (cause) {
-      throw cause instanceof AttestryError ? cause : unreachableError(baseUrl, signal, cause);
+      throw cause instanceof AttestryError ? cause : await unreachableError(baseUrl, signal, cause);
     }
   };
 }
@@ -121,16 +120,19 @@ export function readBody(response: Response, maxBytes: number): Promise<Uint8Arr
   return readBodyUpTo(response, maxBytes, tooLongError);
 }
 
-function unreachableError(base: URL, signal: AbortSignal, cause: unknown): AttestryError {
+async function unreachableError(base: URL, signal: AbortSignal, cause: unknown): Promise<AttestryError> {
   const data = { server: base.origin };
   if (signal.aborted)
     return new AttestryError("UNAVAILABLE_TIMEOUT", `The notary at ${base.origin} did not answer in time.`, {
       data,
       cause,
     });
-  const tlsErrorCode = findTlsErrorCode(cause);
+  // A browser gives no reason, so a page never loads the code that explains one.
+  const hasReason = cause instanceof Object && ("cause" in cause || typeof Object(cause).code === "string");
+  const tls = hasReason ? await import("./tls-error.ts") : undefined;
+  const tlsErrorCode = tls?.findTlsErrorCode(cause);
   if (tlsErrorCode !== undefined) {
-    const message = `The notary at ${base.origin} ${describeTlsError(cause)}`;
+    const message = `The notary at ${base.origin} ${tls?.describeTlsError(cause)}`;
     return new AttestryError("UNAVAILABLE_SERVER", message, { data: { ...data, certificate: tlsErrorCode }, cause });
   }
   const message = `The notary at ${base.origin} cannot be reached. Is it running, and is this its address?`;

@@ -67,4 +67,4 @@ export {
 } from "./known-logs.ts";
 export type { LedgerNode } from "./ledger-nodes.ts";
 export { type Judgement, type LookUp, lookUp, maxLookedUp } from "./look-up.ts";
-export type { NotaryContact, Withdrawal } from "./record-status.ts";
+export type { NotaryContact, Withdrawal } from "./notary-entry-status.ts";

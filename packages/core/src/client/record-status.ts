@@ -3,15 +3,11 @@
  * whether the issuer is still enrolled.
  */
 
-import { encodeBase64Url } from "../bytes.ts";
-import { sha256 } from "../crypto/index.ts";
 import { type AttestryError, isAttestryError } from "../errors.ts";
 import { ifValid } from "../fallback.ts";
 import { anchorsOf } from "../statement/proof-anchors.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
-import type { PostRegistrationOption, VerifyOptions } from "../verify/verify-options.ts";
-import type { EnrolledIssuer } from "./api-types.ts";
-import type { CheckedNotary, ConnectedNotary } from "./check-notary.ts";
+import type { ConnectedNotary } from "./check-notary.ts";
 import {
   fetchLaterStatements,
   type LaterStatementsResult,
@@ -20,44 +16,15 @@ import {
   type VerifiedProof,
 } from "./fetch-later-statements.ts";
 import { findInherited } from "./find-inherited.ts";
-import type { IssuersBasis, ResponseBasis } from "./unsigned-answers.ts";
-
-/**
- * The result of contacting the notary. `another_log`: the proof is of a log that the notary does not serve. `behind`:
- * the notary may lack entries that concern the answer.
- */
-export type NotaryContact = "reached" | "unreachable" | "behind" | "another_log" | "other_keys" | "not_asked";
-
-/** Since when (ISO 8601) and why an issuer is revoked. The reason is the one that the administrator gave. */
-export interface Withdrawal {
-  readonly at: string;
-  readonly reason: string;
-}
-
-export interface NotaryEntryStatus {
-  readonly contact: NotaryContact;
-  /** Why the notary could not answer some queries, as a sentence. */
-  readonly failureReason?: string | undefined;
-  /** The notary's current proof of the entry. */
-  readonly proof?: Uint8Array | undefined;
-  /** The later statements and the status proof, as options for `verify`. */
-  readonly laterOptions?: Pick<VerifyOptions, PostRegistrationOption> | undefined;
-  /** Another log's proof of the same statement. */
-  readonly successorProof?: Uint8Array | undefined;
-  /** Index of the proven entry, if the notary has no entry or a different one at that index. */
-  readonly lostIndex?: number | undefined;
-  readonly issuerRevocation?: Withdrawal | undefined;
-  /** What vouches for the list of revoked issuers from which `issuerRevocation` was taken. */
-  readonly issuersBasis?: IssuersBasis | undefined;
-}
+import { findRevocation, type NotaryEntryStatus, signedResponseBasis, type Withdrawal } from "./notary-entry-status.ts";
+import type { ResponseBasis } from "./unsigned-answers.ts";
 
 /** Asks the notary of the proof's log. Does not throw on a bad answer. */
 export async function fetchNotaryEntryStatus(
   verified: VerifiedProof | undefined,
-  { reached: connection, isTrusted }: CheckedNotary,
+  connection: ConnectedNotary,
+  isTrusted: boolean,
 ): Promise<NotaryEntryStatus> {
-  if (connection === undefined) return { contact: "not_asked" };
-  if ("error" in connection) return { contact: "unreachable", failureReason: connection.error.message };
   const kind = connection.mirror === undefined ? "notary" : "mirror";
   const serverLabel = `The ${kind} at ${connection.url}`;
   const otherKeys = {
@@ -141,8 +108,6 @@ async function confirmCompleteness(
   };
 }
 
-const signedResponseBasis: ResponseBasis = { issuersBasis: "notary" };
-
 async function findResponseBasis(
   connection: ConnectedNotary,
   verified: VerifiedProof,
@@ -211,24 +176,4 @@ async function fetchEnrollment(
     if (isAttestryError(error)) return { error };
     throw error;
   }
-}
-
-type Enrollment = Pick<EnrolledIssuer, "thumbprint" | "revokedAt" | "reason">;
-
-/** Whether the notary has withdrawn the enrollment of the issuer's key, or of a certificate in its chain. */
-function findRevocation({ statement, evidence }: ProofFile, issuers: readonly Enrollment[]): Withdrawal | undefined {
-  const signerThumbprints = [statement.key.thumbprint, ...(evidence.chain ?? []).map(sha256)].map(encodeBase64Url);
-  const revokedIssuer = issuers.find(
-    ({ revokedAt, thumbprint }) => revokedAt !== undefined && signerThumbprints.includes(thumbprint),
-  );
-  return revokedIssuer?.revokedAt === undefined
-    ? undefined
-    : { at: revokedIssuer.revokedAt, reason: revokedIssuer.reason ?? "" };
-}
-
-/** What the notary would answer about a proof that it has just made, which carries its later statements. */
-export function statusFromLocalIssuers(proof: ProofFile, issuers: readonly Enrollment[]): NotaryEntryStatus {
-  const base = { ...signedResponseBasis, issuerRevocation: findRevocation(proof, issuers) };
-  if (proof.evidence.laterUnknown !== undefined) return { ...base, contact: "behind" };
-  return { ...base, contact: "reached", laterOptions: { askedForLater: "the log itself" } };
 }

@@ -1,7 +1,6 @@
 /** Passes the page's input to core's `judgeContent`, and adds what the page needs to show the result. */
 import {
   decodeHex,
-  decodeSavedProof,
   defaultSubject,
   maxProofFileLength,
   parseTrustFile,
@@ -27,7 +26,7 @@ export async function verifyInput(
   customFetch?: typeof fetch,
   onRead?: (bytes: number) => void,
 ): Promise<VerifyResult> {
-  const proof = savedProof && decodeSavedProof(savedProof);
+  const proof = savedProof && (await decodeProof(savedProof));
   const parsedTrustFile = trust.file === undefined ? undefined : parseTrustFile(trust.file);
   const connectionPromise =
     notary === undefined
@@ -59,7 +58,7 @@ export async function verifyInput(
     findSource: async () =>
       source && {
         content: contentOf(source.file),
-        proof: decodeSavedProof(await contentOf(source.proof).read(0, 2 * maxProofFileLength)),
+        proof: await decodeProof(await contentOf(source.proof).read(0, 2 * maxProofFileLength)),
       },
   };
   const context = {
@@ -94,6 +93,13 @@ export async function verifyInput(
     keysToPin,
     warnings: warnings.flatMap(warningOf),
   };
+}
+
+/** The first byte of a proof file, which is the CBOR tag 18. */
+const proofTag = 0xd2;
+
+async function decodeProof(bytes: Uint8Array): Promise<Uint8Array> {
+  return bytes[0] === proofTag ? bytes : (await import("./saved-proof.ts")).decodeSavedProof(bytes);
 }
 
 function recordOf(link: EntryLink | undefined): number | Uint8Array | undefined {

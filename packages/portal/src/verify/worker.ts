@@ -1,6 +1,5 @@
 /** The verifier's worker: core and its cryptography are loaded here, not in the page itself. */
 import { AttestryError, decodeTrustFile, type ErrorCode, isAttestryError, parseTrustFile } from "@attestry/core";
-import { proveCurrent } from "./record-status.ts";
 import { verifyInput } from "./verify-input.ts";
 import type { RecordStatusInput, VerifyInput, VerifyResult } from "./verify-messages.ts";
 
@@ -46,7 +45,7 @@ async function handleRequest(request: Exclude<VerifyRequest, { isCancelled: true
   const { id } = request;
   if ("input" in request)
     return { id, result: await verifyInput(request.input, undefined, createProgressReporter(id)) };
-  if ("record" in request) return { id, currentAsOf: await proveCurrent(request.record) };
+  if ("record" in request) return { id, currentAsOf: await (await import("./record-status.ts")).proveCurrent(request.record) };
   const text = decodeTrustFile(request.trustFile);
   return { id, parsedTrustFile: { text, logs: parseTrustFile(text).logs.map(({ origin }) => origin) } };
 }

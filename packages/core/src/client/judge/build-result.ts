@@ -4,7 +4,7 @@ import { maxClockSkewSeconds } from "../../verify/check-not-before.ts";
 import { needsNewerVerifier } from "../../verify/run-check.ts";
 import { isUnresolved } from "../../verify/verdict.ts";
 import type { Check, Report } from "../../verify/verify-report.ts";
-import type { NotaryEntryStatus, Withdrawal } from "../record-status.ts";
+import type { NotaryEntryStatus, Withdrawal } from "../notary-entry-status.ts";
 import type { JudgeOutcome, JudgeResult } from "./judge-types.ts";
 import { downgrade, isWorse } from "./verdict-precedence.ts";
 

@@ -2,9 +2,9 @@
 import type { Gathered } from "./claims.ts";
 import { decide } from "./decide.ts";
 import { withNamedSources } from "./gather-named-sources.ts";
-import { withRecordStandings } from "./gather-record-standings.ts";
 import type { JudgeContext, JudgedContent, JudgeResult } from "./judge-types.ts";
 import { decideStanding } from "./standing.ts";
+import { isGenuine } from "./verdict-precedence.ts";
 
 interface ConcludeOptions {
   /** The content's hash, if it is of a kind that a counter records. */
@@ -17,7 +17,11 @@ export async function conclude(
   context: JudgeContext,
   { scanDigest, attachments = [] }: ConcludeOptions,
 ): Promise<JudgedContent> {
-  const complete = await withRecordStandings(await withNamedSources(gathered, context), scanDigest, context);
+  let complete = await withNamedSources(gathered, context);
+  const notary = complete.claims.some(({ result }) => isGenuine(result)) ? await context.reach?.() : undefined;
+  // It is loaded on demand, since a page without a network never needs it.
+  if (notary !== undefined && !("error" in notary))
+    complete = await (await import("./gather-record-standings.ts")).withRecordStandings(complete, scanDigest, notary);
   const result = decide(complete);
   const standing = decideStanding(result, {
     now: context.now ?? Math.floor(Date.now() / 1000),

@@ -4,25 +4,23 @@
  */
 import { isAttestryError } from "../../errors.ts";
 import type { Report } from "../../verify/verify-report.ts";
+import type { PaperStep } from "../api-types.ts";
 import type { ConnectedNotary } from "../check-notary.ts";
 import type { Gathered } from "./claims.ts";
-import type { JudgeContext, JudgeResult, RecordAnswer } from "./judge-types.ts";
-import { recordStandingOfSteps } from "./standing.ts";
+import type { JudgeResult, RecordAnswer } from "./judge-types.ts";
 import { downgrade, isGenuine } from "./verdict-precedence.ts";
 
 /** @param scanDigest the content's hash, if it is of a kind that a counter records */
 export async function withRecordStandings(
   gathered: Gathered,
   scanDigest: Uint8Array | undefined,
-  context: JudgeContext,
+  notary: ConnectedNotary,
 ): Promise<Gathered> {
   const { claims, sources = [] } = gathered;
-  const reached = await context.reach?.();
-  const connection = reached === undefined || "error" in reached ? undefined : askOnce(reached);
-  // A search for steps that has given its answer is not repeated.
-  const wasSearched =
-    claims.some(({ kind, result }) => kind === "step" && isGenuine(result)) ||
-    gathered.unchecked?.includes("closed_records");
+  const connection = askOnce(notary);
+  // Content without a seal or a proof was searched for already. That is repeated only if it gave no proven step.
+  const step = claims.find(({ kind }) => kind === "step")?.result;
+  const wasSearched = step ? isGenuine(step) : !claims.some(({ kind }) => kind === "named" || kind === "seal");
   const answers = new Map<JudgeResult, JudgeResult>();
   async function complete(result: JudgeResult, digest?: Uint8Array): Promise<JudgeResult> {
     const completed = answers.get(result) ?? withAnswer(result, await findAnswer(result, connection, digest));
@@ -70,11 +68,11 @@ const struckSummary = "A court has struck it.";
 
 async function findAnswer(
   result: JudgeResult,
-  connection: Registers | undefined,
+  connection: Registers,
   scanDigest: Uint8Array | undefined,
 ): Promise<RecordAnswer | undefined> {
   const { report, behindSteps, contact, verdict } = result;
-  if (report === undefined || !isGenuine(result) || connection === undefined) return undefined;
+  if (report === undefined || !isGenuine(result)) return undefined;
   if (behindSteps !== undefined) return recordStandingOfSteps(behindSteps);
   // The answer of a notary that is not trusted, or serves another log, is about other records.
   if (contact !== "reached") return undefined;
@@ -105,4 +103,25 @@ function recordOfPaper({ statement, issuedBy }: Report): { register: string; rec
   const isPaper = ["application/pdf", "application/dc+sd-jwt"].includes(statement?.contentType ?? "");
   if (register === undefined || record === undefined || !isPaper || issuedBy === undefined) return undefined;
   return { register, record };
+}
+
+/**
+ * What a paper's steps say of it. It has ended if the effect of all has, so one that was recorded again still holds.
+ * @param steps at least one
+ */
+export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer {
+  const disputed = steps.find((step) => step.disputed !== undefined)?.disputed;
+  const incomplete = steps.some((step) => step.incomplete) && ({ incomplete: true } as const);
+  const endings = steps.flatMap(({ ended: step }) => {
+    if (step === undefined || step.isPartly) return [];
+    // A notary of version 0.4.0 gives no reason. Its only correction that ends anything is a court's.
+    const { reason = step.name === "correct-index" ? "void" : "closed", registeredAt: at, instrument } = step;
+    return { reason, at, ...(instrument !== undefined && { instrument }) };
+  });
+  const ending = endings.find(({ reason }) => reason !== "void") ?? endings[0];
+  return {
+    ...(ending && endings.length === steps.length && { ended: ending }),
+    ...(disputed && { disputed }),
+    ...incomplete,
+  };
 }

@@ -23,15 +23,13 @@ import {
   type NotaryWarning,
   pinKeys,
 } from "../check-notary.ts";
-import { isInLog } from "../fetch-later-statements.ts";
+import { isInLog, type VerifiedProof } from "../fetch-later-statements.ts";
 import { keysOfReceipt, type LogKeys, proofItself } from "../known-logs.ts";
 import { type Judgement, lookUp } from "../look-up.ts";
-import {
-  fetchNotaryEntryStatus,
-  type NotaryContact,
+import {  type NotaryContact,
   type NotaryEntryStatus,
   statusFromLocalIssuers,
-} from "../record-status.ts";
+} from "../notary-entry-status.ts";
 import { buildResult, isFinalVerdict, withSourceVerdict } from "./build-result.ts";
 import type { JudgeContext, JudgeOutcome, JudgeResult, Obstacle, StatementQuery } from "./judge-types.ts";
 import { emptyResultDetails } from "./verdict-precedence.ts";
@@ -237,6 +235,16 @@ function isSignedByEarlierKeys(proof: ProofFile | undefined, { reached: connecti
   const earlierKeys = connection !== undefined && "status" in connection ? (connection.status.earlierKeys ?? []) : [];
   const keys = proof?.receipts.map((receipt) => keysOfReceipt(receipt)?.receiptKey) ?? [];
   return earlierKeys.some(({ receiptKey }) => keys.includes(receiptKey));
+}
+
+/** The code that asks is loaded on demand, since a page without a network never needs it. */
+async function fetchNotaryEntryStatus(
+  verified: VerifiedProof | undefined,
+  { reached: connection, isTrusted }: CheckedNotary,
+): Promise<NotaryEntryStatus> {
+  if (connection === undefined) return { contact: "not_asked" };
+  if ("error" in connection) return { contact: "unreachable", failureReason: connection.error.message };
+  return (await import("../record-status.ts")).fetchNotaryEntryStatus(verified, connection, isTrusted);
 }
 
 /** What the notary knows about the recording that a redacted file was made from. */

@@ -17,7 +17,7 @@ import type { EnrolledIssuer, PaperStep, RecordStanding } from "../api-types.ts"
 import type { ConnectResult, NotaryWarning } from "../check-notary.ts";
 import type { Pins } from "../known-logs.ts";
 import type { LedgerNode } from "../ledger-nodes.ts";
-import type { NotaryContact, Withdrawal } from "../record-status.ts";
+import type { NotaryContact, Withdrawal } from "../notary-entry-status.ts";
 import type { Standing } from "./standing-types.ts";
 
 /** A query about one statement, by hash. */

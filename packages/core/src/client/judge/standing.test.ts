@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PaperStep } from "../api-types.ts";
+import { recordStandingOfSteps } from "./gather-record-standings.ts";
 import type { JudgedContent, JudgeResult } from "./judge-types.ts";
-import { decideStanding, recordStandingOfSteps, type StandingContext, standingOfVersion } from "./standing.ts";
+import { decideStanding, type StandingContext, standingOfVersion } from "./standing.ts";
 
 const now = Date.parse("2027-01-10T06:00Z") / 1000;
 const answered = [{ name: "later", status: "pass" }];

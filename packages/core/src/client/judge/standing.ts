@@ -4,7 +4,7 @@
  */
 import { type Force, toEndReason } from "../../statement/standing-marks.ts";
 import type { LaterStatement, Report } from "../../verify/verify-report.ts";
-import type { PaperStep, VersionStatus } from "../api-types.ts";
+import type { VersionStatus } from "../api-types.ts";
 import type { JudgedAttachment, JudgeResult, RecordAnswer } from "./judge-types.ts";
 import type { Ending, Standing, UnknownCause } from "./standing-types.ts";
 import { isGenuine, isWithdrawn } from "./verdict-precedence.ts";
@@ -170,25 +170,4 @@ function findDoubts(result: JudgeResult, report: Report, context: StandingContex
 function needsRegister({ behindSteps }: JudgeResult, { issuedBy, record }: Report): boolean {
   if (behindSteps !== undefined || issuedBy?.capacity !== undefined) return true;
   return record !== undefined && (record.isInstrument === true || record.force === undefined);
-}
-
-/**
- * What a paper's steps say of it. It has ended if the effect of all has, so one that was recorded again still holds.
- * @param steps at least one
- */
-export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer {
-  const disputed = steps.find((step) => step.disputed !== undefined)?.disputed;
-  const incomplete = steps.some((step) => step.incomplete) && ({ incomplete: true } as const);
-  const endings = steps.flatMap(({ ended: step }) => {
-    if (step === undefined || step.isPartly) return [];
-    // A notary of version 0.4.0 gives no reason. Its only correction that ends anything is a court's.
-    const { reason = step.name === "correct-index" ? "void" : "closed", registeredAt: at, instrument } = step;
-    return { reason, at, ...(instrument !== undefined && { instrument }) };
-  });
-  const ending = endings.find(({ reason }) => reason !== "void") ?? endings[0];
-  return {
-    ...(ending && endings.length === steps.length && { ended: ending }),
-    ...(disputed && { disputed }),
-    ...incomplete,
-  };
 }

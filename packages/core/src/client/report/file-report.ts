@@ -10,7 +10,7 @@ import type { Check, Report } from "../../verify/verify-report.ts";
 import type { PaperStep } from "../api-types.ts";
 import type { CopiedRecord, InnerSeal, LesserClaim, Unchecked } from "../judge/judge-types.ts";
 import type { Standing } from "../judge/standing-types.ts";
-import type { Withdrawal } from "../record-status.ts";
+import type { Withdrawal } from "../notary-entry-status.ts";
 import type { ContainerReport } from "./container-report.ts";
 
 /** One of the checks in core's report, or the check "proof", which says whether a proof exists. */

@@ -54,14 +54,14 @@ const wordsOf = { en, es } as const;
  * Takes screenshots for a person to review, in English on a desktop and in Spanish on a phone, and checks WCAG in those
  * two views. Also checks that neither language scrolls sideways at any width.
  */
-async function examine(page: Page, name: string): Promise<void> {
+async function examine(page: Page, name: string, isStandingUnknown = false): Promise<void> {
   const { outcome } = await verdict(page);
   for (const [language, own] of [
     ["es", "phone"],
     ["en", "desktop"],
   ] as const) {
     await page.locator(`.site-header__languages [lang=${language}]`).click();
-    const { title } = wordsOf[language].outcomes[outcome as JudgeOutcome];
+    const { title } = isStandingUnknown ? wordsOf[language].standing.unknown : wordsOf[language].outcomes[outcome as JudgeOutcome];
     await page.locator(".verdict h2", { hasText: new RegExp(`^${title}$`) }).waitFor();
     for (const [width, size] of Object.entries(widths)) {
       await page.setViewportSize(size);
@@ -237,7 +237,8 @@ test("an unreachable notary: no verdict without a proof; with one the file is ve
   await drop(page, proof);
   await page.locator('.verdict[data-outcome="verified"]').waitFor();
   assert.match((await verdict(page)).words, /system cannot be reached/);
-  await examine(page, "verified-offline");
+  assert.equal(await page.locator(".verdict--caution").count(), 1, "it is not green");
+  await examine(page, "verified-offline", true);
   await page.getByRole("button", { name: "Start over" }).click();
   await drop(page, flipByte(file, 0), proof);
   assert.equal((await verdict(page)).outcome, "altered");

@@ -78,7 +78,7 @@ async function observe(t: TestContext, base: string, token: string, name: string
       `applications/${number}`,
       `applications/${number}/documents`,
     ]),
-    ...numbers.flatMap((number) => [`records/${number}`, `records/${number}/links`]),
+    ...numbers.flatMap((number) => [`records/${number}`, `records/${number}/links`, `records/${number}/standing`]),
     ...[...names, "quill", "zorn", "birch", "oak"].map((q) => `search?${new URLSearchParams({ q })}`),
   ].map((path) => `/v1/registers/instruments/${path}`);
   for (const path of paths) {
