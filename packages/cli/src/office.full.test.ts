@@ -260,8 +260,12 @@ test("a notary with stolen keys is not trusted to say that nothing was revoked, 
   const path = join(here.home, "deed.proof");
   const [proof, trust] = [readProof(path), parseTrustFile(readFileSync(join(here.home, "trust.json"), "utf8"))];
   const report = await verifyProof({ proof: readFileSync(path), digest: proof.statement.digest, trust });
-  const pinned = { reached: await reachNotaryForMany({ url: notary.url }), isTrusted: true, trust, warnings: [] };
+  const connection = await reachNotaryForMany({ url: notary.url });
+  assert.ok("status" in connection);
   const stolen = { ...trust, logs: trust.logs.map((log) => ({ ...log, stolenSince: 1 })) };
-  assert.equal((await fetchNotaryEntryStatus({ proof, report, trust }, pinned)).contact, "reached");
-  assert.equal((await fetchNotaryEntryStatus({ proof, report, trust: stolen }, pinned)).contact, "other_keys");
+  assert.equal((await fetchNotaryEntryStatus({ proof, report, trust }, connection, true)).contact, "reached");
+  assert.equal(
+    (await fetchNotaryEntryStatus({ proof, report, trust: stolen }, connection, true)).contact,
+    "other_keys",
+  );
 });

@@ -3,13 +3,13 @@
  * to 128 of them. The others are asked about one by one, a few at a time, and within the notary's rate limit.
  */
 
-import type { RegisterSummary } from "./api-types.ts";
 import { createKeyedLock, createLock } from "../async/lock.ts";
 import { pause, retry } from "../async/retry.ts";
 import { encodeHex } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
 import { fallbackIf } from "../fallback.ts";
 import { v } from "../json/json-schema.ts";
+import type { RegisterSummary } from "./api-types.ts";
 import { type ConnectResult, connectWithWatch } from "./check-notary.ts";
 import { createSend, type Send } from "./http.ts";
 import { getJson } from "./json-requests.ts";

@@ -12,7 +12,6 @@ import type { SignedOperator } from "../statement/operator-statement.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { emptyTrust, type Trust } from "../trust/trust-file.ts";
 import type { EnrolledIssuer, PaperStep, RecordStanding } from "./api-types.ts";
-import { showsTrustedKeys } from "./fetch-later-statements.ts";
 import { createSend } from "./http.ts";
 import { getJson } from "./json-requests.ts";
 import {
@@ -31,6 +30,7 @@ import {
 import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 import type { MirrorCopy, NotaryStatus } from "./notary-status.ts";
 import { type AnswerWatch, type WatchedFetch, watchAnswers } from "./signed-answers.ts";
+import { showsTrustedKeys } from "./trusted-log.ts";
 
 export interface ConnectedNotary {
   readonly url: string;

@@ -3,19 +3,18 @@
 import { equalBytes } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { fallbackIf, ifValid } from "../fallback.ts";
-import { followKeys, namesKeys } from "../log-keys/follow-keys.ts";
-import type { KeyHistory } from "../log-keys/key-history.ts";
-import { isInUse } from "../log-keys/pins.ts";
+import { followKeys } from "../log-keys/follow-keys.ts";
 import { logsShareKeys } from "../log-keys/successor.ts";
 import { entryHashes } from "../statement/entry-hashes.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import { readStatementEnvelope } from "../statement/signed-header.ts";
 import type { Trust } from "../trust/trust-file.ts";
 import { verify } from "../verify/verify.ts";
-import type { Check, Report } from "../verify/verify-report.ts";
+import type { Report } from "../verify/verify-report.ts";
 import { collectEntries, findProofAtIndexes } from "./find-entries.ts";
 import type { NotaryClient } from "./notary-client.ts";
 import type { NotaryStatus } from "./notary-status.ts";
+import { isInLog, showsTrustedKeys } from "./trusted-log.ts";
 
 /** A verified proof: its report, and the trust that the report rests on. */
 export interface VerifiedProof {
@@ -96,21 +95,6 @@ async function findInSuccessor(
     if (isInLog(report) && report.entry?.origin === origin) return proof;
   }
   return undefined;
-}
-
-/** Whether the proof is valid and shows that the log has the entry, under trusted keys. */
-export function isInLog({ verdict, checks }: Report): boolean {
-  const requiredChecks: readonly Check["name"][] = ["inclusion", "receipt", "checkpoint", "log"];
-  const hasPassed = (name: Check["name"]): boolean =>
-    checks.some((check) => check.name === name && check.status === "pass");
-  return verdict !== "invalid" && requiredChecks.every(hasPassed);
-}
-
-/** Whether a notary shows keys that are trusted for its log, and not replaced; true when no keys are known for the log. */
-export function showsTrustedKeys(keyHistory: KeyHistory, trust: Trust): boolean {
-  const knownLogs = followKeys(trust, keyHistory).logs.filter((log) => log.origin === keyHistory.origin);
-  const matchingLogs = knownLogs.filter((log) => namesKeys(log, keyHistory));
-  return knownLogs.length === 0 || (matchingLogs.length > 0 && matchingLogs.every(isInUse));
 }
 
 /** The entry's proven index or, if none is proven, those that the proof claims. `origin` limits them to one log. */

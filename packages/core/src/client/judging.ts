@@ -20,10 +20,8 @@ export {
   fetchLaterStatements,
   fetchLaterStatements as askLater,
   findProof,
-  isInLog,
   type LaterStatementsResult,
   type LaterStatementsResult as News,
-  showsTrustedKeys,
   type VerifiedProof,
   type VerifiedProof as Verified,
 } from "./fetch-later-statements.ts";
@@ -68,3 +66,4 @@ export {
 export type { LedgerNode } from "./ledger-nodes.ts";
 export { type Judgement, type LookUp, lookUp, maxLookedUp } from "./look-up.ts";
 export type { NotaryContact, Withdrawal } from "./notary-entry-status.ts";
+export { isInLog, showsTrustedKeys } from "./trusted-log.ts";

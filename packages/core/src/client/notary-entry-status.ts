@@ -40,7 +40,10 @@ export const signedResponseBasis: ResponseBasis = { issuersBasis: "notary" };
 type Enrollment = Pick<EnrolledIssuer, "thumbprint" | "revokedAt" | "reason">;
 
 /** Whether the notary has withdrawn the enrollment of the issuer's key, or of a certificate in its chain. */
-export function findRevocation({ statement, evidence }: ProofFile, issuers: readonly Enrollment[]): Withdrawal | undefined {
+export function findRevocation(
+  { statement, evidence }: ProofFile,
+  issuers: readonly Enrollment[],
+): Withdrawal | undefined {
   const signerThumbprints = [statement.key.thumbprint, ...(evidence.chain ?? []).map(sha256)].map(encodeBase64Url);
   const revokedIssuer = issuers.find(
     ({ revokedAt, thumbprint }) => revokedAt !== undefined && signerThumbprints.includes(thumbprint),

@@ -12,11 +12,11 @@ import {
   fetchLaterStatements,
   type LaterStatementsResult,
   sendNewerCheckpoint,
-  showsTrustedKeys,
   type VerifiedProof,
 } from "./fetch-later-statements.ts";
 import { findInherited } from "./find-inherited.ts";
 import { findRevocation, type NotaryEntryStatus, signedResponseBasis, type Withdrawal } from "./notary-entry-status.ts";
+import { showsTrustedKeys } from "./trusted-log.ts";
 import type { ResponseBasis } from "./unsigned-answers.ts";
 
 /** Asks the notary of the proof's log. Does not throw on a bad answer. */

@@ -1,11 +1,5 @@
 /** Passes the page's input to core's `judgeContent`, and adds what the page needs to show the result. */
-import {
-  decodeHex,
-  defaultSubject,
-  maxProofFileLength,
-  parseTrustFile,
-  type Report,
-} from "@attestry/core";
+import { decodeHex, defaultSubject, maxProofFileLength, parseTrustFile, type Report } from "@attestry/core";
 import {
   followPin,
   judgeContent,

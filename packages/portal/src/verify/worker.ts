@@ -45,7 +45,8 @@ async function handleRequest(request: Exclude<VerifyRequest, { isCancelled: true
   const { id } = request;
   if ("input" in request)
     return { id, result: await verifyInput(request.input, undefined, createProgressReporter(id)) };
-  if ("record" in request) return { id, currentAsOf: await (await import("./record-status.ts")).proveCurrent(request.record) };
+  if ("record" in request)
+    return { id, currentAsOf: await (await import("./record-status.ts")).proveCurrent(request.record) };
   const text = decodeTrustFile(request.trustFile);
   return { id, parsedTrustFile: { text, logs: parseTrustFile(text).logs.map(({ origin }) => origin) } };
 }

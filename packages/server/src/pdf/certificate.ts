@@ -3,7 +3,7 @@
  * entry's proof file shows, and how to check that without trusting the certificate.
  */
 
-import { encodeHex, type LaterStatement, type QuotedCheckpoint, thumbprintUri, type Verdict } from "@attestry/core";
+import { encodeHex, type LaterStatement, type QuotedCheckpoint, thumbprintUri } from "@attestry/core";
 import type { JudgedContent, UnknownCause } from "@attestry/core/client/judge";
 import { formatDay, formatTime } from "@attestry/core/internal/format";
 import { type CertificateFacts, type EntryToCertify, readCertificateFacts } from "./certificate-facts.ts";

@@ -23,13 +23,11 @@ import {
   type NotaryWarning,
   pinKeys,
 } from "../check-notary.ts";
-import { isInLog, type VerifiedProof } from "../fetch-later-statements.ts";
+import type { VerifiedProof } from "../fetch-later-statements.ts";
 import { keysOfReceipt, type LogKeys, proofItself } from "../known-logs.ts";
 import { type Judgement, lookUp } from "../look-up.ts";
-import {  type NotaryContact,
-  type NotaryEntryStatus,
-  statusFromLocalIssuers,
-} from "../notary-entry-status.ts";
+import { type NotaryContact, type NotaryEntryStatus, statusFromLocalIssuers } from "../notary-entry-status.ts";
+import { isInLog } from "../trusted-log.ts";
 import { buildResult, isFinalVerdict, withSourceVerdict } from "./build-result.ts";
 import type { JudgeContext, JudgeOutcome, JudgeResult, Obstacle, StatementQuery } from "./judge-types.ts";
 import { emptyResultDetails } from "./verdict-precedence.ts";

@@ -61,7 +61,9 @@ async function examine(page: Page, name: string, isStandingUnknown = false): Pro
     ["en", "desktop"],
   ] as const) {
     await page.locator(`.site-header__languages [lang=${language}]`).click();
-    const { title } = isStandingUnknown ? wordsOf[language].standing.unknown : wordsOf[language].outcomes[outcome as JudgeOutcome];
+    const { title } = isStandingUnknown
+      ? wordsOf[language].standing.unknown
+      : wordsOf[language].outcomes[outcome as JudgeOutcome];
     await page.locator(".verdict h2", { hasText: new RegExp(`^${title}$`) }).waitFor();
     for (const [width, size] of Object.entries(widths)) {
       await page.setViewportSize(size);

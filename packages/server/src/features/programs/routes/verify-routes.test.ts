@@ -56,7 +56,10 @@ test("a verdict fetches the proof once, signs no checkpoint again, and checks ea
     ...cost,
     reads: ["/v1/status", "/v1/entries", proofPath, "/v1/issuers", "/v1/papers/"],
   });
-  assert.deepEqual(await measure({ sha256, proof }), { ...cost, reads: ["/v1/status", "/v1/issuers", proofPath, "/v1/papers/"] });
+  assert.deepEqual(await measure({ sha256, proof }), {
+    ...cost,
+    reads: ["/v1/status", "/v1/issuers", proofPath, "/v1/papers/"],
+  });
 
   await post("revoke", { entry, reason: "error" });
   for (const body of [{ sha256 }, { sha256, proof }]) assert.equal((await post("verify", body)).verdict, "revoked");
