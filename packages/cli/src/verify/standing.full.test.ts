@@ -23,8 +23,8 @@ const secondVerifier = join(import.meta.dirname, "../../../../examples/verify.py
 const noPython = spawnSync("python3", ["--version"]).status !== 0 && "needs python3";
 
 const wordOf = (standing: Standing): StandingWord => (standing.state === "ended" ? standing.reason : standing.state);
-const byName = <T>(papers: readonly Paper[], valueOf: (paper: Paper) => T): Record<string, T> =>
-  Object.fromEntries(papers.map((paper) => [paper.name, valueOf(paper)]));
+const byName = <T>(papers: readonly Paper[], expectationOf: (paper: Paper) => T): Record<string, T> =>
+  Object.fromEntries(papers.map((paper) => [paper.name, expectationOf(paper)]));
 const wordsOf = (reports: readonly Json[]): Record<string, StandingWord> =>
   Object.fromEntries(reports.map(({ file, standing }) => [file, wordOf(standing)]));
 const jwtPartOf = (jwt: string): Json => JSON.parse(Buffer.from(jwt.split(/[.~]/)[1] ?? "", "base64url").toString());
