@@ -10,6 +10,7 @@ import { sha256 } from "../crypto/index.ts";
 import { handOverKind } from "../custody/custody-event.ts";
 import { AttestryError } from "../errors.ts";
 import type { Checkpoint } from "../note/checkpoint.ts";
+import type { PaperRecord } from "../statement/standing-marks.ts";
 import type { ExtractedRecord } from "../statement/statement-claims.ts";
 import {
   findUnknownCritical,
@@ -19,7 +20,6 @@ import {
   type UnknownFeature,
   unsupportedError,
 } from "../unknown-feature.ts";
-import type { PaperRecord } from "../verify/verify-report.ts";
 import { bytesCodec, type CborCodec, listCodec, mapCodec, optionalCodec, stepErrorCode } from "./cbor-codec.ts";
 import { findVoidingOrder, voidLinkKind } from "./counter-fields.ts";
 import { type Erasure, erasureContentType, parseErasure } from "./erasure.ts";

@@ -1,6 +1,5 @@
 /** Says with one word whether a record holds, or why it does not (docs/format/standing.md). */
-import type { Force } from "../statement/standing-marks.ts";
-import type { PaperRecord } from "../verify/verify-report.ts";
+import type { Force, PaperRecord } from "../statement/standing-marks.ts";
 import { expiredState, legalForceOf } from "./record-validity.ts";
 import type { Rules } from "./register-rules.ts";
 import { endReasonOfStep } from "./step-end-reasons.ts";

@@ -35,6 +35,18 @@ export interface StandingMarks {
   readonly term?: Term;
 }
 
+/** What a register's paper says of its record, as of the day of issue. */
+export interface PaperRecord {
+  /** Absent if the proof does not show it. */
+  readonly force?: Force;
+  /** The last day in force, like 2027-01-31. */
+  readonly lastDay?: string;
+  /** The last second of that day in the agency's time zone, if the statement names it. */
+  readonly endsAt?: number;
+  /** Set for a counter's instrument, which another instrument can release without changing its record. */
+  readonly isInstrument?: true;
+}
+
 /** The content type of the notary's statements that end a register's paper. They are about its entry's leaf hash. */
 export const outdatedContentType = "application/vnd.attestry.register-outdated";
 

@@ -19,11 +19,12 @@ import { checkHistory, type ExpectedLedgerVersion, type ProveEntry } from "../re
 import { isDay } from "../register/field-rules.ts";
 import { isExpiredOn } from "../register/record-validity.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
+import type { PaperRecord } from "../statement/standing-marks.ts";
 import { unsupportedError } from "../unknown-feature.ts";
 import type { EntryVerification } from "./check-later-statements.ts";
 import { unknownFinding } from "./check-tree.ts";
 import { type CheckFinding, formatIsoTime, runCheck } from "./run-check.ts";
-import type { Check, PaperRecord } from "./verify-report.ts";
+import type { Check } from "./verify-report.ts";
 
 /** The `trust` text of this check, which says what its result relies on. */
 const rulesTrustText = "the register's rules and the parties' signatures";

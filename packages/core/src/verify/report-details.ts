@@ -1,11 +1,11 @@
 /** Builds the descriptive parts of a report. Nothing here affects the verdict. */
 import { leafHash } from "../merkle/hash.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
-import { standingMarksOf } from "../statement/standing-marks.ts";
+import { type PaperRecord, standingMarksOf } from "../statement/standing-marks.ts";
 import type { Statement } from "../statement/statement.ts";
 import type { OperatorKeys } from "./check-authority.ts";
 import type { TreeFinding } from "./check-tree.ts";
-import type { Check, Confirmation, PaperRecord, Report, TimeBound } from "./verify-report.ts";
+import type { Check, Confirmation, Report, TimeBound } from "./verify-report.ts";
 
 /** The results of the checks that need only the proof file. */
 export interface ProofFindings {

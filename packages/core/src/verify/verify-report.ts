@@ -3,7 +3,7 @@
 import type { QuotedCheckpoint } from "../note/quoted-checkpoint.ts";
 import type { Redaction } from "../recording/redaction.ts";
 import type { Recipe } from "../recording/redaction-recipe.ts";
-import type { EndReason, Force } from "../statement/standing-marks.ts";
+import type { EndReason, PaperRecord } from "../statement/standing-marks.ts";
 import type { Relation } from "../statement/statement-claims.ts";
 
 /**
@@ -104,18 +104,6 @@ export interface LaterStatement {
   readonly index: number;
   /** Set if a register has ended its own paper: why, and the number of the court's order that made it void. */
   readonly ending?: { readonly reason: EndReason; readonly instrument?: string };
-}
-
-/** What a register's paper says of its record, as of the day of issue. */
-export interface PaperRecord {
-  /** Absent if the proof does not show it. */
-  readonly force?: Force;
-  /** The last day in force, like 2027-01-31. */
-  readonly lastDay?: string;
-  /** The last second of that day in the agency's time zone, if the statement names it. */
-  readonly endsAt?: number;
-  /** Set for a counter's instrument, which another instrument can release without changing its record. */
-  readonly isInstrument?: true;
 }
 
 /** The strength of `verified`: who confirms the signer's identity, and whose clock gives the time. */

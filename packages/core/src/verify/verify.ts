@@ -5,6 +5,7 @@ import { fallbackIf } from "../fallback.ts";
 import { followKeys, propagateKeyThefts, readProofKeys } from "../log-keys/follow-keys.ts";
 import { leafHash } from "../merkle/hash.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
+import type { PaperRecord } from "../statement/standing-marks.ts";
 import type { Trust } from "../trust/trust-file.ts";
 import { isUnsupported } from "../unknown-feature.ts";
 import { checkAuthority, resolveOperators, withNotaryKeysAsRevokers } from "./check-authority.ts";
@@ -25,7 +26,7 @@ import { findBlockingCheck, isFatalFailure, isUnresolved, optionalChecks, verdic
 import { summarizeUnreadable, summarizeVerdict } from "./verdict-summary.ts";
 import { noCache, type VerifyCache } from "./verify-cache.ts";
 import type { PostRegistrationOption, RecordStatusOptions, VerifyOptions } from "./verify-options.ts";
-import type { Check, PaperRecord, RecordStatusReport, Report } from "./verify-report.ts";
+import type { Check, RecordStatusReport, Report } from "./verify-report.ts";
 import { determineVouchedBy } from "./vouched-by.ts";
 
 /**

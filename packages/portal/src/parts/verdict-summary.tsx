@@ -30,7 +30,7 @@ const captions: { readonly [outcome in JudgeOutcome]?: "ofProof" | "claims" } = 
 };
 
 /** The record and version that an extract from a register shows, if the check of its history passed. */
-export function extractOf(report: VerifyResult["report"]): [record: string, version: string] | undefined {
+function extractOf(report: VerifyResult["report"]): [record: string, version: string] | undefined {
   const facts = report?.checks.find(({ name, status }) => name === "register" && status === "pass")?.facts;
   return facts && [String(facts["record"]), String(facts["version"])];
 }
