@@ -2,12 +2,14 @@
  * Plays the own scripts of Azure's template and of the chart through a notary's life, with real notaries and the stand-ins
  * of `test-kit/deployments`. ATTESTRY_TEST_RUNS=2 adds the rarer restores and failures.
  */
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { missing, startBlobEmulator } from "../../../azure/test-kit/emulators.ts";
+import { skipUnlessRelease } from "../../../core/test-kit/runs.ts";
 import { findSamples } from "../../../core/test-kit/samples.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
@@ -292,7 +294,9 @@ exec node -e 'const pem = fs.readFileSync(process.argv[1]);
   https.createServer({ cert: pem, key: pem }, (_, reply) => reply.end("ok")).listen(process.env.PORT, "127.0.0.1")' "$ROOT/${pemPath}"
 `;
 
-test("on Azure, a start that was refused leaves nothing in the way", { skip: noAzure }, async (t) => {
+test("on Azure, a start that was refused leaves nothing in the way", {
+  skip: skipUnlessRelease() || noAzure,
+}, async (t) => {
   const { azure, deploy } = await operateAzure(t, "refused");
   const refuseLockOut = `grep -qs clientId "$ATTESTRY_DATA/portal.json" ||
     printf '%s\\n' "$@" | grep -qx -- --accept-lock-out || exit 2`;
@@ -343,7 +347,9 @@ async function deployReleased(t: TestContext): Promise<[AzureOperator, (version:
   return [operator, await storeRecord({ sandbox: azure, attestry })];
 }
 
-test("a notary that 0.3.0 has deployed on Azure keeps its log through the upgrade", { skip: noReleased }, async (t) => {
+test("a notary that 0.3.0 has deployed on Azure keeps its log through the upgrade", {
+  skip: skipUnlessRelease() || noReleased,
+}, async (t) => {
   const [{ azure, deploy, attestry }, assertRuns] = await deployReleased(t);
   assertOk(await deploy({ packageUrl: azure.publish("new.tgz", programs.first) }));
   assert.equal(eventsOf(azure), "build backup stop backup");
@@ -409,7 +415,7 @@ test("a notary's life on Kubernetes", { skip: noSandbox || noHelm }, async (t) =
   });
 });
 
-test("the chart guards a notary's data", { skip: noSandbox || noHelm }, async (t) => {
+test("the chart guards a notary's data", { skip: skipUnlessRelease() || noSandbox || noHelm }, async (t) => {
   const cluster = await playKubernetes(t);
   assert.equal((await run(["init", "--for", "kubernetes", ...office], { home: cluster.root })).code, 0);
   cluster.write("images/first/attestry", pretenderOf("volumes/tls/tls.crt"));

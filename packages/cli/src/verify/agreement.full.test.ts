@@ -1,6 +1,8 @@
 /** Every kind of content, with every fate, in every place that shows a verdict: all places agree. */
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { builtPortal } from "../../../portal/test-kit/browser.ts";
 import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
 import { befall, type Fate, fates, kinds, type Made, type Stage } from "../../test-kit/exhibits.ts";
@@ -57,7 +59,7 @@ async function setScene(t: TestContext, fate: Fate): Promise<[Scene, Map<string,
   return [{ ...stage, ...reader }, all];
 }
 
-for (const [fate, verdict] of Object.entries(fates) as [Fate, string][])
+for (const [fate, verdict] of sampleCases(Object.entries(fates) as [Fate, string][], 3))
   test(`${fate}: every place says ${verdict} of every kind of content`, { skip: noPlaces }, async (t) => {
     const [scene, all] = await setScene(t, fate);
     const wrong: string[] = [];

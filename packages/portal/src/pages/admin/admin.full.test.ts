@@ -1,4 +1,5 @@
 // The page `admin`: each section end to end, in a real browser against a real notary.
+
 import assert from "node:assert/strict";
 import { KeyObject } from "node:crypto";
 import { writeFileSync } from "node:fs";
@@ -11,6 +12,7 @@ import { anvilAccountKey, startAnvil } from "@attestry/ledger";
 import { createAccount, deployContract } from "@attestry/ledger/evm";
 import type { Locator, Page } from "playwright-core";
 import { issue, pem } from "../../../../core/test-kit/certificates.ts";
+import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
 import type { ServerOptions } from "../../../../server/src/app/server.ts";
 import { evmLedger } from "../../../../server/src/notary/anchoring/evm/evm-ledger.ts";
 import { startWitness } from "../../../../server/src/notary/witness/start-witness.ts";
@@ -405,7 +407,9 @@ test("an audit started from the page passes, and a later one reports tampering w
   await look(page, "admin-audit-stopped-es");
 });
 
-test("in Spanish, on a phone, by keyboard alone: moving between sections, creating a token, signing somebody out and running an audit", async (t) => {
+test("in Spanish, on a phone, by keyboard alone: moving between sections, creating a token, signing somebody out and running an audit", {
+  skip: skipUnlessRelease(),
+}, async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t, { at: "/issuers?lang=es", width: "phone" });
   await page.locator(".listed__one").first().waitFor();
@@ -508,7 +512,7 @@ test("in Spanish, on a phone, by keyboard alone: moving between sections, creati
   await look(page, "admin-audit-done-phone-es");
 });
 
-test("the list of actions is paginated", async (t) => {
+test("the list of actions is paginated", { skip: skipUnlessRelease() }, async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const access = clientOf(server);

@@ -6,6 +6,7 @@ import { type TestContext, test } from "node:test";
 import { parseProofFile, sha256, verify } from "@attestry/core";
 import type { FileChooser, Locator, Page } from "playwright-core";
 import { testMail, testZip } from "../../../../core/test-kit/containers.ts";
+import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
 import { bytesOf, type TestServer, temporaryFolder, trustIn } from "../../../../server/test-kit/notary.ts";
 import {
   checkAccessibility,
@@ -91,7 +92,7 @@ test("a clerk's first day: the key is created and enrolled, files are dropped, a
   await page.locator(".verdict[data-outcome=registered]").waitFor();
 });
 
-test("a dropped folder adds its files, those of subfolders too", async (t) => {
+test("a dropped folder adds its files, those of subfolders too", { skip: skipUnlessRelease() }, async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { page } = await enter(t);
   await enrol(page);
@@ -161,7 +162,9 @@ test("no script can read the key, and it survives a reload", async (t) => {
   assert.ok(server.notary.issuers.list().some(({ id }) => shown?.endsWith(id)));
 });
 
-test("closing the tab midway loses nothing: signed statements are registered exactly once when it is reopened", async (t) => {
+test("closing the tab midway loses nothing: signed statements are registered exactly once when it is reopened", {
+  skip: skipUnlessRelease(),
+}, async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t);
   await enrol(page);
@@ -230,7 +233,9 @@ test("an open page reports changed log keys, keeps signed statements, and contin
   await state(page, "after.txt").getByText("Was already registered").waitFor();
 });
 
-test("fifty scans with a reload half way: the page names the missing files, and the same folder completes them", async (t) => {
+test("fifty scans with a reload half way: the page names the missing files, and the same folder completes them", {
+  skip: skipUnlessRelease(),
+}, async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t);
   await enrol(page);
