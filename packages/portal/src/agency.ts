@@ -6,6 +6,8 @@ export interface Agency {
   readonly phone?: string;
   readonly email?: string;
   readonly website?: string;
+  /** What staff read before they sign in. Each line is a paragraph. */
+  readonly signInNotice?: string;
 }
 
 const agencyJson = globalThis.document?.querySelector<HTMLMetaElement>("meta[name=agency]")?.content;

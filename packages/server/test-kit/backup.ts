@@ -50,7 +50,7 @@ export interface RunningCopy extends RunningServer {
 }
 
 export async function startCopy(t: TestContext, options: ServerOptions): Promise<RunningCopy> {
-  const server = await startServer({ port: 0, ...options });
+  const server = await startServer({ port: 0, failedSignInDelayMs: 0, ...options });
   t.after(() => server.close());
   const contact = { url: server.url, token: readFileSync(join(options.data, "admin.token"), "utf8").trim() };
   return {

@@ -88,7 +88,7 @@ export async function startTestServer(t: TestContext, options: Partial<ServerOpt
   const data = options.data ?? temporaryFolder(t);
   // A run in the background would read rows that a test has edited, and send mail that it does not expect.
   const checkTimes = { firstDelayMs: Number.POSITIVE_INFINITY, intervalMs: Number.POSITIVE_INFINITY };
-  const server = await startServer({ data, port: 0, checkTimes, ...options });
+  const server = await startServer({ data, port: 0, checkTimes, failedSignInDelayMs: 0, ...options });
   t.after(() => server.close());
   const issuer = createIssuer();
   await server.notary.issuers.addKey(issuer.signer.publicKey);

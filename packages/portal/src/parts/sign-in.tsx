@@ -5,6 +5,7 @@ import { useShell } from "../shell.ts";
 import { useAction } from "../use-action.ts";
 import { Button } from "./button.tsx";
 import { FailureAlert } from "./failure-alert.tsx";
+import { SignInNotice } from "./sign-in-notice.tsx";
 
 /** @param text who the page is for, and who needs no account */
 export function SignIn({ text, session }: { readonly text: string; readonly session: Session }): VNode {
@@ -18,6 +19,7 @@ export function SignIn({ text, session }: { readonly text: string; readonly sess
     <section aria-labelledby="sign-in">
       <h2 id="sign-in">{words.signIn.heading}</h2>
       <p>{text}</p>
+      <SignInNotice />
       {session.providers.map(({ id, label, path }) => (
         <p key={id}>
           <a class="usa-button" href={`${path}?to=${returnTo}`}>

@@ -1,12 +1,13 @@
 /** The signed-in user, and signing out. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { postChange, type Session } from "../session.ts";
 import { useShell } from "../shell.ts";
 
 export function UserMenu({ session }: { readonly session: Session }): VNode {
   const { words } = useShell();
   const [failed, setFailed] = useState(false);
+  useEffect(() => void import("../report-activity.ts").then(({ watchActivity }) => watchActivity()), []);
   const signOut = async (): Promise<void> => {
     setFailed(false);
     try {

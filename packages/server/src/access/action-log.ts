@@ -54,6 +54,8 @@ export interface ActionLog {
    *   wider than its column
    */
   perform<T = void>(actor: Principal, request: ActionRequest, apply?: () => Promise<T>): Promise<T>;
+  /** Calls the listener for each action that this notary records from now on, once it is in the log. */
+  onRecorded(listener: (action: RecordedAction) => void): void;
   /** How many actions there are. */
   count(): Promise<number>;
   /** Oldest first. Incomplete while the store lacks an action that the log has. */
@@ -107,6 +109,7 @@ export function createActionLog(deps: ActionLogDeps): ActionLog & PendingActions
     body: event,
     statement: new Uint8Array(),
   });
+  const listeners: ((action: RecordedAction) => void)[] = [];
   const journal = createJournal<PendingAction>({
     issuer,
     findEntryIndex: async ({ body }) => (await findLogged(body))?.entryIndex,
@@ -121,6 +124,7 @@ export function createActionLog(deps: ActionLogDeps): ActionLog & PendingActions
         // A shared history reads the action itself, in the order of the log: other notaries register actions too.
         if (finish === undefined) await deps.onInterrupted?.(action);
         else if (!isShared) currentHistory.add(row);
+        for (const listener of listeners) listener(action);
         await deps.writeRows?.(action);
         await finish?.();
         await store.setActionEntry(sequence, row.entryIndex);
@@ -149,6 +153,7 @@ export function createActionLog(deps: ActionLogDeps): ActionLog & PendingActions
 
   return {
     perform,
+    onRecorded: (listener) => void listeners.push(listener),
     async listLoggedPending() {
       const loggedActions = await Array.fromAsync(await store.listPendingActions(), ({ event }) => findLogged(event));
       return loggedActions.filter((action) => action !== undefined);

@@ -66,7 +66,16 @@ async function identifyBySession(request: FastifyRequest, deps: IdentifyDeps): P
     if (typeof csrf !== "string" || !createSecretMatcher(session.csrf)(csrf))
       throw crossSiteError(`wrong CSRF token, session of ${principalName}`);
   }
+  if (isUserActivity(request)) await session.noteActivity();
   return session.principal;
+}
+
+/**
+ * Whether the request shows that somebody is at the browser: it is a change, a page that the user has opened (Fetch
+ * Metadata §2.4), or the portal's report of a key or a click. Other reads may come from a page that polls.
+ */
+function isUserActivity({ method, headers }: FastifyRequest): boolean {
+  return !isSafeMethod(method) || headers["sec-fetch-user"] === "?1" || headers["x-attestry-activity"] !== undefined;
 }
 
 async function identifyByCertificate(request: FastifyRequest, deps: IdentifyDeps): Promise<Principal | undefined> {

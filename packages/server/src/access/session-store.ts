@@ -40,6 +40,8 @@ export interface ActiveSession {
   readonly person: Person | undefined;
   /** When the session ends even if it is in use; seconds of Unix time. */
   readonly endsAt: number;
+  /** Starts the idle time-out anew. Call it only for what the user did, and not for what a page asks by itself. */
+  noteActivity(): Promise<void>;
 }
 
 export interface SessionUser {
@@ -57,7 +59,7 @@ export interface Sessions {
    * @throws POLICY_SIGN_IN if there is or was a session with that id
    */
   startForPerson(person: Person, id: string): Promise<void>;
-  /** The session with that id, if it has not ended; resets its inactivity. */
+  /** The session with that id, if it has not ended. */
   find(id: string): Promise<ActiveSession | undefined>;
   /** Signs out. If the log refuses entries, the end is recorded later. */
   end(id: string): Promise<void>;
@@ -176,11 +178,13 @@ export function createSessions({
       if (session === undefined || principal === undefined) return undefined;
       const { provider: sessionProvider, idToken, startedAt, seenAt } = session;
       await principals.checkMayAct({ ...principal, sessionStart: startedAt });
-      const time = now();
-      // A failure to store the time of use is ignored, so that a full disk does not end sessions early.
-      if (time >= seenAt + lastUseIntervalSeconds)
-        await rows.update(toSessionRow({ ...session, seenAt: time })).catch(() => {}); // harmless: optional
       return {
+        async noteActivity() {
+          const time = now();
+          // A failure to store the time of use is ignored, so that a full disk does not end sessions early.
+          if (time >= seenAt + lastUseIntervalSeconds)
+            await rows.update(toSessionRow({ ...session, seenAt: time })).catch(() => {}); // harmless: optional
+        },
         principal,
         person,
         csrf: deriveSecret(id, "csrf"),

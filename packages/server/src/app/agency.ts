@@ -12,6 +12,8 @@ export interface Agency {
   readonly phone?: string | undefined;
   readonly email?: string | undefined;
   readonly website?: string | undefined;
+  /** What staff read before they sign in (NIST SP 800-53 AC-8). Each line is a paragraph. */
+  readonly signInNotice?: string | undefined;
   readonly seal?: { readonly type: string; readonly bytes: Buffer } | undefined;
 }
 
@@ -39,6 +41,9 @@ export const agencyFileSchema: Schema<Omit<Agency, "seal"> & { readonly seal: st
   ),
   website: orUndefined(
     normalizedTextSchema(/^https?:\/\/\S{1,200}$/, 'an address such as "https://deeds.example.gov"'),
+  ),
+  signInNotice: v.exactOptional(
+    textMatching((text) => text.trim() !== "" && text.length <= 4000, "a text of 1 to 4,000 characters"),
   ),
 });
 const sealTypes: Readonly<Record<string, string>> = { ".png": "png", ".webp": "webp", ".svg": "svg+xml" };

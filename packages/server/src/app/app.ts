@@ -6,6 +6,7 @@ import { createIdentify } from "../access/identify.ts";
 import { isDeliveryFailing } from "../access/notices/delivery-failing.ts";
 import type { Notices } from "../access/notices/notices.ts";
 import { createSecretMatcher } from "../access/secrets.ts";
+import { slowFailedSignIns } from "../access/slow-failed-sign-ins.ts";
 import type { DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import type { Guards } from "../features/guards/guards.ts";
 import type { Programs } from "../features/programs/programs.ts";
@@ -70,6 +71,8 @@ export interface AppOptions extends AppSettings {
   readonly access?: AccessControl;
   /** Receives sign-ins and refusals. */
   readonly securityLog?: SecurityLog;
+  /** How long the first slowed refusal of a sign-in waits. Default: a second. */
+  readonly failedSignInDelayMs?: number;
   /** The encrypted store of files; without it its routes do not exist. */
   readonly vault?: Vault;
   /** Holds the vault's working copies and scratch files. Default: the system's temporary folder. */
@@ -130,6 +133,8 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     options.adminToken === undefined ? (): boolean => false : createSecretMatcher(options.adminToken);
   addAccessHook(app, options.access?.identify ?? createIdentify({ isAdminToken }));
   if (options.securityLog !== undefined) addSecurityHook(app, options.securityLog);
+  if (options.access !== undefined)
+    slowFailedSignIns(app, { firstDelayMs: options.failedSignInDelayMs ?? 1000, now: options.access.now });
   addStaleDatabaseHook(app, notary);
   addClosureHook(app, notary.closure);
   addResponseSigning(app, notary);

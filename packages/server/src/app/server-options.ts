@@ -34,6 +34,8 @@ export interface ServerOptions extends Omit<NotaryOptions, "agency" | "signPdf">
   readonly noticeTimes?: OutboxDelays;
   /** When the notary runs its checks. Default: a minute after the start, and then every five minutes. */
   readonly checkTimes?: CheckTimes;
+  /** How long the first slowed refusal of a sign-in waits. Default: a second. */
+  readonly failedSignInDelayMs?: number;
   /** An address that is requested after each run of the checks, unless a failure cannot be told to anybody. */
   readonly pingUrl?: string | undefined;
   /** Allows a start with settings that end passkeys, or another way to sign in. */

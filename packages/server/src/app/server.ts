@@ -3,6 +3,7 @@
  * gracefully.
  */
 
+import { logGrants } from "../access/log-grants.ts";
 import { createInvitationLink, passkeyAddressOf, requirePasskeyOrigin } from "../access/people/passkey-address.ts";
 import { localPrincipal } from "../access/roles.ts";
 import type { Registers } from "../features/registers/registers.ts";
@@ -68,6 +69,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   cleanup.defer(auditing.close);
   const securityLog = openSecurityLog(options.securityLog ?? folder.securityLog, logger);
   cleanup.defer(securityLog.close);
+  logGrants(access.actions, securityLog);
   let { tls } = options;
   addOperationMetrics({
     notary,

@@ -7,7 +7,7 @@ import { useReloadable } from "../../use-remote.ts";
 import type { AdminContext } from "./admin-context.ts";
 import { type ChecklistItemProps, Remedy } from "./checklist-remedies.tsx";
 
-/** The polling interval while a backup or a trial runs. At other times polling would keep an idle session alive. */
+/** The polling interval while a backup or a trial runs. */
 const pollIntervalMs = 2000;
 
 export function ChecklistSection({ context }: { readonly context: AdminContext }): VNode {

@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import type { PageProps } from "../../page-props.ts";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { TextField } from "../../parts/field.tsx";
+import { SignInNotice } from "../../parts/sign-in-notice.tsx";
 import { acceptInvitation, createStaffClientFor } from "../../passkey-sign-in.ts";
 import { canSignAt, createPasskey, type OwnPasskey, recoverPasskey } from "../../passkeys.ts";
 import { fetchSession } from "../../session.ts";
@@ -72,6 +73,7 @@ function AcceptInvitationForm({ words, secret, presetName }: AcceptInvitationFor
   }
   return (
     <form onSubmit={createAcceptHandler(createPasskeyOnce)}>
+      <SignInNotice />
       <p>{words.explanation}</p>
       <p>{words.asksTwiceNote}</p>
       {presetName === "" && (

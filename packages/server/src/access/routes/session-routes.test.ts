@@ -234,6 +234,7 @@ test("a session ends after half an hour idle, and after twelve hours at the late
   const busy = await signIn(server);
   for (let at = 0; at < 47; at++) {
     time += 15 * minute;
+    await busy.fetch(`${server.url}/v1/session`, { headers: { "x-attestry-activity": "1" } });
     assert.equal((await sessionOf(server, busy)).signedIn, true, `after ${at + 1} quarters`);
   }
   time += 15 * minute;

@@ -56,10 +56,13 @@ export async function sessionRoutes(app: FastifyInstance, context: AccessRouteCo
 function addSignInPages(pages: FastifyInstance, access: AccessControl): void {
   const { signIn, signInCookie } = access;
   const options = { schema: { hide: true }, exposeHeadRoute: false }; // link previews (HEAD) must not use up the one-time code
-  const localOptions = { ...options, config: { limit: signInLimits.signIn, whileClosed: "served" } } as const;
+  const localOptions = {
+    ...options,
+    config: { limit: signInLimits.signIn, whileClosed: "served", isSignIn: true },
+  } as const;
   const providerOptions = {
     ...options,
-    config: { limit: signInLimits.signIn, whileClosed: "served-once-access-confirmed" },
+    config: { limit: signInLimits.signIn, whileClosed: "served-once-access-confirmed", isSignIn: true },
   } as const;
 
   pages.get<{ Querystring: { code?: string } }>("/auth/local", localOptions, async (request, reply) => {

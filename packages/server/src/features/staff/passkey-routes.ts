@@ -16,7 +16,7 @@ import type { StaffOfficeService } from "./offices.ts";
 
 const textSchema = (maxLength: number) => Type.String({ maxLength });
 const routeOptions = (bodyProperties: Parameters<typeof Type.Object>[0]) => ({
-  config: { limit: signInLimits.passkey, whileClosed: "served-once-access-confirmed" } as const,
+  config: { limit: signInLimits.passkey, whileClosed: "served-once-access-confirmed", isSignIn: true } as const,
   schema: { hide: true, body: Type.Object(bodyProperties, strict) },
 });
 

@@ -34,6 +34,7 @@ test("without any setting, sign-ins and refusals are in the security log, and se
   assert.deepEqual(linesOf(path, "event", "who", "ip", "route", "code", "count"), [
     "started",
     "authenticated administrator 127.0.0.1",
+    "token-added administrator",
     "refused clerk 127.0.0.1 /v1/tokens POLICY_FORBIDDEN 1",
     "refused 127.0.0.1 /v1/session POLICY_UNAUTHORISED 1",
     "signed-in administrator 127.0.0.1",

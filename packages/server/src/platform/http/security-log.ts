@@ -1,5 +1,5 @@
 /**
- * The security log: sign-ins and refusals, one JSON object a line, whatever the level of the ordinary logger
+ * The security log: sign-ins, refusals and grants, one JSON object a line, whatever the level of the ordinary logger
  * (NIST SP 800-53 AU-2, AU-3). The file is opened for each line, so it can be rotated at any time.
  */
 
@@ -9,13 +9,31 @@ import { runEvery } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import { describeSystemError } from "../system/system-reason.ts";
 
+/** The administrative actions that give or take access. Each is an event of the same name. */
+export const grantEvents = [
+  "staff-invited",
+  "staff-joined",
+  "staff-roles-changed",
+  "staff-passkey-reset",
+  "staff-left",
+  "token-added",
+  "token-revoked",
+  "admin-token-replaced",
+  "device-invited",
+  "issuer-added",
+  "issuer-revoked",
+  "officials-appointed",
+] as const;
+
 /** A security event. It never contains a secret, a body or a query. */
 export interface SecurityEvent {
   readonly event:
+    | (typeof grantEvents)[number]
     | "started"
     | "stopped"
     | "signed-in"
     | "signed-out"
+    | "sign-in-slowed"
     | "authenticated"
     | "name-tried"
     | "refused"
