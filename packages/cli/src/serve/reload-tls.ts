@@ -8,13 +8,31 @@ import { interrupt } from "../interrupt.ts";
 import { readTls, type TlsCredentials, type TlsFiles } from "./read-tls.ts";
 import { watchFiles } from "./watch-files.ts";
 
+interface TlsServer {
+  replaceTls(tls: TlsCredentials): void;
+  /** A witness has no checks that could show it. */
+  noteTlsRefusal?(problem: string): void;
+}
+
+/** @returns whether there is a certificate */
+function applyTlsFiles(server: TlsServer, files: TlsFiles): boolean {
+  try {
+    const tls = readTls(files);
+    if (tls !== undefined) server.replaceTls(tls);
+    return tls !== undefined;
+  } catch (error) {
+    server.noteTlsRefusal?.((error as Error).message);
+    throw error;
+  }
+}
+
 /**
  * Watches the files until `disposables` is disposed, and installs the SIGHUP handler.
  * A signal that arrives while the server starts takes effect once it has started. If the
  * new TLS files cannot be used, the server continues with its current certificate.
  * @returns the promise `starting`, unchanged
  */
-export function reloadTlsOnChange<Server extends { replaceTls(tls: TlsCredentials): void }>(
+export function reloadTlsOnChange<Server extends TlsServer>(
   starting: Promise<Server>,
   files: TlsFiles,
   logger: Logger,
@@ -22,17 +40,14 @@ export function reloadTlsOnChange<Server extends { replaceTls(tls: TlsCredential
 ): Promise<Server> {
   const paths = [files.tlsCert, files.tlsKey, files.tlsPfx, files.tlsPasswordFile, files.clientCa];
   const renew = async (): Promise<void> => {
-    const tls = readTls(files);
-    if (tls !== undefined) (await starting).replaceTls(tls);
+    applyTlsFiles(await starting, files);
     logger.warn("a renewed TLS certificate is in use");
   };
   if (paths.some(Boolean)) disposables.use(watchFiles("using the renewed TLS certificate", paths, logger).start(renew));
   const terminals = [0, 1, 2].filter((descriptor) => isatty(descriptor));
   const reload = async (): Promise<void> => {
-    const server = await starting;
-    const tls = readTls(files);
-    if (tls !== undefined) server.replaceTls(tls);
-    logger.warn(tls === undefined ? "there is no TLS certificate to reload" : "the TLS certificate was reloaded");
+    const hasCertificate = applyTlsFiles(await starting, files);
+    logger.warn(hasCertificate ? "the TLS certificate was reloaded" : "there is no TLS certificate to reload");
   };
   process.on("SIGHUP", () => {
     // Windows sends SIGHUP only when the console is closed.

@@ -87,6 +87,8 @@ export interface RunningServer {
   }): Promise<InvitationLink>;
   /** Uses another certificate for new connections. @throws USAGE, MALFORMED_CERTIFICATE; nothing changes then */
   replaceTls(tls: Tls): void;
+  /** Tells the checks why renewed files could not be read. They warn of it until `replaceTls` succeeds. */
+  noteTlsRefusal(problem: string): void;
   /** Accepts no new requests, answers running ones, closes the log. */
   close(): Promise<void>;
 }

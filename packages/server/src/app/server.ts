@@ -13,13 +13,13 @@ import { notaryLimits } from "../notary/routes/notary-limits.ts";
 import { listen, passphraseRequiredError, stopServer } from "../platform/http/listen.ts";
 import { commonLimits } from "../platform/http/route-limit.ts";
 import { openSecurityLog } from "../platform/http/security-log.ts";
-import { replaceTls, type Tls } from "../platform/http/tls.ts";
 import { checkFipsProvider } from "../platform/keys/fips.ts";
 import { isLoopback } from "../platform/system/loopback.ts";
 import { type AppOptions, createApp } from "./app.ts";
 import { createScheduledAudits } from "./create-audits.ts";
 import { parseRegisters } from "./office.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
+import { createServedTls } from "./served-tls.ts";
 import type { RunningServer, ServerOptions } from "./server-options.ts";
 import { startBaseServices } from "./start-base-services.ts";
 import { startChecks } from "./start-checks.ts";
@@ -70,12 +70,12 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const securityLog = openSecurityLog(options.securityLog ?? folder.securityLog, logger);
   cleanup.defer(securityLog.close);
   logGrants(access.actions, securityLog);
-  let { tls } = options;
+  const servedTls = createServedTls(options, securityLog);
   addOperationMetrics({
     notary,
     folder,
     securityLog,
-    getTlsCertificates: () => tls,
+    getTlsCertificates: servedTls.getTls,
     pdfCertificateExpiresAt: pdfSigning?.expiresAt,
   });
   const { strandedPasskeys } = waysIn;
@@ -84,7 +84,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     ...features,
     securityLog,
     strandedPasskeys,
-    getTls: () => tls,
+    servedTls,
   });
   cleanup.defer(checks.close);
   const app = await createApp({
@@ -101,7 +101,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   });
   await startupProgress[Symbol.asyncDispose]();
   const url = await listen(app, host, port);
-  if (isLoopbackHost && !isProxied && tls === undefined) access.setLoopbackUrl(url);
+  if (isLoopbackHost && !isProxied && options.tls === undefined) access.setLoopbackUrl(url);
   await waysIn.save();
   const addressWarnings = options.serveOnly === true ? [] : ((await registers?.setListenUrl(url)) ?? []);
   const ledgerWarnings = options.serveOnly === true ? [] : findLedgerWarnings(registers, options.ledgerRegisters);
@@ -147,11 +147,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
       const passkeyOrigin = requirePasskeyOrigin(passkeyAddressOf(publicUrl, address));
       return createInvitationLink(passkeyOrigin, await access.people.invite(localPrincipal, name, ["administrator"]));
     },
-    replaceTls(next: Tls): void {
-      replaceTls(app, next);
-      tls = next;
-      securityLog.write({ event: "tls-replaced" });
-    },
+    replaceTls: (next) => servedTls.replace(app, next),
+    noteTlsRefusal: servedTls.noteRefusal,
     close(): Promise<void> {
       closing ??= close();
       return closing;

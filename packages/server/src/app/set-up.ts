@@ -6,7 +6,7 @@ import { agencyFileSchema } from "./agency.ts";
 
 export { loadTemplates } from "../features/registers/store/state/templates.ts";
 export { checkNoDemo, checkNoWitness, createDataFolder, dataFolder } from "../platform/folder/data-folder.ts";
-export { checkTlsDates, toTlsOptions } from "../platform/http/tls.ts";
+export { checkTlsDates, findNameProblem, toTlsOptions } from "../platform/http/tls.ts";
 export { listSectionFiles, parseOption } from "../platform/settings/settings-file.ts";
 export { formatSettings, type NewSettings } from "../platform/settings/settings-template.ts";
 export { findMountPoint, type MountTable, readMountTable } from "../platform/system/mounts.ts";

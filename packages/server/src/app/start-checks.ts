@@ -3,7 +3,6 @@ import type { RegisterParty } from "@attestry/core/register";
 import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "../access/published-trust.ts";
 import { describeStatus } from "../notary/routes/status-routes.ts";
 import type { SecurityLog } from "../platform/http/security-log.ts";
-import type { Tls } from "../platform/http/tls.ts";
 import { type CheckItem, runChecks } from "./checks/finding.ts";
 import { folderChecks } from "./checks/folder-checks.ts";
 import { type OfficeSubject, officeChecks } from "./checks/office-checks.ts";
@@ -11,6 +10,7 @@ import { type ProcessSubject, processChecks } from "./checks/process-checks.ts";
 import { statusChecks } from "./checks/status-checks.ts";
 import { storageChecks } from "./checks/storage-checks.ts";
 import { type CheckWatch, watchChecks } from "./checks/watch-checks.ts";
+import type { ServedTls } from "./served-tls.ts";
 import type { ServerOptions } from "./server-options.ts";
 import type { BaseServices } from "./start-base-services.ts";
 import type { Features } from "./start-features.ts";
@@ -18,7 +18,7 @@ import type { Features } from "./start-features.ts";
 export interface CheckDeps extends BaseServices, Pick<Features, "access" | "guards" | "registers"> {
   readonly securityLog: SecurityLog;
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
-  getTls(): Tls | undefined;
+  readonly servedTls: ServedTls;
 }
 
 /** How often the databases are searched and the mail server is tried. With two runs, that tells within an hour. */
@@ -50,12 +50,13 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       auditIntervalSeconds: options.auditEvery,
     };
     const status = { ...describeStatus(notary), ...alarms.statusFor(undefined), guardAlarm: guards.hasPendingAlarm() };
+    const processItems = await runChecks(processChecks, describeProcess(options, deps, now));
     return [
       ...costly.items,
       ...(await runChecks(folderChecks, { folder, now, running })),
       ...(await runChecks(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
-      ...(await runChecks(processChecks, describeProcess(options, deps, now))),
-      ...(await runChecks(officeChecks, describeOffice(options, deps, now))),
+      ...processItems,
+      ...(await runChecks(officeChecks, { ...describeOffice(options, deps, now), processItems })),
     ];
   }
 
@@ -78,7 +79,9 @@ function describeProcess(options: ServerOptions, deps: CheckDeps, now: number): 
   return {
     now,
     notary: deps.notary,
-    tls: deps.getTls(),
+    tls: deps.servedTls.getTls(),
+    renewalProblem: deps.servedTls.getRenewalProblem(),
+    publicUrl,
     proxyUrl: trustProxy ? publicUrl : undefined,
     pdfSigning: deps.pdfSigning,
     pdfProblem: options.pdfProblem,
@@ -89,14 +92,18 @@ function describeProcess(options: ServerOptions, deps: CheckDeps, now: number): 
   };
 }
 
-function describeOffice({ publicUrl }: ServerOptions, deps: CheckDeps, now: number): OfficeSubject {
+function describeOffice(
+  { publicUrl }: ServerOptions,
+  deps: CheckDeps,
+  now: number,
+): Omit<OfficeSubject, "processItems"> {
   const { notary, access, registers } = deps;
   return {
     now,
     agencyName: deps.agency?.name,
     timeZone: notary.timeZone,
     publicUrl,
-    hasTls: deps.getTls() !== undefined,
+    hasTls: deps.servedTls.getTls() !== undefined,
     providerLabels: access.signIn.providers.map(({ label }) => label),
     strandedPasskeys: deps.strandedPasskeys,
     listPeople: () => access.people.list(),

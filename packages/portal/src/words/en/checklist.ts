@@ -16,6 +16,7 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "zone-set": ({ about }) => `Pages and papers use ${about}.`,
   "zone-missing": () => "Papers are dated in UTC.",
   "https-on": ({ about }) => `The public address is ${about}.`,
+  "https-unconfirmed": ({ about }) => `HTTPS at ${about} was not seen to be in order.`,
   "https-missing": () => "There is no public address with HTTPS. It also takes a certificate or a proxy.",
   "https-unnamed": () => "The notary speaks HTTPS, but does not know its public address.",
   "https-off": ({ about }) => `The public address ${about} has no HTTPS. That also takes a certificate or a proxy.`,

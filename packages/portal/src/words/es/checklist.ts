@@ -13,6 +13,7 @@ export const checklist: typeof en = {
     "zone-set": ({ about }) => `Las páginas y los documentos usan ${about}.`,
     "zone-missing": () => "Los documentos se fechan en UTC.",
     "https-on": ({ about }) => `La dirección pública es ${about}.`,
+    "https-unconfirmed": ({ about }) => `No se ha comprobado que HTTPS esté en orden en ${about}.`,
     "https-missing": () => "No hay una dirección pública con HTTPS. También hace falta un certificado o un proxy.",
     "https-unnamed": () => "El servicio usa HTTPS, pero no conoce su dirección pública.",
     "https-off": ({ about }) =>

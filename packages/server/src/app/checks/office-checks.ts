@@ -3,8 +3,9 @@ import { findVacancies, type RegisterParty, type Rules } from "@attestry/core/re
 import type { RecordedAction } from "../../access/action-event.ts";
 import { isAdministrator, type Person } from "../../access/people/person.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { findHttpsProblem } from "./check-tls.ts";
 import { warningSeconds } from "./expiry.ts";
-import type { Checks, Finding } from "./finding.ts";
+import type { CheckItem, Checks, Finding } from "./finding.ts";
 
 export interface OfficeSubject {
   /** Seconds of Unix time. */
@@ -14,6 +15,8 @@ export interface OfficeSubject {
   readonly publicUrl: string | undefined;
   /** Whether the notary itself speaks TLS. */
   readonly hasTls: boolean;
+  /** What the checks of the process have found, among them those of its certificate. */
+  readonly processItems: readonly CheckItem[];
   /** The labels of its OpenID providers. */
   readonly providerLabels: readonly string[];
   /** The staff's passkeys that were made for another host name. */
@@ -30,9 +33,12 @@ export const officeChecks: Checks<OfficeSubject> = {
 
   "time-zone": ({ timeZone: about }) => (about === undefined ? { code: "zone-missing" } : { code: "zone-set", about }),
 
-  https({ publicUrl, hasTls }) {
+  https({ publicUrl, hasTls, processItems }) {
     if (publicUrl === undefined) return { code: hasTls ? "https-unnamed" : "https-missing" };
-    return { code: publicUrl.startsWith("https:") ? "https-on" : "https-off", about: publicUrl };
+    if (!publicUrl.startsWith("https:")) return { code: "https-off", about: publicUrl };
+    const problem = findHttpsProblem(processItems);
+    if (problem !== undefined) return { code: "https-unconfirmed", about: publicUrl, problem };
+    return { code: "https-on", about: publicUrl };
   },
 
   async staff(office) {

@@ -1,32 +1,26 @@
 /** The checks of what only the notary's own process knows: the certificates that it uses, its clock, its backups' disk. */
-import { X509Certificate } from "node:crypto";
 import type { StatsFs } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import type { LedgerConfig } from "../../notary/anchoring/ledger-config.ts";
 import type { Notary } from "../../notary/notary.ts";
-import type { Tls } from "../../platform/http/tls.ts";
 import { isRemoteLocation } from "../backup/repository/open-backup-store.ts";
 import type { PdfSigning } from "../pdf-signing.ts";
-import { checkExpiry, checkTlsExpiry, daySeconds, earliestExpiryOf, expiryOf } from "./expiry.ts";
+import { checkTls, type TlsSubject } from "./check-tls.ts";
+import { checkExpiry, daySeconds, earliestExpiryOf, expiryOf } from "./expiry.ts";
 import type { Checks } from "./finding.ts";
 import { checkSpace } from "./folder-checks.ts";
-import { probe } from "./probe.ts";
 
 export interface MissingFile {
   readonly path: string;
   readonly problem: string;
 }
 
-export interface ProcessSubject {
-  /** Seconds of Unix time. */
-  readonly now: number;
+export interface ProcessSubject extends TlsSubject {
   readonly notary: Pick<Notary, "closure" | "unconfirmedSeconds">;
-  /** What it serves now. */
-  readonly tls: Pick<Tls, "cert" | "clientCa"> | undefined;
-  /** Its public address, if a proxy answers there. */
-  readonly proxyUrl: string | undefined;
+  /** Why the last renewal of its TLS certificate was refused. */
+  readonly renewalProblem: string | undefined;
   readonly pdfSigning: Pick<PdfSigning, "expiresAt" | "check"> | undefined;
   readonly pdfProblem: string | undefined;
   readonly missingFiles: readonly MissingFile[];
@@ -35,19 +29,14 @@ export interface ProcessSubject {
   readonly lostSecurityLines: number;
 }
 
-const probeTimeoutMs = 10_000;
 /** A share that does not answer keeps one of Node's few threads waiting, so it is not asked again meanwhile. */
 const pendingStats = new Map<string, Promise<StatsFs>>();
 
 export const processChecks: Checks<ProcessSubject> = {
-  async tls({ tls, proxyUrl, now }) {
-    const own = tls && checkTlsExpiry(new X509Certificate(tls.cert), now);
-    if (own !== undefined && own.code !== "tls-valid") return own;
-    if (!proxyUrl?.startsWith("https:")) return own ?? [];
-    // Only the certificate's dates are read, and they matter most when it is refused.
-    const { certificate } = await probe(`${proxyUrl}/healthz`, probeTimeoutMs, { rejectUnauthorized: false });
-    return certificate === undefined ? [] : checkTlsExpiry(certificate, now);
-  },
+  tls: checkTls,
+
+  "tls-renewal": ({ renewalProblem: problem }) =>
+    problem === undefined ? [] : { code: "tls-renewal-refused", problem },
 
   "client-ca": ({ tls, now }) =>
     tls?.clientCa === undefined ? [] : checkExpiry("client-ca", earliestExpiryOf(tls.clientCa), now),

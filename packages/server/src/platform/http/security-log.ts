@@ -38,6 +38,7 @@ export interface SecurityEvent {
     | "name-tried"
     | "refused"
     | "more-refused"
+    | "tls-refused"
     | "tls-replaced";
   readonly ip?: string | undefined;
   readonly [detail: string]: unknown;

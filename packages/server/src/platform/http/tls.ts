@@ -1,5 +1,6 @@
 /** The TLS settings of the notary and the witness: checked before use, and replaceable while the server runs. */
 import { createPrivateKey, X509Certificate } from "node:crypto";
+import { isIP } from "node:net";
 import { createSecureContext, Server, type TlsOptions } from "node:tls";
 import { AttestryError, parsePemCertificates } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
@@ -53,6 +54,13 @@ export function checkTlsDates(tls: Tls): void {
       "USAGE",
       `The TLS certificate is valid only from ${from.toISOString()} to ${to.toISOString()}.`,
     );
+}
+
+/** Why browsers would refuse this certificate at that address; undefined if it names the address's host (RFC 9525). */
+export function findNameProblem(certificate: X509Certificate, url: string): string | undefined {
+  const host = new URL(url).hostname.replace(/^\[|\]$/g, "");
+  if ((isIP(host) ? certificate.checkIP(host) : certificate.checkHost(host)) !== undefined) return undefined;
+  return `The TLS certificate is for ${certificate.subjectAltName ?? certificate.subject}, not for ${host}.`;
 }
 
 /** For "localhost" Fastify runs a server on each address, and has no public API for reaching the additional ones. */

@@ -1,5 +1,5 @@
 /** The codes of certificates, secrets and tokens, which expire. */
-import { type CodeDefinition, defineExpiry, type Facts, pass, toDo, warn } from "./code-definition.ts";
+import { type CodeDefinition, defineExpiry, type Facts, fail, pass, toDo, warn } from "./code-definition.ts";
 
 export type ExpiringThing = "tls" | "client-ca" | "stamps" | "stamp-root" | "pdf" | "secret";
 
@@ -7,6 +7,7 @@ export type ExpiryCode =
   | `${ExpiringThing}-${"valid" | "expiring" | "expired"}`
   | `${"token" | "issuer"}-${"expiring" | "lapsed"}`
   | `${"tokens" | "issuers"}-valid`
+  | `tls-${"misnamed" | "renewal-refused"}`
   | "secret-undated";
 
 const dayOf = ({ deadline }: Facts): string | undefined => deadline?.slice(0, 10);
@@ -20,8 +21,16 @@ export const expiryCodes: Readonly<Record<ExpiryCode, CodeDefinition>> = {
     "tls",
     "the TLS certificate",
     () => "The TLS certificate",
-    "Renew it. The notary notices the new file by itself, and its log says if it cannot use it. A proxy may need a reload.",
+    "Renew it. The notary notices the new file by itself. A proxy may need a reload.",
   ),
+  "tls-misnamed": fail("the TLS certificate is for another host", ({ problem }) => [
+    `Browsers refuse the public address. ${problem}`,
+    "Install a certificate for the host in publicUrl, in the notary or its proxy.",
+  ]),
+  "tls-renewal-refused": warn("a renewed TLS certificate was refused", ({ problem }) => [
+    `The renewed TLS certificate was refused, so the previous one stays in use. ${problem}`,
+    "Put a valid certificate for the host in publicUrl, and its key, into their files. Do so before the next restart, which reads them.",
+  ]),
   ...defineExpiry(
     "client-ca",
     "a certificate in clientCa",

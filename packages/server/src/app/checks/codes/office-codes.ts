@@ -8,7 +8,7 @@ const publishAdvice = "Download it at /admin, or run attestry trust new. Publish
 export type OfficeCode =
   | `name-${"set" | "missing"}`
   | `zone-${"set" | "missing"}`
-  | `https-${"on" | "missing" | "unnamed" | "off"}`
+  | `https-${"on" | "missing" | "unnamed" | "off" | "unconfirmed"}`
   | `staff-${"present" | "by-provider" | "missing"}`
   | `admins-${"several" | "by-provider" | "one" | "missing"}`
   | `officers-${"appointed" | "missing"}`
@@ -28,6 +28,7 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
     "Set timeZone in settings.yaml, and restart the notary.",
   ]),
   "https-on": pass(({ about }) => `The public address is ${about}.`),
+  "https-unconfirmed": unknown(({ about, problem }) => [`HTTPS at ${about} was not seen to be in order. ${problem}`]),
   "https-missing": toDo(() => [
     "The notary has no public address with HTTPS, so passkeys work on its own machine alone.",
     "Set publicUrl in settings.yaml, with a certificate or a proxy (docs/deploy.md).",

@@ -1,0 +1,40 @@
+/** The certificate that clients meet at the public address: the notary's own, or that of its proxy. */
+import { X509Certificate } from "node:crypto";
+import { findNameProblem, type Tls } from "../../platform/http/tls.ts";
+import { checkTlsExpiry } from "./expiry.ts";
+import type { CheckItem, Finding, Findings } from "./finding.ts";
+import { probe } from "./probe.ts";
+
+export interface TlsSubject {
+  /** Seconds of Unix time. */
+  readonly now: number;
+  /** What the notary serves now. */
+  readonly tls: Pick<Tls, "cert" | "clientCa"> | undefined;
+  readonly publicUrl: string | undefined;
+  /** Its public address, if a proxy answers there. */
+  readonly proxyUrl: string | undefined;
+}
+
+const probeTimeoutMs = 10_000;
+
+/** @param url where clients meet the certificate, if they do */
+function checkCertificate(certificate: X509Certificate, url: string | undefined, now: number): Finding {
+  const problem = url === undefined ? undefined : findNameProblem(certificate, url);
+  return problem === undefined ? checkTlsExpiry(certificate, now) : { code: "tls-misnamed", problem };
+}
+
+export async function checkTls({ tls, publicUrl, proxyUrl, now }: TlsSubject): Promise<Findings> {
+  const own = tls && checkCertificate(new X509Certificate(tls.cert), proxyUrl ? undefined : publicUrl, now);
+  if (own !== undefined && own.code !== "tls-valid") return own;
+  if (!proxyUrl?.startsWith("https:")) return own ?? [];
+  // The certificate's names and dates matter most when clients refuse it. Its issuer may be one that only they trust.
+  const { certificate } = await probe(`${proxyUrl}/healthz`, probeTimeoutMs, { rejectUnauthorized: false });
+  return certificate === undefined ? [] : checkCertificate(certificate, proxyUrl, now);
+}
+
+/** Why the other checks' findings do not show that HTTPS is in order; undefined if they do. */
+export function findHttpsProblem(items: readonly CheckItem[]): string | undefined {
+  const tlsItems = items.filter(({ check }) => check === "tls" || check === "tls-renewal");
+  if (tlsItems.length === 0) return "The notary has no certificate, and the setting trustProxy names no proxy.";
+  return tlsItems.find(({ code }) => code !== "tls-valid" && code !== "tls-expiring")?.message;
+}
