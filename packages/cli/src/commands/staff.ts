@@ -158,7 +158,10 @@ export function configure(command: Command): void {
   setAction<Options>(
     removeCommand
       .argument("<name>", "their whole name")
-      .option("--keep <id...>", "tokens and disclosure links that go on working, by id or by a token's name"),
+      .option(
+        "--keep <id...>",
+        "tokens and disclosure links that go on working, by id or by a token's name; you take the tokens over",
+      ),
     ({ output }, options, name) => removeMember(options, name as string, output),
   );
 }

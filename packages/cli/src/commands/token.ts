@@ -67,6 +67,12 @@ export function configure(command: Command): void {
   revokeCommand.argument("<id>", "the id from `attestry token list`");
   addExamplesHelp(revokeCommand, { "attestry token revoke ID": "it stops working at once" });
   setAction<Options>(revokeCommand, ({ output }, options, id) => revokeToken(options, id as string, output));
+  const takeOverCommand = addCommonOptions(
+    command.command("take-over").description("Makes you a token's owner, so that it outlasts its maker's rights."),
+  );
+  takeOverCommand.argument("<id>", "the id from `attestry token list`");
+  addExamplesHelp(takeOverCommand, { "attestry token take-over ID": "its secret and its roles stay the same" });
+  setAction<Options>(takeOverCommand, ({ output }, options, id) => takeOverToken(options, id as string, output));
   const linkCommand = addCommonOptions(
     command.command("link").description("Creates a link that opens the portal, signed in."),
   );
@@ -122,6 +128,14 @@ async function revokeToken(options: Options, id: string, output: Output): Promis
   return 0;
 }
 
+async function takeOverToken(options: Options, id: string, output: Output): Promise<ExitCode> {
+  checkFormat("<id>", id, tokenId);
+  const token = await createAdminClient(options).takeOverToken(id);
+  output.printJson(token);
+  output.line(describeToken(token));
+  return 0;
+}
+
 async function makeLink(options: Options, output: Output): Promise<ExitCode> {
   const url =
     toBrowserUrl(serverUrl(options.publicUrl ?? options.server)) + (await createAdminClient(options).makePortalLink());
@@ -130,10 +144,22 @@ async function makeLink(options: Options, output: Output): Promise<ExitCode> {
   return 0;
 }
 
-function describeToken({ id, kind, name, roles, certificate, expiresAt, lastUsedAt, revokedAt }: AccessToken): string {
+function describeOwner({ madeBy, owner, needsOwner, lostRoles }: AccessToken): string {
+  return [
+    madeBy && `, made by ${madeBy}`,
+    owner && owner !== madeBy && `, taken over by ${owner}`,
+    needsOwner && "; it has no owner: take it over, or revoke it",
+    lostRoles && `; lost with its owner's rights: ${lostRoles.join(", ")}`,
+  ]
+    .filter(Boolean)
+    .join("");
+}
+
+function describeToken(token: AccessToken): string {
+  const { id, kind, name, roles, certificate, expiresAt, lastUsedAt, revokedAt } = token;
   const state = revokedAt
     ? `revoked ${revokedAt}`
     : `${expiresAt ? `until ${expiresAt}` : "no expiry"}, ${lastUsedAt ? `last used ${lastUsedAt}` : "not used yet"}`;
   const kindText = certificate === undefined ? kind : `${kind} ${certificate}`;
-  return sanitize(`${id}  ${name}: ${roles.join(", ")} (${kindText}; ${state})`);
+  return sanitize(`${id}  ${name}: ${roles.join(", ")} (${kindText}; ${state})${describeOwner(token)}`);
 }

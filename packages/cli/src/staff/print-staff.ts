@@ -25,13 +25,15 @@ export function printInvitation(invitation: StaffInvitation, output: Output): Ex
 export function printMember(person: StaffMember, output: Output, before: StaffMember = person): void {
   const { id, name, state, roles, expiresAt, leftAt } = person;
   const states = {
-    active: "has a passkey",
+    active: person.provider === undefined ? "has a passkey" : "uses single sign-on",
     invited: `invited until ${expiresAt}`,
     expired: "needs a new link",
     left: `left ${leftAt}`,
   };
   output.line(sanitize(`${name || id}: ${roles.join(", ") || "no role"} (${states[state]})`));
   printGivenOut(person, output, before);
+  if (person.state === "left" && person.invitedPeople !== undefined)
+    output.line(sanitize(`  let in, and still here; check that you know them: ${person.invitedPeople.join(", ")}`));
   const withdrawnKeys = person.state === "left" && before !== person ? before.keys : [];
   if (withdrawnKeys.length > 0) output.line(sanitize(`  withdrawn keys: ${withdrawnKeys.join(", ")}`));
   printOffices(person, output);

@@ -46,6 +46,12 @@ export const accessScenarios: Readonly<Record<string, Scenario>> = {
     return { args: added.id, isDone: async () => areRevoked(await tokensOf(office, id)) };
   },
 
+  async "token take-over"(office, id) {
+    const added = await office.must(`token add ${id} --role reader`);
+    const isTakeOver = ({ action, facts }: Json) => action === "token-taken-over" && facts.id === added.id;
+    return { args: added.id, isDone: async () => (await office.get("/v1/actions")).actions.some(isTakeOver) };
+  },
+
   "token link": async (office) => ({
     args: "",
     async isDone({ url }) {

@@ -32,6 +32,8 @@ export interface AccessClient {
   addToken(token: NewAccessToken): Promise<AccessToken & { readonly token?: string }>;
   /** @throws NOT_FOUND if there is no such token, or it is revoked already */
   revokeToken(id: string): Promise<AccessToken>;
+  /** Makes the caller the token's owner, whose rights limit it from now on. @throws NOT_FOUND, POLICY_FORBIDDEN */
+  takeOverToken(id: string): Promise<AccessToken>;
   /** The users who are signed in at the portal. */
   listSessions(): Promise<readonly PortalSession[]>;
   /** Signs somebody out. @throws NOT_FOUND */
@@ -82,6 +84,7 @@ export function createAccessClient(options: HttpOptions): AccessClient {
     addToken: ({ expiresAt, ...token }) =>
       postJson(send, "/v1/tokens", { ...token, ...(expiresAt && { expiresAt: expiresAt.toISOString() }) }),
     revokeToken: (id) => postJson<AccessToken>(send, `/v1/tokens/${encodeURIComponent(id)}/revoke`, {}),
+    takeOverToken: (id) => postJson<AccessToken>(send, `/v1/tokens/${encodeURIComponent(id)}/take-over`, {}),
     listSessions: () => getList(send, "/v1/sessions", "sessions"),
     async endSession(id): Promise<void> {
       await send({ path: `/v1/sessions/${encodeURIComponent(id)}/end`, method: "POST" });

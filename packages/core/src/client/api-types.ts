@@ -19,6 +19,14 @@ export interface AccessToken {
   readonly lastUsedAt?: string;
   /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
   readonly revokedAt?: string;
+  /** The name of the person or token that made it */
+  readonly madeBy?: string;
+  /** Whose rights limit it: its maker, or whoever took it over */
+  readonly owner?: string;
+  /** True for an earlier version's token that nobody's rights limit yet */
+  readonly needsOwner?: boolean;
+  /** Those of `roles` that do not count now, since its owner has lost the right */
+  readonly lostRoles?: readonly ("reader" | "creator" | "custodian" | "administrator" | "auditor" | "registrar" | "device" | "issuer")[];
 }
 
 /** An administrator's action, as the log has it */
@@ -367,7 +375,7 @@ export interface Case {
 export interface CheckItem {
   /** The check's name, as in `attestry doctor` and the metrics */
   readonly check: string;
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "holidays-ending" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "holidays-ending" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -395,8 +403,8 @@ export interface Checklist {
 
 /** One thing that an office needs, and its state */
 export interface ChecklistItem {
-  readonly check: "name" | "time-zone" | "https" | "staff" | "admins" | "officers" | "witnesses" | "notices" | "backup" | "trust-file" | "restore";
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed";
+  readonly check: "name" | "time-zone" | "https" | "staff" | "admins" | "token-owners" | "officers" | "witnesses" | "notices" | "backup" | "trust-file" | "restore";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -1566,7 +1574,7 @@ export interface StaffInvitation {
   readonly person: StaffMember;
 }
 
-/** A person who signs in with a passkey */
+/** A person who signs in with a passkey or through a provider */
 export interface StaffMember {
   readonly id: string;
   readonly name: string;
@@ -1576,6 +1584,10 @@ export interface StaffMember {
   readonly roles: readonly string[];
   /** The thumbprint of their passkey */
   readonly party?: string;
+  /** The id of their OpenID provider. `roles` are then those of their last sign-in */
+  readonly provider?: string;
+  /** The names of those whose passkey was made with this person's link */
+  readonly invitedPeople?: readonly string[];
   readonly offices: readonly StaffOffice[];
   /** The names of the tokens in `givenOut` */
   readonly tokens: readonly string[];

@@ -36,10 +36,12 @@ export interface StaffClient {
   resetPasskey(id: string, days?: number, keep?: readonly string[]): Promise<StaffInvitation>;
   /**
    * Ends sessions, roles, tokens, links and enrolled keys, and proposes the removal from each office. Safe to repeat.
-   * @param keep the ids of the tokens and disclosure links that go on working
+   * @param keep the ids of the tokens and disclosure links that go on working; the caller takes those tokens over
    * @throws POLICY_LOCK_OUT
    */
   remove(id: string, keep?: readonly string[]): Promise<StaffMember>;
+  /** Lets a user of single sign-on who had left sign in again. @throws NOT_FOUND */
+  readmit(id: string): Promise<StaffMember>;
   /** Proposes the changes under the register's rules. @throws POLICY_LOCK_OUT */
   appoint(register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;
   /**
@@ -79,6 +81,7 @@ export function createStaffClient(options: HttpOptions): StaffClient {
     setRoles: (id, roles, keep) => postJson(send, pathOf(id, "roles"), { roles, keep }),
     resetPasskey: (id, days, keep) => postJson(send, pathOf(id, "reset"), { days, keep }),
     remove: (id, keep) => postJson(send, pathOf(id, "leave"), { keep }),
+    readmit: (id) => postJson(send, pathOf(id, "readmit"), {}),
     appoint: (register, changes) => postJson(send, "/v1/staff/appointments", { register, changes }),
     recover: (register, changes) => postJson(send, "/v1/staff/appointments", { register, changes, isRecovery: true }),
     readInvitation: (secret) => postJson(send, "/auth/invitation", { secret }),

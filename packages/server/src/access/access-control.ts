@@ -41,6 +41,7 @@ import { createLocalLinks, createSharedLinks } from "./sign-in-links.ts";
 import { createAccessStore } from "./sql-access-store.ts";
 import { type ActionHistory, readActionHistory } from "./state/action-history.ts";
 import { createRevocationFact } from "./state/revocation-facts.ts";
+import { createTokenRightsReader } from "./token-rights.ts";
 
 export interface AccessControl {
   readonly identify: IdentifyRequest;
@@ -48,7 +49,7 @@ export interface AccessControl {
   readonly principals: PrincipalCheck;
   readonly credentials: CredentialStore;
   readonly sessions: Sessions;
-  /** The staff who sign in with passkeys. */
+  /** The staff, who sign in with passkeys or through a provider. */
   readonly people: StaffDirectory;
   readonly challenges: PasskeyChallenges;
   /** Enrollment codes for devices. */
@@ -215,11 +216,12 @@ export async function loadAccessControl(deps: AccessControlDeps): Promise<Access
   });
   const invitations = createInvitations(store, sources);
   const principals = createPrincipalCheck();
-  defineAccessKinds(principals, { sources, invitations, now });
+  const readTokenRights = createTokenRightsReader(sources, now);
+  defineAccessKinds(principals, { sources, invitations, readTokenRights, now });
   principals.addRule(async ({ kind, sessionStart }) => {
     if (kind !== "local") await notary.closure.checkAdmitted(kind === "operator" ? sessionStart : undefined);
   });
-  const credentials = createCredentialStore({ store, sources, principals, actions, now });
+  const credentials = createCredentialStore({ store, sources, principals, readTokenRights, actions, now });
   const enrollment = createEnrollment({ issuers, sources, actions, now });
   const people = createStaffDirectory({
     sources,

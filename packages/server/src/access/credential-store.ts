@@ -16,11 +16,14 @@ import { type AccessStore, type Credential, type Invitation, lastUseIntervalSeco
 import type { ActionLog } from "./action-log.ts";
 import { credentialRows, readLoggedCredential } from "./collections/credential-rows.ts";
 import type { HistorySources } from "./collections/recorded-actions.ts";
+import { isSamePrincipal } from "./principal.ts";
 import { type PrincipalCheck, refusalOf } from "./principal-check.ts";
 import { isRole, localPrincipal, type Principal, type Role } from "./roles.ts";
 import { generateSecret, hashSecret } from "./secrets.ts";
 import { toCredential } from "./sql-access-store.ts";
 import { createRevocationFact } from "./state/revocation-facts.ts";
+import { listOwnerChain, readTokenGrants } from "./state/token-grants.ts";
+import type { TokenRightsReader } from "./token-rights.ts";
 
 export interface NewCredential {
   /** 1 to 64 letters, digits, dots, dashes, underscores and inner spaces. */
@@ -51,6 +54,14 @@ export interface CredentialStore {
    * @throws NOT_FOUND when it does not exist or is already revoked; as `ActionLog.record`
    */
   revoke(actor: Principal, id: string): Promise<Credential>;
+  /**
+   * Makes the actor the credential's owner, whose rights limit it from now on. Safe to repeat.
+   * @param options `isKept` if it is only kept while its owner goes; it then stays listed with them too
+   * @throws NOT_FOUND as `revoke`; POLICY_FORBIDDEN if the actor is that token, or gets its rights from it
+   */
+  takeOver(actor: Principal, id: string, options?: { readonly isKept: boolean }): Promise<Credential>;
+  /** The roles that a credential has now, which its owner's rights limit. */
+  readonly readRights: TokenRightsReader;
   /** The token's principal. @throws POLICY_UNAUTHORISED, with the reason in `data.why` for the server's log */
   findToken(token: string): Promise<Principal>;
   /** The principal enrolled by one of the certificate's names; undefined if there is none. @throws as `findToken` */
@@ -65,6 +76,7 @@ export interface CredentialStoreDeps {
   readonly store: AccessStore;
   readonly sources: HistorySources;
   readonly principals: PrincipalCheck;
+  readonly readTokenRights: TokenRightsReader;
   readonly actions: ActionLog;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
@@ -87,6 +99,7 @@ export function createCredentialStore({
   store,
   sources,
   principals,
+  readTokenRights,
   actions,
   now,
 }: CredentialStoreDeps): CredentialStore {
@@ -115,7 +128,7 @@ export function createCredentialStore({
   }
 
   async function principalOf(credential: Proved<Credential>): Promise<Principal> {
-    const { id, name, kind, roles, lastUsedAt, revokedAt } = credential;
+    const { id, name, kind, lastUsedAt, revokedAt } = credential;
     await principals.checkMayAct({ kind, id });
     // A revoked row was not checked to the end, so it admits nobody, whatever the log says.
     if (revokedAt !== undefined) throw refusalOf(kind, `${kind} ${name} was revoked`);
@@ -124,7 +137,15 @@ export function createCredentialStore({
     if (lastUsedAt === undefined || time >= lastUsedAt + lastUseIntervalSeconds)
       // harmless: optional
       await store.touchCredential(id, time).catch(() => {});
-    return { kind, id, name, roles: new Set(roles) };
+    return { kind, id, name, roles: new Set((await readTokenRights(id)).roles) };
+  }
+
+  /** @throws NOT_FOUND */
+  async function requireUnrevoked(id: string): Promise<Credential> {
+    const target = (await list()).find((credential) => credential.id === id);
+    if (target === undefined) throw new AttestryError("NOT_FOUND", "No token has this id.");
+    if (target.revokedAt !== undefined) throw new AttestryError("NOT_FOUND", "This token is already revoked.");
+    return target;
   }
 
   const readVersion = async (): Promise<Fact> =>
@@ -155,8 +176,10 @@ export function createCredentialStore({
     const facts = { id, kind, name, roles: [...roles], expiresAt: expiresAt ?? null, certificate };
     const invitationFacts = invitation === undefined ? [] : [createRevocationFact(`code ${invitation.key}`, time)];
     const statedFacts = [...invitationFacts, nextFactVersion(noSecret, previousVersion, new Uint8Array(32))];
+    // A device that enrolls gets its secret itself, so it outlasts whoever made its code.
+    const details = { key, ...(invitation === undefined && { owned: true }) };
     try {
-      await actions.perform(actor, { action: "token-added", facts, details: { key }, statedFacts, time });
+      await actions.perform(actor, { action: "token-added", facts, details, statedFacts, time });
     } catch (cause) {
       if (!hasCode("CONFLICT_EXISTS")(cause) || (await readVersion()).version === previousVersion.version) throw cause;
       throw new AttestryError("CONFLICT_SIZE", "Another token was added at the same time. Try again.", { cause });
@@ -192,9 +215,7 @@ export function createCredentialStore({
 
     revoke: (actor, id) =>
       lock.run(async () => {
-        const target = (await list()).find((credential) => credential.id === id);
-        if (target === undefined) throw new AttestryError("NOT_FOUND", "No token has this id.");
-        if (target.revokedAt !== undefined) throw new AttestryError("NOT_FOUND", "This token is already revoked.");
+        const target = await requireUnrevoked(id);
         const time = now();
         const facts = { id, kind: target.kind, name: target.name };
         const action = {
@@ -208,6 +229,21 @@ export function createCredentialStore({
         await actions.perform(actor, action);
         return { ...target, revokedAt: time };
       }),
+
+    takeOver: (actor, id, { isKept } = { isKept: false }) =>
+      lock.run(async () => {
+        const target = await requireUnrevoked(id);
+        const grants = readTokenGrants((await sources.readHistory()).actions);
+        if (listOwnerChain(actor, grants).some((owner) => isSamePrincipal(owner, target))) {
+          const message = "A token cannot take over itself, or the token that made it. Ask an administrator.";
+          throw new AttestryError("POLICY_FORBIDDEN", message);
+        }
+        const facts = { id, kind: target.kind, name: target.name, roles: [...target.roles] };
+        await actions.record(actor, "token-taken-over", facts, { kept: isKept });
+        return target;
+      }),
+
+    readRights: readTokenRights,
 
     findToken(token: string): Promise<Principal> {
       const lookup = pendingLookups.get(token) ?? lookUpToken(token);

@@ -7,6 +7,8 @@ import { get } from "node:http";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
+import { createAccessClient } from "@attestry/core/client";
+import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { pino } from "pino";
 import { type Browser, createBrowser } from "../../test-kit/access/browser.ts";
 import { type OpenId, type ServeOptions, startOpenId } from "../../test-kit/access/open-id.ts";
@@ -404,6 +406,64 @@ test("arriving from another site is no refusal, but that site's own request is",
   assert.equal(await refusalsAfter("navigate", "document"), 0);
   assert.equal(await refusalsAfter("navigate", "iframe"), 1);
   assert.equal(await refusalsAfter("cors", "empty"), 2);
+});
+
+test("a provider's user is on the staff from their first sign-in, and can leave", async (t) => {
+  const { server, openId, session } = await createScene(t);
+  const { url } = server;
+  const staff = createStaffClient({ url, token: server.token });
+  async function signIn(email: string, ...groups: string[]) {
+    openId.account = { sub: email.slice(0, 10), email, groups };
+    const browser = createBrowser();
+    await browser.follow(`${url}/auth/agency/login`);
+    const { csrf = "", signedIn } = await session(browser);
+    const send: typeof fetch = (address, init) => {
+      const headers = { ...Object.fromEntries(new Headers(init?.headers)), origin: url, "x-attestry-csrf": csrf };
+      return browser.fetch(String(address), { ...init, headers });
+    };
+    return { browser, signedIn, options: { url, fetch: send } };
+  }
+  async function giveOut({ options }: Awaited<ReturnType<typeof signIn>>, name: string) {
+    const { token } = await createAccessClient(options).addToken({ name, roles: ["administrator"] });
+    const { link } = await createStaffClient(options).invite(`Friend ${name}`, ["administrator"]);
+    const body = JSON.stringify({ secret: new URL(link).hash.slice(1) });
+    const invitation = { method: "POST", headers: { "content-type": "application/json" }, body };
+    return async () => ({
+      token: (await server.fetch("/v1/staff", { headers: { authorization: `Bearer ${token}` } })).ok,
+      invitation: (await server.fetch("/auth/invitation", invitation)).ok,
+    });
+  }
+  const readStaffCheck = async () => (await server.checks.list()).find(({ check }) => check === "staff")?.code;
+
+  assert.equal(await readStaffCheck(), "staff-untried");
+  const ana = await signIn("ana@kent.example", "Admins");
+  assert.equal(await readStaffCheck(), "staff-by-provider");
+  const [listed = assert.fail("Ana is not listed")] = await staff.list();
+  const expected = { name: "agency:ana@kent.example", provider: "agency", state: "active", roles: ["administrator"] };
+  assert.partialDeepStrictEqual(listed, expected);
+  await assert.rejects(staff.setRoles(listed.id, ["reader"]), { code: "MALFORMED_REQUEST" });
+  await assert.rejects(staff.resetPasskey(listed.id), { code: "MALFORMED_REQUEST" });
+
+  await t.test("leaving ends the session and what was given out, and a return revives none of it", async () => {
+    const readWorking = await giveOut(ana, "one");
+    assert.deepEqual(await readWorking(), { token: true, invitation: true });
+    await staff.remove(listed.id);
+    assert.equal((await signIn("ana@kent.example", "Admins")).signedIn, false);
+    await staff.readmit(listed.id);
+    assert.equal((await signIn("ana@kent.example", "Admins")).signedIn, true);
+    assert.equal((await session(ana.browser)).signedIn, false);
+    assert.deepEqual(await readWorking(), { token: false, invitation: false });
+  });
+
+  for (const groups of [["Clerks"], []])
+    await t.test(`a sign-in with the groups [${groups}] takes the role from other sessions and tokens`, async () => {
+      const email = `ben${groups.length}${"n".repeat(150)}@kent.example`; // wider than the column of names
+      const ben = await signIn(email, "Admins");
+      const readWorking = await giveOut(ben, `by Ben ${groups.length}`);
+      await signIn(email, ...groups);
+      assert.equal((await session(ben.browser)).signedIn, false);
+      assert.deepEqual(await readWorking(), { token: false, invitation: false });
+    });
 });
 
 test("a sign-in moves to the address that the provider knows", async (t) => {

@@ -249,7 +249,7 @@ function identityOf(claims: Claims, config: ProviderConfig): ProviderIdentity {
   const user = `${config.id}:${name}`;
   if (grantedRoles.length > 0) return { name: user, roles: [...new Set(grantedRoles)] };
   const reason = `${user} has no role: ${describeClaim(claims, readClaim(config.roleClaim), config)}`;
-  throw new AttestryError("POLICY_FORBIDDEN", undefined, { data: { why: reason } });
+  throw new AttestryError("POLICY_FORBIDDEN", undefined, { data: { why: reason, userWithoutRole: user } });
 }
 
 /** Why the claim gives no role, so that the operator can tell a missing mapper from a wrong name. */

@@ -3,7 +3,8 @@
  * age, and by signing out.
  *
  * A passkey's session holds no roles. They are looked up on each request, so a person who leaves loses access at once.
- * A session from OpenID Connect or a one-time link keeps the roles that it started with, until it ends.
+ * A session from OpenID Connect has the roles that it started with, less those that a later sign-in no longer brought.
+ * A session from a one-time link keeps its roles.
  */
 
 import { AttestryError } from "@attestry/core";
@@ -14,7 +15,7 @@ import type { ActionLog } from "./action-log.ts";
 import type { RunningSources } from "./collections/recorded-actions.ts";
 import { sessionRows } from "./collections/sealed-rows.ts";
 import type { PendingRevocation, PendingRevocations } from "./pending-revocations.ts";
-import { type Person, principalOfPerson } from "./people/person.ts";
+import { type Person, principalOfPerson, providerPersonIdOf } from "./people/person.ts";
 import type { StaffDirectory } from "./people/staff-directory.ts";
 import { signInMethodOf } from "./principal.ts";
 import type { PrincipalCheck } from "./principal-check.ts";
@@ -67,6 +68,8 @@ export interface Sessions {
   list(): Promise<StoredSession[]>;
   /** Ends another user's session, by its key. In the log when it resolves. @throws NOT_FOUND; as `ActionLog.record` */
   endByKey(actor: Principal, key: string): Promise<void>;
+  /** Ends the sessions of a provider's user for good, so that none works again if they are readmitted. */
+  endProviderSessions(actor: Principal, personId: string): Promise<void>;
 }
 
 export interface SessionsDeps {
@@ -75,7 +78,7 @@ export interface SessionsDeps {
   readonly principals: PrincipalCheck;
   readonly actions: ActionLog;
   readonly pendingRevocations: PendingRevocations;
-  readonly people: Pick<StaffDirectory, "read">;
+  readonly people: Pick<StaffDirectory, "read" | "recordSignIn">;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
@@ -131,8 +134,13 @@ export function createSessions({
   /** Who uses the session; undefined if it has ended. */
   async function resolveUser(session: StoredSession): Promise<{ principal: Principal; person?: Person } | undefined> {
     if (!isLive(session)) return undefined;
-    const [, personId] = session.provider?.split(" ") ?? [];
-    if (personId === undefined) return { principal: principalOfSession(session) };
+    if (session.provider === undefined) return { principal: principalOfSession(session) };
+    const [, personId] = session.provider.split(" ");
+    if (personId === undefined) {
+      const listedRoles = (await people.read(providerPersonIdOf(session.name)))?.roles ?? [];
+      const roles = session.roles.filter((role) => listedRoles.includes(role));
+      return roles.length === 0 ? undefined : { principal: principalOfSession({ ...session, roles }) };
+    }
     const person = await people.read(personId);
     if (person === undefined || passkeyProviderOf(person) !== session.provider) return undefined;
     return { principal: principalOfPerson(person), person };
@@ -149,9 +157,19 @@ export function createSessions({
     now() < startedAt + sessionLimits.maxAgeSeconds &&
     now() < seenAt + sessionLimits.idleSeconds;
 
+  async function endByKey(actor: Principal, key: string): Promise<void> {
+    const session = await read(key);
+    if (session === undefined) throw new AttestryError("NOT_FOUND");
+    const { what: target, action, facts, time } = createSessionRevocation(actor, session, now());
+    await actions.perform(actor, { action, facts, statedFacts: [createRevocationFact(target, time)] }, () =>
+      store.removeSession(key),
+    );
+  }
+
   return {
     async start(user): Promise<string> {
       const principal = principalOfSession({ ...user, provider: user.provider });
+      if (principal.kind === "sso") await people.recordSignIn(principal);
       await principals.checkMayAct({ ...principal, sessionStart: now() });
       const id = generateSecret();
       await add(id, user);
@@ -212,13 +230,12 @@ export function createSessions({
       return liveSessions.sort((a, b) => a.startedAt - b.startedAt || (a.key < b.key ? -1 : 1));
     },
 
-    async endByKey(actor: Principal, key: string): Promise<void> {
-      const session = await read(key);
-      if (session === undefined) throw new AttestryError("NOT_FOUND");
-      const { what: target, action, facts, time } = createSessionRevocation(actor, session, now());
-      await actions.perform(actor, { action, facts, statedFacts: [createRevocationFact(target, time)] }, () =>
-        store.removeSession(key),
-      );
+    endByKey,
+
+    async endProviderSessions(actor, personId) {
+      for (const session of (await rows.find({})).map(toSession))
+        if (isLive(session) && providerPersonIdOf(session.name) === personId)
+          await endByKey(actor, session.key).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
     },
   };
 }

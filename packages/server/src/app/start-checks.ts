@@ -9,6 +9,7 @@ import { type OfficeSubject, officeChecks } from "./checks/office-checks.ts";
 import { type ProcessSubject, processChecks } from "./checks/process-checks.ts";
 import { statusChecks } from "./checks/status-checks.ts";
 import { storageChecks } from "./checks/storage-checks.ts";
+import { tokenChecks } from "./checks/token-checks.ts";
 import { type CheckWatch, watchChecks } from "./checks/watch-checks.ts";
 import type { ServedTls } from "./served-tls.ts";
 import type { ServerOptions } from "./server-options.ts";
@@ -56,6 +57,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       ...(await runChecks(folderChecks, { folder, now, running })),
       ...(await runChecks(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
       ...processItems,
+      ...(await runChecks(tokenChecks, deps.access)),
       ...(await runChecks(officeChecks, { ...describeOffice(options, deps, now), processItems })),
     ];
   }
@@ -105,6 +107,7 @@ function describeOffice(
     publicUrl,
     hasTls: deps.servedTls.getTls() !== undefined,
     providerLabels: access.signIn.providers.map(({ label }) => label),
+    providerIds: access.signIn.providers.map(({ id }) => id),
     strandedPasskeys: deps.strandedPasskeys,
     listPeople: () => access.people.list(),
     listRules: () => [...(registers?.allRules().values() ?? [])],

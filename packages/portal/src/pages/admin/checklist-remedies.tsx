@@ -68,6 +68,11 @@ export function Remedy(props: ChecklistItemProps): VNode {
           {check === "officers" ? words.appoint : words.invite}
         </a>
       )}
+      {code === "owners-missing" && (
+        <a class="usa-button usa-button--outline" href="/admin/tokens">
+          {words.reviewTokens}
+        </a>
+      )}
       {check === "notices" && code !== "notices-missing" && (
         <ActionButton {...props} label={words.test} action={sendTestNotice} />
       )}

@@ -70,7 +70,19 @@ function TokenList({ context, tokens, onChange }: TokenListProps): VNode {
               <RoleTags words={context.words} roles={token.roles} />
             </p>
             <TokenDetails words={words} token={token} />
+            <TokenOwner words={context.words} token={token} />
           </div>
+          {!hasEnded(token) && canTakeOver(token, context.session.name) && (
+            <ConfirmButton
+              words={context.words}
+              {...words.takeOver}
+              id={`take-over-${token.id}`}
+              targetName={token.name}
+              isDangerous={false}
+              onConfirm={() => context.access.takeOverToken(token.id)}
+              onDone={onChange}
+            />
+          )}
           {!hasEnded(token) && (
             <ConfirmButton
               words={context.words}
@@ -98,6 +110,39 @@ export function RoleTags({ words, roles }: { readonly words: AdminWords; readonl
           {roleLabels[role]?.name ?? role}
         </span>
       ))}
+    </>
+  );
+}
+
+/** A device that enrolled itself has no owner, and needs none. */
+function canTakeOver({ owner, needsOwner, lostRoles }: AccessToken, viewerName: string | undefined): boolean {
+  return needsOwner === true || lostRoles !== undefined || (owner !== undefined && owner !== viewerName);
+}
+
+function TokenOwner({ words, token }: { readonly words: AdminWords; readonly token: AccessToken }): VNode {
+  const { madeBy, owner, needsOwner, lostRoles } = token;
+  return (
+    <>
+      {madeBy !== undefined && (
+        <p>
+          {words.tokens.madeBy} <IsolatedName text={madeBy} />
+          {owner !== undefined && owner !== madeBy && (
+            <>
+              , {words.tokens.takenOverBy} <IsolatedName text={owner} />
+            </>
+          )}
+        </p>
+      )}
+      {needsOwner && (
+        <p>
+          <strong>{words.tokens.needsOwner}</strong>
+        </p>
+      )}
+      {lostRoles !== undefined && (
+        <p>
+          <strong>{words.tokens.lostRoles}</strong> <RoleTags words={words} roles={lostRoles} />
+        </p>
+      )}
     </>
   );
 }

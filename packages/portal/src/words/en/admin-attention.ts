@@ -23,6 +23,7 @@ const codes: CodeWords = {
   "secret-expired": ({ about, day }) => `The client secret for ${about} expired on ${day}.`,
   "token-expiring": ({ about, day }) => `The token “${about}” expires on ${day}.`,
   "token-lapsed": ({ about, day }) => `The token “${about}” expired on ${day}.`,
+  "token-limited": ({ names }) => `These tokens have lost roles, since their owners have: ${names}.`,
   "issuer-expiring": ({ about, day }) => `The root certificate ${about} expires on ${day}.`,
   "issuer-lapsed": ({ about, day }) => `The root certificate ${about} expired on ${day}.`,
   "secret-undated": ({ about }) => `Nobody knows when the client secret for ${about} expires.`,

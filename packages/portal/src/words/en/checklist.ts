@@ -22,6 +22,9 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "https-off": ({ about }) => `The public address ${about} has no HTTPS. That also takes a certificate or a proxy.`,
   "staff-present": ({ count }) => `${count === 1 ? "1 person signs" : `${count} people sign`} in with a passkey.`,
   "staff-by-provider": ({ names }) => `Staff sign in with ${names}.`,
+  "staff-untried": ({ names }) => `Nobody has signed in with ${names} yet.`,
+  "owners-known": () => "Somebody answers for each token.",
+  "owners-missing": ({ names }) => `Nobody answers for these tokens from an earlier version: ${names}.`,
   "staff-missing": () => "Nobody has accepted an invitation yet.",
   "admins-several": ({ count }) => `There are ${count} administrators.`,
   "admins-by-provider": ({ names }) => `Make sure that two people are administrators in ${names}, or invite them here.`,
@@ -73,6 +76,10 @@ export const checklist = {
       title: "A second administrator",
       why: "When one is away or loses a passkey, the other keeps the office running.",
     },
+    "token-owners": {
+      title: "Owners of tokens",
+      why: "A token without an owner keeps all its roles, even if its maker has lost theirs.",
+    },
     officers: {
       title: "Officers of a register",
       why: "Until a different person holds each office, some applications cannot be decided.",
@@ -106,6 +113,7 @@ export const checklist = {
   command: "On the notary’s machine, with the witness’s address and the notary’s folder:",
   manual: (title: string): string => `In the manual: ${title}`,
   invite: "Invite people",
+  reviewTokens: "Take over or revoke tokens",
   appoint: "Appoint people",
   test: "Send a test message",
   tested: "It was accepted for delivery. See whether it arrives.",

@@ -37,6 +37,13 @@ export const words = {
     active: "Has a passkey. Invited on",
     left: "Left on",
   },
+  providerUser: "Uses single sign-on, which gives the roles. First signed in on",
+  invitedPeople: "This person let these people in, who keep their access. Check that you know them:",
+  readmit: {
+    label: "Is back",
+    title: "May this person sign in again?",
+    text: "Single sign-on gives their roles at the next sign-in. What ended when they left stays ended.",
+  },
   officeStates: {
     held: "in office",
     joining: "appointment awaits approval",
@@ -64,7 +71,7 @@ export const words = {
   },
   givenOut: {
     choose: "This person gave these out. Check those that should end:",
-    hint: "Whoever has a copy can use what you leave unchecked. A program whose token ends needs a new one, and a disclosure must be sent again.",
+    hint: "Whoever has a copy can use what you leave unchecked. If this person stops being an administrator, you take over those tokens. A program whose token ends needs a new one, and a disclosure must be sent again.",
     invitations: "These end in any case:",
     kinds: {
       token: "Token",

@@ -25,6 +25,7 @@ export const attention: typeof en = {
     "secret-expired": ({ about, day }) => `El secreto de cliente de ${about} venció el ${day}.`,
     "token-expiring": ({ about, day }) => `El token «${about}» vence el ${day}.`,
     "token-lapsed": ({ about, day }) => `El token «${about}» venció el ${day}.`,
+    "token-limited": ({ names }) => `Estas claves de acceso perdieron funciones junto con sus responsables: ${names}.`,
     "issuer-expiring": ({ about, day }) => `El certificado raíz ${about} vence el ${day}.`,
     "issuer-lapsed": ({ about, day }) => `El certificado raíz ${about} venció el ${day}.`,
     "secret-undated": ({ about }) => `No se sabe cuándo vence el secreto de cliente de ${about}.`,

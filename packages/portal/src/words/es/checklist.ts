@@ -21,6 +21,9 @@ export const checklist: typeof en = {
     "staff-present": ({ count }) =>
       `${count === 1 ? "1 persona inicia" : `${count} personas inician`} sesión con una llave de acceso.`,
     "staff-by-provider": ({ names }) => `El personal inicia sesión con ${names}.`,
+    "staff-untried": ({ names }) => `Nadie ha iniciado sesión con ${names} todavía.`,
+    "owners-known": () => "Alguien responde por cada clave de acceso.",
+    "owners-missing": ({ names }) => `Nadie responde por estas claves de acceso de una versión anterior: ${names}.`,
     "staff-missing": () => "Nadie ha aceptado todavía una invitación.",
     "admins-several": ({ count }) => `Hay ${count} administradores.`,
     "admins-by-provider": ({ names }) =>
@@ -69,6 +72,10 @@ export const checklist: typeof en = {
       title: "Un segundo administrador",
       why: "Si uno falta o pierde su llave de acceso, el otro mantiene la oficina en marcha.",
     },
+    "token-owners": {
+      title: "Responsables de las claves de acceso",
+      why: "Una clave sin responsable conserva todas sus funciones, aunque quien la creó haya perdido las suyas.",
+    },
     officers: {
       title: "Cargos de un registro",
       why: "Hasta que una persona distinta ocupe cada cargo, algunas solicitudes no pueden resolverse.",
@@ -106,6 +113,7 @@ export const checklist: typeof en = {
   command: "En la máquina del servicio, con la dirección del testigo y la carpeta del servicio:",
   manual: (title) => `En el manual (en inglés): ${title}`,
   invite: "Invitar a personas",
+  reviewTokens: "Asumir o revocar claves de acceso",
   appoint: "Nombrar a personas",
   test: "Enviar un mensaje de prueba",
   tested: "Se aceptó para su entrega. Compruebe que llega.",

@@ -39,6 +39,13 @@ export const words: typeof en = {
     active: "Tiene llave de acceso. Se le invitó el",
     left: "Se fue el",
   },
+  providerUser: "Usa el inicio de sesión único, que da las funciones. Entró por primera vez el",
+  invitedPeople: "Esta persona dio entrada a las siguientes, que conservan su acceso. Compruebe que las conoce:",
+  readmit: {
+    label: "Ha vuelto",
+    title: "¿Puede esta persona volver a iniciar sesión?",
+    text: "El inicio de sesión único le dará sus funciones al entrar. Lo que terminó cuando se fue sigue terminado.",
+  },
   officeStates: {
     held: "en el cargo",
     joining: "el nombramiento espera aprobación",
@@ -66,7 +73,7 @@ export const words: typeof en = {
   },
   givenOut: {
     choose: "Esta persona entregó lo siguiente. Marque lo que debe terminar:",
-    hint: "Quien tenga una copia puede usar lo que deje sin marcar. Un programa cuya clave termina necesita otra, y una entrega de pruebas debe enviarse de nuevo.",
+    hint: "Quien tenga una copia puede usar lo que deje sin marcar. Si esta persona deja de administrar, usted asume esas claves. Un programa cuya clave termina necesita otra, y una entrega de pruebas debe enviarse de nuevo.",
     invitations: "Esto termina en todo caso:",
     kinds: {
       token: "Clave de acceso",

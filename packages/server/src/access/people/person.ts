@@ -3,12 +3,14 @@ import { AttestryError, tidyText } from "@attestry/core";
 import type { RegisterParty } from "@attestry/core/register";
 import type { AccessRow } from "../access-schema.ts";
 import { normalizeCaseNumber } from "../case-number.ts";
+import type { PrincipalRef } from "../principal.ts";
 import { isRole, localPrincipal, type Principal, type Role } from "../roles.ts";
+import { hashSecret } from "../secrets.ts";
 
 export interface Person {
   /** Not a secret. */
   readonly id: string;
-  /** Unique among those who have not left. Empty for a first administrator who has not given it yet. */
+  /** Unique among those who have not left. Empty for a first administrator who has not given it yet. `PROVIDER:NAME` for a user of single sign-on. */
   readonly name: string;
   /** Each is a role, `role:register` or `role:case`. */
   readonly roles: readonly string[];
@@ -62,6 +64,20 @@ export function toPersonRow({ id, name, roles, invitation, ...person }: Person):
     added_at: person.addedAt,
     left_at: person.leftAt ?? null,
   };
+}
+
+/** The id of the OpenID provider through which the person signs in; undefined for staff with passkeys. */
+export function providerOf({ name }: Pick<Person, "name">): string | undefined {
+  return name.includes(":") ? name.split(":")[0] : undefined;
+}
+
+/** The id of a provider's user in the list of staff. It follows from their whole name, which a row may be too narrow for. */
+export const providerPersonIdOf = (name: string): string => hashSecret(`sso ${name}`).slice(0, 16);
+
+/** The principal's id in the list of staff; undefined for kinds that are never listed there. */
+export function personIdOf({ kind, id }: PrincipalRef): string | undefined {
+  if (kind === "sso") return providerPersonIdOf(id);
+  return kind === "person" ? id : undefined;
 }
 
 /** Whether they can sign in, and manage the others. */

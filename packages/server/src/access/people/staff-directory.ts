@@ -1,4 +1,4 @@
-/** The staff who sign in with passkeys: invitations, roles, lost passkeys, and leaving (docs/staff.md). */
+/** The staff: invitations, roles, lost passkeys, and leaving (docs/staff.md). */
 
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
@@ -26,6 +26,7 @@ import {
   principalOfPerson,
   toPersonRow,
 } from "./person.ts";
+import { createProviderUsers, type ProviderUsers, requirePasskeyUser } from "./provider-users.ts";
 
 export interface StaffInvite {
   readonly person: Person;
@@ -38,7 +39,7 @@ export interface StaffInvite {
  * Each change is in the log and durable when it resolves, and counts on every notary from then on. All methods throw
  * UNAVAILABLE_MISMATCH for an edited row; changes also NOT_FOUND, and as `ActionLog.perform`.
  */
-export interface StaffDirectory {
+export interface StaffDirectory extends ProviderUsers {
   /** Everybody, including those who have left, in the order of their invitations. */
   list(): Promise<Person[]>;
   read(id: string): Promise<Person | undefined>;
@@ -160,6 +161,7 @@ export function createStaffDirectory({
   }
 
   return {
+    ...createProviderUsers({ read, changePerson, now }),
     list,
     read,
     hasValidInvitation,
@@ -201,14 +203,14 @@ export function createStaffDirectory({
 
     setRoles: (actor, id, roles) =>
       changePerson(actor, "staff-roles-changed", (people) => {
-        const person = requireActive(people, id);
+        const person = requirePasskeyUser(requireActive(people, id));
         if (!roles.includes("administrator")) checkNotLastAdministrator(people, person);
         return { ...person, roles };
       }),
 
     resetPasskey: (actor, id, days = defaultInviteDays) =>
       changeWithInvite(actor, "staff-passkey-reset", days, (people) => {
-        const person = requireActive(people, id);
+        const person = requirePasskeyUser(requireActive(people, id));
         if (isSamePrincipal(actor, { kind: "person", id })) checkNotLastAdministrator(people, person); // anybody else who may do this stays able to
         return withoutPasskey(person);
       }),

@@ -94,7 +94,13 @@ function addSignInPages(pages: FastifyInstance, access: AccessControl): void {
   pages.get<{ Params: ProviderParams }>("/auth/:provider/callback", providerOptions, async (request, reply) => {
     const callbackUrl = callbackUrlOf(request, access);
     callbackUrl.search = new URL(request.url, callbackUrl).search;
-    const result = await signIn.finish(request.params.provider, callbackUrl, signInCookie.read(request));
+    const finishing = signIn.finish(request.params.provider, callbackUrl, signInCookie.read(request));
+    const result = await finishing.catch(async (error: unknown) => {
+      // The provider has vouched for who this is, so their other sessions and their tokens lose the roles too.
+      const name = isAttestryError(error) ? error.data["userWithoutRole"] : undefined;
+      if (typeof name === "string") await access.people.recordSignIn({ kind: "sso", id: name, name, roles: new Set() });
+      throw error;
+    });
     return completeSignIn(request, reply, result, access);
   });
 }

@@ -11,6 +11,7 @@ import { principalOf } from "../access-hook.ts";
 import type { Credential, StoredSession } from "../access-store.ts";
 import type { Principal } from "../roles.ts";
 import { hashSecret } from "../secrets.ts";
+import { describeOwnership } from "../token-ownership.ts";
 import type { AccessRouteContext } from "./access-route-context.ts";
 import {
   type ActionQuery,
@@ -49,18 +50,20 @@ export async function tokenRoutes(app: FastifyInstance, { access, programs }: To
   addActionRoutes(app, access);
 }
 
-function addTokenRoutes(
-  app: FastifyInstance,
-  { credentials }: AccessControl,
-  signingKeys: SigningKeys | undefined,
-): void {
+function addTokenRoutes(app: FastifyInstance, access: AccessControl, signingKeys: SigningKeys | undefined): void {
+  const { credentials } = access;
+  const describe = async (credential: Credential): Promise<AccessToken> => ({
+    ...toTokenJson(credential),
+    ...(await describeOwnership(access, credential)),
+  });
+
   app.get("/v1/tokens", {
     config,
     schema: {
       summary: "List tokens and client certificates, including revoked ones",
       response: { 200: tokenList },
     },
-    handler: async () => ({ tokens: (await credentials.list()).map(toTokenJson) }),
+    handler: async () => ({ tokens: await Array.fromAsync(await credentials.list(), describe) }),
   });
 
   app.post<{ Body: TokenBody }>("/v1/tokens", {
@@ -82,7 +85,7 @@ function addTokenRoutes(
         ...(certificate === undefined ? {} : { certificate }),
       });
       await keys?.ensureKey(principalOf(request), name);
-      return { ...toTokenJson(credential), ...(token === undefined ? {} : { token }) };
+      return { ...(await describe(credential)), ...(token === undefined ? {} : { token }) };
     },
   });
 
@@ -90,11 +93,22 @@ function addTokenRoutes(
     config,
     schema: {
       summary: "Revoke a token or certificate",
-      description: "It is refused from the next request on.",
+      description: "It is refused from the next request on, and so are the tokens that it owns.",
       params: tokenParams,
       response: { 200: tokenSchema },
     },
-    handler: async (request) => toTokenJson(await credentials.revoke(principalOf(request), request.params.id)),
+    handler: async (request) => describe(await credentials.revoke(principalOf(request), request.params.id)),
+  });
+
+  app.post<{ Params: TokenParams }>("/v1/tokens/:id/take-over", {
+    config,
+    schema: {
+      summary: "Become the owner of a token or certificate",
+      description: "Its secret stays the same. From now on the caller's rights limit it, and not its maker's.",
+      params: tokenParams,
+      response: { 200: tokenSchema },
+    },
+    handler: async (request) => describe(await credentials.takeOver(principalOf(request), request.params.id)),
   });
 }
 

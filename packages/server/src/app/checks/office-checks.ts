@@ -1,7 +1,7 @@
 /** The checks of the office: its name and address, its people, and its trust file. They need the running notary. */
 import { findVacancies, type RegisterParty, type Rules } from "@attestry/core/register";
 import type { RecordedAction } from "../../access/action-event.ts";
-import { isAdministrator, type Person } from "../../access/people/person.ts";
+import { isAdministrator, type Person, providerOf } from "../../access/people/person.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { findHttpsProblem } from "./check-tls.ts";
 import { warningSeconds } from "./expiry.ts";
@@ -19,6 +19,7 @@ export interface OfficeSubject {
   readonly processItems: readonly CheckItem[];
   /** The labels of its OpenID providers. */
   readonly providerLabels: readonly string[];
+  readonly providerIds: readonly string[];
   /** The staff's passkeys that were made for another host name. */
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   listPeople(): Promise<readonly Person[]>;
@@ -45,12 +46,14 @@ export const officeChecks: Checks<OfficeSubject> = {
     const { providerLabels: names } = office;
     const count = (await listPeopleWithPasskeys(office)).length;
     if (count > 0) return { code: "staff-present", count };
-    return names.length > 0 ? { code: "staff-by-provider", names } : { code: "staff-missing" };
+    if (names.length === 0) return { code: "staff-missing" };
+    return { code: (await listProviderUsers(office)).length > 0 ? "staff-by-provider" : "staff-untried", names };
   },
 
   async admins(office) {
     const { providerLabels: names } = office;
-    const count = (await listPeopleWithPasskeys(office)).filter(isAdministrator).length;
+    const providerAdmins = (await listProviderUsers(office)).filter(({ roles }) => roles.includes("administrator"));
+    const count = (await listPeopleWithPasskeys(office)).filter(isAdministrator).length + providerAdmins.length;
     if (count > 1) return { code: "admins-several", count };
     if (names.length > 0) return { code: "admins-by-provider", names };
     return { code: count === 1 ? "admins-one" : "admins-missing" };
@@ -90,6 +93,13 @@ export const officeChecks: Checks<OfficeSubject> = {
 
 async function listPeopleWithPasskeys({ listPeople, strandedPasskeys }: OfficeSubject): Promise<Person[]> {
   return (await listPeople()).filter(({ party }) => party !== undefined && !strandedPasskeys.has(party));
+}
+
+/** Those who have signed in through one of today's providers, and still have a role. */
+async function listProviderUsers({ listPeople, providerIds }: OfficeSubject): Promise<Person[]> {
+  return (await listPeople()).filter(
+    (person) => providerIds.includes(providerOf(person) ?? "") && person.roles.length > 0,
+  );
 }
 
 /** The rules still name an officer whose passkey has ended, until the others approve a successor. */

@@ -169,8 +169,10 @@ export function createProgramWebhooks({ notary, access, allowedNetworks, now, lo
   async function hasAccess({ program }: WebhookRow): Promise<boolean> {
     for (const { kind, id, name, roles, expiresAt = Number.POSITIVE_INFINITY } of await access.credentials.list()) {
       if (name !== program || !roles.includes("issuer") || expiresAt <= now()) continue;
-      if (await access.principals.checkMayAct({ kind, id }).then(() => true, fallbackIf(isAttestryError, false)))
-        return true;
+      const mayIssue = access.principals
+        .checkMayAct({ kind, id })
+        .then(async () => (await access.credentials.readRights(id)).roles.includes("issuer"));
+      if (await mayIssue.catch(fallbackIf(isAttestryError, false))) return true;
     }
     return false;
   }

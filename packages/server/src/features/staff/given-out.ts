@@ -5,11 +5,12 @@ import type { AccessControl } from "../../access/access-control.ts";
 import type { RecordedAction } from "../../access/action-event.ts";
 import { enrollmentCodeTtlSeconds } from "../../access/invitations.ts";
 import { findPersonTokens, isPersonOrTheirToken } from "../../access/people/find-person-tokens.ts";
-import type { Person } from "../../access/people/person.ts";
+import { type Person, personIdOf } from "../../access/people/person.ts";
 import type { PrincipalRef } from "../../access/principal.ts";
 import { isInvitationAction } from "../../access/principal-status.ts";
 import { can, type Principal } from "../../access/roles.ts";
 import { actorOf } from "../../access/state/action-actor.ts";
+import { isCredential, listOwnerChain, readTokenGrants } from "../../access/state/token-grants.ts";
 import type { Disclosures } from "../evidence/disclosure/disclosures.ts";
 
 export interface Grant extends PrincipalRef {
@@ -25,8 +26,17 @@ export interface GivenOut {
   loadLookup(viewer: Principal): Promise<(person: Person) => Grant[]>;
   /** Call it before anything ends. @throws CONFLICT_EXISTS for an id that is not of the person's tokens and links */
   checkKept(actor: Principal, personId: string, keptIds: readonly string[]): Promise<void>;
-  /** Ends the person's tokens and disclosure links. Invitations end by themselves. Safe to repeat. */
-  endAllBut(actor: Principal, person: Person, keptIds: readonly string[]): Promise<void>;
+  /**
+   * Ends the person's tokens and disclosure links. Invitations end by themselves. The actor takes over each kept token
+   * that would otherwise stop: because the person is dismissed, or because the token that owns it ends. Safe to repeat.
+   */
+  endAllBut(actor: Principal, person: Person, choice: EndingChoice): Promise<void>;
+}
+
+interface EndingChoice {
+  readonly keptIds: readonly string[];
+  /** Whether the person leaves, or loses the role administrator. */
+  readonly isDismissed: boolean;
 }
 
 interface GrantWithMaker {
@@ -89,6 +99,19 @@ export function createGivenOut(access: AccessControl, disclosures: Disclosures |
   const listKeepable = async (actor: Principal, person: Person): Promise<Grant[]> =>
     (await loadLookup(actor))(person).filter(isKeepable);
 
+  async function takeOverKept(actor: Principal, person: Person, { keptIds, isDismissed }: EndingChoice): Promise<void> {
+    const tokens = (await listKeepable(actor, person)).filter(isCredential);
+    const endingIds = tokens.map(({ id }) => id).filter((id) => !keptIds.includes(id));
+    const isEnding = (owner: PrincipalRef): boolean =>
+      isCredential(owner) ? endingIds.includes(owner.id) : isDismissed && personIdOf(owner) === person.id;
+    for (const token of tokens.filter(({ id }) => keptIds.includes(id))) {
+      const grants = readTokenGrants((await sources.readHistory()).actions);
+      const wouldStop = (principal: PrincipalRef): boolean => listOwnerChain(principal, grants).some(isEnding);
+      // An actor whose own rights end with this change cannot answer for a token.
+      if (wouldStop(token) && !wouldStop(actor)) await credentials.takeOver(actor, token.id, { isKept: true });
+    }
+  }
+
   return {
     loadLookup,
     async checkKept(actor, personId, keptIds) {
@@ -100,9 +123,11 @@ export function createGivenOut(access: AccessControl, disclosures: Disclosures |
       const message = `${person.name} has no token or link "${unknownId}" that still works. Nothing was changed. List the staff again.`;
       throw new AttestryError("CONFLICT_EXISTS", message);
     },
-    async endAllBut(actor, person, keptIds) {
-      for (const { kind, id } of await listKeepable(actor, person)) {
-        if (keptIds.includes(id)) continue;
+    async endAllBut(actor, person, choice) {
+      const grants = await listKeepable(actor, person);
+      if (choice.keptIds.length > 0) await takeOverKept(actor, person, choice);
+      for (const { kind, id } of grants) {
+        if (choice.keptIds.includes(id)) continue;
         if (kind === "disclosure-link") await disclosures?.withdraw(actor, id);
         else await credentials.revoke(actor, id).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
       }

@@ -7,7 +7,7 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
 import { createInvitationLink, passkeyOriginOf } from "../../access/people/passkey-address.ts";
-import { type Person, parseRoles } from "../../access/people/person.ts";
+import { type Person, parseRoles, providerOf } from "../../access/people/person.ts";
 import type { StaffDirectory, StaffInvite } from "../../access/people/staff-directory.ts";
 import { requireComplete } from "../../log/map/incomplete.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
@@ -16,6 +16,7 @@ import type { DisclosureService } from "../evidence/disclosure/disclosure-servic
 import type { RegisterRouteContext } from "../registers/routes/register-route-context.ts";
 import { rulesChangeSchema } from "../registers/routes/rule-routes.ts";
 import { createGivenOut, type Grant } from "./given-out.ts";
+import { loadInvitedLookup } from "./invited-people.ts";
 import { createStaffOfficeService } from "./offices.ts";
 import { addPasskeyRoutes } from "./passkey-routes.ts";
 import {
@@ -57,7 +58,7 @@ export async function staffRoutes(
 ): Promise<void> {
   if (access === undefined) return;
   forbidCaching(app);
-  const { people, address } = access;
+  const { people, credentials, sources, address } = access;
   const offices = createStaffOfficeService(access, registers);
   addPasskeyRoutes(app, access, offices);
   const givenOut = createGivenOut(access, disclosing?.disclosures);
@@ -65,7 +66,12 @@ export async function staffRoutes(
   async function loadDescriber(request: FastifyRequest): Promise<(person: Person) => Promise<StaffMember>> {
     const officesOf = await offices.loadOfficeLookup();
     const grantsOf = await givenOut.loadLookup(principalOf(request));
-    return (person) => describeMember(people, person, officesOf(person), grantsOf(person));
+    const invitedBy = await loadInvitedLookup({ people, credentials, sources });
+    return async (person) => {
+      const member = await describeMember(people, person, officesOf(person), grantsOf(person));
+      const invitedPeople = invitedBy(person);
+      return invitedPeople.length > 0 ? { ...member, invitedPeople } : member;
+    };
   }
   const toStaffMember = async (request: FastifyRequest, person: Person): Promise<StaffMember> =>
     (await loadDescriber(request))(person);
@@ -78,8 +84,10 @@ export async function staffRoutes(
     const { keep } = request.body;
     if (keep === undefined) return change();
     await givenOut.checkKept(principalOf(request), request.params.id, keep);
+    const wasAdministrator = (await people.read(request.params.id))?.roles.includes("administrator") === true;
     const result = await change();
-    await givenOut.endAllBut(principalOf(request), result.person, keep);
+    const isDismissed = wasAdministrator && !result.person.roles.includes("administrator");
+    await givenOut.endAllBut(principalOf(request), result.person, { keptIds: keep, isDismissed });
     return result;
   }
 
@@ -166,9 +174,10 @@ export async function staffRoutes(
       const principal = principalOf(request);
       const { keep = [] } = request.body;
       await givenOut.checkKept(principal, request.params.id, keep);
-      const person = await people.offboard(principal, request.params.id, (leaver) =>
-        givenOut.endAllBut(principal, leaver, keep),
-      );
+      const person = await people.offboard(principal, request.params.id, async (leaver) => {
+        await givenOut.endAllBut(principal, leaver, { keptIds: keep, isDismissed: true });
+        await access.sessions.endProviderSessions(principal, leaver.id);
+      });
       // The answer lists such an office as stale.
       for (const err of await offices.proposeHandover(principal, person))
         request.log.warn({ err }, "a removal was not proposed");
@@ -178,6 +187,17 @@ export async function staffRoutes(
       });
       return toStaffMember(request, person);
     },
+  });
+
+  app.post<{ Params: PersonParams }>("/v1/staff/:id/readmit", {
+    config,
+    schema: {
+      summary: "Let a user of single sign-on who had left sign in again",
+      description: "The provider gives their roles at the next sign-in. What ended when they left stays ended.",
+      params: personParams,
+      response: memberResponse,
+    },
+    handler: async (request) => toStaffMember(request, await people.readmit(principalOf(request), request.params.id)),
   });
 
   app.post<{ Body: AppointmentsBody }>("/v1/staff/appointments", {
@@ -202,8 +222,9 @@ async function describeMember(
   grants: readonly Grant[],
 ): Promise<StaffMember> {
   const { id, name, roles, party, invitation: pendingInvitation, addedAt, leftAt } = person;
+  const provider = providerOf(person);
   const invitationState = (await people.hasValidInvitation(person)) ? "invited" : "expired";
-  let state: StaffMember["state"] = party === undefined ? invitationState : "active";
+  let state: StaffMember["state"] = party === undefined && provider === undefined ? invitationState : "active";
   if (leftAt !== undefined) state = "left";
   return {
     id,
@@ -216,6 +237,7 @@ async function describeMember(
     givenOut: grants.map((grant) => ({ ...grant, madeAt: toIsoTime(grant.madeAt) })),
     keys: (await people.keysOf(person)).map((key) => key.issuer ?? key.id),
     ...(party !== undefined && { party }),
+    ...(provider !== undefined && { provider }),
     ...(pendingInvitation !== undefined && { expiresAt: toIsoTime(pendingInvitation.expiresAt) }),
     ...(leftAt !== undefined && { leftAt: toIsoTime(leftAt) }),
   };

@@ -28,7 +28,7 @@ const keepSchema = (defaultText: string) =>
   Type.Optional(
     Type.Array(Type.String({ maxLength: 64 }), {
       maxItems: 1000,
-      description: `Ids from \`givenOut\`. The person's other tokens and disclosure links end. Default: ${defaultText}`,
+      description: `Ids from \`givenOut\`. The person's other tokens and disclosure links end. If the person is no longer an administrator, the caller takes over the kept tokens. Default: ${defaultText}`,
     }),
   );
 export const leaveBody: TSchema = Type.Object({ keep: keepSchema("all end") });
@@ -84,20 +84,32 @@ const grantSchema = Type.Object({
   madeAt: timeSchema,
 });
 
-export const memberSchema: TSchema = defineResource("StaffMember", "A person who signs in with a passkey", {
-  id: Type.String(),
-  name: Type.String(),
-  state: oneOf(["invited", "expired", "active", "left"], "`expired`: no passkey, and no link that works"),
-  roles: rolesSchema,
-  party: Type.Optional(Type.String({ description: "The thumbprint of their passkey" })),
-  offices: Type.Array(officeSchema),
-  tokens: Type.Array(Type.String(), { description: "The names of the tokens in `givenOut`" }),
-  givenOut: Type.Array(grantSchema, { description: "What they have given out, and still works" }),
-  keys: Type.Array(Type.String(), { description: "The names of the enrolled keys that are withdrawn when they leave" }),
-  addedAt: timeSchema,
-  expiresAt: Type.Optional(timeSchema),
-  leftAt: Type.Optional(timeSchema),
-});
+export const memberSchema: TSchema = defineResource(
+  "StaffMember",
+  "A person who signs in with a passkey or through a provider",
+  {
+    id: Type.String(),
+    name: Type.String(),
+    state: oneOf(["invited", "expired", "active", "left"], "`expired`: no passkey, and no link that works"),
+    roles: rolesSchema,
+    party: Type.Optional(Type.String({ description: "The thumbprint of their passkey" })),
+    provider: Type.Optional(
+      Type.String({ description: "The id of their OpenID provider. `roles` are then those of their last sign-in" }),
+    ),
+    invitedPeople: Type.Optional(
+      Type.Array(Type.String(), { description: "The names of those whose passkey was made with this person's link" }),
+    ),
+    offices: Type.Array(officeSchema),
+    tokens: Type.Array(Type.String(), { description: "The names of the tokens in `givenOut`" }),
+    givenOut: Type.Array(grantSchema, { description: "What they have given out, and still works" }),
+    keys: Type.Array(Type.String(), {
+      description: "The names of the enrolled keys that are withdrawn when they leave",
+    }),
+    addedAt: timeSchema,
+    expiresAt: Type.Optional(timeSchema),
+    leftAt: Type.Optional(timeSchema),
+  },
+);
 
 export const invitationSchema: TSchema = defineResource(
   "StaffInvitation",

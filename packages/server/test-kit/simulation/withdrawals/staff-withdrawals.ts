@@ -35,6 +35,7 @@ async function endGrants<T>(world: World, person: Person, act: (keep: readonly s
   const kept = world.isClosed ? tokens : [world.dice.pick(tokens.length > 1 ? tokens : []) ?? []].flat();
   const answer = await act(kept.map(({ id }) => id));
   for (const token of tokens) token.isRevoked = !kept.includes(token);
+  for (const token of kept) token.isKept = true;
   for (const link of links) link.isWithdrawn = true;
   return answer;
 }

@@ -24,13 +24,15 @@ function addTokenCredential(
   roles: readonly string[],
   maker?: Maker,
 ): Token {
+  const parent = world.tokens.find((other) => other === maker);
   const token: Token = addCredential(world, {
     kind: "token",
     name,
     id,
     maker,
     isRevoked: false,
-    isValid: () => !token.isRevoked,
+    isKept: false,
+    isValid: () => !token.isRevoked && (token.isKept || parent === undefined || parent.isValid()),
     roles: () => roles,
     headers: async () => ({ authorization: `Bearer ${secret}` }),
     uses: { "use its role": () => useRoles(token.client, roles) },

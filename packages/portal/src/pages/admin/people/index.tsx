@@ -81,7 +81,9 @@ function PeopleSection({
     </ul>
   );
   const formerMembers = context.people.filter(isFormerMember);
-  const administrators = context.people.filter(({ party, roles }) => party && roles.includes("administrator"));
+  const administrators = context.people.filter(
+    ({ party, provider, roles }) => (party ?? provider) && roles.includes("administrator"),
+  );
   const { passkeyPage } = session;
   return (
     <div class="people">

@@ -39,7 +39,8 @@ export function Member(props: MemberProps): VNode {
           ))}
         </p>
         <p>
-          {words.states[state]} {stateTime !== undefined && <Time at={stateTime} />}
+          {state === "active" && person.provider !== undefined ? words.providerUser : words.states[state]}{" "}
+          {stateTime !== undefined && <Time at={stateTime} />}
         </p>
         {offices.map((appointment) => (
           <p key={`${appointment.register} ${appointment.office} ${appointment.party}`}>
@@ -48,10 +49,31 @@ export function Member(props: MemberProps): VNode {
             {words.officeStates[appointment.state]}
           </p>
         ))}
+        {state === "left" && <InvitedPeople {...props} />}
         <RequiredApproverWarnings {...props} />
       </div>
+      {state === "left" && person.provider !== undefined && (
+        <ConfirmButton
+          words={context.adminWords}
+          {...words.readmit}
+          id={`readmit-${person.id}`}
+          targetName={name}
+          isDangerous={false}
+          onConfirm={() => context.staffClient.readmit(person.id)}
+          onDone={context.onChange}
+        />
+      )}
       {state !== "left" && <MemberActions key={[state, ...roles].join()} {...props} />}
     </li>
+  );
+}
+
+function InvitedPeople({ context, person: { invitedPeople } }: MemberProps): VNode | null {
+  if (invitedPeople === undefined) return null;
+  return (
+    <p>
+      {context.words.invitedPeople} <IsolatedName text={invitedPeople.join(", ")} />
+    </p>
   );
 }
 
@@ -78,40 +100,43 @@ function MemberActions(props: MemberProps): VNode {
   const [roles, setRoles] = useState(person.roles);
   const commonProps = { words: adminWords, targetName: name || words.unnamed, onDone: onChange };
   const { keys: keysText, issuers, ...leaveProps } = words.leave;
-  const rolesChoice = useEndingChoice(person, false);
+  const lostRoles = person.roles.filter((role) => !roles.includes(role));
+  const isDemoted = lostRoles.includes("administrator");
+  const rolesChoice = useEndingChoice(person, isDemoted);
   const resetChoice = useEndingChoice(person, state === "active");
   const leaveChoice = useEndingChoice(person, true);
-  const lostRoles = person.roles.filter((role) => !roles.includes(role));
   return (
     <div class="member__acts">
-      <ConfirmButton
-        {...commonProps}
-        {...words.changeRoles}
-        id={`roles-${id}`}
-        isDangerous={false}
-        onConfirm={() =>
-          staffClient.setRoles(
-            id,
-            roles,
-            lostRoles.length > 0 && rolesChoice.isChanged ? rolesChoice.keptIds : undefined,
-          )
-        }
-      >
-        <RoleChoices context={context} selected={roles} onChange={setRoles} />
-        {lostRoles.length > 0 && (
-          <GivenOut {...props} choice={rolesChoice} endsInvitations={lostRoles.includes("administrator")} />
-        )}
-      </ConfirmButton>
-      <ConfirmButton
-        {...commonProps}
-        {...(state === "active" ? words.lostPasskey : words.newLink)}
-        id={`reset-${id}`}
-        isDangerous={state === "active"}
-        onConfirm={async () => onInvited(await staffClient.resetPasskey(id, undefined, resetChoice.keptIds))}
-      >
-        <GivenOut {...props} choice={resetChoice} endsInvitations />
-        <RequiredApproverWarnings {...props} />
-      </ConfirmButton>
+      {person.provider === undefined && (
+        <>
+          <ConfirmButton
+            {...commonProps}
+            {...words.changeRoles}
+            id={`roles-${id}`}
+            isDangerous={false}
+            onConfirm={() =>
+              staffClient.setRoles(
+                id,
+                roles,
+                isDemoted || (lostRoles.length > 0 && rolesChoice.isChanged) ? rolesChoice.keptIds : undefined,
+              )
+            }
+          >
+            <RoleChoices context={context} selected={roles} onChange={setRoles} />
+            {lostRoles.length > 0 && <GivenOut {...props} choice={rolesChoice} endsInvitations={isDemoted} />}
+          </ConfirmButton>
+          <ConfirmButton
+            {...commonProps}
+            {...(state === "active" ? words.lostPasskey : words.newLink)}
+            id={`reset-${id}`}
+            isDangerous={state === "active"}
+            onConfirm={async () => onInvited(await staffClient.resetPasskey(id, undefined, resetChoice.keptIds))}
+          >
+            <GivenOut {...props} choice={resetChoice} endsInvitations />
+            <RequiredApproverWarnings {...props} />
+          </ConfirmButton>
+        </>
+      )}
       <ConfirmButton
         {...commonProps}
         {...leaveProps}
@@ -128,6 +153,7 @@ function MemberActions(props: MemberProps): VNode {
         )}
         <p>{issuers}</p>
         <GivenOut {...props} choice={leaveChoice} endsInvitations />
+        <InvitedPeople {...props} />
         <RequiredApproverWarnings {...props} />
       </ConfirmButton>
     </div>

@@ -3,13 +3,16 @@ import { type CodeDefinition, pass, toDo, unknown, warn } from "./code-definitio
 
 const administratorAdvice =
   "Invite two, so that one can let the other back in: /admin/people, or attestry staff invite.";
+const tokenAdvice = "Take over each one that is still needed, and revoke the others: /admin/tokens, or attestry token.";
 const publishAdvice = "Download it at /admin, or run attestry trust new. Publish it, and mark that at /admin.";
 
 export type OfficeCode =
   | `name-${"set" | "missing"}`
   | `zone-${"set" | "missing"}`
   | `https-${"on" | "missing" | "unnamed" | "off" | "unconfirmed"}`
-  | `staff-${"present" | "by-provider" | "missing"}`
+  | `staff-${"present" | "by-provider" | "untried" | "missing"}`
+  | `owners-${"known" | "missing"}`
+  | "token-limited"
   | `admins-${"several" | "by-provider" | "one" | "missing"}`
   | `officers-${"appointed" | "missing"}`
   | `deputies-${"appointed" | "waiting" | "missing"}`
@@ -43,11 +46,21 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
   ]),
   "staff-present": pass(({ count }) => `Members of staff with a passkey: ${count}.`),
   "staff-by-provider": pass(({ names = [] }) => `Staff sign in with ${names.join(" or ")}.`),
+  "staff-untried": unknown(({ names = [] }) => [`Nobody has signed in with ${names.join(" or ")} yet.`]),
+  "owners-known": pass(() => "Somebody answers for each token."),
+  "owners-missing": toDo(({ names = [] }) => [
+    `These tokens are from an earlier version, and nobody's rights limit them: ${names.join(", ")}.`,
+    tokenAdvice,
+  ]),
+  "token-limited": warn("a token has lost rights with its owner", ({ names = [] }) => [
+    `These tokens have lost roles, since their owners have: ${names.join(", ")}.`,
+    tokenAdvice,
+  ]),
   "staff-missing": toDo(() => [
     "No member of staff can sign in.",
     "Invite them at /admin/people, or with attestry staff invite.",
   ]),
-  "admins-several": pass(({ count }) => `Administrators with a passkey: ${count}.`),
+  "admins-several": pass(({ count }) => `Administrators who can sign in: ${count}.`),
   "admins-by-provider": unknown(({ names = [] }) => [
     `Make sure that ${names.join(" or ")} gives two people the role administrator.`,
   ]),

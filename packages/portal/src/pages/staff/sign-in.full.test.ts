@@ -1,0 +1,55 @@
+// The notice before sign-in, the idle time-out on a page that polls, and taking over a token.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createAccessClient } from "@attestry/core/client";
+import { createStaffClient } from "@attestry/core/internal/staff-client";
+import { acceptLink } from "../../../../server/test-kit/access/staff.ts";
+import { look, openBrowser, openPage, startPortal } from "../../../test-kit/browser.ts";
+
+test("signing in, and staying signed in", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  let aheadMs = 0;
+  const agency = { name: "Kent County", signInNotice: "For <b>authorized</b> use only.\nIts use is recorded." };
+  const server = await startPortal(t, { agency, registers: [], clock: () => Date.now() + aheadMs });
+  const { url } = server;
+  const staff = createStaffClient({ url, token: server.token });
+  const { link, person } = await staff.invite("Lee", ["administrator"]);
+  const page = (await openPage(t, link)) ?? assert.fail();
+
+  await t.test("the notice is shown as text on an invitation's page, and before sign-in", async () => {
+    await page.getByText("For <b>authorized</b> use only.").waitFor();
+    await page.goto(`${new URL(link).origin}/staff`);
+    await page.getByText("Its use is recorded.", { exact: true }).waitFor();
+    await look(page, "sign-in-notice");
+  });
+
+  await t.test("an administrator takes over a token whose maker was demoted", async () => {
+    const lee = await acceptLink(url, link);
+    await createAccessClient({ url, fetch: lee.fetch }).addToken({ name: "Permits", roles: ["reader"] });
+    await acceptLink(url, (await lee.staff.invite("Deputy", ["administrator"])).link);
+    await staff.setRoles(person.id, []);
+    await page.goto(server.makePortalLink());
+    await page.goto(`${url}/admin/tokens`);
+    await page.getByText("These roles do not count now").waitFor();
+    await look(page, "token-lost-roles");
+    await page.getByRole("button", { name: "Take over Permits" }).click();
+    await page.getByRole("button", { name: "Take over", exact: true }).click();
+    await page.getByText(/Made by.*Lee.*taken over by.*administrator/).waitFor();
+  });
+
+  await t.test("a key keeps the session alive, and reading does not", async () => {
+    const isSignedIn = () => page.evaluate(async () => (await (await fetch("/v1/session")).json()).signedIn);
+    aheadMs += 20 * 60_000;
+    await page.evaluate(() => {
+      const later = Date.now() + 60_000;
+      Date.now = () => later;
+    });
+    const report = page.waitForResponse((response) => "x-attestry-activity" in response.request().headers());
+    await page.keyboard.press("Shift");
+    await report;
+    aheadMs += 20 * 60_000;
+    assert.equal(await isSignedIn(), true);
+    aheadMs += 20 * 60_000;
+    assert.equal(await isSignedIn(), false);
+  });
+});
