@@ -14,11 +14,12 @@ test("signing in, and staying signed in", async (t) => {
   const { url } = server;
   const staff = createStaffClient({ url, token: server.token });
   const { link, person } = await staff.invite("Lee", ["administrator"]);
+  const { origin } = new URL(link);
   const page = (await openPage(t, link)) ?? assert.fail();
 
   await t.test("the notice is shown as text on an invitation's page, and before sign-in", async () => {
     await page.getByText("For <b>authorized</b> use only.").waitFor();
-    await page.goto(`${new URL(link).origin}/staff`);
+    await page.goto(`${origin}/staff`);
     await page.getByText("Its use is recorded.", { exact: true }).waitFor();
     await look(page, "sign-in-notice");
   });
@@ -28,8 +29,8 @@ test("signing in, and staying signed in", async (t) => {
     await createAccessClient({ url, fetch: lee.fetch }).addToken({ name: "Permits", roles: ["reader"] });
     await acceptLink(url, (await lee.staff.invite("Deputy", ["administrator"])).link);
     await staff.setRoles(person.id, []);
-    await page.goto(server.makePortalLink());
-    await page.goto(`${url}/admin/tokens`);
+    await page.goto(server.makePortalLink().replace(url, origin));
+    await page.goto(`${origin}/admin/tokens`);
     await page.getByText("These roles do not count now").waitFor();
     await look(page, "token-lost-roles");
     await page.getByRole("button", { name: "Take over Permits" }).click();

@@ -171,7 +171,15 @@ test("a token is shown once; lists show its last use and expiry, never the secre
   const [first] = await list();
   assert.deepEqual(
     { ...first, addedAt: "" },
-    { id, kind: "token", name: "camera 7", roles: ["creator", "reader"], addedAt: "" },
+    {
+      id,
+      kind: "token",
+      name: "camera 7",
+      roles: ["creator", "reader"],
+      addedAt: "",
+      madeBy: "administrator",
+      owner: "administrator",
+    },
   );
   assert.equal((await server.fetch("/v1/session", withToken(token))).status, 200);
   assert.notEqual((await list())[0]?.lastUsedAt, undefined);

@@ -56,7 +56,15 @@ export async function startAgency(t: TestContext, createDatabase: CreateDatabase
   let storage = await createStorage();
 
   async function startNotary(data: string): Promise<void> {
-    const server = await startServer({ ...storage, portal, data, publicUrl, port: 0, clock: () => Date.now() });
+    const server = await startServer({
+      ...storage,
+      portal,
+      data,
+      publicUrl,
+      port: 0,
+      failedSignInDelayMs: 0,
+      clock: () => Date.now(),
+    });
     running.push({ server, adminToken: readFileSync(join(data, "admin.token"), "utf8").trim() });
   }
 
