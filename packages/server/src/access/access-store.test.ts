@@ -80,7 +80,9 @@ test("sessions are stored until they end, are idle, or are too old", async (t) =
   const old = await start("old");
   for (let minutes = 0; minutes < 11.5 * 60; minutes += 25) {
     clock.now += 25 * 60;
-    assert.equal((await sessions.find(old))?.provider, "agency");
+    const session = await sessions.find(old);
+    assert.equal(session?.provider, "agency");
+    await session?.noteActivity();
   }
   await start("idle");
   clock.now += 1;
@@ -90,7 +92,7 @@ test("sessions are stored until they end, are idle, or are too old", async (t) =
     ["old", "idle", "used"],
   );
   clock.now += 15 * 60;
-  for (const id of [old, used]) await sessions.find(id);
+  for (const id of [old, used]) await (await sessions.find(id))?.noteActivity();
   clock.now += 20 * 60;
   const again = await open();
   await again.sessions.start({ name: "new", roles: [] });

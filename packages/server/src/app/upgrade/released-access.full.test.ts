@@ -124,6 +124,11 @@ test("tokens, invitations, links and packages of released versions", { skip }, a
       await counsel.signInWithPasskey(given.counsel.sign, false);
     });
 
+    await t.test(`${basename(archive)}: the checklist names the tokens, which have no owner`, async () => {
+      const { items } = await createAccessClient({ url, token }).checklist();
+      assert.deepEqual(items.find(({ code }) => code === "owners-missing")?.names, ["Nightly script", "Permit system"]);
+    });
+
     await t.test(`${basename(archive)}: they end when their maker leaves`, async () => {
       await createStaffClient({ url, token }).remove(given.olgaId);
       assert.equal((await olga.session()).signedIn, false);
