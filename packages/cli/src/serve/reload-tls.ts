@@ -2,10 +2,12 @@
  * A server reads its TLS files again when they change, and on SIGHUP. It stops only if that signal means that its
  * terminal was closed.
  */
+import { dirname } from "node:path";
 import { isatty } from "node:tty";
 import type { Logger } from "pino";
 import { interrupt } from "../interrupt.ts";
 import { readTls, type TlsCredentials, type TlsFiles } from "./read-tls.ts";
+import { readRenewalRefusal, refusalPathIn } from "./renewal-refusal.ts";
 import { watchFiles } from "./watch-files.ts";
 
 interface TlsServer {
@@ -14,11 +16,22 @@ interface TlsServer {
   noteTlsRefusal?(problem: string): void;
 }
 
+function refusalPathOf({ tlsCert, tlsPfx }: TlsFiles): string | undefined {
+  const certificatePath = tlsCert ?? tlsPfx;
+  return certificatePath === undefined ? undefined : refusalPathIn(dirname(certificatePath));
+}
+
+function noteSavedRefusal(server: TlsServer, files: TlsFiles): void {
+  const problem = readRenewalRefusal(refusalPathOf(files));
+  if (problem !== undefined) server.noteTlsRefusal?.(problem);
+}
+
 /** @returns whether there is a certificate */
 function applyTlsFiles(server: TlsServer, files: TlsFiles): boolean {
   try {
     const tls = readTls(files);
     if (tls !== undefined) server.replaceTls(tls);
+    noteSavedRefusal(server, files);
     return tls !== undefined;
   } catch (error) {
     server.noteTlsRefusal?.((error as Error).message);
@@ -30,7 +43,7 @@ function applyTlsFiles(server: TlsServer, files: TlsFiles): boolean {
  * Watches the files until `disposables` is disposed, and installs the SIGHUP handler.
  * A signal that arrives while the server starts takes effect once it has started. If the
  * new TLS files cannot be used, the server continues with its current certificate.
- * @returns the promise `starting`, unchanged
+ * @returns the started server
  */
 export function reloadTlsOnChange<Server extends TlsServer>(
   starting: Promise<Server>,
@@ -38,10 +51,17 @@ export function reloadTlsOnChange<Server extends TlsServer>(
   logger: Logger,
   disposables: AsyncDisposableStack,
 ): Promise<Server> {
-  const paths = [files.tlsCert, files.tlsKey, files.tlsPfx, files.tlsPasswordFile, files.clientCa];
+  const paths = [
+    files.tlsCert,
+    files.tlsKey,
+    files.tlsPfx,
+    files.tlsPasswordFile,
+    files.clientCa,
+    refusalPathOf(files),
+  ];
   const renew = async (): Promise<void> => {
     applyTlsFiles(await starting, files);
-    logger.warn("a renewed TLS certificate is in use");
+    if (readRenewalRefusal(refusalPathOf(files)) === undefined) logger.warn("a renewed TLS certificate is in use");
   };
   if (paths.some(Boolean)) disposables.use(watchFiles("using the renewed TLS certificate", paths, logger).start(renew));
   const terminals = [0, 1, 2].filter((descriptor) => isatty(descriptor));
@@ -57,5 +77,8 @@ export function reloadTlsOnChange<Server extends TlsServer>(
       logger.error({ problem: message }, "the TLS certificate was not reloaded: the previous one stays in use"),
     );
   });
-  return starting;
+  return starting.then((server) => {
+    noteSavedRefusal(server, files);
+    return server;
+  });
 }

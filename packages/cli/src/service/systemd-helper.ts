@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { writeAtomically } from "@attestry/files";
 import type { Account } from "@attestry/files/internal/owner";
+import { saveRenewalRefusal } from "../serve/renewal-refusal.ts";
 import { createProblemReporter, type Notice, type ProblemReporter } from "./problem-reporter.ts";
 import { findFailureReason, runProgram } from "./service-manager.ts";
 import { type TlsSource, updateTlsCopies } from "./tls-copies.ts";
@@ -124,6 +125,7 @@ async function renewTls(reporter: ProblemReporter): Promise<void> {
     lines: [problem],
     advice: `The previous one stays in use until it expires. Correct ${Object.values(settings.tlsFiles).join(" and ")}.`,
   }));
+  await saveRenewalRefusal(tlsFolder, problem);
 }
 
 await (task === "tls" ? renewTls : watch)(createProblemReporter(join(stateFolder, `${task}.told`), send));

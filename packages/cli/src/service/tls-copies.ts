@@ -10,6 +10,7 @@ import { writeAtomically } from "@attestry/files";
 import type { Account } from "@attestry/files/internal/owner";
 import { checkTlsDates, toTlsOptions } from "@attestry/server/internal/tls";
 import { readTls, type TlsFiles } from "../serve/read-tls.ts";
+import { saveRenewalRefusal } from "../serve/renewal-refusal.ts";
 import { readBytes } from "../settings/cli-settings.ts";
 import { isInside } from "../settings/is-inside.ts";
 
@@ -48,7 +49,7 @@ export async function updateTlsCopies(
 ): Promise<void> {
   const files = listTlsCopies(source, tlsFolder).map((file) => ({ ...file, content: readBytes(file.original) }));
   const isCurrent = files.every(({ copy, content }) => existsSync(copy) && content.equals(readFileSync(copy)));
-  if (isCurrent && purpose === "renewal") return;
+  if (isCurrent && purpose === "renewal") return saveRenewalRefusal(tlsFolder, undefined);
   const tls = readTls(source.tlsFiles);
   if (tls === undefined) return;
   toTlsOptions(tls);
@@ -59,4 +60,5 @@ export async function updateTlsCopies(
     await writeAtomically(copy, content, { mode: 0o600, sync: "content-and-name" });
     await chown(copy, uid, gid);
   }
+  await saveRenewalRefusal(tlsFolder, undefined);
 }

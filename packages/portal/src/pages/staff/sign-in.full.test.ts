@@ -1,4 +1,4 @@
-// The notice before sign-in, the idle time-out on a page that polls, and taking over a token.
+// The notice before sign-in, the idle time-out on a page that polls, taking over a token, and a provider's user who leaves.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
@@ -36,6 +36,19 @@ test("signing in, and staying signed in", async (t) => {
     await page.getByRole("button", { name: "Take over Permits" }).click();
     await page.getByRole("button", { name: "Take over", exact: true }).click();
     await page.getByText(/Made by.*Lee.*taken over by.*administrator/).waitFor();
+  });
+
+  await t.test("a user of single sign-on leaves, and comes back", async () => {
+    await server.access.sessions.start({ name: "entra:ana@kent.example", roles: ["reader"], provider: "entra" });
+    await page.goto(`${origin}/admin/people`);
+    await page.getByText("Uses single sign-on").waitFor();
+    await look(page, "people-single-sign-on");
+    await page.getByRole("button", { name: /^Has left entra:ana/ }).click();
+    await page.getByRole("button", { name: "Has left", exact: true }).click();
+    await page.locator("details.ended summary").click();
+    await page.getByRole("button", { name: /^Is back entra:ana/ }).click();
+    await page.getByRole("button", { name: "Is back", exact: true }).click();
+    await page.getByText("Uses single sign-on").waitFor();
   });
 
   await t.test("a key keeps the session alive, and reading does not", async () => {
