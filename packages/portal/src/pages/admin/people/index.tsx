@@ -94,7 +94,9 @@ function PeopleSection({
         </p>
       )}
       {passkeyPage !== undefined && new URL(passkeyPage).hostname === "localhost" && <p>{words.localhostOnly}</p>}
-      {administrators.length === 1 && <p class="member__warning">{words.oneAdministrator}</p>}
+      {administrators.length === 1 && administrators[0]?.party && (
+        <p class="member__warning">{words.oneAdministrator}</p>
+      )}
       {problem && <FailureAlert words={adminWords} error={problem} />}
       <SuccessNotice context={adminContext} successCount={reloads} />
       {invitation && (
