@@ -39,7 +39,8 @@ test("signing in, and staying signed in", async (t) => {
   });
 
   await t.test("a user of single sign-on leaves, and comes back", async () => {
-    await server.access.sessions.start({ name: "entra:ana@kent.example", roles: ["reader"], provider: "entra" });
+    const name = "entra:ana@kent.example";
+    await server.access.people.recordSignIn({ kind: "sso", id: name, name, roles: new Set(["reader"]) });
     await page.goto(`${origin}/admin/people`);
     await page.getByText("Uses single sign-on").waitFor();
     await look(page, "people-single-sign-on");
