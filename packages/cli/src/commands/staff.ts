@@ -94,7 +94,7 @@ export function configure(command: Command): void {
     },
   ).option(
     "--recover",
-    "replace the offices' ended passkeys without their approval, a week after they ended (docs/staff.md)",
+    "replace the offices' ended passkeys without their approval; that takes another holder, the recovery key, or 30 days of public notice (docs/office-recovery.md)",
   );
   const dismissCommand = addCommand("dismiss", "Proposes that a person leaves offices, under the register's rules.", {
     "attestry staff dismiss Olga land officer": "those in office approve it",

@@ -375,7 +375,7 @@ export interface Case {
 export interface CheckItem {
   /** The check's name, as in `attestry doctor` and the metrics */
   readonly check: string;
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "holidays-ending" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -403,8 +403,8 @@ export interface Checklist {
 
 /** One thing that an office needs, and its state */
 export interface ChecklistItem {
-  readonly check: "name" | "time-zone" | "https" | "staff" | "admins" | "token-owners" | "officers" | "witnesses" | "notices" | "backup" | "trust-file" | "restore";
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed";
+  readonly check: "name" | "time-zone" | "https" | "staff" | "admins" | "token-owners" | "officers" | "recovery" | "witnesses" | "notices" | "backup" | "trust-file" | "restore";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -1405,6 +1405,44 @@ export interface RegisterRecord {
   readonly behind?: string;
   readonly decidedBy: string;
   readonly ledger?: RecordOnLedger;
+}
+
+/** A register's recovery key, and its announced recoveries */
+export interface RegisterRecovery {
+  readonly register: string;
+  /** False on a ledger, while an approving office is vacant, and if a key file holds one */
+  readonly needsKey: boolean;
+  readonly key?: {
+    /** 32 bytes, lower-case hexadecimal */
+    readonly party: string;
+    readonly signedBy: readonly string[];
+    /** ISO 8601 */
+    readonly signedAt: string;
+  };
+  /** The next key's `previousKey`. It may have lapsed */
+  readonly newestKey?: string;
+  readonly proposedKeys: readonly {
+    /** 32 bytes, lower-case hexadecimal */
+    readonly party: string;
+    readonly signedBy: readonly string[];
+    /** ISO 8601 */
+    readonly signedAt: string;
+  }[];
+  readonly announcements: readonly {
+    /** 32 bytes, lower-case hexadecimal */
+    readonly id: string;
+    readonly state: "announced" | "objected" | "unacknowledged" | "acknowledged";
+    /** The names under which new passkeys come into office */
+    readonly successors: readonly string[];
+    /** The holders of whom no mail address was known */
+    readonly unreached: readonly string[];
+    /** ISO 8601 */
+    readonly announcedAt: string;
+    /** ISO 8601 */
+    readonly takesEffectAt: string;
+    /** ISO 8601 */
+    readonly answeredAt?: string;
+  }[];
 }
 
 /** The rule file in force */

@@ -45,7 +45,8 @@ export interface StaffClient {
   /** Proposes the changes under the register's rules. @throws POLICY_LOCK_OUT */
   appoint(register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;
   /**
-   * As `appoint`, but replaces ended passkeys without their approval. Needs the data folder's token.
+   * As `appoint`, but replaces ended passkeys without their approval. Needs the data folder's token,
+   * and a second party or an announcement (docs/office-recovery.md).
    * @throws POLICY_FORBIDDEN, POLICY_LEDGER
    */
   recover(register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;

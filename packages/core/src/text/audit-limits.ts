@@ -31,6 +31,8 @@ export const auditLimitTemplates = {
   "registers-names": "The names in registers were not decrypted: {reason}",
   "replaced-passkey":
     'In version {version} of the rules of "{register}", the operator replaced an officer\'s passkey without its approval. Ask that officer whether it was lost.',
+  "acknowledged-recovery":
+    'In version {version} of the rules of "{register}", the operator alone replaced the officers, and {name} acknowledged it. Ask them whether they did.',
   "renewal-sealers": "Whether {file} was sealed by whom it should be. It names {names}.",
   "predecessor-heads": "{file}: the version that wrote it recorded no hash of it.",
   "foreign-actions":

@@ -1,6 +1,8 @@
 /** Who holds which office, and what the offices certify. */
 import { createRegisterClient } from "@attestry/core/client";
-import type { RegisterParty } from "@attestry/core/register";
+import { createRecoveryClient } from "@attestry/core/internal/recovery";
+import { createRecoveryCode, recoverySignerOf } from "@attestry/core/internal/recovery-key";
+import { partyOf, type RegisterParty, signApproval, writeApproval } from "@attestry/core/register";
 import type { DemoContext } from "../stage/demo-context.ts";
 import { type CharacterRole, characterNames, loadCharacter } from "./county-people.ts";
 
@@ -19,6 +21,13 @@ const holdersByRegister: Record<RegisterName, Record<string, readonly CharacterR
   instruments: { recorder: seniors },
 };
 
+const keySignersByRegister: Readonly<Record<string, readonly CharacterRole[]>> = {
+  land: ["registrar", "senior"],
+  births: ["registrar", "senior"],
+  "court-orders": ["judge", "clerk"],
+  instruments: seniors,
+};
+
 export async function appointOfficers(context: DemoContext, register: RegisterName): Promise<void> {
   const officials: Record<string, RegisterParty[]> = {};
   const names: Record<RegisterParty, string> = {};
@@ -28,6 +37,21 @@ export async function appointOfficers(context: DemoContext, register: RegisterNa
     for (const { party, name } of holders) names[party] = name;
   }
   await createRegisterClient(context.getAdminConnection()).proposeOfficials(register, officials, names);
+}
+
+/** The invented county has no safe, so the keys' codes are thrown away. */
+export async function makeRecoveryKeys(context: DemoContext): Promise<void> {
+  const client = createRecoveryClient(context.getAdminConnection());
+  for (const { register, needsKey, key, newestKey: previousKey } of await client.list()) {
+    if (!needsKey || key !== undefined) continue;
+    const about = partyOf(recoverySignerOf(createRecoveryCode()).publicKey);
+    for (const role of keySignersByRegister[register] ?? []) {
+      const { signer } = await loadCharacter(context, role);
+      await client.submit({ register, kind: "key", about, previousKey }, async (hash) => [
+        writeApproval(await signApproval(hash, signer)),
+      ]);
+    }
+  }
 }
 
 const sentence = {

@@ -7,7 +7,7 @@ import { createStaffClient } from "@attestry/core/internal/staff-client";
 import type { DemoContext } from "../stage/demo-context.ts";
 import type { OfficeTask } from "../stage/office-filling.ts";
 import { reportDevices } from "./county-devices.ts";
-import { setCertifyingSentences } from "./county-offices.ts";
+import { makeRecoveryKeys, setCertifyingSentences } from "./county-offices.ts";
 import { type CharacterRole, characterNames, staffRoles } from "./county-people.ts";
 import { parcels } from "./county-survey.ts";
 import { fillBirths } from "./fill-births.ts";
@@ -69,6 +69,7 @@ async function guardTaxPayments({ resolvePath, runOrThrow }: DemoContext): Promi
 async function completeChecklist(context: DemoContext): Promise<void> {
   const access = createAccessClient(await signIn(context, "administrator"));
   for (const { problem } of await access.sendTestNotice()) if (problem !== undefined) throw new Error(problem);
+  await makeRecoveryKeys(context);
   await context.notary.getChainUrl(); // the trust file names the chain
   const fingerprint = encodeHex(sha256(encodeUtf8((await access.checklist()).trustFile)));
   await access.markTrustPublished(fingerprint, "https://larkspur.example.gov/trust.json");

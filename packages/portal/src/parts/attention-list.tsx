@@ -51,7 +51,7 @@ export function AttentionList({ isBesideChecklist = false }: { readonly isBeside
   );
 }
 
-const registerChecks = ["officers", "deputies", "holidays"];
+const registerChecks = ["officers", "deputies", "recovery", "holidays"];
 
 /** A finding's facts, as the reader's language writes them. */
 export function useFacts(item: Omit<CheckItem, "message">, nameWords: Readonly<Record<string, string>>): Facts {

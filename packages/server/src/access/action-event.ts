@@ -54,6 +54,12 @@ export type ActionName =
   | "disclosure-changed"
   | "officials-appointed"
   | "office-recovered"
+  | "recovery-address-given"
+  | "recovery-key-signed"
+  | "recovery-approved"
+  | "recovery-announced"
+  | "recovery-objected"
+  | "recovery-acknowledged"
   | "profile-changed"
   | "rules-proposed";
 
@@ -84,6 +90,8 @@ export interface RecordedAction {
   readonly details: Readonly<Record<string, CborValue>>;
   /** Counts of what the notary stored beside its log at that time: anchors, cosignatures and heads. */
   readonly markerCounts: MarkerCounts | undefined;
+  /** 2 from version 0.5.0 on. The audit applies no earlier version's rules to what follows such an action. */
+  readonly format?: number | undefined;
 }
 
 export type ActionFacts = Readonly<Record<string, CborValue>>;
@@ -102,6 +110,7 @@ export function encodeAction({ action, principal, time, facts, details, markerCo
   return encodeCbor(
     new Map<string, CborValue>([
       ["action", action],
+      ["format", 2],
       ["who", principal.name],
       ["as", signInMethodOf(principal.kind)],
       ...(principal.id === "" ? [] : [["who-id", principal.id] as const]),
@@ -120,6 +129,7 @@ const factsSchema = v.pipe(
 );
 const actionSchema = v.object({
   action: v.string(),
+  format: v.optional(v.number()),
   who: v.string(),
   as: v.optional(v.picklist(["token", "certificate", "session", "local"]), "local"),
   "who-id": v.optional(v.string()),

@@ -37,6 +37,8 @@ const otherDoors: Readonly<Record<string, string>> = {
   "POST /wallet/token": "only exchanges a code for a token",
   "POST /wallet/credential": "checks the offer's key where it makes the offer, in `describeForWallet`",
   "POST /v1/registers/:register/rules/proposals/:proposal/approvals": "see features/staff/ended-passkeys.test.ts",
+  "POST /v1/recoveries/statements":
+    "an ended passkey may only object or acknowledge; see features/staff/recovery.test.ts",
 };
 
 test("no door admits a principal that has ended", async (t) => {

@@ -111,6 +111,7 @@ function describeOffice(
     strandedPasskeys: deps.strandedPasskeys,
     listPeople: () => access.people.list(),
     listRules: () => [...(registers?.allRules().values() ?? [])],
+    listRecoveries: async () => (await registers?.listRecoveries()) ?? [],
     async readTrustFingerprint() {
       const draft = await readTrustDraft(notary, access);
       checkDraftIsWhole(draft);

@@ -20,6 +20,7 @@ import { createPaper } from "./paper.ts";
 import type { Letterhead, PaperNotice } from "./paper-heading.ts";
 import type { LabeledRow, PaperSection } from "./paper-sections.ts";
 import { certificationOf } from "./profile-certification.ts";
+import { type RecoveryRemark, recoveryNoticesOf } from "./recovery-notice.ts";
 import { voidNoticesOf } from "./void-notice.ts";
 
 export interface ExtractOptions extends TimeStyle {
@@ -31,6 +32,7 @@ export interface ExtractOptions extends TimeStyle {
   readonly force: LegalForce;
   /** Applications on the record; undefined if they are not public. */
   readonly pending: readonly Pick<ApplicationSummary, "application" | "name" | "lodgedAt">[] | undefined;
+  readonly recoveries?: readonly RecoveryRemark[] | undefined;
   /** The log's origin. */
   readonly origin: string;
   /** The notary's public address, without a trailing slash. */
@@ -115,7 +117,7 @@ function technicalSections(
 }
 
 function buildNotices(
-  { record, profile, force, pending = [], now, language, timeZone }: ExtractOptions,
+  { record, profile, force, pending = [], recoveries = [], now, language, timeZone }: ExtractOptions,
   { messages, labelFor, formatDate }: ExtractFormatters,
 ): PaperNotice[] {
   const issuedAt = formatTime(now, { language, timeZone });
@@ -131,6 +133,7 @@ function buildNotices(
   const voidedBy = findVoidingOrder(record.links ?? [], wrongValue);
   // A struck instrument keeps its state, which alone would be in force.
   const boxes: PaperNotice[] = voidedBy === undefined ? [boxByLegalForce[force]] : voidNoticesOf(voidedBy, language);
+  boxes.push(...recoveryNoticesOf(recoveries, language, formatDate));
   if (pending.length > 0)
     boxes.push({ tone: "warn", heading: messages.pending.heading, text: messages.pending.warning(pending.length) });
   const [firstStep] = record.steps;

@@ -38,6 +38,7 @@ const settingsByCode: Partial<Record<ChecklistCode, string>> = {
 
 const manualPageByCheck: Partial<Record<ChecklistItem["check"], string>> = {
   https: "deploy",
+  recovery: "office-recovery",
   witnesses: "witness",
   notices: "notices",
   backup: "restore",
@@ -71,6 +72,11 @@ export function Remedy(props: ChecklistItemProps): VNode {
       {code === "owners-missing" && (
         <a class="usa-button usa-button--outline" href="/admin/tokens">
           {words.reviewTokens}
+        </a>
+      )}
+      {isUnresolved && check === "recovery" && (
+        <a class="usa-button usa-button--outline" href="/staff/approvals#recovery">
+          {words.openRecovery}
         </a>
       )}
       {check === "notices" && code !== "notices-missing" && (

@@ -19,6 +19,7 @@ import { useRemote } from "../../use-remote.ts";
 import { CounterLinks, useHasCounter, WithoutCounter } from "./counter/counter-part.tsx";
 import type { RegisterWords } from "./display-context.ts";
 import { PassPrompt } from "./pass-prompt.tsx";
+import { RecoveryNotice } from "./recovery-notice.tsx";
 import { fetchRules, registers } from "./register-client.ts";
 import { dayBookHref, myRecordsHref, passkeyHref, readRoute, searchHref, workHref } from "./register-hrefs.ts";
 import { isDateRangeValid, readFilter, type SearchFilter, SearchFilters } from "./search-filters.tsx";
@@ -47,6 +48,7 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
     <div class="registers">
       <h1>{namedRegister ? registerTitleOf(namedRegister) : words.title}</h1>
       <p class="intro">{words.intro}</p>
+      <RecoveryNotice register={namedRegister?.name} />
       {problem && (problem.code === "NOT_FOUND" ? <p>{words.search.noRegisters}</p> : <ProblemAlert error={problem} />)}
       {!registerList && !problem && <p role="status">{words.loading}</p>}
       {registerList?.every(({ name }) => name !== register) && <p>{words.search.noSuchRegister}</p>}

@@ -10,9 +10,11 @@ import { canSignAt } from "../../passkeys.ts";
 import { useShell } from "../../shell.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { words as en } from "../../words/en/staff.ts";
+import { RecoveryNotice } from "../registers/recovery-notice.tsx";
 import { ProposalList } from "../registers/work/proposals.tsx";
 import { WrongOriginNotice } from "../registers/wrong-origin-notice.tsx";
 import { fetchOffices } from "./fetch-offices.ts";
+import { RecoveryKeys } from "./recovery-keys.tsx";
 import "../../style/registers.scss";
 
 export function Page({ words }: PageProps<typeof en>): VNode {
@@ -25,6 +27,7 @@ export function Page({ words }: PageProps<typeof en>): VNode {
     <div class="registers">
       <h1>{work.proposalTexts.heading}</h1>
       <p class="intro">{pending.intro}</p>
+      <RecoveryNotice canAnswer />
       {problem && <ProblemAlert error={problem} />}
       <p role="status">
         {reloads > 0 && pending.approved} {withProposals?.length === 0 && pending.none}
@@ -38,6 +41,7 @@ export function Page({ words }: PageProps<typeof en>): VNode {
           <ProposalList words={work} {...register} onChange={() => setReloads(reloads + 1)} />
         </section>
       ))}
+      {offices && <RecoveryKeys words={words} offices={offices} />}
     </div>
   );
 }

@@ -33,7 +33,7 @@ export function HeldOffices({ words, party }: { readonly words: typeof en; reado
       ))}
       {held.length > 0 && (
         <p>
-          <a href={passkeyHref}>{words.approvals}</a>
+          <a href={passkeyHref}>{words.approvals}</a> · <a href="/staff/approvals#recovery">{words.recovery.heading}</a>
         </p>
       )}
       {all.some(({ proposals }) => proposals.length > 0) && (

@@ -88,7 +88,7 @@ test("staff are invited, appointed, helped after a lost passkey, and leave", asy
   await ben.reload();
   await ben.getByText("Sign in first").waitFor();
   await goTo(ben, "/staff/approvals");
-  await ben.getByRole("heading", { name: "Land register" }).waitFor();
+  await ben.getByRole("heading", { name: "Land register", level: 2 }).waitFor();
   await look(ben, "approvals");
   for (const officer of [ben, ana]) await approve(officer, /Ben <b>Ruiz/);
   await ana.setViewportSize({ width: 360, height: 740 });

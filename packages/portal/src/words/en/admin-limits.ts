@@ -30,6 +30,8 @@ export const limitTexts: AuditLimitTexts = {
   "registers-not-upgraded": () =>
     "Applications, orders and names in registers: the audit trail has no facts about them until this version has started once.",
   "registers-names": ({ reason }) => `The names in registers were not decrypted: ${reason}`,
+  "acknowledged-recovery": ({ version, register, name }) =>
+    `In version ${version} of the rules of “${register}”, the operator alone replaced the officers, and ${name} acknowledged it. Ask them whether they did.`,
   "replaced-passkey": ({ version, register }) =>
     `In version ${version} of the rules of “${register}”, the operator replaced an officer’s passkey without its approval. Ask that officer whether it was lost.`,
   "renewal-sealers": ({ file, names }) => `Whether ${file} was sealed by whom it should be. It names ${names}.`,

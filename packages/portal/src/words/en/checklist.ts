@@ -32,6 +32,12 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "admins-missing": () => "No administrator has a passkey yet.",
   "officers-appointed": ({ about }) => `${about}: its officers are appointed.`,
   "officers-missing": ({ about, names }) => `${about}: nobody is appointed as ${names}.`,
+  "recovery-key-set": ({ about }) => `${about}: it has a recovery key.`,
+  "recovery-key-missing": ({ about }) => `${about}: it has no recovery key. Ask one of its officers to make one.`,
+  "recovery-announced": ({ about }) => `${about}: the operator will replace its officers without their approval.`,
+  "recovery-objected": ({ about }) => `${about}: an officer has objected to being replaced.`,
+  "recovery-unacknowledged": ({ about }) =>
+    `${about}: the operator alone replaced its officers. Nobody else has acknowledged that.`,
   "witness-cosigns": ({ about }) => `${about} cosigns the log.`,
   "witness-waiting": ({ about }) => `${about} has not cosigned anything yet.`,
   "witness-idle": ({ about, time }) => `${about} has had nothing to cosign since ${time}.`,
@@ -84,6 +90,10 @@ export const checklist = {
       title: "Officers of a register",
       why: "Until a different person holds each office, some applications cannot be decided.",
     },
+    recovery: {
+      title: "Recovery key of a register",
+      why: "With a printed key in the safe, lost passkeys are replaced in a week, and never by the server’s operator alone.",
+    },
     witnesses: {
       title: "Witness",
       why: "A server of another organization would notice if anybody rewrote the log, even your own staff.",
@@ -114,6 +124,7 @@ export const checklist = {
   manual: (title: string): string => `In the manual: ${title}`,
   invite: "Invite people",
   reviewTokens: "Take over or revoke tokens",
+  openRecovery: "Open the recovery page",
   appoint: "Appoint people",
   test: "Send a test message",
   tested: "It was accepted for delivery. See whether it arrives.",

@@ -1,4 +1,5 @@
 /** English words of a staff member's own page, and of their invitation. */
+import { recoveryKeys } from "./recovery-keys.ts";
 import { words as work } from "./register-work.ts";
 
 export const words = {
@@ -8,6 +9,7 @@ export const words = {
   signIn:
     "Use the passkey that you made with your invitation. If you have lost it, ask an administrator for a new link.",
   work: work as typeof work,
+  recovery: recoveryKeys as typeof recoveryKeys,
   welcome: (name: string): string => `Welcome, ${name}`,
   review: "Review applications",
   addFiles: "Add evidence",

@@ -33,6 +33,8 @@ export const limitTexts: AuditLimitTexts = {
   "registers-not-upgraded": () =>
     "Las solicitudes, resoluciones y nombres de los registros: no constan en el historial de auditoría hasta que esta versión se inicie una vez.",
   "registers-names": ({ reason }) => `No se descifraron los nombres de los registros: ${reason}`,
+  "acknowledged-recovery": ({ version, register, name }) =>
+    `En la versión ${version} de las reglas de “${register}”, el operador sustituyó por sí solo a los titulares de los cargos, y ${name} lo confirmó. Pregúntele si fue así.`,
   "replaced-passkey": ({ version, register }) =>
     `En la versión ${version} de las reglas de «${register}», el operador sustituyó la llave de acceso de un cargo sin su aprobación. Pregúntele si la perdió.`,
   "renewal-sealers": ({ file, names }) => `Si ${file} fue sellado por quien debía. Nombra a ${names}.`,

@@ -32,6 +32,13 @@ export const checklist: typeof en = {
     "admins-missing": () => "Ningún administrador tiene aún una llave de acceso.",
     "officers-appointed": ({ about }) => `${about}: sus cargos están cubiertos.`,
     "officers-missing": ({ about, names }) => `${about}: no se ha nombrado a nadie como ${names}.`,
+    "recovery-key-set": ({ about }) => `${about}: tiene una clave de recuperación.`,
+    "recovery-key-missing": ({ about }) =>
+      `${about}: no tiene clave de recuperación. Pida a uno de sus titulares que cree una.`,
+    "recovery-announced": ({ about }) => `${about}: el operador sustituirá a sus titulares sin su aprobación.`,
+    "recovery-objected": ({ about }) => `${about}: un titular se ha opuesto a su sustitución.`,
+    "recovery-unacknowledged": ({ about }) =>
+      `${about}: el operador sustituyó por sí solo a sus titulares. Nadie más lo ha confirmado.`,
     "witness-cosigns": ({ about }) => `${about} cofirma la bitácora.`,
     "witness-waiting": ({ about }) => `${about} aún no ha cofirmado nada.`,
     "witness-idle": ({ about, time }) => `${about} no ha tenido nada que cofirmar desde el ${time}.`,
@@ -80,6 +87,10 @@ export const checklist: typeof en = {
       title: "Cargos de un registro",
       why: "Hasta que una persona distinta ocupe cada cargo, algunas solicitudes no pueden resolverse.",
     },
+    recovery: {
+      title: "Clave de recuperación de un registro",
+      why: "Con una clave impresa en la caja fuerte, las llaves perdidas se sustituyen en una semana, y nunca por decisión del operador solo.",
+    },
     witnesses: {
       title: "Testigo",
       why: "Un servidor de otra organización detectaría si alguien reescribiera la bitácora, incluso su propio personal.",
@@ -114,6 +125,7 @@ export const checklist: typeof en = {
   manual: (title) => `En el manual (en inglés): ${title}`,
   invite: "Invitar a personas",
   reviewTokens: "Asumir o revocar claves de acceso",
+  openRecovery: "Abrir la página de recuperación",
   appoint: "Nombrar a personas",
   test: "Enviar un mensaje de prueba",
   tested: "Se aceptó para su entrega. Compruebe que llega.",

@@ -1,5 +1,6 @@
 /** Spanish words of a staff member's own page, and of their invitation. */
 import type { words as en } from "../en/staff.ts";
+import { recoveryKeys } from "./recovery-keys.ts";
 import { words as work } from "./register-work.ts";
 
 export const words: typeof en = {
@@ -8,6 +9,7 @@ export const words: typeof en = {
   loading: "Un momento…",
   signIn: "Use la llave de acceso que creó con su invitación. Si la perdió, pida un enlace nuevo a un administrador.",
   work,
+  recovery: recoveryKeys,
   welcome: (name) => `Le damos la bienvenida, ${name}`,
   review: "Revisar solicitudes",
   addFiles: "Agregar evidencia",

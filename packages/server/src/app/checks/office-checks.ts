@@ -1,4 +1,5 @@
 /** The checks of the office: its name and address, its people, and its trust file. They need the running notary. */
+import type { RegisterRecovery } from "@attestry/core/client";
 import { findVacancies, type RegisterParty, type Rules } from "@attestry/core/register";
 import type { RecordedAction } from "../../access/action-event.ts";
 import { isAdministrator, type Person, providerOf } from "../../access/people/person.ts";
@@ -6,6 +7,7 @@ import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { findHttpsProblem } from "./check-tls.ts";
 import { warningSeconds } from "./expiry.ts";
 import type { CheckItem, Checks, Finding } from "./finding.ts";
+import { checkRecovery } from "./recovery-check.ts";
 
 export interface OfficeSubject {
   /** Seconds of Unix time. */
@@ -24,6 +26,7 @@ export interface OfficeSubject {
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   listPeople(): Promise<readonly Person[]>;
   listRules(): readonly Rules[];
+  listRecoveries(): Promise<readonly RegisterRecovery[]>;
   /** SHA-256 of the trust file as it would be made now, in hexadecimal. */
   readTrustFingerprint(): Promise<string>;
   findLastPublication(): Promise<RecordedAction | undefined>;
@@ -73,6 +76,8 @@ export const officeChecks: Checks<OfficeSubject> = {
       const [about, names] = [rules.register, [...new Set(vacancies)]];
       return names.length > 0 ? { code: "deputies-missing", about, names } : { code: "deputies-appointed", about };
     }),
+
+  recovery: async ({ listRecoveries }) => (await listRecoveries()).flatMap(checkRecovery),
 
   holidays: ({ listRules, now }) =>
     listRules().flatMap(({ register: about, holidays }): Finding[] => {

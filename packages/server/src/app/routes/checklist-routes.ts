@@ -16,12 +16,12 @@ const oneOf = (names: readonly string[]): TSchema => Type.Union(names.map((name)
 
 /** What an office needs before it goes live. The trust file names the witnesses, so it comes after them. */
 const checklistChecks = [
-  ...["name", "time-zone", "https", "staff", "admins", "token-owners", "officers"],
+  ...["name", "time-zone", "https", "staff", "admins", "token-owners", "officers", "recovery"],
   ...["witnesses", "notices", "backup", "trust-file", "restore"],
 ];
 const codes = Object.keys(definitionByCode);
 const checklistCodePattern =
-  /^(not-checked|(name|zone|https|staff|admins|owners|officers|witness|notices|backup|trust|restore)-)/;
+  /^(not-checked|(name|zone|https|staff|admins|owners|officers|recovery|witness|notices|backup|trust|restore)-)/;
 
 const findingProperties = {
   result: oneOf(["pass", "warn", "fail", "unknown"]),

@@ -39,9 +39,11 @@ import {
   issueExtract,
 } from "./records/extracts/issue-extract.ts";
 import { findRegisterStaleReason } from "./records/ledger-staleness.ts";
+import { describeRecovery } from "./records/recovery/read-recoveries.ts";
 import { findByHolder } from "./records/search-records.ts";
 import type { ApplicationResponder, ApplicationResult, Registers } from "./registers.ts";
-import { recoverOffices } from "./rules/office-recovery.ts";
+import { acceptRecoveryStatement } from "./rules/recovery/accept-statement.ts";
+import { recoverOffices } from "./rules/recovery/office-recovery.ts";
 import { approveRules, listProposals, proposeOfficials, proposeRules } from "./rules/rule-proposals.ts";
 import { withCachedSecrets } from "./store/state/cached-secrets.ts";
 import { applicationNotFoundError, type RegisterContext, recordNotFoundError } from "./store/state/register-context.ts";
@@ -307,6 +309,11 @@ export function createRegisters(
     changeCounterTerms: (...change) => changeCounterTerms(context, ...change),
     proposeOfficials: (...appointment) => proposeOfficials(context, ...appointment),
     recoverOffices: (...recovery) => recoverOffices(context, ...recovery),
+    listRecoveries: () => Promise.all(ruleBook.registers.map((register) => describeRecovery(context, register))),
+    async acceptRecoveryStatement(statement, signatures, log) {
+      await acceptRecoveryStatement(context, statement, signatures, log);
+      return describeRecovery(context, statement.register);
+    },
     approveRules: (register, id, approval) => approveRules(context, register, id, approval),
   };
 }

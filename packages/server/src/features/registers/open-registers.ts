@@ -167,6 +167,7 @@ export async function openRegisters({
     ruleBook,
     profiles: createProfileStore(access),
     checkKeyMayAct: async (id) => access?.principals.checkMayAct({ kind: "key", id }),
+    listActions: async () => (await access?.actions.listAll()) ?? [],
     issuer,
     entryFinder: notary,
     earlierIssuers,

@@ -19,6 +19,7 @@ import type {
   RegisterNews,
   RegisterProfile,
   RegisterRecord,
+  RegisterRecovery,
   RegisterRules,
   RegisterSummary,
   RegisterValue,
@@ -29,6 +30,7 @@ import type {
   StepCountsQuery,
   VersionStatus,
 } from "@attestry/core/client";
+import type { RecoveryStatement } from "@attestry/core/internal/recovery";
 import type { RegisterParty, Rules, WrittenApproval } from "@attestry/core/register";
 import type { Principal } from "../../access/roles.ts";
 import type { RegisterHost } from "../../notary/anchoring/ledger-config.ts";
@@ -46,6 +48,8 @@ import type { Viewer } from "./records/audience/viewer.ts";
 import type { EraseValuesRequest } from "./records/erase-values.ts";
 import type { IssueCredentialOptions, IssuedCredential } from "./records/extracts/issue-credential.ts";
 import type { IssuedExtract, IssueExtractOptions } from "./records/extracts/issue-extract.ts";
+import type { AcceptedStatement } from "./rules/recovery/accept-statement.ts";
+import type { RecoveryRecorder } from "./rules/recovery/office-recovery.ts";
 import type { StrangerLimits } from "./store/state/stranger-quota.ts";
 import type { DocumentSteps } from "./views/find-document-steps.ts";
 import type { ApplicationPage, ApplicationQuery, NewsQuery } from "./views/list-queries.ts";
@@ -244,9 +248,17 @@ export interface Registers extends OwnRecordService {
   recoverOffices(
     register: string,
     id: string,
-    lostKeys: readonly RegisterParty[],
-    logAction: LogAction,
+    endTimes: ReadonlyMap<RegisterParty, number>,
+    recorder: RecoveryRecorder,
   ): Promise<RulesChange>;
+  /** @throws UNAVAILABLE_MISMATCH while an administrative action is missing */
+  listRecoveries(): Promise<RegisterRecovery[]>;
+  /** @throws as `acceptRecoveryStatement` */
+  acceptRecoveryStatement(
+    statement: RecoveryStatement,
+    signatures: readonly WrittenApproval[],
+    log: (accepted: AcceptedStatement) => Promise<void>,
+  ): Promise<RegisterRecovery>;
   /** @throws VERIFY_SIGNATURE, POLICY_FORBIDDEN */
   approveRules(register: string, id: string, approval: WrittenApproval): Promise<RulesChange>;
 

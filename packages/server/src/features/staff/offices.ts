@@ -8,9 +8,9 @@ import { locksItself, parseRules, type RegisterParty, type Rules } from "@attest
 import type { AccessControl } from "../../access/access-control.ts";
 import type { Person } from "../../access/people/person.ts";
 import type { Principal } from "../../access/roles.ts";
-import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { anonymousViewer } from "../registers/records/audience/viewer.ts";
 import type { Registers } from "../registers/registers.ts";
+import type { RecoveryRecorder } from "../registers/rules/recovery/office-recovery.ts";
 
 export interface StaffOfficeService {
   listRegisterNames(): Promise<string[]>;
@@ -19,10 +19,15 @@ export interface StaffOfficeService {
   /** @throws NOT_FOUND, MALFORMED_REQUEST, POLICY_LOCK_OUT; as `Registers.proposeOfficials` */
   propose(principal: Principal, register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;
   /**
-   * As `propose`, and puts the change in force without the approval of passkeys that ended at least a week ago.
+   * As `propose`, and puts the change in force without the approval of passkeys that have ended.
    * @throws as `propose` and `Registers.recoverOffices`; POLICY_FORBIDDEN unless the principal has the data folder's token
    */
-  recover(principal: Principal, register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;
+  recover(
+    principal: Principal,
+    register: string,
+    changes: readonly OfficeChange[],
+    recorder: RecoveryRecorder,
+  ): Promise<RulesChange>;
   /**
    * Proposes, in every register, that the person's former passkeys leave their offices, and that their present one, if
    * any, takes them over. Safe to repeat.
@@ -31,11 +36,8 @@ export interface StaffOfficeService {
   proposeHandover(principal: Principal, person: Person): Promise<unknown[]>;
 }
 
-/** Time for an officer whose passkey was ended behind their back to notice it, and to tell somebody. */
-const recoveryDelaySeconds = 7 * 86_400;
-
 export function createStaffOfficeService(
-  { people, actions, now }: AccessControl,
+  { people, actions }: AccessControl,
   registers: Registers | undefined,
 ): StaffOfficeService {
   const listRegisterNames = async (): Promise<string[]> =>
@@ -75,28 +77,16 @@ export function createStaffOfficeService(
     listRegisterNames,
     propose,
 
-    async recover(principal, register, changes) {
+    async recover(principal, register, changes, recorder) {
       if (principal.kind !== "local" && principal.kind !== "operator")
         throw new AttestryError(
           "POLICY_FORBIDDEN",
           "Only the data folder's token can replace a passkey whose approval is needed.",
         );
-      const holders = Object.values(rulesOf(register).officials).flat();
-      const endedKeys = [...(await people.listEndedPasskeys())].filter(([party]) => holders.includes(party));
-      const leavingKeys = endedKeys.filter(([party]) => changes.some((change) => change.party === party));
-      const earliestTime = Math.max(...leavingKeys.map(([, endedAt]) => endedAt)) + recoveryDelaySeconds;
-      if (now() < earliestTime) {
-        const message = `A passkey can be replaced without its approval only a week after it ended. Try again after ${toIsoTime(earliestTime)}.`;
-        throw new AttestryError("POLICY_FORBIDDEN", message);
-      }
-      const lostKeys = endedKeys
-        .filter(([, endedAt]) => now() >= endedAt + recoveryDelaySeconds)
-        .map(([party]) => party);
+      const endTimes = await people.listEndedPasskeys();
       const change = await propose(principal, register, changes);
       if (change.proposal === undefined) return change;
-      const facts = { register, proposal: change.proposal.id, passkeys: lostKeys.join(" ") };
-      const announce = () => actions.record(principal, "office-recovered", facts);
-      return requireRegisters().recoverOffices(register, change.proposal.id, lostKeys, announce);
+      return requireRegisters().recoverOffices(register, change.proposal.id, endTimes, recorder);
     },
 
     async loadOfficeLookup() {

@@ -6,6 +6,7 @@ import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
+import type { Notices } from "../../access/notices/notices.ts";
 import { createInvitationLink, passkeyOriginOf } from "../../access/people/passkey-address.ts";
 import { type Person, parseRoles, providerOf } from "../../access/people/person.ts";
 import type { StaffDirectory, StaffInvite } from "../../access/people/staff-directory.ts";
@@ -19,6 +20,8 @@ import { createGivenOut, type Grant } from "./given-out.ts";
 import { loadInvitedLookup } from "./invited-people.ts";
 import { createStaffOfficeService } from "./offices.ts";
 import { addPasskeyRoutes } from "./passkey-routes.ts";
+import { createRecoveryRecorder } from "./recovery-recorder.ts";
+import { addRecoveryRoutes } from "./recovery-routes.ts";
 import {
   appointmentsBody,
   invitationSchema,
@@ -46,7 +49,10 @@ interface AppointmentsBody {
   readonly changes: readonly OfficeChange[];
   readonly isRecovery?: boolean;
 }
-export type StaffRouteContext = RegisterRouteContext & { readonly disclosing?: DisclosureService | undefined };
+export type StaffRouteContext = RegisterRouteContext & {
+  readonly disclosing?: DisclosureService | undefined;
+  readonly notices?: Notices | undefined;
+};
 
 const config = { permission: "access:manage" } as const;
 const memberResponse = { 200: memberSchema };
@@ -54,13 +60,14 @@ const invitationResponse = { 200: invitationSchema };
 
 export async function staffRoutes(
   app: FastifyInstance,
-  { access, registers, disclosing }: StaffRouteContext,
+  { access, registers, disclosing, notices }: StaffRouteContext,
 ): Promise<void> {
   if (access === undefined) return;
   forbidCaching(app);
   const { people, credentials, sources, address } = access;
   const offices = createStaffOfficeService(access, registers);
   addPasskeyRoutes(app, access, offices);
+  addRecoveryRoutes(app, access, registers);
   const givenOut = createGivenOut(access, disclosing?.disclosures);
 
   async function loadDescriber(request: FastifyRequest): Promise<(person: Person) => Promise<StaffMember>> {
@@ -210,7 +217,14 @@ export async function staffRoutes(
     },
     handler(request) {
       const { register, changes, isRecovery } = request.body;
-      return offices[isRecovery ? "recover" : "propose"](principalOf(request), register, changes);
+      const principal = principalOf(request);
+      if (!isRecovery) return offices.propose(principal, register, changes);
+      return offices.recover(
+        principal,
+        register,
+        changes,
+        createRecoveryRecorder({ access, notices, request }, register),
+      );
     },
   });
 }

@@ -50,7 +50,7 @@ export const appointmentsBody: TSchema = Type.Object(
     isRecovery: Type.Optional(
       Type.Boolean({
         description:
-          "Replaces passkeys that ended at least 7 days ago, though their approval is needed. Only with the data folder's token",
+          "Replaces ended passkeys whose approval is needed (docs/office-recovery.md). Only with the data folder's token. Until a second party has approved, or the announcement has run, it is refused with a `fault` such as `announced`",
       }),
     ),
   },

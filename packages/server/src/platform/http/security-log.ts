@@ -38,6 +38,8 @@ export interface SecurityEvent {
     | "sign-in-slowed"
     | "authenticated"
     | "name-tried"
+    | `recovery-${"address-given" | "key-signed" | "approved" | "announced" | "objected" | "acknowledged"}`
+    | "office-recovered"
     | "refused"
     | "more-refused"
     | "tls-refused"

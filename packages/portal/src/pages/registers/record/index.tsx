@@ -22,6 +22,7 @@ import { FrozenRecords } from "../frozen-records.tsx";
 import { PassPrompt } from "../pass-prompt.tsx";
 import { createPeople } from "../people.ts";
 import { recordTitleOf } from "../record-title.ts";
+import { RecoveryNotice } from "../recovery-notice.tsx";
 import { fetchRules, registers } from "../register-client.ts";
 import { applyHref, readRoute, searchHref } from "../register-hrefs.ts";
 import { formatFieldValue, formatTerm, registerTitleOf, withRegisterTerms } from "../terms.ts";
@@ -57,6 +58,7 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
       >
         {record && hasCounter === false && <RecordAbout words={words} record={record} hasTitle={title !== undefined} />}
       </RecordHeading>
+      <RecoveryNotice register={register} />
       {problem && (
         <>
           <FailureAlert words={words} error={problem} />

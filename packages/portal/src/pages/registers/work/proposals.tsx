@@ -106,7 +106,7 @@ interface DifferencesProps {
   readonly proposedRules: Rules;
 }
 
-function Differences({ words, currentRules, proposedRules }: DifferencesProps): VNode {
+export function Differences({ words, currentRules, proposedRules }: DifferencesProps): VNode {
   const differences = compareRules(currentRules, proposedRules);
   const joiningParties = differences.flatMap((difference) =>
     difference.about === "office" && difference.how === "joins" ? [difference.party] : [],

@@ -1,5 +1,5 @@
 /** The codes of the checks of the office: its name and address, its people, and its trust file. */
-import { type CodeDefinition, pass, toDo, unknown, warn } from "./code-definition.ts";
+import { type CodeDefinition, fail, pass, toDo, unknown, warn } from "./code-definition.ts";
 
 const administratorAdvice =
   "Invite two, so that one can let the other back in: /admin/people, or attestry staff invite.";
@@ -16,6 +16,7 @@ export type OfficeCode =
   | `admins-${"several" | "by-provider" | "one" | "missing"}`
   | `officers-${"appointed" | "missing"}`
   | `deputies-${"appointed" | "waiting" | "missing"}`
+  | `recovery-${"key-set" | "key-missing" | "announced" | "objected" | "unacknowledged"}`
   | "holidays-ending"
   | `trust-${"published" | "unpublished" | "outdated"}`;
 
@@ -80,6 +81,35 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
     `The register "${about}" has only one holder as ${names.join(", and as ")}.`,
     "Appoint another at /admin/people. On a ledger, an office whose only key is lost can never be filled again (docs/staff.md).",
   ]),
+  "recovery-key-set": pass(({ about }) => `The register "${about}" has a recovery key.`),
+  "recovery-key-missing": toDo(({ about }) => [
+    `The register "${about}" has no recovery key. If its officers lose their passkeys, its work stops for 30 days.`,
+    "An officer makes one at /staff/approvals, and prints it for the safe (docs/office-recovery.md).",
+  ]),
+  "recovery-announced": fail(
+    "a register's officers are to be replaced without their approval",
+    ({ about }) => [
+      `The operator has announced that the officers of "${about}" will be replaced without their approval.`,
+      "Ask the officers whether their passkeys are lost. They can object at /staff/approvals.",
+    ],
+    { hasOwnNotice: true, endsSilently: true },
+  ),
+  "recovery-objected": fail(
+    "an officer has objected to being replaced",
+    ({ about }) => [
+      `An officer of "${about}" has objected to the recovery that the operator announced.`,
+      "Tell the head of the agency: a passkey that was reported lost is in somebody's hands.",
+    ],
+    { runsBeforeNotice: 1, endsSilently: true },
+  ),
+  "recovery-unacknowledged": fail(
+    "the operator alone has replaced a register's officers",
+    ({ about }) => [
+      `The operator alone has replaced the officers of "${about}", and nobody else has acknowledged it.`,
+      "Every audit fails until somebody does, at /staff/approvals (docs/office-recovery.md).",
+    ],
+    { hasOwnNotice: true },
+  ),
   "holidays-ending": warn("a register's holidays run out", ({ about, deadline }) => [
     `The last holiday in the rules of "${about}" is ${deadline?.slice(0, 10)}. Later ones count as working days.`,
     "Add the coming holidays to the register's rules.",

@@ -6,8 +6,9 @@
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import { describeAuditLimit } from "@attestry/core/internal/proofs";
-import { checkAmendment, checkApprovals, parseRules, type Rules, readApproval } from "@attestry/core/register";
+import { checkAmendment, checkApprovals, parseRules, readApproval } from "@attestry/core/register";
 import { type AccessTables, accessSchema } from "../../../access/access-schema.ts";
+import type { RecordedAction } from "../../../access/action-event.ts";
 import { createAccessStore } from "../../../access/sql-access-store.ts";
 import { readActionHistory } from "../../../access/state/action-history.ts";
 import type { Finding } from "../../../log/audit/finding.ts";
@@ -15,7 +16,9 @@ import type { NotaryState } from "../../../log/map/notary-state.ts";
 import { createTablesOpener } from "../../../log/state/stored-rows.ts";
 import type { Tables } from "../../../platform/db/sql/schema-types.ts";
 import type { Storage } from "../../../platform/db/storage.ts";
-import { findRecoveryFault } from "../rules/office-recovery.ts";
+import { findCompletion, findRecoveryGround, type RecoveryGround } from "../records/recovery/judge-recovery.ts";
+import { readRecoveryHistory } from "../records/recovery/recovery-history.ts";
+import { findRecoveryFault } from "../rules/recovery/office-recovery.ts";
 import type { RegisterStore } from "../store/register-store.ts";
 import { listRules } from "../store/tables/step-queries.ts";
 
@@ -40,37 +43,60 @@ export async function* auditAmendments(
         await checkAmendment(parseRules(previousFile.text), parseRules(text));
       } catch (error) {
         if (!isAttestryError(error)) throw error;
-        const isRecovery = isRecordedRecovery(previousFile.text, text, sources);
-        if (await isRecovery.catch(fallbackIf(isAttestryError, false))) {
-          recoveries.push(describeAuditLimit("replaced-passkey", { version: parseRules(text).version, register }));
+        const ground = await findRecordedGround(files, index, sources).catch(fallbackIf(isAttestryError, undefined));
+        const finding = { record: "step", problem: "signature", at: { register, entry } } as const;
+        if (ground === undefined) {
+          const message = `The rules of the register "${register}" were changed against themselves: ${error.message}`;
+          yield { ...finding, message };
           continue;
         }
-        const message = `The rules of the register "${register}" were changed against themselves: ${error.message}`;
-        yield { record: "step", problem: "signature", at: { register, entry }, message };
+        const { version } = parseRules(text);
+        if (ground.kind !== "announcement") {
+          recoveries.push(describeAuditLimit("replaced-passkey", { version, register }));
+          continue;
+        }
+        const name = ground.announcement.acknowledgment?.name;
+        if (name !== undefined) {
+          recoveries.push(describeAuditLimit("acknowledged-recovery", { version, register, name }));
+          continue;
+        }
+        const message = `In version ${version} of the rules of "${register}", the operator alone replaced the officers. Ask the former officers whether that was right, and look at each step since. Then somebody else must acknowledge it at /staff/approvals (docs/office-recovery.md).`;
+        yield { ...finding, message };
       }
     }
   }
   return recoveries;
 }
 
-async function isRecordedRecovery(previousText: string, text: string, sources: ActionSources): Promise<boolean> {
-  const [previous, next] = [parseRules(previousText), parseRules(text)];
-  const lostKeys = await findRecordedLostKeys(next, sources);
-  if (lostKeys === undefined || next.version <= previous.version) return false;
-  const signers = await checkApprovals(next.draft, next.approvals.map(readApproval), previous.page);
-  return findRecoveryFault(previous, next, signers, lostKeys) === undefined;
+/** On what ground the rule file at that index is a recovery; undefined if it is none. */
+async function findRecordedGround(
+  storedFiles: readonly { readonly text: string; readonly entry: number }[],
+  index: number,
+  sources: ActionSources,
+): Promise<RecoveryGround | { readonly kind: "earlier-version" } | undefined> {
+  const files = storedFiles.map(({ text, entry }) => ({ rules: parseRules(text), entryIndex: entry }));
+  const [current, file] = [files[index - 1]?.rules, files[index]];
+  if (current === undefined || file === undefined || file.rules.version <= current.version) return undefined;
+  const next = file.rules;
+  const actions = await readActions(sources);
+  const history = await readRecoveryHistory(next.register, files, actions);
+  const completion = findCompletion(history, next.draft, file.entryIndex);
+  if (completion === undefined) return undefined;
+  const { facts, time, entryIndex } = completion;
+  const lostKeys = String(facts["passkeys"]).split(" ");
+  const signers = await checkApprovals(next.draft, next.approvals.map(readApproval), current.page);
+  if (findRecoveryFault(current, next, signers, lostKeys) !== undefined) return undefined;
+  // Version 0.4.0 needed no second party. Starting it again on newer data does not bring that back.
+  if (actions.every((action) => action.format === undefined || action.entryIndex > file.entryIndex))
+    return { kind: "earlier-version" };
+  const ground = findRecoveryGround(history, { current, next, signers, lostKeys, time, entryIndex });
+  // Extracts and pages find a recovery by the announcement that its action names.
+  return ground?.kind === "announcement" && facts["announcement"] !== ground.announcement.id ? undefined : ground;
 }
 
-async function findRecordedLostKeys(
-  { draft }: Rules,
-  { storage, notaryState }: ActionSources,
-): Promise<string[] | undefined> {
+async function readActions({ storage, notaryState }: ActionSources): Promise<readonly RecordedAction[]> {
   await using resources = new AsyncDisposableStack();
   const tables = await createTablesOpener(resources, () => storage, { readOnly: true })(accessSchema);
   const accessStore = createAccessStore(tables as Tables<AccessTables>);
-  const { actions } = await readActionHistory(accessStore, notaryState, storage.isShared);
-  const recovery = actions.findLast(
-    ({ action, facts }) => action === "office-recovered" && facts["proposal"] === draft,
-  );
-  return recovery && String(recovery.facts["passkeys"]).split(" ");
+  return (await readActionHistory(accessStore, notaryState, storage.isShared)).actions;
 }

@@ -49,6 +49,7 @@ import { describeWholeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
 import { readPaperSubjects } from "../paper-marks.ts";
 import { hasExpired } from "../record-expiry.ts";
+import { findRecoveryRemarks } from "../recovery/read-recoveries.ts";
 import { readRelatedSteps } from "../related-steps.ts";
 import { isOrderPublic, publicVoidSubjects, readVoidingOrder, revokeAsVoid } from "../voiding-order.ts";
 
@@ -146,10 +147,11 @@ export async function findExtractOfVersion(
 }
 
 async function renderExtract(
-  { reader, ruleBook, profiles, issuer, now }: ReadContext,
+  context: ReadContext,
   record: RegisterRecord,
   { notary, language, baseUrl }: IssueExtractOptions,
 ): Promise<RenderedExtract> {
+  const { reader, ruleBook, profiles, issuer, now } = context;
   const currentRules = ruleBook.current(record.register).rules;
   const { title } = currentRules;
   // Extracts are passed on to third parties, so they list pending applications only if the register is public.
@@ -171,6 +173,7 @@ async function renderExtract(
     title,
     force: legalForceOf(currentRules, record.state),
     pending,
+    recoveries: await findRecoveryRemarks(context, record),
     origin: notary.origin,
     language,
     base: baseUrl,

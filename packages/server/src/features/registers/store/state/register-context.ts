@@ -2,8 +2,10 @@
 
 import { AttestryError } from "@attestry/core";
 import { isForOthers, parcelsIn, type RegisterParty, recordsOf, type Step } from "@attestry/core/register";
+import type { RecordedAction } from "../../../../access/action-event.ts";
 import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
 import type { EarlierIssuer } from "../../../../access/register-key-replacements.ts";
+import type { PossiblyIncomplete } from "../../../../log/map/incomplete.ts";
 import type { Notary } from "../../../../notary/notary.ts";
 import type { RegisterLedgers } from "../../ledger/register-ledgers.ts";
 import type { LegacySearchKeys } from "../secrets/value-cipher.ts";
@@ -31,6 +33,8 @@ export interface ReadContext {
   readonly entryFinder: Pick<Notary, "find" | "statusesOf">;
   /** Asked for each key that signs a request. @throws as `PrincipalCheck.checkMayAct` */
   checkKeyMayAct(party: RegisterParty): Promise<void>;
+  /** As `ActionLog.listAll`. */
+  listActions(): Promise<PossiblyIncomplete<RecordedAction>>;
   readonly otherSearchKeys?: LegacySearchKeys | undefined;
   /** The notary's earlier signing keys, each with the index of the log entry that replaced it. */
   readonly earlierIssuers: readonly EarlierIssuer[];

@@ -1,0 +1,63 @@
+/** Logs the steps of a recovery of offices, and tells the former holders and the people on duty. */
+import { AttestryError } from "@attestry/core";
+import type { FastifyRequest } from "fastify";
+import type { AccessControl } from "../../access/access-control.ts";
+import { principalOf } from "../../access/access-hook.ts";
+import type { Notices } from "../../access/notices/notices.ts";
+import { logSecurityEvent } from "../../platform/http/security-hook.ts";
+import { toIsoTime } from "../../platform/system/iso-time.ts";
+import type { RecoveryRecorder } from "../registers/rules/recovery/office-recovery.ts";
+
+export interface RecoveryRecorderDeps {
+  readonly access: AccessControl;
+  readonly notices: Notices | undefined;
+  readonly request: FastifyRequest;
+}
+
+export function createRecoveryRecorder(
+  { access, notices, request }: RecoveryRecorderDeps,
+  register: string,
+): RecoveryRecorder {
+  const principal = principalOf(request);
+  const page = `${access.getOwnUrl() ?? ""}/staff/approvals`;
+
+  /** The mails are on the disk before the action is logged, so no crash leaves an action of which nobody is told. */
+  async function tell(addresses: readonly string[], subject: string, line: string, advice: string): Promise<void> {
+    for (const to of new Set(addresses)) await notices?.send({ to, subject, line, advice });
+    await notices?.send({ subject, line, advice });
+  }
+
+  return {
+    async announce({ changes, successors, unreached, addresses, takesEffectAt }) {
+      if (addresses.length > 0 && notices?.listChannels().includes("mail") !== true)
+        throw new AttestryError(
+          "POLICY_FORBIDDEN",
+          "The former holders must be told by mail, and the notary has no mail server. Set one up (docs/notices.md).",
+        );
+      await tell(
+        addresses,
+        "Attestry: the officers of a register are to be replaced without their approval",
+        `From ${toIsoTime(takesEffectAt).slice(0, 10)} on, the notary's operator can put new passkeys in office in the register "${register}", under these names: ${successors.join(", ")}. The operator says that the present passkeys are lost.`,
+        `If you held an office and did not expect this, object at ${page}. Your old passkey works for that, even if it no longer signs you in. Also tell the head of your agency.`,
+      );
+      const facts = { register, changes, successors: [...successors], unreached: [...unreached] };
+      await access.actions.record(principal, "recovery-announced", facts);
+      logSecurityEvent(request, { event: "recovery-announced", register, successors });
+    },
+
+    async complete({ proposal, lostKeys, ground, successors, addresses }) {
+      const announcement = ground.kind === "announcement" ? ground.announcement.id : null;
+      await tell(
+        addresses,
+        "Attestry: officers of a register were replaced without their approval",
+        `The notary's operator has put new passkeys in office in the register "${register}", under these names: ${successors.join(", ")}.`,
+        announcement === null
+          ? "Another holder, or the recovery key, approved this. If you did not expect it, tell the head of your agency."
+          : `Nobody else approved this, so every audit fails until somebody acknowledges it at ${page}. If you did not expect it, tell the head of your agency.`,
+      );
+      const facts = { register, proposal, passkeys: lostKeys.join(" "), ground: ground.kind, announcement };
+      await access.actions.record(principal, "office-recovered", facts);
+      logSecurityEvent(request, { event: "office-recovered", register, successors, ground: ground.kind });
+    },
+  };
+}

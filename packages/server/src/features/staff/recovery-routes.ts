@@ -1,0 +1,89 @@
+/** The public side of recovering offices: what is announced, and the statements that holders sign. */
+
+import { AttestryError } from "@attestry/core";
+import { type RecoveryStatement, recoveryStatementKinds } from "@attestry/core/internal/recovery";
+import type { WrittenApproval } from "@attestry/core/register";
+import type { FastifyInstance } from "fastify";
+import { type TSchema, Type } from "typebox";
+import type { AccessControl } from "../../access/access-control.ts";
+import { createLocalPrincipal } from "../../access/roles.ts";
+import { defineResource } from "../../platform/http/resource.ts";
+import { commonLimits } from "../../platform/http/route-limit.ts";
+import { logSecurityEvent } from "../../platform/http/security-hook.ts";
+import { actionByStatementKind } from "../registers/records/recovery/recovery-history.ts";
+import type { Registers } from "../registers/registers.ts";
+import { approvalBody } from "../registers/routes/application-schemas.ts";
+import { registerLimits } from "../registers/routes/register-limits.ts";
+import { hashSchema, nameSchema, strict, timeSchema } from "../registers/routes/value-schemas.ts";
+
+const oneOf = (values: readonly string[]): TSchema => Type.Union(values.map((value) => Type.Literal(value)));
+const keySchema = Type.Object({ party: hashSchema, signedBy: Type.Array(Type.String()), signedAt: timeSchema });
+const announcementSchema = Type.Object({
+  id: hashSchema,
+  state: oneOf(["announced", "objected", "unacknowledged", "acknowledged"]),
+  successors: Type.Array(Type.String(), { description: "The names under which new passkeys come into office" }),
+  unreached: Type.Array(Type.String(), { description: "The holders of whom no mail address was known" }),
+  announcedAt: timeSchema,
+  takesEffectAt: timeSchema,
+  answeredAt: Type.Optional(timeSchema),
+});
+const recoverySchema = defineResource("RegisterRecovery", "A register's recovery key, and its announced recoveries", {
+  register: Type.String(),
+  needsKey: Type.Boolean({
+    description: "False on a ledger, while an approving office is vacant, and if a key file holds one",
+  }),
+  key: Type.Optional(keySchema),
+  newestKey: Type.Optional(Type.String({ description: "The next key's `previousKey`. It may have lapsed" })),
+  proposedKeys: Type.Array(keySchema),
+  announcements: Type.Array(announcementSchema),
+});
+const statementBody = Type.Object(
+  {
+    register: nameSchema,
+    kind: oneOf(recoveryStatementKinds),
+    about: Type.String({ maxLength: 254 }),
+    previousKey: Type.Optional(hashSchema),
+    signatures: Type.Array(approvalBody, { minItems: 1, maxItems: 2 }),
+  },
+  strict,
+);
+
+/** The signature says who acts, so the request needs no account. */
+const signerPrincipal = createLocalPrincipal("notary (signed statement)");
+
+export function addRecoveryRoutes(app: FastifyInstance, access: AccessControl, registers: Registers | undefined): void {
+  app.get("/v1/recoveries", {
+    config: { limit: commonLimits.general },
+    schema: {
+      summary: "List each register's recovery key, and the announced recoveries of its offices",
+      response: { 200: Type.Object({ registers: Type.Array(recoverySchema) }) },
+    },
+    handler: async () => ({ registers: (await registers?.listRecoveries()) ?? [] }),
+  });
+
+  app.post<{ Body: RecoveryStatement & { readonly signatures: readonly WrittenApproval[] } }>(
+    "/v1/recoveries/statements",
+    {
+      config: { limit: registerLimits.object },
+      schema: {
+        summary: "Sign a recovery key or a mail address; approve, object to or acknowledge a recovery",
+        description: "docs/format/administration.md says what is signed, and who may sign it. Safe to repeat.",
+        body: statementBody,
+        response: { 200: recoverySchema },
+      },
+      async handler(request) {
+        if (registers === undefined) throw new AttestryError("NOT_FOUND", "This notary keeps no registers.");
+        const { signatures, ...statement } = request.body;
+        const { register, kind, about } = statement;
+        const action = actionByStatementKind[kind];
+        return registers.acceptRecoveryStatement(statement, signatures, async ({ party, name, signature }) => {
+          const signer =
+            kind === "approval" ? "the recovery key" : ((await access.people.findByParty(party))?.name ?? name);
+          const details = { about, signature: JSON.stringify(signature) };
+          await access.actions.record(signerPrincipal, action, { register, signer }, details);
+          logSecurityEvent(request, { event: action, register, signer, party });
+        });
+      },
+    },
+  );
+}
