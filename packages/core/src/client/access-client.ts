@@ -42,8 +42,12 @@ export interface AccessClient {
   checks(): Promise<{ readonly items: readonly CheckItem[] }>;
   /** What the office has set up, and what it still needs. */
   checklist(): Promise<Checklist>;
-  /** Records where the checklist's trust file is published. @throws CONFLICT_EXISTS if that has changed meanwhile */
-  markTrustPublished(fingerprint: string, address: string): Promise<Checklist>;
+  /**
+   * Records that the fingerprint of the checklist's trust file has been announced.
+   * @param address where a copy of the file is published; default: the notary's own `/trust.json`
+   * @throws CONFLICT_EXISTS if the file has changed meanwhile
+   */
+  markTrustPublished(fingerprint: string, address?: string): Promise<Checklist>;
   /** Whether an audit is running, and what the last one found. */
   audit(): Promise<AuditState>;
   /** Starts an audit, unless one is running. */

@@ -11,7 +11,7 @@ export interface ActionFormProps extends Pick<ButtonProps, "label" | "variant">,
   validate?(): boolean;
   action(): Promise<unknown>;
   onDone?(): void;
-  readonly children: ComponentChildren;
+  readonly children?: ComponentChildren;
 }
 
 export function ActionForm({

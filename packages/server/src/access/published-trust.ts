@@ -1,6 +1,6 @@
 /**
- * The agency's trust file as it would be published now. A ledger knows only its first and its present signers, but old
- * proofs need those in between. So each publication is logged with its ledgers, and the next file keeps them.
+ * The agency's trust file as the notary publishes it now. A ledger knows only its first and its present signers, but old
+ * proofs need those in between. So each announcement is logged with its ledgers, and the next file keeps them.
  */
 import { AttestryError, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import type { TrustSources } from "@attestry/core/client";
@@ -26,9 +26,12 @@ export interface TrustDraft {
   readonly sources: TrustSources;
 }
 
+/** Where every notary serves its trust file. */
+export const trustFilePath = "/trust.json";
+
 type TrustAccess = Pick<AccessControl, "actions" | "getOwnUrl">;
 
-export async function readTrustDraft(notary: Notary, access: TrustAccess): Promise<TrustDraft> {
+export async function readTrustDraft(notary: Notary, access: TrustAccess | undefined): Promise<TrustDraft> {
   const sources = await readSourcesWithAddress(notary, access);
   const text = formatTrustFile(await draftTrustFile(describeStatus(notary), sources));
   return { text, fingerprint: encodeHex(sha256(encodeUtf8(text))), sources };

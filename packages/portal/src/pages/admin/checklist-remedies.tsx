@@ -7,7 +7,6 @@ import { inputTimeZone } from "../../office.ts";
 import { ActionForm } from "../../parts/action-form.tsx";
 import { Button } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
-import { TextField } from "../../parts/field.tsx";
 import { HashText } from "../../parts/hash-text.tsx";
 import { saveFile } from "../../parts/save-file.ts";
 import { useAction } from "../../use-action.ts";
@@ -134,48 +133,29 @@ function ActionButton({ context, label, action, onChange }: ActionButtonProps): 
 
 function PublishTrustFile({ context, item, trustFile, trustOmissions, onChange }: ChecklistItemProps): VNode {
   const { trust: words } = context.words.checklist;
-  const [urlInput, setUrlInput] = useState(item.about ?? "");
-  const [isInvalid, setIsInvalid] = useState(false);
-  /** What was downloaded here, which may be older than what the page has since read. */
-  const [downloadedFile, setDownloadedFile] = useState<string>();
-  const fingerprint = encodeHex(sha256(encodeUtf8(downloadedFile ?? trustFile)));
-  const download = (): void => {
-    setDownloadedFile(trustFile);
-    saveFile(new Blob([trustFile], { type: "application/json" }), "trust.json");
-  };
-  const url = URL.parse(urlInput.trim());
-  const validate = (): boolean => {
-    setIsInvalid(url?.protocol !== "https:");
-    return url?.protocol === "https:";
-  };
-  const markAsPublished = () => context.access.markTrustPublished(fingerprint, String(url));
+  const fingerprint = encodeHex(sha256(encodeUtf8(trustFile)));
+  const address = new URL("/trust.json", location.href).href;
+  const hasOutdatedCopy = item.code === "trust-outdated" && URL.parse(item.about ?? "", address)?.href !== address;
+  const download = (): void => saveFile(new Blob([trustFile], { type: "application/json" }), "trust.json");
   return (
     <>
       <TrustedSigners words={words} trustFile={trustFile} trustOmissions={trustOmissions} />
+      <p>
+        {words.address} <code>{address}</code>
+      </p>
+      {hasOutdatedCopy && <p>{words.replaceCopy(item.about ?? "")}</p>}
       <Button label={words.download} onClick={download} />
-      {downloadedFile !== undefined && (
-        <p>
-          {words.fingerprint} <HashText hex={fingerprint} />
-        </p>
-      )}
+      <p>
+        {item.result === "pass" ? words.fingerprint : words.announce} <HashText hex={fingerprint} />
+      </p>
       {item.result !== "pass" && (
         <ActionForm
           words={words}
           label={words.mark}
           variant="outline"
-          validate={validate}
-          action={markAsPublished}
+          action={() => context.access.markTrustPublished(fingerprint)}
           onDone={onChange}
-        >
-          <TextField
-            id="trust-address"
-            label={words.address}
-            hint={words.addressHint}
-            error={isInvalid ? words.addressWrong : undefined}
-            value={urlInput}
-            onInput={setUrlInput}
-          />
-        </ActionForm>
+        />
       )}
     </>
   );

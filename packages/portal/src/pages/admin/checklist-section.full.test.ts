@@ -39,12 +39,9 @@ test("the checklist says what is missing, as the doctor does, and follows what i
   const made = await run(["trust", "new", "--server", url], { home });
   assert.equal(made.code, 0, made.stderr);
   assert.equal(readFileSync(await download.path(), "utf8"), readFileSync(join(home, "trust.json"), "utf8"));
-  await page.getByLabel("Where it is published").fill("kent.example.gov");
-  await page.getByRole("button", { name: "Mark it as published" }).click();
-  await page.getByText("Enter an address that begins with https://").waitFor();
-  await page.getByLabel("Where it is published").fill("https://kent.example.gov/trust.json");
-  await page.getByRole("button", { name: "Mark it as published" }).click();
-  await item("trust-file").getByText("that it is at https://kent.example.gov/trust.json").waitFor();
+  assert.equal(await (await fetch(`${url}/trust.json`)).text(), readFileSync(join(home, "trust.json"), "utf8"));
+  await page.getByRole("button", { name: "Mark it as announced" }).click();
+  await item("trust-file").getByText("that its fingerprint is announced").waitFor();
   await countyAt(server).admin.proposeOfficials("land", {
     officer: [createPerson().party],
     senior: [createPerson().party],
@@ -74,7 +71,7 @@ test("the checklist says what is missing, as the doctor does, and follows what i
   for (const text of [
     "nombran a Kent County",
     "usan America/Detroit",
-    "Publique el nuevo.",
+    "Anuncie la nueva huella.",
     "Disk full.",
     "No se pueden enviar correos",
   ])

@@ -57,16 +57,15 @@ test("a proof verifies offline with its anchor counted, also after a member has 
   await item.getByText("With this file, no other organization confirms the agency’s records.").waitFor();
   assert.equal(await item.getByText(/^Signer on chain/).count(), 3);
   await download("first.json");
-  await page.getByLabel("Where it is published").fill("https://kent.example.gov/trust.json");
-  await page.getByRole("button", { name: "Mark it as published" }).click();
-  await item.getByText("that it is at https://kent.example.gov/trust.json").waitFor();
+  await page.getByRole("button", { name: "Mark it as announced" }).click();
+  await item.getByText("that its fingerprint is announced").waitFor();
 
   await attestry("network", "invite", "n", "--out", "invitation.json");
   const { fingerprint } = await attestry("network", "join", "invitation.json", "health", "--member", "health");
   await attestry("network", "up", "health");
   assert.ok((await attestry("network", "accept", "n", "health/request.json", "--fingerprint", fingerprint)).decided);
   await page.reload();
-  await item.getByText("Publish the new one.").waitFor();
+  await item.getByText("Announce the new fingerprint.").waitFor();
   await item.getByText("The file trusts, as run by health:").waitFor();
   await look(page, "checklist-ledger");
   await download("second.json");

@@ -382,7 +382,7 @@ export const words = {
       "session-ended": "Person signed out",
       "disclosure-changed": "Step of a disclosure",
       "restore-confirmed": "Restore confirmed",
-      "trust-published": "Trust file marked as published",
+      "trust-published": "Trust file’s fingerprint marked as announced",
       "issuer-added": "Issuer enrolled",
       "issuer-revoked": "Issuer withdrawn",
       "program-key-set": "Signing key made for a program",

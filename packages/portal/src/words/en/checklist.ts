@@ -53,11 +53,11 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "backup-old": ({ time }) => `The last backup is more than a day old: ${time}.`,
   "backup-behind": ({ time }) => `Keys or renewals have changed since the backup of ${time}.`,
   "backup-failed": ({ time }) => `The backup of ${time} failed.`,
-  "trust-published": ({ about, time }) => `An administrator noted on ${time} that it is at ${about}`,
+  "trust-published": ({ time }) => `An administrator noted on ${time} that its fingerprint is announced.`,
   "trust-unpublished": () =>
-    "The trust file is not published yet. Add the name, witnesses and ledgers first: it lists them.",
+    "Its fingerprint is not announced yet. Add the name, time stamps, witnesses and ledgers first: each changes it.",
   "trust-outdated": () =>
-    "The keys, the name, the address, the witnesses or a ledger’s members have changed since the trust file was published. Publish the new one.",
+    "The file has changed with the keys, the name, the address, the witnesses, the time stamps or a ledger’s members. Announce the new fingerprint.",
   "restore-tried": ({ time }) => `A backup was restored and audited on ${time}.`,
   "restore-untried": () => "No backup has been restored yet.",
   "restore-old": ({ time }) => `The last trial of a restore is over a year old: ${time}.`,
@@ -153,19 +153,19 @@ export const checklist = {
       "own-chain": (_name: string): string => "The notary’s own ledger is left out, since nobody else runs it.",
       "block-hash-only": (name: string): string =>
         `Left out: ${name}. Its blocks cannot be checked offline, so verifiers ask a node of that ledger.`,
-      unavailable: (name: string): string => `Left out: ${name}, which cannot be read now. Publish the file later.`,
+      unavailable: (name: string): string =>
+        `Left out: ${name}, which cannot be read now. Announce the fingerprint later.`,
       "not-described": (name: string): string => `Left out: ${name}.`,
     },
     download: "Download the trust file",
-    fingerprint:
-      "Put it on the agency’s website. Publish its SHA-256 fingerprint elsewhere, such as in the official gazette:",
-    address: "Where it is published",
-    addressHint: "Its address on the agency’s website, not on this notary.",
-    addressWrong: "Enter an address that begins with https://",
-    mark: "Mark it as published",
+    address: "The current file is always at this address. Link to it from the agency’s website:",
+    replaceCopy: (address: string): string => `If there is still a copy at ${address}, replace it with that link.`,
+    fingerprint: "Its SHA-256 fingerprint:",
+    announce: "Announce its SHA-256 fingerprint where this server cannot change it, such as in the official gazette:",
+    mark: "Mark it as announced",
     errors: {
-      CONFLICT_EXISTS: "The trust file has changed since you downloaded it. Download and publish the new one.",
-      UNAVAILABLE_LEDGER: "A ledger cannot be read now, so the file is not whole. Download and publish it later.",
+      CONFLICT_EXISTS: "The trust file has just changed. Reload this page, and announce the new fingerprint.",
+      UNAVAILABLE_LEDGER: "A ledger cannot be read now, so the file is not whole. Announce it later.",
     },
   },
 };

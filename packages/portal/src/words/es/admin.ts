@@ -385,7 +385,7 @@ export const words: typeof en = {
       "session-ended": "Sesión cerrada por un administrador",
       "disclosure-changed": "Paso de una entrega de pruebas",
       "restore-confirmed": "Restauración confirmada",
-      "trust-published": "Archivo de confianza marcado como publicado",
+      "trust-published": "Huella del archivo de confianza marcada como anunciada",
       "issuer-added": "Emisor inscrito",
       "issuer-revoked": "Emisor retirado",
       "program-key-set": "Clave de firma creada para un programa",

@@ -54,11 +54,11 @@ export const checklist: typeof en = {
     "backup-old": ({ time }) => `La última copia tiene más de un día: ${time}.`,
     "backup-behind": ({ time }) => `Han cambiado claves o renovaciones desde la copia del ${time}.`,
     "backup-failed": ({ time }) => `La copia del ${time} falló.`,
-    "trust-published": ({ about, time }) => `Un administrador anotó el ${time} que está en ${about}`,
+    "trust-published": ({ time }) => `Un administrador anotó el ${time} que su huella está anunciada.`,
     "trust-unpublished": () =>
-      "El archivo de confianza aún no está publicado. Añada antes el nombre, los testigos y los libros mayores, pues los incluye.",
+      "Su huella aún no está anunciada. Añada antes el nombre, los sellos de tiempo, los testigos y los libros mayores, pues cada uno la cambia.",
     "trust-outdated": () =>
-      "Las claves, el nombre, la dirección, los testigos o los miembros de un libro mayor han cambiado desde que se publicó el archivo de confianza. Publique el nuevo.",
+      "El archivo ha cambiado con las claves, el nombre, la dirección, los testigos, los sellos de tiempo o los miembros de un libro mayor. Anuncie la nueva huella.",
     "restore-tried": ({ time }) => `Se restauró y auditó una copia el ${time}.`,
     "restore-untried": () => "Todavía no se ha restaurado ninguna copia.",
     "restore-old": ({ time }) => `La última prueba de restauración tiene más de un año: ${time}.`,
@@ -155,19 +155,19 @@ export const checklist: typeof en = {
       "own-chain": () => "Se omite el libro mayor del propio servicio, pues nadie más lo mantiene.",
       "block-hash-only": (name) =>
         `Se omite ${name}. Sus bloques no se pueden comprobar sin conexión; quien verifica consulta a uno de sus nodos.`,
-      unavailable: (name) => `Se omite ${name}, que no se puede leer ahora. Publique el archivo más tarde.`,
+      unavailable: (name) => `Se omite ${name}, que no se puede leer ahora. Anuncie la huella más tarde.`,
       "not-described": (name) => `Se omite ${name}.`,
     },
     download: "Descargar el archivo de confianza",
-    fingerprint:
-      "Póngalo en el sitio web de la oficina. Publique su huella SHA-256 en otro lugar, como el boletín oficial:",
-    address: "Dónde está publicado",
-    addressHint: "Su dirección en el sitio web de la oficina, no en este servicio.",
-    addressWrong: "Escriba una dirección que empiece por https://",
-    mark: "Marcarlo como publicado",
+    address: "El archivo vigente está siempre en esta dirección. Enlácela desde el sitio web de la oficina:",
+    replaceCopy: (address) => `Si aún hay una copia en ${address}, sustitúyala por ese enlace.`,
+    fingerprint: "Su huella SHA-256:",
+    announce: "Anuncie su huella SHA-256 donde este servidor no pueda cambiarla, como en el boletín oficial:",
+    mark: "Marcarla como anunciada",
     errors: {
-      CONFLICT_EXISTS: "El archivo de confianza ha cambiado desde que lo descargó. Descargue y publique el nuevo.",
-      UNAVAILABLE_LEDGER: "Un libro mayor no se puede leer ahora, y el archivo está incompleto. Publíquelo más tarde.",
+      CONFLICT_EXISTS:
+        "El archivo de confianza acaba de cambiar. Vuelva a cargar esta página y anuncie la nueva huella.",
+      UNAVAILABLE_LEDGER: "Un libro mayor no se puede leer ahora, y el archivo está incompleto. Anúncielo más tarde.",
     },
   },
 };

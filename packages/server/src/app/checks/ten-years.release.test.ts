@@ -180,7 +180,7 @@ test("an office lives ten years", async (t) => {
   await t.test("year 5: the log's keys are replaced", async () => {
     await liveUntil(year(4.5));
     await office.restart(() => replaceLogKeys({ data }));
-    await expect("the published trust file is out of date", "a replaced key is still there");
+    await expect("the trust file has a new fingerprint", "a replaced key is still there");
     fs.rmSync(join(data, "keys", "previous-log-es256.pem"));
     await publishTrust();
     await expect(over);

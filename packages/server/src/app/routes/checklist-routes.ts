@@ -1,10 +1,10 @@
-/** The list of checks, the part of it with which Administration opens, and the note that the trust file has been published. */
+/** The list of checks, the part of it with which Administration opens, and the note that a fingerprint was announced. */
 import { AttestryError } from "@attestry/core";
 import type { Checklist } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { principalOf } from "../../access/access-hook.ts";
-import { readTrustDraft, recordPublication } from "../../access/published-trust.ts";
+import { readTrustDraft, recordPublication, trustFilePath } from "../../access/published-trust.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import { type CheckItem, definitionByCode } from "../checks/finding.ts";
@@ -52,7 +52,12 @@ const checklistSchema = defineResource("Checklist", "What an office needs before
 const publicationSchema = Type.Object(
   {
     fingerprint: Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256 of `trustFile`" }),
-    address: Type.String({ pattern: "^https://[!-~]{1,500}$", description: "Where it is published" }),
+    address: Type.Optional(
+      Type.String({
+        pattern: "^https://[!-~]{1,500}$",
+        description: "Where a copy is published; default: /trust.json",
+      }),
+    ),
   },
   { additionalProperties: false },
 );
@@ -86,19 +91,19 @@ export async function checklistRoutes(app: FastifyInstance, context: RouteContex
     handler: buildChecklist,
   });
 
-  app.post<{ Body: { readonly fingerprint: string; readonly address: string } }>("/v1/checklist/trust-file", {
+  app.post<{ Body: { readonly fingerprint: string; readonly address?: string } }>("/v1/checklist/trust-file", {
     config,
     schema: {
-      summary: "Record that the trust file has been published",
+      summary: "Record that the trust file's fingerprint has been announced",
       description: "The notary takes the administrator's word for it, and does not visit the address.",
       body: publicationSchema,
       response: { 200: checklistSchema },
     },
     async handler(request) {
-      const { fingerprint, address } = request.body;
+      const { fingerprint, address = `${access.getOwnUrl() ?? ""}${trustFilePath}` } = request.body;
       const draft = await readTrustDraft(notary, access);
       if (fingerprint !== draft.fingerprint)
-        throw new AttestryError("CONFLICT_EXISTS", "The trust file has changed. Publish the new one.");
+        throw new AttestryError("CONFLICT_EXISTS", "The trust file has changed. Announce its new fingerprint.");
       await recordPublication(access.actions, principalOf(request), draft, address);
       return buildChecklist();
     },

@@ -40,7 +40,7 @@ async function startOnChain(t: TestContext) {
   const publish = async () =>
     admin.markTrustPublished(encodeHex(sha256(encodeUtf8((await admin.checklist()).trustFile))), "https://a.example");
   const readCode = async () => (await admin.checklist()).items.find(({ check }) => check === "trust-file")?.code;
-  return { chain, admin, notary, publish, readCode };
+  return { url, chain, admin, notary, publish, readCode };
 }
 
 test("the checklist notices a new member, and the next file keeps the validators of the published ones", async (t) => {
@@ -118,4 +118,25 @@ test("an authority's roots are listed, and each ledger that is left out has its 
     ["own-chain", "block-hash-only", "unavailable"],
   );
   assert.deepEqual([sources.ledgers, sources.timeStampRoots.length], [[], 1]);
+});
+
+test("the fixed address serves the current file to anybody, and never one that lacks a ledger", async (t) => {
+  const { url, chain, admin, readCode } = await startOnChain(t);
+  const readServed = async (): Promise<string> => (await fetch(`${url}/trust.json`)).text();
+  const first = await readServed();
+  assert.equal(first, (await admin.checklist()).trustFile);
+  const { items } = await admin.markTrustPublished(encodeHex(sha256(encodeUtf8(first))));
+  assert.equal(items.find(({ check }) => check === "trust-file")?.about, `${url}/trust.json`);
+  assert.equal(await readCode(), "trust-published");
+
+  chain.entry = entryOf([1, 3]);
+  const signers = listSigners(parseTrustFile(await readServed()));
+  assert.deepEqual(
+    signers.map(({ id }) => id),
+    [1, 2, 3].map(address),
+  );
+  assert.equal(await readCode(), "trust-outdated");
+
+  delete chain.entry;
+  assert.equal((await fetch(`${url}/trust.json`)).status, 503);
 });

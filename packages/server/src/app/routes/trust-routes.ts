@@ -1,7 +1,12 @@
-/** What `attestry trust new` needs beside the status. */
+/** The published trust file, and what `attestry trust new` needs beside the status. */
 import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
-import { readSourcesWithAddress } from "../../access/published-trust.ts";
+import {
+  checkDraftIsWhole,
+  readSourcesWithAddress,
+  readTrustDraft,
+  trustFilePath,
+} from "../../access/published-trust.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
@@ -30,6 +35,23 @@ const sourcesSchema = defineResource(
 
 export async function trustRoutes(app: FastifyInstance, { notary, access }: RouteContext): Promise<void> {
   forbidCaching(app);
+  app.get(trustFilePath, {
+    config: { limit: commonLimits.general, whileClosed: "served" },
+    schema: {
+      produces: ["application/json"],
+      summary: "The agency's trust file",
+      description:
+        "It follows each change of keys, witnesses, ledgers and authorities. Compare its SHA-256 with the fingerprint " +
+        "that the agency has announced elsewhere. While a ledger cannot be read, the answer is 503.",
+    },
+    async handler(_request, reply): Promise<Buffer> {
+      const draft = await readTrustDraft(notary, access);
+      checkDraftIsWhole(draft);
+      reply.type("application/json");
+      return Buffer.from(draft.text); // the fingerprint is that of these very bytes
+    },
+  });
+
   app.get("/v1/trust-sources", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: { summary: "What a trust file needs beside the status", response: { 200: sourcesSchema } },

@@ -4,7 +4,8 @@ import { type CodeDefinition, fail, pass, toDo, unknown, warn } from "./code-def
 const administratorAdvice =
   "Invite two, so that one can let the other back in: /admin/people, or attestry staff invite.";
 const tokenAdvice = "Take over each one that is still needed, and revoke the others: /admin/tokens, or attestry token.";
-const publishAdvice = "Download it at /admin, or run attestry trust new. Publish it, and mark that at /admin.";
+const announceAdvice =
+  "Announce the fingerprint that /admin shows through another channel, such as the official gazette, and mark that there.";
 
 export type OfficeCode =
   | `name-${"set" | "missing"}`
@@ -114,13 +115,13 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
     `The last holiday in the rules of "${about}" is ${deadline?.slice(0, 10)}. Later ones count as working days.`,
     "Add the coming holidays to the register's rules.",
   ]),
-  "trust-published": pass(({ about }) => `The trust file was published at ${about}.`),
+  "trust-published": pass(({ about }) => `The fingerprint of the trust file at ${about} has been announced.`),
   "trust-unpublished": toDo(() => [
-    "No trust file is known to be published, so verifiers have only the notary's word for its keys.",
-    publishAdvice,
+    "The trust file's fingerprint is not known to be announced, so verifiers have only the notary's word for its keys.",
+    announceAdvice,
   ]),
-  "trust-outdated": warn("the published trust file is out of date", ({ about }) => [
-    `The keys, the name, the address, the witnesses or a ledger's members have changed since the trust file was published at ${about}.`,
-    publishAdvice,
+  "trust-outdated": warn("the trust file has a new fingerprint", ({ about }) => [
+    `The keys, the name, the address, the witnesses, the authorities or a ledger's members have changed since the fingerprint of ${about} was announced. The notary serves the new file at /trust.json.`,
+    announceAdvice,
   ]),
 };
