@@ -41,5 +41,6 @@ export function buildTestEnvironment(tier: Tier): NodeJS.ProcessEnv {
     ATTESTRY_TEST_RUNS: depthByTier[tier],
     ...process.env,
     AWS_EC2_METADATA_DISABLED: "true", // no test may reach this machine's metadata service
+    ATTESTRY_STAND_IN_AUTHORITIES: "none", // nor a public time stamp authority
   };
 }

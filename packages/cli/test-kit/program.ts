@@ -70,7 +70,8 @@ export function environment({ home, env }: RunOptions): NodeJS.ProcessEnv {
   // On a terminal, Node's test runner sets FORCE_COLOR for its child processes.
   const ours = /^(ATTESTRY_.*|FORCE_COLOR|COLUMNS)$/;
   const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name)));
-  return { ...clean, HOME: home, NODE_COMPILE_CACHE: codeCache, NO_COLOR: "1", ...env };
+  const noRealAuthorities = { ATTESTRY_STAND_IN_AUTHORITIES: "none" };
+  return { ...clean, ...noRealAuthorities, HOME: home, NODE_COMPILE_CACHE: codeCache, NO_COLOR: "1", ...env };
 }
 
 /** As `run` with `--json`, with the lines of the answer parsed. */

@@ -34,6 +34,7 @@ export type {
   Schedule,
 } from "./notary/anchoring/ledger-config.ts";
 export { defaultSchedule } from "./notary/anchoring/ledger-settings.ts";
+export { listPublicAuthorities, type PublicAuthority } from "./notary/anchoring/public-authorities.ts";
 export {
   type TimeStampAuthoritySettings,
   type TimeStampAuthoritySettings as AuthorityPlaceOptions,

@@ -5,6 +5,7 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { TestContext } from "node:test";
 import type { Signer } from "@attestry/core";
+import type { PublicAuthority } from "../src/notary/anchoring/public-authorities.ts";
 import { publicKeyOf } from "../src/platform/keys/pkcs8.ts";
 import { type AuthorityCertificates, createAuthorityCertificates } from "../src/platform/tsa/authority-certificates.ts";
 import {
@@ -35,12 +36,15 @@ export interface TestAuthority {
 }
 
 /** An authority with policy 1.2.3.4, with certificates valid from yesterday for a year. */
-export async function testAuthority(options: Partial<TimeStampAuthorityOptions> = {}): Promise<TestAuthority> {
+export async function testAuthority(
+  options: Partial<TimeStampAuthorityOptions> = {},
+  name = "log.example",
+): Promise<TestAuthority> {
   const signer = options.signer ?? testSigner();
   const certificates = await createAuthorityCertificates({
     root: testSigner(),
     authority: signer.publicKey,
-    name: "log.example",
+    name,
     notBefore: now() - day,
     notAfter: now() + 365 * day,
   });
@@ -75,4 +79,18 @@ export function serveAnswers(
     response.setHeader("content-type", "application/timestamp-reply");
     response.end(await answer(Buffer.concat(parts)));
   });
+}
+
+/** A stand-in on the loopback for a public authority, for the server's option `publicAuthorities`. */
+export async function startStandInAuthority(
+  t: TestContext,
+  organization: string,
+): Promise<PublicAuthority & { readonly requests: readonly Uint8Array[] }> {
+  const { authority, certificates } = await testAuthority({}, organization);
+  const requests: Uint8Array[] = [];
+  const url = await serveAnswers(t, (request) => {
+    requests.push(request);
+    return authority.respond(request);
+  });
+  return { organization, url, roots: [certificates.root], minPauseMs: 10, everyMs: 50, requests };
 }

@@ -50,7 +50,7 @@ export function configure(command: Command): void {
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option(
       "--yes",
-      "ask nothing, and take the defaults: this machine's time zone, no registers, backups in DIR-backups",
+      "ask nothing, and take the defaults: this machine's time zone, no registers, backups in DIR-backups, no public time stamps",
     )
     .addOption(
       new Option("--for <place>", "make no keys here: write a template for Azure, or a chart for Kubernetes")

@@ -16,6 +16,7 @@ import { announceListening, formatStopHint, isService } from "../serve/announce-
 import { type AnchoringOptions, configureLedgers, describeLedger, parseRunBy } from "../serve/configure-ledgers.ts";
 import { loadPdfSettings, useFileCopies } from "../serve/missing-files.ts";
 import { createNetworkPlanner } from "../serve/network-planner.ts";
+import { listOfferedAuthorities } from "../serve/offered-authorities.ts";
 import { readTls } from "../serve/read-tls.ts";
 import { reloadTlsOnChange } from "../serve/reload-tls.ts";
 import {
@@ -63,6 +64,7 @@ interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOption
   readonly endPendingApplications?: boolean;
   readonly acceptLockOut?: boolean;
   readonly pingUrl?: string;
+  readonly publicTimeStamps?: boolean;
 }
 
 /** The folder that `npm run portal` writes to; without a build the notary has no portal. */
@@ -172,6 +174,8 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
     endPendingApplications: options.endPendingApplications,
     acceptLockOut: options.acceptLockOut,
     pingUrl: options.pingUrl,
+    publicAuthorities: await listOfferedAuthorities(),
+    publicTimeStamps: options.publicTimeStamps,
     securityLog: options.securityLog,
     ...(await loadPdfSettings(options, !hasKeys(data))),
   };

@@ -79,6 +79,11 @@ function checkWritable(folder: string): void {
   withFileErrors(path, "written", () => accessSync(`${path}${sep}`, constants.W_OK));
 }
 
+function parseYesOrNo(answer: string): boolean {
+  if (!/^(y|yes|n|no|none)$/i.test(answer)) throw new AttestryError("USAGE", "Answer yes or no.");
+  return /^y/i.test(answer);
+}
+
 function parseAddress(text: string): string {
   const url = serverUrl(text.includes("://") ? text : `https://${text}`);
   const address = passkeyAddress(url);
@@ -154,6 +159,14 @@ export async function completeAnswers(
     await askQuestion("mailTo", "", "To which address?");
     await askQuestion("mailFrom", String(answers["mailTo"]), "From which address?");
     await askQuestion("mailUser", "none", "With which user name does the notary sign in there?");
+  }
+  // Only a person's answer turns them on. After an earlier run, the default is what that run chose.
+  if (prompt && cliValues["publicTimeStamps"] === undefined) {
+    askedNames.add("publicTimeStamps");
+    const wasDeclined = Object.keys(earlier).length > 0 && earlier["publicTimeStamps"] !== true;
+    const question = settingsByName.get("publicTimeStamps")?.question ?? "";
+    if (parseYesOrNo(await prompt(question, wasDeclined ? "no" : "yes", parseYesOrNo)))
+      setAnswer("publicTimeStamps", true);
   }
   for (const [name, value] of Object.entries(earlier))
     if (value !== undefined && cliValues[name] === undefined && !askedNames.has(name) && !(name in memberOptions))

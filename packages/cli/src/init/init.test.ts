@@ -54,8 +54,9 @@ test("init asks only what no option answers, and takes answers as people type th
     mailServer: "smtps://mail.example:465",
     mailTo: "a@b.example",
     mailFrom: "a@b.example",
+    publicTimeStamps: true,
   });
-  assert.deepEqual([asked.length, asked.includes("")], [9, false]);
+  assert.deepEqual([asked.length, asked.includes("")], [10, false]);
   assert.equal(deriveSettings(answers, true)["trustProxy"], "127.0.0.1");
 });
 
@@ -85,4 +86,22 @@ test("the written file gives back any text, and each of its examples can be turn
   }
   const all = read(formatSettings({ values: {}, sectionValues: {} }).replace(/^#(?=( {2})*\w+:)/gm, ""));
   assert.deepEqual(all?.listNames().sort(), [...settingsByName.keys(), "agency", "notices"].sort());
+});
+
+test("only a person's answer or the option turns on public time stamps", async (t) => {
+  const data = join(temporaryHome(t), "d");
+  const answering =
+    (answer: string): Prompt =>
+    async (question, usual) =>
+      (question.includes("only a hash leaves the office") && answer) || usual;
+  const choose = async (prompt?: Prompt, options = {}, earlier = {}) =>
+    (await completeAnswers(options, data, true, prompt, earlier))["publicTimeStamps"];
+  assert.equal(await choose(), undefined);
+  assert.equal(await choose(undefined, { publicTimeStamps: true }), true);
+  assert.equal(await choose(undefined, {}, { publicTimeStamps: true }), true);
+  assert.equal(await choose(answering("")), true);
+  assert.equal(await choose(answering("No")), undefined);
+  assert.equal(await choose(answering("no"), {}, { publicTimeStamps: true }), undefined);
+  assert.equal(await choose(answering(""), {}, { timeZone: "UTC" }), undefined);
+  await assert.rejects(choose(answering("maybe")), /yes or no/);
 });

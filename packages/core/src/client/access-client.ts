@@ -48,6 +48,8 @@ export interface AccessClient {
    * @throws CONFLICT_EXISTS if the file has changed meanwhile
    */
   markTrustPublished(fingerprint: string, address?: string): Promise<Checklist>;
+  /** Turns the public time stamp authorities on or off. @throws CONFLICT_EXISTS if the notary offers none */
+  choosePublicTimeStamps(isOn: boolean): Promise<Checklist>;
   /** Whether an audit is running, and what the last one found. */
   audit(): Promise<AuditState>;
   /** Starts an audit, unless one is running. */
@@ -96,6 +98,7 @@ export function createAccessClient(options: HttpOptions): AccessClient {
     checks: () => getJson(send, "/v1/checks", ["items"]),
     checklist: () => getJson(send, "/v1/checklist", ["items"]),
     markTrustPublished: (fingerprint, address) => postJson(send, "/v1/checklist/trust-file", { fingerprint, address }),
+    choosePublicTimeStamps: (isOn) => postJson(send, "/v1/checklist/time-stamps", { on: isOn }),
     audit: () => getJson(send, "/v1/audit", []),
     startAudit: () => postJson(send, "/v1/audit", {}),
     backups: () => getJson(send, "/v1/backups", []),

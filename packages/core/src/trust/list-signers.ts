@@ -27,12 +27,17 @@ export function listSigners({ witnesses, ledgers, timeStampRoots, runBy = [] }: 
   const signers: Omit<TrustedSigner, "organizations">[] = [
     ...witnesses.map(({ name }) => ({ kind: "witness", id: name }) as const),
     ...ledgers.flatMap(signersOfLedger),
-    ...timeStampRoots.map((root) => ({ kind: "authority", id: parseCertificate(root).subject }) as const),
+    ...timeStampRoots.map((root) => ({ kind: "authority", id: authorityIdOf(root) }) as const),
     ...runBy.flatMap((other) => other.signers.map((id) => ({ kind: kindOf(id), id }))),
   ];
   return signers
     .filter(({ id }, index) => signers.findIndex((signer) => signer.id === id) === index)
     .map((signer) => ({ ...signer, organizations: organizationsOf(runBy, [signer.id]) }));
+}
+
+/** The name under which `runBy` lists an authority's root. @throws MALFORMED_CERTIFICATE */
+export function authorityIdOf(root: Uint8Array): string {
+  return parseCertificate(root).subject;
 }
 
 function signersOfLedger(ledger: TrustedLedger): Omit<TrustedSigner, "organizations">[] {

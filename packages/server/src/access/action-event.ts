@@ -50,6 +50,7 @@ export type ActionName =
   | "casework-written-off"
   | "objection-set-aside"
   | "trust-published"
+  | "time-stamps-chosen"
   | "restore-confirmed"
   | "disclosure-changed"
   | "officials-appointed"

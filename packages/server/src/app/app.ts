@@ -30,6 +30,7 @@ import type { Backups } from "./backup/backups.ts";
 import type { CheckWatch } from "./checks/watch-checks.ts";
 import type { Networks } from "./networks.ts";
 import { describeOffice, type OfficeInfo } from "./office.ts";
+import type { PublicTimeStamps } from "./public-time-stamps.ts";
 import { addApiRoutes } from "./routes/api-routes.ts";
 import { addClosureHook } from "./routes/closure-hook.ts";
 import { docsRoutes, homeRoutes } from "./routes/docs-routes.ts";
@@ -67,6 +68,8 @@ export interface AppOptions extends AppSettings {
   readonly notary: Notary;
   /** Answers POST /tsa; without it that route does not exist. */
   readonly authority?: NotaryAuthority;
+  /** The choice of public time stamp authorities. */
+  readonly timeStamps?: PublicTimeStamps;
   /** Tokens, certificates and sessions. */
   readonly access?: AccessControl;
   /** Receives sign-ins and refusals. */

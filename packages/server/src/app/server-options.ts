@@ -10,8 +10,12 @@ import type { AppSettings } from "./app.ts";
 import type { BackupPlan } from "./backup/backups.ts";
 import type { MissingFile } from "./checks/process-checks.ts";
 import type { CheckTimes, CheckWatch } from "./checks/watch-checks.ts";
+import type { PublicTimeStampOptions } from "./public-time-stamps.ts";
 
-export interface ServerOptions extends Omit<NotaryOptions, "agency" | "signPdf">, AppSettings {
+export interface ServerOptions
+  extends Omit<NotaryOptions, "agency" | "signPdf">,
+    AppSettings,
+    Omit<PublicTimeStampOptions, "serveOnly"> {
   /** The address to listen on. Default 127.0.0.1. */
   readonly host?: string;
   /** Default 8080; 0 picks a free port. */

@@ -20,6 +20,7 @@ import { createScheduledAudits } from "./create-audits.ts";
 import { parseRegisters } from "./office.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
 import { createServedTls } from "./served-tls.ts";
+import { loadPublicTimeStamps } from "./public-time-stamps.ts";
 import type { RunningServer, ServerOptions } from "./server-options.ts";
 import { startBaseServices } from "./start-base-services.ts";
 import { startChecks } from "./start-checks.ts";
@@ -65,6 +66,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   );
   const { access, programs, noRegisters } = features;
   registers = features.registers;
+  const timeStamps = await loadPublicTimeStamps(options, { notary, actions: access.actions, logger });
   const auditing = createScheduledAudits(options, baseServices, access);
   cleanup.defer(auditing.close);
   const securityLog = openSecurityLog(options.securityLog ?? folder.securityLog, logger);
@@ -85,6 +87,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     securityLog,
     strandedPasskeys,
     servedTls,
+    timeStamps,
   });
   cleanup.defer(checks.close);
   const app = await createApp({
@@ -92,6 +95,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     dataFolder: folder.folder,
     securityLog,
     checks,
+    timeStamps,
     authority,
     ...features,
     auditing,
@@ -118,6 +122,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   if (options.serveOnly !== true) registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
   const startWork = async (): Promise<void> => {
     notary.startAnchoring();
+    void timeStamps.start();
     await upgrade?.();
     await Promise.all([access.start(), serveOnly || programs.start(), serveOnly || features.disclosing.start()]);
   };

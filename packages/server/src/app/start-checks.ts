@@ -12,6 +12,8 @@ import { storageChecks } from "./checks/storage-checks.ts";
 import { tokenChecks } from "./checks/token-checks.ts";
 import { type CheckWatch, watchChecks } from "./checks/watch-checks.ts";
 import type { ServedTls } from "./served-tls.ts";
+import { timeStampChecks } from "./checks/time-stamp-checks.ts";
+import type { PublicTimeStamps } from "./public-time-stamps.ts";
 import type { ServerOptions } from "./server-options.ts";
 import type { BaseServices } from "./start-base-services.ts";
 import type { Features } from "./start-features.ts";
@@ -20,6 +22,7 @@ export interface CheckDeps extends BaseServices, Pick<Features, "access" | "guar
   readonly securityLog: SecurityLog;
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   readonly servedTls: ServedTls;
+  readonly timeStamps: PublicTimeStamps;
 }
 
 /** How often the databases are searched and the mail server is tried. With two runs, that tells within an hour. */
@@ -59,6 +62,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       ...processItems,
       ...(await runChecks(tokenChecks, deps.access)),
       ...(await runChecks(officeChecks, { ...describeOffice(options, deps, now), processItems })),
+      ...(await runChecks(timeStampChecks, deps)),
     ];
   }
 

@@ -290,6 +290,7 @@ async function assembleNotary(
     ownTrust: getTrust,
     entry: entries.read,
     startAnchoring: anchoring.start,
+    chooseAuthorities: anchoring.chooseAuthorities,
     anchors: anchoring.list,
     readTrustSources: anchoring.readTrustSources,
     async newestCosigned() {

@@ -22,7 +22,7 @@ import type { ExtractOptions } from "../pdf/extract.ts";
 import type { Letterhead } from "../pdf/paper-heading.ts";
 import type { RecordCertificateOptions } from "../pdf/record-certificate.ts";
 import type { Storage } from "../platform/db/storage.ts";
-import type { AnchoringStatus, AnchorSummary } from "./anchoring/anchoring.ts";
+import type { AnchoringStatus, AnchorSummary, ChosenAuthorities } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import type { RunBy } from "./anchoring/trust-sources.ts";
 import type { ClosureWatch } from "./closure/closure.ts";
@@ -209,6 +209,8 @@ export interface Notary
   extract(options: ExtractOptions | RecordCertificateOptions): Promise<Uint8Array>;
   /** Starts anchoring, in the background. */
   startAnchoring(): void;
+  /** Starts or stops asking the authorities that an administrator can choose. */
+  chooseAuthorities(choice: ChosenAuthorities): void;
   /** Anchors and time stamps, the newest first. */
   anchors(limit: number): Promise<AnchorSummary[]>;
   /** What the ledgers and authorities contribute to the trust file, and who runs them. */

@@ -38,6 +38,7 @@ const settingsByCode: Partial<Record<ChecklistCode, string>> = {
 const manualPageByCheck: Partial<Record<ChecklistItem["check"], string>> = {
   https: "deploy",
   recovery: "office-recovery",
+  "time-stamps": "time-stamps",
   witnesses: "witness",
   notices: "notices",
   backup: "restore",
@@ -51,6 +52,7 @@ export function Remedy(props: ChecklistItemProps): VNode {
   const { checklist: words } = context.words;
   const { check, code, result } = item;
   const isUnresolved = result !== "pass";
+  const areStampsOn = code === "outside-time-on" || code === "outside-time-failing";
   const toAction = (job: () => Promise<unknown>) => () => job().then(() => "");
   const sendTestNotice = async (): Promise<string> => {
     const problems = (await context.access.sendTestNotice()).flatMap(({ problem }) => problem ?? []);
@@ -80,6 +82,14 @@ export function Remedy(props: ChecklistItemProps): VNode {
       )}
       {check === "notices" && code !== "notices-missing" && (
         <ActionButton {...props} label={words.test} action={sendTestNotice} />
+      )}
+      {(code === "outside-time-missing" || code === "outside-time-configured") && <p>{words.stamps.offer}</p>}
+      {check === "time-stamps" && code !== "not-checked" && (
+        <ActionButton
+          {...props}
+          label={areStampsOn ? words.stamps.turnOff : words.stamps.turnOn}
+          action={toAction(() => context.access.choosePublicTimeStamps(!areStampsOn))}
+        />
       )}
       {check === "backup" && (
         <ActionButton {...props} label={words.backUp} action={toAction(context.access.startBackup)} />

@@ -381,6 +381,7 @@ export const words = {
       "token-revoked": "Token or certificate revoked",
       "session-ended": "Person signed out",
       "disclosure-changed": "Step of a disclosure",
+      "time-stamps-chosen": "Public time stamps turned on or off",
       "restore-confirmed": "Restore confirmed",
       "trust-published": "Trust file’s fingerprint marked as announced",
       "issuer-added": "Issuer enrolled",

@@ -44,6 +44,11 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "witness-missing": () => "There is no witness.",
   "witness-silent": ({ about }) => `${about} does not cosign. Ask whoever runs it.`,
   "witness-forked": ({ about }) => `${about} has seen a different history of this log.`,
+  "outside-time-on": ({ names }) => `The notary asks ${names} for time stamps.`,
+  "outside-time-configured": ({ names }) =>
+    `The notary asks the authorities in its settings. It can also ask ${names}.`,
+  "outside-time-missing": ({ names }) => `No authority confirms the records’ times. We recommend ${names}.`,
+  "outside-time-failing": () => "An authority gave no time stamp. Check that the firewall lets the notary reach it.",
   "notices-on": ({ names }) => `The people on duty are told by ${names}.`,
   "notices-untried": () => "No message was seen to go out lately. Send a test message.",
   "notices-missing": () => "No mail server is named.",
@@ -98,6 +103,10 @@ export const checklist = {
       title: "Witness",
       why: "A server of another organization would notice if anybody rewrote the log, even your own staff.",
     },
+    "time-stamps": {
+      title: "Time stamps",
+      why: "An outside time exposes a backdated record. It confirms only a time: for one history you need a witness.",
+    },
     notices: { title: "Mail to the people on duty", why: "Otherwise nobody hears of tampering or of a failed backup." },
     backup: {
       title: "Backups",
@@ -122,6 +131,11 @@ export const checklist = {
   setting: "Write this, with your own values, into settings.yaml in the notary’s data folder, and restart the notary:",
   command: "On the notary’s machine, with the witness’s address and the notary’s folder:",
   manual: (title: string): string => `In the manual: ${title}`,
+  stamps: {
+    offer: "It is free. Only a hash leaves the office: no record, name or number. The manual links their terms.",
+    turnOn: "Turn on public time stamps",
+    turnOff: "Turn off public time stamps",
+  },
   invite: "Invite people",
   reviewTokens: "Take over or revoke tokens",
   openRecovery: "Open the recovery page",

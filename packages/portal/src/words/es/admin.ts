@@ -384,6 +384,7 @@ export const words: typeof en = {
       "token-revoked": "Clave de acceso o certificado revocado",
       "session-ended": "Sesión cerrada por un administrador",
       "disclosure-changed": "Paso de una entrega de pruebas",
+      "time-stamps-chosen": "Sellos de tiempo públicos activados o desactivados",
       "restore-confirmed": "Restauración confirmada",
       "trust-published": "Huella del archivo de confianza marcada como anunciada",
       "issuer-added": "Emisor inscrito",

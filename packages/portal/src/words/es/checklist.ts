@@ -45,6 +45,13 @@ export const checklist: typeof en = {
     "witness-missing": () => "No hay ningún testigo.",
     "witness-silent": ({ about }) => `${about} no cofirma. Pregunte a quien lo lleva.`,
     "witness-forked": ({ about }) => `${about} ha visto otro historial de esta bitácora.`,
+    "outside-time-on": ({ names }) => `El servicio pide sellos de tiempo a ${names}.`,
+    "outside-time-configured": ({ names }) =>
+      `El servicio consulta a las autoridades de su configuración. También puede consultar a ${names}.`,
+    "outside-time-missing": ({ names }) =>
+      `Ninguna autoridad confirma las fechas de los documentos. Recomendamos ${names}.`,
+    "outside-time-failing": () =>
+      "Una autoridad no dio su sello de tiempo. Compruebe que el firewall permita llegar a ella.",
     "notices-on": ({ names }) => `Se avisa al personal de guardia por ${names}.`,
     "notices-untried": () => "Últimamente no se ha visto salir ningún mensaje. Envíe uno de prueba.",
     "notices-missing": () => "No se ha indicado ningún servidor de correo.",
@@ -103,6 +110,10 @@ export const checklist: typeof en = {
       title: "Copias de seguridad",
       why: "Si esta máquina se pierde sin copia, se pierden sus claves, registros y archivos guardados.",
     },
+    "time-stamps": {
+      title: "Sellos de tiempo",
+      why: "Una fecha externa delata un documento antedatado. Solo confirma una fecha: para un único historial se necesita un testigo.",
+    },
     "trust-file": {
       title: "El archivo de confianza",
       why: "Con él, un banco o un tribunal comprueba sus documentos sin tener que creer a este servidor.",
@@ -136,6 +147,12 @@ export const checklist: typeof en = {
     CONFLICT_EXISTS:
       "No se ha indicado dónde guardar las copias. Indique backupTo en settings.yaml, y reinicie el servicio.",
     MALFORMED_REQUEST: "La configuración del correo tiene un error. La orden attestry doctor lo indica.",
+  },
+  stamps: {
+    offer:
+      "Es gratis. Solo sale de la oficina un hash: ningún documento, nombre ni número. El manual enlaza sus condiciones.",
+    turnOn: "Activar los sellos de tiempo públicos",
+    turnOff: "Desactivar los sellos de tiempo públicos",
   },
   trust: {
     nobodyElse: "Con este archivo, ninguna otra organización confirma los documentos de la oficina.",

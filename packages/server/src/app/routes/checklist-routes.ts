@@ -17,11 +17,11 @@ const oneOf = (names: readonly string[]): TSchema => Type.Union(names.map((name)
 /** What an office needs before it goes live. The trust file names the witnesses, so it comes after them. */
 const checklistChecks = [
   ...["name", "time-zone", "https", "staff", "admins", "token-owners", "officers", "recovery"],
-  ...["witnesses", "notices", "backup", "trust-file", "restore"],
+  ...["time-stamps", "witnesses", "notices", "backup", "trust-file", "restore"],
 ];
 const codes = Object.keys(definitionByCode);
 const checklistCodePattern =
-  /^(not-checked|(name|zone|https|staff|admins|owners|officers|recovery|witness|notices|backup|trust|restore)-)/;
+  /^(not-checked|(name|zone|https|staff|admins|owners|officers|recovery|outside-time|witness|notices|backup|trust|restore)-)/;
 
 const findingProperties = {
   result: oneOf(["pass", "warn", "fail", "unknown"]),
@@ -89,6 +89,22 @@ export async function checklistRoutes(app: FastifyInstance, context: RouteContex
       response: { 200: checklistSchema },
     },
     handler: buildChecklist,
+  });
+
+  app.post<{ Body: { readonly on: boolean } }>("/v1/checklist/time-stamps", {
+    config,
+    schema: {
+      summary: "Turn the public time stamp authorities on or off",
+      description:
+        "The choice is logged, and overrides the setting `publicTimeStamps`. The authorities get only hashes.",
+      body: Type.Object({ on: Type.Boolean() }, { additionalProperties: false }),
+      response: { 200: checklistSchema },
+    },
+    async handler(request) {
+      if (context.timeStamps === undefined) throw new AttestryError("NOT_FOUND");
+      await context.timeStamps.choose(principalOf(request), request.body.on);
+      return buildChecklist();
+    },
   });
 
   app.post<{ Body: { readonly fingerprint: string; readonly address?: string } }>("/v1/checklist/trust-file", {

@@ -8,6 +8,7 @@ import type { Auditing } from "../audit/auditing.ts";
 import type { Backups } from "../backup/backups.ts";
 import type { CheckWatch } from "../checks/watch-checks.ts";
 import type { Networks } from "../networks.ts";
+import type { PublicTimeStamps } from "../public-time-stamps.ts";
 
 export interface RouteContext extends FeatureRouteContext, StatusRouteContext, NoticeRouteContext {
   /** The notary's own time stamp authority. */
@@ -16,6 +17,7 @@ export interface RouteContext extends FeatureRouteContext, StatusRouteContext, N
   readonly auditing?: Auditing | undefined;
   readonly backups?: Backups | undefined;
   readonly checks?: CheckWatch | undefined;
+  readonly timeStamps?: PublicTimeStamps | undefined;
   /** Plans ledger networks. */
   readonly networks?: Networks | undefined;
 }

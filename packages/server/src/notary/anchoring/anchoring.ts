@@ -58,11 +58,20 @@ export interface AnchoringStatus {
 
 export type AnchorSummary = AnchorRecord & { readonly about: LedgerDetails };
 
+/** Authorities that an administrator can turn on and off while the notary runs. */
+export interface ChosenAuthorities {
+  /** The trust file names them, also while they are not asked: earlier proofs have their stamps. */
+  readonly trusted: readonly LedgerConfig[];
+  readonly areAsked: boolean;
+}
+
 export interface Anchoring extends Omit<StoredAnchors, "list"> {
   /** Starts anchoring. Until then only earlier anchors are available. */
   start(): void;
   /** Resolves once each ledger has been asked for its newest head of the log, or a few seconds after the start. */
   awaitLedgersQueried(): Promise<unknown>;
+  /** Replaces the last choice, and starts or stops asking at once. */
+  chooseAuthorities(choice: ChosenAuthorities): void;
   status(): AnchoringStatus;
   /** Anchors, the newest first. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
   list(limit: number): Promise<AnchorSummary[]>;
@@ -104,17 +113,21 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
     const refuse = async (): Promise<never> => {
       throw error;
     };
+    let trusted: ChosenAuthorities["trusted"] = [];
     const status = { places: [], problem: describeProblem(error) };
     return {
       start() {},
       awaitLedgersQueried: async () => {},
+      chooseAuthorities(choice) {
+        ({ trusted } = choice);
+      },
       status: () => status,
       findAnchoredHeads: async () => [],
       findCoveringAnchors: async () => [],
       list: refuse,
       readTrustSources: () =>
         readTrustSources(
-          options.ledgers.map((config) => ({ config, openLedger: undefined })),
+          [...options.ledgers, ...trusted].map((config) => ({ config, openLedger: undefined })),
           options,
         ),
       close: async () => {},
@@ -147,9 +160,12 @@ function createAnchoringFromStore(
   const stopController = new AbortController();
   const { signal } = stopController;
   const isOpen = (name: string): boolean => workers.some(({ openLedger }) => openLedger?.ledger.name === name);
-  const workers: LedgerWorker[] = options.ledgers.map((config) =>
+  const configuredWorkers: LedgerWorker[] = options.ledgers.map((config) =>
     createLedgerWorker({ ...options, config, store, isOpen, signal }),
   );
+  let workers = configuredWorkers;
+  let trustedAuthorities: ChosenAuthorities["trusted"] = [];
+  let stopChosenWorkers: AbortController | undefined;
   const ledgerNames = new Set(storedLedgerNames);
   const listLedgerNames = (): readonly string[] => {
     for (const { openLedger } of workers) if (openLedger !== undefined) ledgerNames.add(openLedger.ledger.name);
@@ -160,7 +176,9 @@ function createAnchoringFromStore(
   const storedAnchors = createStoredAnchors({ store, origin, listLedgerNames, mismatches: options.mismatches, logger });
   let firstQueries: Promise<unknown> = Promise.resolve();
   let pendingTrustSources: Promise<TrustSources> | undefined;
-  let workerRuns: Promise<void>[] = [];
+  const workerRuns: Promise<void>[] = [];
+  const runWorker = (worker: LedgerWorker): Promise<void> =>
+    worker.run().catch((err) => logger.error({ err }, "anchoring ended"));
 
   const ledgerDetailsOf = (name: string): LedgerDetails =>
     workers.find(({ openLedger }) => openLedger?.ledger.name === name)?.openLedger?.about ?? {};
@@ -175,13 +193,32 @@ function createAnchoringFromStore(
 
   return {
     start(): void {
-      const remoteWorkers = workers.filter((_, index) => isRemoteLedger(options.ledgers[index]));
+      const remoteWorkers = configuredWorkers.filter((_, index) => isRemoteLedger(options.ledgers[index]));
       const timeout = pause(firstQueryTimeoutMs, { signal, ref: false });
       if (remoteWorkers.length > 0)
         firstQueries = Promise.race([timeout, Promise.all(remoteWorkers.map((worker) => worker.firstQuery))]);
       firstQueries = firstQueries.then(finishUpgrade);
-      workerRuns = workers.map((worker) => worker.run().catch((err) => logger.error({ err }, "anchoring ended")));
+      workerRuns.push(...configuredWorkers.map(runWorker));
     },
+
+    chooseAuthorities({ trusted, areAsked }: ChosenAuthorities): void {
+      if (trusted.length !== trustedAuthorities.length) pendingTrustSources = undefined;
+      trustedAuthorities = trusted;
+      if (signal.aborted || areAsked === (stopChosenWorkers !== undefined)) return;
+      listLedgerNames(); // proofs keep the stamps of an authority that is no longer asked
+      stopChosenWorkers?.abort();
+      stopChosenWorkers = undefined;
+      workers = configuredWorkers;
+      if (!areAsked) return;
+      stopChosenWorkers = new AbortController();
+      const chosenSignal = AbortSignal.any([signal, stopChosenWorkers.signal]);
+      const chosenWorkers = trusted
+        .filter(({ name }) => !options.ledgers.some((config) => config.name === name))
+        .map((config) => createLedgerWorker({ ...options, config, store, isOpen, signal: chosenSignal }));
+      workers = [...configuredWorkers, ...chosenWorkers];
+      workerRuns.push(...chosenWorkers.map(runWorker));
+    },
+
     awaitLedgersQueried: () => firstQueries,
     status: () => ({ places: workers.map((worker) => worker.status()) }),
     findAnchoredHeads: storedAnchors.findAnchoredHeads,
@@ -192,7 +229,10 @@ function createAnchoringFromStore(
     },
 
     readTrustSources(): Promise<TrustSources> {
-      const ledgers = options.ledgers.map((config, index) => ({ config, openLedger: workers[index]?.openLedger }));
+      const ledgers = [...options.ledgers, ...trustedAuthorities].map((config, index) => ({
+        config,
+        openLedger: configuredWorkers[index]?.openLedger,
+      }));
       pendingTrustSources ??= readTrustSources(ledgers, options).finally(() => {
         pendingTrustSources = undefined;
       });

@@ -42,7 +42,7 @@ export interface LedgerConfig extends Schedule {
   readonly registers?: Promise<RegisterHost>;
   /** For a time stamp authority: the DER certificates that its chain must lead to. */
   readonly roots?: readonly Uint8Array[];
-  /** For a network whose plan is at hand: its members today. */
+  /** For a network whose plan is at hand: its members today. For a public authority: who runs it. */
   readMembers?(): Promise<readonly LedgerMember[]>;
   /** Opens the ledger. Retried with growing pauses while it fails. */
   open(log: AnchoredLog): Promise<OpenLedger>;

@@ -1,4 +1,5 @@
 /** A time stamp authority, which stamps the log's checkpoints on a schedule as a ledger anchors them. */
+import { createRequestPace } from "../../platform/tsa/request-pace.ts";
 import { createTimeStampLedger } from "../../platform/tsa/time-stamp-ledger.ts";
 import type { LedgerConfig, OpenLedger, Schedule } from "./ledger-config.ts";
 import { hostOf, scheduleOf } from "./ledger-settings.ts";
@@ -7,6 +8,8 @@ export interface TimeStampAuthoritySettings extends Partial<Schedule> {
   readonly url: string;
   /** Root certificates in DER. The authority's certificate must chain to one of them. */
   readonly roots: readonly Uint8Array[];
+  /** The least time between two requests, whether they succeed or not. Default 0. */
+  readonly minPauseMs?: number;
 }
 
 /** @throws USAGE for an invalid address */
@@ -14,8 +17,9 @@ export function timeStampAuthority(options: TimeStampAuthoritySettings): LedgerC
   const { url, roots } = options;
   const displayUrl = `${hostOf(url)}${new URL(url).pathname}`; // a query may hold a secret
   const name = `tsa ${displayUrl}`; // stored with the anchors: never change it
+  const pace = createRequestPace(options.minPauseMs ?? 0); // it outlasts turning the authority off and on
   const open = async (): Promise<OpenLedger> => ({
-    ledger: createTimeStampLedger({ name, url, roots }),
+    ledger: createTimeStampLedger({ name, url, roots, pace }),
     about: { url: displayUrl },
   });
   return { name, kind: "authority", roots, ...scheduleOf(options), open };

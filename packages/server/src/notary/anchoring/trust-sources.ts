@@ -32,14 +32,13 @@ export async function readTrustSources(
   options: TrustSourceOptions,
 ): Promise<TrustSources> {
   const sources = await Promise.all(ledgers.filter(({ config }) => config.kind === "ledger").map(readLedgerSources));
+  const authorities = ledgers.filter(({ config }) => config.kind === "authority");
+  const authorityMembers = await Promise.all(authorities.map(({ config }) => config.readMembers?.() ?? []));
   const roots = ledgers.flatMap(({ config }) => config.roots ?? []);
   return {
     ledgers: withoutRepeats(sources.flatMap(({ entries }) => entries)),
     timeStampRoots: withoutRepeats(roots.map((root) => encodePemCertificates([root]))),
-    runBy: listOtherOrganizations(
-      sources.flatMap(({ members }) => members),
-      options,
-    ),
+    runBy: listOtherOrganizations([...sources.flatMap(({ members }) => members), ...authorityMembers.flat()], options),
     omissions: sources.flatMap(({ omission }) => omission ?? []),
   };
 }

@@ -95,6 +95,15 @@ export const anchoringSettings: SettingGroup = {
       description: "let a contract on the first ledger enforce these registers' rules",
       example: "[land]",
     },
+    publicTimeStamps: {
+      flags: "--public-time-stamps",
+      description:
+        "get time stamps from DigiCert and Sectigo, which see only a hash; a choice in the portal's checklist overrides this",
+      question:
+        "Shall two public authorities, DigiCert and Sectigo, confirm your records' times? We recommend it: it exposes backdating.\n" +
+        "It is free, and only a hash leaves the office. Their terms are linked in docs/time-stamps.md.",
+      example: "true",
+    },
     tsa: {
       flags: "--tsa <url=roots...>",
       description: "get time stamps from an RFC 3161 authority, given as ADDRESS=ROOT_CERTIFICATES",

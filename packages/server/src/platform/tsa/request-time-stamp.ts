@@ -59,7 +59,7 @@ async function post(options: RequestTimeStampOptions, body: Uint8Array): Promise
       signal,
       redirect: "error",
     });
-    if (!response.ok) throw createHttpStatusError(url, response.status);
+    if (!response.ok) throw createHttpStatusError(url, response);
     return await readBodyUpTo(response, maxResponseBytes, createTooLongError);
   } catch (cause) {
     if (cause instanceof AttestryError) throw cause;
@@ -76,10 +76,12 @@ function parseAddress(text: string): URL {
   return url;
 }
 
-function createHttpStatusError({ origin }: URL, status: number): AttestryError {
+function createHttpStatusError({ origin }: URL, { status, headers }: Response): AttestryError {
+  const retryAfter = headers.get("retry-after") ?? "";
+  const retryAfterMs = /^\d+$/.test(retryAfter) ? Number(retryAfter) * 1000 : Date.parse(retryAfter) - Date.now();
   const code = status >= 500 || status === 429 ? "UNAVAILABLE_SERVER" : "POLICY_TIME_STAMP";
   return new AttestryError(code, `The time stamp authority at ${origin} answered with status ${status}.`, {
-    data: { status },
+    data: { status, ...(retryAfterMs > 0 && { retryAfterMs }) },
   });
 }
 

@@ -13,6 +13,7 @@ import type {
   ProvenAnchor,
   Submission,
 } from "@attestry/ledger";
+import { createRequestPace, type RequestPace } from "./request-pace.ts";
 import { requestTimeStamp } from "./request-time-stamp.ts";
 
 export interface TimeStampLedgerOptions {
@@ -20,9 +21,16 @@ export interface TimeStampLedgerOptions {
   readonly url: string;
   /** Root certificates in DER. The authority's certificate must chain to one of them. */
   readonly roots: readonly Uint8Array[];
+  /** Default: no pause, unless the authority asks for one. */
+  readonly pace?: RequestPace;
 }
 
-export function createTimeStampLedger({ name, url, roots }: TimeStampLedgerOptions): Ledger {
+export function createTimeStampLedger({
+  name,
+  url,
+  roots,
+  pace = createRequestPace(0),
+}: TimeStampLedgerOptions): Ledger {
   /** The parsed token of the journal; undefined when there is none, or it is not valid under these roots (any more). */
   async function readToken(target: AnchorTarget, journal: string | undefined): Promise<TimeStamp | undefined> {
     if (journal === undefined) return undefined;
@@ -39,7 +47,7 @@ export function createTimeStampLedger({ name, url, roots }: TimeStampLedgerOptio
 
     async submitAnchor(target: AnchorTarget, { journal, save }: Submission): Promise<void> {
       if ((await readToken(target, journal)) !== undefined) return;
-      const { token } = await requestTimeStamp({ url, imprint: imprintOf(target), roots });
+      const { token } = await pace(() => requestTimeStamp({ url, imprint: imprintOf(target), roots }));
       await save(encodeBase64(token));
     },
 

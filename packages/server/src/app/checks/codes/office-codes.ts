@@ -19,6 +19,7 @@ export type OfficeCode =
   | `deputies-${"appointed" | "waiting" | "missing"}`
   | `recovery-${"key-set" | "key-missing" | "announced" | "objected" | "unacknowledged"}`
   | "holidays-ending"
+  | `outside-time-${"on" | "configured" | "missing" | "failing"}`
   | `trust-${"published" | "unpublished" | "outdated"}`;
 
 export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
@@ -114,6 +115,16 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
   "holidays-ending": warn("a register's holidays run out", ({ about, deadline }) => [
     `The last holiday in the rules of "${about}" is ${deadline?.slice(0, 10)}. Later ones count as working days.`,
     "Add the coming holidays to the register's rules.",
+  ]),
+  "outside-time-on": pass(({ names = [] }) => `The notary asks ${names.join(" and ")} for time stamps.`),
+  "outside-time-configured": pass(() => "The notary asks the time stamp authorities that its settings name."),
+  "outside-time-missing": toDo(({ names = [] }) => [
+    "No time stamp authority confirms the records' times.",
+    `Turn on time stamps from ${names.join(" and ")} at /admin. Only a hash leaves the office (docs/time-stamps.md).`,
+  ]),
+  "outside-time-failing": unknown(({ problem }) => [
+    `A time stamp could not be had. ${problem}`,
+    "Let the notary reach the authorities on port 80 (docs/time-stamps.md).",
   ]),
   "trust-published": pass(({ about }) => `The fingerprint of the trust file at ${about} has been announced.`),
   "trust-unpublished": toDo(() => [

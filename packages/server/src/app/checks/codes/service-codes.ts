@@ -92,7 +92,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   "anchors-waiting": unknown(({ about }) => [`${about} has no final anchor yet.`]),
   "anchors-missing": toDo(() => [
     "No independent ledger or authority confirms the log's age.",
-    "Add --ledger or --tsa (docs/ledgers.md).",
+    "Turn on time stamps at /admin (docs/time-stamps.md), or add a ledger (docs/ledgers.md).",
   ]),
   "anchors-failing": warn(
     "a ledger or time stamp authority fails",
