@@ -1,4 +1,5 @@
 # values.schema.json describes each value. `attestry init --for kubernetes` writes host and settings.
+# We recommend the setting `publicTimeStamps: true`: DigiCert and Sectigo then confirm times, and see only a hash.
 image: ""
 host: ""
 settings: ""

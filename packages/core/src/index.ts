@@ -251,6 +251,7 @@ export type {
   CheckName,
   Confirmation,
   IssuedBy,
+  LateConfirmation,
   LaterStatement,
   RecordStatusReport,
   Report,

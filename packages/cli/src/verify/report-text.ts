@@ -33,14 +33,23 @@ const timeBasisTexts: Readonly<Record<VouchedBy["time"], string>> = {
 };
 
 /** The basis of a positive verdict: who vouches for the signer, who for the time, and who else confirms the record. */
-function describeBasis({ signer, time }: VouchedBy, { notAfter, confirmedBy = [] }: FileReport): string {
+function describeBasis(
+  { signer, time }: VouchedBy,
+  { notAfter, confirmedBy = [], lateConfirmation }: FileReport,
+): string {
   const basis = `${signerBasisTexts[signer]}, ${timeBasisTexts[time]}.`.replace(/^./, (first) => first.toUpperCase());
   if (notAfter?.independent === false && notAfter.source !== "log")
     return `${basis} Nothing shows that anybody but the agency confirms it.`;
-  const confirmations = confirmedBy.map(
-    ({ organizations, since }) =>
-      `Also confirmed by ${new Intl.ListFormat("en").format(organizations)}, since ${formatUtcTime(since)}.`,
-  );
+  const confirmations = confirmedBy.map(({ organizations, since, isTimeOnly }) => {
+    const names = new Intl.ListFormat("en").format(organizations);
+    return isTimeOnly
+      ? `The time stamp of ${names} confirms only a time: it existed by ${formatUtcTime(since)}.`
+      : `Also confirmed by ${names}, since ${formatUtcTime(since)}: the time, and that the log has one history.`;
+  });
+  if (lateConfirmation !== undefined)
+    confirmations.push(
+      `It is dated ${formatUtcTime(lateConfirmation.claimedAt)}, but the first outside time is ${formatUtcTime(lateConfirmation.confirmedAt)}.`,
+    );
   return sanitize([basis, ...confirmations].join(" "));
 }
 

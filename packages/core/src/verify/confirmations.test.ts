@@ -37,6 +37,7 @@ import {
 } from "../index.ts";
 import { encodeImprint } from "../timestamp/time-stamp-request.ts";
 import { listSigners } from "../trust/list-signers.ts";
+import { findLateConfirmation, listConfirmations } from "./confirmations.ts";
 
 const time = 1_790_000_000;
 const digest = sha256(encodeUtf8("deed 4711"));
@@ -206,7 +207,7 @@ test("a time stamp authority is independent if the file says who runs its root",
   assert.deepEqual([notAfter?.source, notAfter?.independent], ["authority", false]);
   const runBy = [{ organization: "Stamps Inc.", signers: ["CN=Root"] }];
   const report = await verify({ proof, digest, trust: await draftedTrust({ timeStampRoots, runBy }, {}, log) });
-  assert.deepEqual(report.confirmedBy, [{ organizations: ["Stamps Inc."], since: stampedAt }]);
+  assert.deepEqual(report.confirmedBy, [{ organizations: ["Stamps Inc."], since: stampedAt, isTimeOnly: true }]);
 });
 
 test("on Fabric the endorsing organizations confirm, and a channel of the same name with others does not", async () => {
@@ -245,4 +246,39 @@ test("published blocks of Besu and GoQuorum are signed by a quorum of the valida
     assert.equal(named.length, count, source);
     assert.ok(signers.length >= quorumOf(header, count), source);
   }
+});
+
+test("both times are shown only if the first outside time is more than a day after the earliest claim", () => {
+  const outside = (seconds: number) => ({ time: 1000 + seconds, independent: true });
+  assert.equal(findLateConfirmation([1000, 1000], outside(86_400)), undefined);
+  const late = { claimedAt: 1000, confirmedAt: 87_401 };
+  assert.deepEqual(findLateConfirmation([undefined, 1000], outside(86_401)), late);
+  assert.deepEqual(findLateConfirmation([1000, 87_000], outside(86_401)), late);
+  assert.equal(findLateConfirmation([1000], { ...outside(86_401), independent: false }), undefined);
+  assert.equal(findLateConfirmation([undefined], outside(86_401)), undefined);
+  assert.equal(findLateConfirmation([1000], undefined), undefined);
+});
+
+test("an organization's time stamp does not hide that it later confirmed the history", () => {
+  const bound = { basis: "", names: [], independent: true, organizations: ["State"] };
+  const stamp = { ...bound, source: "authority" } as const;
+  const cosignature = { ...bound, source: "witnesses" } as const;
+  assert.deepEqual(
+    listConfirmations([
+      { ...stamp, time: 1 },
+      { ...cosignature, time: 2 },
+      { ...stamp, time: 3 },
+    ]),
+    [
+      { organizations: ["State"], since: 1, isTimeOnly: true },
+      { organizations: ["State"], since: 2 },
+    ],
+  );
+  assert.equal(
+    listConfirmations([
+      { ...cosignature, time: 1 },
+      { ...stamp, time: 2 },
+    ]).length,
+    1,
+  );
 });

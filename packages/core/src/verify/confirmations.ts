@@ -1,7 +1,7 @@
 /** Who, other than the agency, confirms that an entry existed, and since when. */
 import { organizationsOf } from "../trust/trust-additions.ts";
 import type { Trust } from "../trust/trust-file.ts";
-import type { Confirmation, TimeBound } from "./verify-report.ts";
+import type { Confirmation, LateConfirmation, TimeBound } from "./verify-report.ts";
 
 /** A time is independent if another organization signed it, since the agency could not have done that alone. */
 export function independenceOf(
@@ -13,14 +13,33 @@ export function independenceOf(
   return organizations.length === 0 ? { independent: false } : { independent: true, organizations };
 }
 
-/** The earliest first. Each organization is named once, with the earliest time that it confirms. */
+/**
+ * The earliest first. Each organization is named once, with the earliest time that it confirms; and once more if it
+ * first gave only a time stamp, and later confirmed the history.
+ */
 export function listConfirmations(times: readonly TimeBound[]): Confirmation[] {
-  const namedOrganizations = new Set<string>();
+  const namedForTime = new Set<string>();
+  const namedForHistory = new Set<string>();
   return times
     .toSorted((a, b) => a.time - b.time)
-    .flatMap(({ time, organizations = [] }) => {
-      const newOrganizations = organizations.filter((name) => !namedOrganizations.has(name));
-      for (const name of newOrganizations) namedOrganizations.add(name);
-      return newOrganizations.length === 0 ? [] : { organizations: newOrganizations, since: time };
+    .flatMap(({ time, source, organizations = [] }) => {
+      const isTimeOnly = source === "authority";
+      const named = isTimeOnly ? namedForTime : namedForHistory;
+      const newOrganizations = organizations.filter((name) => !named.has(name) && !namedForHistory.has(name));
+      for (const name of newOrganizations) named.add(name);
+      if (newOrganizations.length === 0) return [];
+      return { organizations: newOrganizations, since: time, ...(isTimeOnly && { isTimeOnly }) };
     });
+}
+
+const maxUnremarkedSeconds = 86_400;
+
+/** @param claimedTimes the signer's and the log's, as far as they state one */
+export function findLateConfirmation(
+  claimedTimes: readonly (number | undefined)[],
+  notAfter: Pick<TimeBound, "time" | "independent"> | undefined,
+): LateConfirmation | undefined {
+  const claimedAt = Math.min(...claimedTimes.filter((time) => time !== undefined));
+  if (!notAfter?.independent || notAfter.time - claimedAt <= maxUnremarkedSeconds) return undefined;
+  return { claimedAt, confirmedAt: notAfter.time };
 }

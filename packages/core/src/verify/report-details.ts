@@ -5,6 +5,7 @@ import { type PaperRecord, standingMarksOf } from "../statement/standing-marks.t
 import type { Statement } from "../statement/statement.ts";
 import type { OperatorKeys } from "./check-authority.ts";
 import type { TreeFinding } from "./check-tree.ts";
+import { findLateConfirmation } from "./confirmations.ts";
 import type { Check, Confirmation, Report, TimeBound } from "./verify-report.ts";
 
 /** The results of the checks that need only the proof file. */
@@ -22,8 +23,12 @@ export interface ProofFindings {
 export function buildReportDetails(
   proof: ProofFile,
   { tree, registrationTime, notAfter, notBefore, confirmations }: ProofFindings,
-): Pick<Report, "statement" | "entry" | "registeredAt" | "notAfter" | "notBefore" | "confirmedBy"> {
+): Pick<
+  Report,
+  "statement" | "entry" | "registeredAt" | "notAfter" | "notBefore" | "confirmedBy" | "lateConfirmation"
+> {
   const { issuer, subject, issuedAt, digest, contentType, relation, after, key, algorithm, entry } = proof.statement;
+  const lateConfirmation = findLateConfirmation([issuedAt, registrationTime?.time], notAfter);
   return {
     statement: {
       issuer,
@@ -46,6 +51,7 @@ export function buildReportDetails(
     ...(notAfter && { notAfter }),
     ...(notBefore && { notBefore }),
     ...(confirmations.length > 0 && { confirmedBy: confirmations }),
+    ...(lateConfirmation && { lateConfirmation }),
   };
 }
 

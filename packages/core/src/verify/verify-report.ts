@@ -92,6 +92,15 @@ export interface Confirmation {
   readonly organizations: readonly string[];
   /** Whole seconds since 1970. */
   readonly since: number;
+  /** Set for time stamp authorities. A witness or a ledger also confirms that the log has one history. */
+  readonly isTimeOnly?: true;
+}
+
+/** The claimed time beside the first independent one. Both are whole seconds since 1970. */
+export interface LateConfirmation {
+  /** The earlier of the signer's claim and the log's own time. */
+  readonly claimedAt: number;
+  readonly confirmedAt: number;
 }
 
 /** A proven later statement that supersedes or revokes the verified one. */
@@ -186,6 +195,8 @@ export interface Report {
   readonly notAfter?: TimeBound;
   /** Who else confirms the entry, the earliest first. Absent unless the trust file names one of them as another's. */
   readonly confirmedBy?: readonly Confirmation[];
+  /** Set if the first independent time is more than a day after the claimed one. It does not change the verdict. */
+  readonly lateConfirmation?: LateConfirmation;
   /** Lower bound on the time of signing: the time of the checkpoint that the statement quotes. */
   readonly notBefore?: TimeBound;
   /**

@@ -3,12 +3,12 @@ import type { Check, IssuedBy, Report } from "@attestry/core";
 import type { Standing } from "@attestry/core/client";
 import type { ComponentChildren, Ref, VNode } from "preact";
 import { isMirror } from "../mirror.ts";
-import type { JudgeOutcome } from "../verify/verify-messages.ts";
+import type { JudgeOutcome, VerifyResult } from "../verify/verify-messages.ts";
 import type { verdicts } from "../words/en/verdicts.ts";
 import { Icon } from "./icons.tsx";
 import { signerLabelOf } from "./signer-label.ts";
 import { StandingDetails } from "./standing-details.tsx";
-import { Time } from "./time.tsx";
+import { useOutsideConfirmations } from "./use-outside-confirmations.ts";
 import { describeBasis } from "./verdict-basis.ts";
 import { appearanceOf, verdictHeadlineOf } from "./verdict-headline.ts";
 import { describeSigner } from "./verification-facts.tsx";
@@ -26,6 +26,8 @@ export interface VerdictBannerProps {
   readonly title?: string | undefined;
   /** If nothing is wrong, it says who stands behind the document, and who vouches for that. */
   readonly report?: Report | undefined;
+  /** With it, a visitor without a trust file also sees the outside signatures that the office names. */
+  readonly result?: VerifyResult | undefined;
   /** The agency that registered the document, from `keeperNameOf`. */
   readonly keeperName?: string | undefined;
   /** The first check that prevents a better verdict. */
@@ -44,6 +46,7 @@ export function VerdictBanner({
   title,
   sentence,
   report,
+  result,
   keeperName,
   reason,
   headingRef,
@@ -51,6 +54,8 @@ export function VerdictBanner({
 }: VerdictBannerProps): VNode {
   const { tone: defaultTone, icon } = appearanceOf({ outcome, standing });
   const vouchedBy = outcome === "verified" || outcome === "registered" ? report?.vouchedBy : undefined;
+  const keeper = keeperName ?? words.vouched.unnamedKeeper;
+  const outside = useOutsideConfirmations(vouchedBy && report && { report, result, keeper });
   // A fair paper holds as far as the user trusts the notary.
   const tone = defaultTone === "good" && vouchedBy?.independent === false ? "fair" : defaultTone;
   const { title: defaultTitle, sentence: defaultSentence } = verdictHeadlineOf(words, {
@@ -80,15 +85,12 @@ export function VerdictBanner({
         )}
         {vouchedBy !== undefined && (
           <p class="verdict__basis" data-signer={vouchedBy.signer} data-time={vouchedBy.time}>
-            {describeBasis(words.vouched, vouchedBy, report?.notAfter, keeperName)}
+            {outside?.hasFurtherTimes
+              ? `${words.vouched.signer(keeper)[vouchedBy.signer]}.`
+              : describeBasis(words.vouched, vouchedBy, report?.notAfter, keeperName)}
           </p>
         )}
-        {vouchedBy !== undefined &&
-          report?.confirmedBy?.map(({ organizations, since }) => (
-            <p key={organizations[0]} class="verdict__basis">
-              {words.vouched.others(organizations.join(", "))} <Time at={since} />
-            </p>
-          ))}
+        {outside?.view}
         {children}
       </div>
     </section>

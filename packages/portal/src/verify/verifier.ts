@@ -3,7 +3,13 @@
 import { AttestryError } from "@attestry/core";
 import { readCurrentPass } from "../current-pass.ts";
 import { toTrustedScriptUrl } from "../trusted-url.ts";
-import type { RecordStatusInput, VerifyInput, VerifyResult } from "./verify-messages.ts";
+import type {
+  NamedSigners,
+  NamedSignersInput,
+  RecordStatusInput,
+  VerifyInput,
+  VerifyResult,
+} from "./verify-messages.ts";
 import type { ParsedTrustFile, VerifyMessage, VerifyRequest } from "./worker.ts";
 import workerUrl from "./worker.ts?worker&url";
 
@@ -60,6 +66,13 @@ export async function requestStatusProof(record: RecordStatusInput): Promise<num
   throw toError(message);
 }
 
+/** The outside signatures on a proof, under the names that the notary's own trust file gives them. */
+export async function requestNamedSigners(signersOf: NamedSignersInput): Promise<NamedSigners> {
+  const message = await send({ signersOf });
+  if ("namedSigners" in message) return message.namedSigners;
+  throw toError(message);
+}
+
 function toError(message: VerifyMessage): AttestryError {
   if ("errorCode" in message) return new AttestryError(message.errorCode, message.detail);
   return new AttestryError("FATAL_INTERNAL");
@@ -68,6 +81,7 @@ function toError(message: VerifyMessage): AttestryError {
 type RequestBody =
   | { readonly record: RecordStatusInput }
   | { readonly input: VerifyInput }
+  | { readonly signersOf: NamedSignersInput }
   | { readonly trustFile: Uint8Array };
 
 function send(body: RequestBody, { onBytes, signal }: VerifyOptions = {}): Promise<VerifyMessage> {

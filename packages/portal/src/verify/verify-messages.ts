@@ -1,4 +1,5 @@
 /** Messages between the page and the verifier in the worker. */
+import type { LateConfirmation } from "@attestry/core";
 import type { CopyAddress, JudgedContent as Judged, LogKeys, PaperAddress, Pin } from "@attestry/core/client";
 import type { RecordingReport } from "./describe-recording.ts";
 import type { RemoteContent } from "./file-content.ts";
@@ -45,6 +46,28 @@ export interface RecordStatusInput extends Pick<VerifyInput, "trust"> {
   readonly register: string;
   readonly record: string;
   readonly lastEntry: number;
+}
+
+export interface NamedSignersInput {
+  readonly notary: string;
+  readonly proof: Uint8Array;
+  /** For the witnesses' pages. */
+  readonly language: string;
+}
+
+/** Somebody whose signature is on a proof, under the name that the office gives its key. */
+export interface NamedSigner {
+  readonly kind: "witness" | "ledger" | "authority";
+  readonly name: string;
+  /** Whole seconds of Unix time. */
+  readonly since: number;
+  /** A witness's own page for this entry. */
+  readonly link?: string | undefined;
+}
+
+export interface NamedSigners {
+  readonly signers: readonly NamedSigner[];
+  readonly lateConfirmation: LateConfirmation | undefined;
 }
 
 /** The basis of the trust in the log. */

@@ -1,7 +1,13 @@
 /** The verifier's worker: core and its cryptography are loaded here, not in the page itself. */
 import { AttestryError, decodeTrustFile, type ErrorCode, isAttestryError, parseTrustFile } from "@attestry/core";
 import { verifyInput } from "./verify-input.ts";
-import type { RecordStatusInput, VerifyInput, VerifyResult } from "./verify-messages.ts";
+import type {
+  NamedSigners,
+  NamedSignersInput,
+  RecordStatusInput,
+  VerifyInput,
+  VerifyResult,
+} from "./verify-messages.ts";
 
 /** A trust file's text, and the origins of the logs that it names. */
 export interface ParsedTrustFile {
@@ -13,11 +19,13 @@ export type VerifyRequest =
   | { readonly id: number; readonly input: VerifyInput }
   | { readonly id: number; readonly trustFile: Uint8Array }
   | { readonly id: number; readonly record: RecordStatusInput }
+  | { readonly id: number; readonly signersOf: NamedSignersInput }
   /** Cancels the request. */
   | { readonly id: number; readonly isCancelled: true };
 export type VerifyMessage =
   | { readonly id: number; readonly result: VerifyResult }
   | { readonly id: number; readonly currentAsOf: number | undefined }
+  | { readonly id: number; readonly namedSigners: NamedSigners }
   /** Progress of a recording's comparison with the file. */
   | { readonly id: number; readonly bytes: number }
   /** Confirms that the trust file can be used. */
@@ -47,6 +55,8 @@ async function handleRequest(request: Exclude<VerifyRequest, { isCancelled: true
     return { id, result: await verifyInput(request.input, undefined, createProgressReporter(id)) };
   if ("record" in request)
     return { id, currentAsOf: await (await import("./record-status.ts")).proveCurrent(request.record) };
+  if ("signersOf" in request)
+    return { id, namedSigners: await (await import("./find-named-signers.ts")).findNamedSigners(request.signersOf) };
   const text = decodeTrustFile(request.trustFile);
   return { id, parsedTrustFile: { text, logs: parseTrustFile(text).logs.map(({ origin }) => origin) } };
 }

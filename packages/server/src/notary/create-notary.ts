@@ -301,6 +301,7 @@ async function assembleNotary(
       return getSignedHeads();
     },
     history: createHistory({ store, latency, findCoveringAnchors: anchoring.findCoveringAnchors, now: clock }),
+    consistencyPath: reader.consistencyPath,
     readTile: (address) => readProvedTile({ store, reader }, address, sequencer.head),
     close: () => ownedResources.disposeAsync(),
   };

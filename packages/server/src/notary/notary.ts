@@ -221,6 +221,8 @@ export interface Notary
   readonly signedHeads: HeadRange | undefined;
   /** The notary's figures over time. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
   history(span: HistorySpan): Promise<StatusHistory>;
+  /** The consistency proof between two sizes of the log (RFC 9162 §2.1.4). @throws as `LogReader.consistencyPath` */
+  consistencyPath(size1: number, size2: number): Promise<Uint8Array[]>;
   /** A tile or entry bundle; undefined when the tree is too small for it. */
   readTile(address: TileAddress): Promise<Uint8Array | undefined>;
   /** Finishes the registrations that were already submitted, then closes everything. */

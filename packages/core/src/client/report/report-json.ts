@@ -17,10 +17,14 @@ export function reportToJson(file: string | undefined, report: FileReport): obje
     issuedBy: report.issuedBy,
     unanswered: report.unanswered,
     vouchedBy,
-    confirmedBy: report.confirmedBy?.map(({ organizations, since }) => ({
-      organizations,
+    confirmedBy: report.confirmedBy?.map(({ since, ...confirmation }) => ({
+      ...confirmation,
       since: formatIsoTime(since),
     })),
+    lateConfirmation: report.lateConfirmation && {
+      claimedAt: formatIsoTime(report.lateConfirmation.claimedAt),
+      confirmedAt: formatIsoTime(report.lateConfirmation.confirmedAt),
+    },
     hasNewAnchor: report.hasNewAnchor,
     currentAsOf: report.currentAsOf === undefined ? undefined : formatIsoTime(report.currentAsOf),
     mirrorAsOf: report.mirrorAsOf === undefined ? undefined : formatIsoTime(report.mirrorAsOf),

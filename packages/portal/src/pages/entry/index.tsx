@@ -101,6 +101,7 @@ function EntryResult({ words, index, state, result, onFiles }: EntryResultProps)
         standing={result.standing}
         {...headline}
         report={report}
+        result={result}
         keeperName={keeperNameOf(result)}
         reason={reason}
         headingRef={heading}

@@ -55,6 +55,7 @@ export function VerificationResult({
         title={title}
         sentence={sentence}
         report={report}
+        result={result}
         keeperName={keeperNameOf(result)}
         headingRef={headingRef}
       >

@@ -131,7 +131,6 @@ export const verdicts = {
       log: `the time rests solely on the records of ${keeper}`,
       nobody: "nobody confirms the time",
     }),
-    others: (names: string): string => `Also confirmed by ${names}, since`,
   },
   checks: {
     heading: (count: number): string => `Every check (${count})`,

@@ -131,7 +131,6 @@ export const verdicts: typeof en = {
       log: `la hora consta solo en los archivos de ${keeper}`,
       nobody: "nadie confirma la hora",
     }),
-    others: (names: string): string => `Con confirmación también de ${names}, desde el`,
   },
   checks: {
     heading: (count: number): string => `Todas las comprobaciones (${count})`,

@@ -5,7 +5,7 @@
 
 import type { FastifyInstance } from "fastify";
 import { jsonLimits } from "../../platform/http/json-limits.ts";
-import { sendPlainPage } from "../../platform/http/plain-page.ts";
+import { escapeHtml, sendPlainPage } from "../../platform/http/plain-page.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
 import type { RouteContext } from "./route-context.ts";
 
@@ -94,16 +94,4 @@ function renderOperation(path: string, method: string, operation: Operation): st
     .replaceAll("\n\n", "<br>");
   return `<dt><code>${method} ${escapeHtml(path)}</code>${body.join("")}${tokenNote}</dt>
 <dd><strong>${escapeHtml(operation.summary ?? "")}</strong>${text && `<br>${text}`}${parameters}</dd>`;
-}
-
-const entities: Readonly<Record<string, string>> = {
-  "&": "&amp;",
-  "<": "&lt;",
-  ">": "&gt;",
-  '"': "&quot;",
-  "'": "&#39;",
-};
-
-function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => entities[character] ?? character);
 }

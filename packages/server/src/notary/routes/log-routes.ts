@@ -1,6 +1,7 @@
 /** The log for monitors: C2SP tlog-tiles v0.1.0 (https://c2sp.org/tlog-tiles@v0.1.0) under `/log/`. */
-import { AttestryError, fullWidth, parseTilePath, type TileAddress } from "@attestry/core";
+import { AttestryError, encodeHex, fullWidth, parseTilePath, type TileAddress } from "@attestry/core";
 import type { FastifyInstance, FastifyReply } from "fastify";
+import { Type } from "typebox";
 import { acceptRawBodies } from "../../platform/http/raw-body.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
 import { notaryLimits } from "./notary-limits.ts";
@@ -33,6 +34,26 @@ export async function logRoutes(app: FastifyInstance, { notary, memoryBudget }: 
     async handler(_request, reply) {
       reply.type("text/plain; charset=utf-8").header("cache-control", "no-cache");
       return notary.checkpoint;
+    },
+  });
+
+  const sizeSchema = Type.String({ pattern: "^[1-9][0-9]{0,14}$", description: "A number of entries" });
+  app.get<{ Params: { size1: string; size2: string } }>("/log/consistency/:size1/:size2", {
+    config: { limit: commonLimits.general, whileClosed: "served" },
+    schema: {
+      operationId: "getConsistencyProof",
+      summary: "The consistency proof between two sizes of the log (RFC 9162)",
+      description:
+        "Any site may read it: a witness's page uses it to compare a visitor's record with what it has seen.",
+      params: Type.Object({ size1: sizeSchema, size2: sizeSchema }),
+      response: { 200: Type.Object({ path: Type.Array(Type.String({ description: "A hash, in hexadecimal" })) }) },
+    },
+    async handler({ params }, reply) {
+      reply.header("access-control-allow-origin", "*").header("cache-control", "no-store");
+      const [size1, size2] = [Number(params.size1), Number(params.size2)];
+      if (size1 > size2) throw new AttestryError("MALFORMED_REQUEST", "The smaller size must come first.");
+      if (size2 > notary.status.head.size) throw new AttestryError("NOT_FOUND", "The log has fewer entries.");
+      return { path: (await notary.consistencyPath(size1, size2)).map((hash) => encodeHex(hash)) };
     },
   });
 

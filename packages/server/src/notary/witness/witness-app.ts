@@ -18,6 +18,7 @@ import type { RateLimit } from "../../platform/http/rate-limit.ts";
 import { acceptRawBodies, createBodyMemoryBudget } from "../../platform/http/raw-body.ts";
 import { createTrafficLimiter } from "../../platform/http/traffic-limiter.ts";
 import type { AddCheckpointResponse, Witness } from "./witness.ts";
+import { sendWitnessPage, type WitnessPageQuery } from "./witness-page.ts";
 
 export interface WitnessAppOptions extends HttpOptions {
   readonly witness: Witness;
@@ -72,7 +73,11 @@ export async function createWitnessApp(options: WitnessAppOptions): Promise<Fast
   const verifierKeysText = `${witness.verifierKeys.map(({ text }) => text).join("\n")}\n`;
   app.get("/verifier-keys", async (_request, reply) => sendText(reply, verifierKeysText));
   app.get("/healthz", async (_request, reply) => sendText(reply, "ok\n"));
-  app.get("/", async (_request, reply) => sendText(reply, describeWitness(witness, hashOf)));
+  app.get<{ Querystring: WitnessPageQuery }>("/", async ({ query }, reply) =>
+    query.log === undefined
+      ? sendText(reply, describeWitness(witness, hashOf))
+      : sendWitnessPage(reply, witness, query),
+  );
   await app.ready();
   return app;
 }

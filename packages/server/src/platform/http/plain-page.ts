@@ -1,4 +1,4 @@
-/** Pages that the server writes itself: no scripts, no external assets. */
+/** Pages that the server writes itself: no external assets, and no script unless the page brings its own. */
 import { createHash } from "node:crypto";
 import type { FastifyReply } from "fastify";
 
@@ -9,16 +9,45 @@ code{background:#f0f0f0;padding:.1em .3em;border-radius:3px;word-break:break-wor
 dt{margin-top:1.2rem}dd{margin:.2rem 0 0 1.2rem}a{color:#005ea2}
 table{border-collapse:collapse;margin-top:.4rem}td{padding:.1rem 1rem .1rem 0;vertical-align:top}
 `;
-const styleHash = createHash("sha256").update(style).digest("base64");
-const headers = {
-  "content-security-policy": `default-src 'none'; style-src 'sha256-${styleHash}'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`,
-  "x-content-type-options": "nosniff",
-  "referrer-policy": "no-referrer",
-};
+const hashOf = (text: string): string => createHash("sha256").update(text).digest("base64");
+const styleHash = hashOf(style);
+const policy = `default-src 'none'; style-src 'sha256-${styleHash}'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`;
+const headers = { "x-content-type-options": "nosniff", "referrer-policy": "no-referrer" };
+
+export interface PageScript {
+  /** A module. It must be constant text: data belongs into the page's attributes. */
+  readonly text: string;
+  /** The sources of the policy's `connect-src`. */
+  readonly connectSources: string;
+}
 
 /** @param title and `body` are HTML */
-export function sendPlainPage(reply: FastifyReply, title: string, body: string, language = "en"): FastifyReply {
+export function sendPlainPage(
+  reply: FastifyReply,
+  title: string,
+  body: string,
+  language = "en",
+  script?: PageScript,
+): FastifyReply {
   const head = `<meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${title}</title><style>${style}</style>`;
-  const page = `<!doctype html>\n<html lang="${language}"><head>${head}</head>\n<body><main>${body}</main></body></html>\n`;
-  return reply.type("text/html; charset=utf-8").headers(headers).send(page);
+  const scriptElement = script === undefined ? "" : `<script type="module">${script.text}</script>`;
+  const scriptPolicy =
+    script === undefined ? "" : `; script-src 'sha256-${hashOf(script.text)}'; connect-src ${script.connectSources}`;
+  const page = `<!doctype html>\n<html lang="${language}"><head>${head}</head>\n<body><main>${body}</main>${scriptElement}</body></html>\n`;
+  return reply
+    .type("text/html; charset=utf-8")
+    .headers({ ...headers, "content-security-policy": policy + scriptPolicy })
+    .send(page);
+}
+
+const entities: Readonly<Record<string, string>> = {
+  "&": "&amp;",
+  "<": "&lt;",
+  ">": "&gt;",
+  '"': "&quot;",
+  "'": "&#39;",
+};
+
+export function escapeHtml(text: string): string {
+  return text.replace(/[&<>"']/g, (character) => entities[character] ?? character);
 }

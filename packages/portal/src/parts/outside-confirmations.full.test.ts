@@ -1,0 +1,91 @@
+/** What a first-time visitor is told of outside parties, and what the witness's own page then says. */
+import assert from "node:assert/strict";
+import { cpSync } from "node:fs";
+import { type TestContext, test } from "node:test";
+import { waitFor } from "@attestry/core/internal/every";
+import type { ServerOptions } from "../../../server/src/app/server.ts";
+import { startWitness } from "../../../server/src/notary/witness/start-witness.ts";
+import type { TestServer } from "../../../server/test-kit/notary.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { startStandInAuthority } from "../../../server/test-kit/tsa.ts";
+import { look, openBrowser, openPage, startPortal } from "../../test-kit/browser.ts";
+
+/** Registers a record, and returns its entry's index once it has a time stamp. */
+async function registerStamped(office: TestServer, daysAgo = 0): Promise<number> {
+  await office.batch([await office.issuer.statement({ issuedAt: Math.floor(Date.now() / 1000) - daysAgo * 86_400 })]);
+  const { size } = office.notary.status.head;
+  const isStamped = async () => office.notary.status.anchoring.places[0]?.newestFinal?.size === size;
+  assert.ok(await waitFor(isStamped, 30_000, 20));
+  return size - 1;
+}
+
+/** Opens the page of a witness, which asks the office's address, and returns its outcome. */
+async function readOutcome(t: TestContext, link: string, picture: string): Promise<string | null> {
+  const page = await (await openBrowser(t))?.newPage();
+  assert.ok(page);
+  t.after(() => page.close());
+  await page.goto(link);
+  const outcome = await page
+    .locator('[data-outcome]:not([hidden], [data-outcome="checking"])')
+    .getAttribute("data-outcome");
+  await look(page, picture);
+  return outcome;
+}
+
+test("a visitor follows a witness's name to its page, which confirms the genuine log and no rebuilt one", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const [data, earlyCopy] = [temporaryFolder(t), temporaryFolder(t)];
+  const publicAuthorities = [await startStandInAuthority(t, "Stamps Inc.")];
+  const settings: Partial<ServerOptions> = { agency: { name: "Kent County" }, registers: [], publicAuthorities };
+  const first = await startPortal(t, { ...settings, data });
+  const admin = await openPage(t, `${first.url}/admin`, { signInLink: first.makePortalLink() });
+  assert.ok(admin);
+  const item = admin.locator('[data-check="time-stamps"]');
+  await item.getByText("Only a hash leaves the office").waitFor();
+  await look(admin, "checklist-time-stamps");
+  await item.getByRole("button", { name: "Turn on public time stamps" }).click();
+  await item.getByText("The notary asks Stamps Inc. for time stamps.").waitFor();
+  await admin.getByText("The file trusts, as run by Stamps Inc.:").waitFor();
+  await admin.goto("about:blank");
+  await first.close();
+  cpSync(data, earlyCopy, { recursive: true });
+
+  const name = "archives.example.gov";
+  const startNamedWitness = async () => {
+    const { url, witness, close } = await startWitness({
+      data: temporaryFolder(t),
+      port: 0,
+      name,
+      logs: first.notary.verifierKeys,
+    });
+    t.after(close);
+    return { url, verifierKeys: witness.verifierKeys.map(({ text }) => text) };
+  };
+  const witness = await startNamedWitness();
+  const witnessed = { ...settings, runBy: new Map([[name, "State Archives"]]), witnessWait: 20_000 };
+  const office = await startPortal(t, { ...witnessed, data, witnesses: [witness] });
+  const index = await registerStamped(office);
+  await registerStamped(office); // the witness is now ahead of the first record's receipt
+  const visitor = await openPage(t, `${office.url}/entry/${index}`);
+  assert.ok(visitor);
+  await visitor.getByText(/^Time stamp of Stamps Inc\., .* An authority confirms only a time\./).waitFor();
+  await visitor.getByText("For whose they are, it has only the word of Kent County").waitFor();
+  assert.doesNotMatch(await visitor.locator(".verdict").innerText(), /and when, rests solely|Also confirmed|is dated/);
+  await look(visitor, "verdict-named-signers");
+  const link = (await visitor.getByRole("link", { name: /^State Archives/ }).getAttribute("href")) ?? "";
+  assert.equal(await readOutcome(t, link, "witness-confirms"), "confirmed");
+  assert.equal((await fetch(`${witness.url}/?log=another`)).status, 404);
+
+  // The office rebuilds its log with a backdated record, and signs as "State Archives" with a key of its own.
+  const rebuilt = await startPortal(t, { ...witnessed, data: earlyCopy, witnesses: [await startNamedWitness()] });
+  const backdated = await registerStamped(rebuilt, 400);
+  await registerStamped(rebuilt);
+  const misled = await openPage(t, `${rebuilt.url}/entry/${backdated}`, { width: "phone" });
+  assert.ok(misled);
+  await misled.getByText(/^It is dated .*, but the first outside time is/).waitFor();
+  assert.doesNotMatch(await misled.locator(".verdict").innerText(), /confirmed by/i);
+  await look(misled, "verdict-backdated");
+  const forgedLink = new URL((await misled.getByRole("link", { name: /^State Archives/ }).getAttribute("href")) ?? "");
+  forgedLink.host = new URL(witness.url).host;
+  assert.equal(await readOutcome(t, forgedLink.href, "witness-refuses"), "different");
+});

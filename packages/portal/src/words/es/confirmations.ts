@@ -1,0 +1,21 @@
+/** Spanish words for who else confirms a record. */
+import type { confirmations as english } from "../en/confirmations.ts";
+
+export const confirmations: typeof english = {
+  history: (names) => `Con confirmación también de ${names}, desde el`,
+  historyMeaning: ": la fecha, y que la oficina lleva un único historial.",
+  timeOnly: (names) => `El sello de tiempo de ${names} solo confirma una fecha: ya existía el`,
+  late: {
+    claimed: "Lleva fecha del",
+    confirmed: "pero la primera fecha externa es del",
+    meaning: "Nadie ajeno a la oficina confirma la fecha anterior.",
+  },
+  named: (keeper) => `Su navegador comprobó estas otras firmas. Sobre de quién son, solo tiene lo que dice ${keeper}:`,
+  kinds: { witness: "Testigo", ledger: "Libro mayor, firmado por", authority: "Sello de tiempo de" },
+  meanings: {
+    witness: "Un testigo confirma una fecha, y que una oficina lleva un único historial.",
+    ledger: "Un libro mayor confirma una fecha, y que una oficina lleva un único historial.",
+    authority: "Una autoridad solo confirma una fecha.",
+  },
+  followLink: "Siga el enlace para ver si este lo hace.",
+};
