@@ -1,6 +1,7 @@
 // A database administrator tampers with the tables that coordinate the notaries. Each edit is reported or has no
 // effect.
 import assert from "node:assert/strict";
+import { cpSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
@@ -9,7 +10,7 @@ import { startMailServer } from "../../../test-kit/mail.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { waitUntil } from "../../../test-kit/postgres/until.ts";
-import { serveAnswers, testAuthority } from "../../../test-kit/tsa.ts";
+import { serveAnswers, startStandInAuthority, testAuthority } from "../../../test-kit/tsa.ts";
 import { describeStoredItem } from "../../log/map/stored-item.ts";
 import { sealAnchor } from "../../notary/anchoring/anchor-seals.ts";
 import { anchorsSchema } from "../../notary/anchoring/anchors-schema.ts";
@@ -158,4 +159,21 @@ test("restoring a notary's old row repeats neither its notices nor its finished 
   assert.equal(smtp.received.flatMap(({ body }) => body.match(/record 4711/g) ?? []).length, 1);
   const after = await createAccessClient(second).audit();
   assert.deepEqual([after.running, after.next], [undefined, next]);
+});
+
+test("a choice of public time stamps at one notary holds for the other", wanted, async (t) => {
+  const { options } = await setScene(t);
+  const publicAuthorities = [await startStandInAuthority(t, "Stamps")];
+  await (await startTestServer(t, options)).close();
+  const secondFolder = temporaryFolder(t);
+  cpSync(options.data, secondFolder, { recursive: true });
+  const first = await startCopy(t, { ...options, publicAuthorities });
+  const second = await startCopy(t, { ...options, data: secondFolder, publicAuthorities });
+  const admin = createAccessClient({ url: first.url, token: first.token });
+  const readTrustFile = async ({ url }: { url: string }) => (await fetch(`${url}/trust.json`)).text();
+  await admin.choosePublicTimeStamps(true);
+  await waitUntil(() => second.notary.status.anchoring.places[0]?.newestFinal !== undefined);
+  assert.match(await readTrustFile(second), /"organization": "Stamps"/);
+  await admin.choosePublicTimeStamps(false);
+  await waitUntil(() => second.notary.status.anchoring.places.length === 0);
 });
