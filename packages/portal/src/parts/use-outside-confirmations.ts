@@ -6,16 +6,8 @@ import type { ConfirmationSubject, OutsideConfirmations } from "./outside-confir
 /** Undefined while it loads, and if that fails: the verdict then claims no more than its own basis. */
 export function useOutsideConfirmations(subject: ConfirmationSubject | undefined): OutsideConfirmations | undefined {
   const { language } = useShell();
-  const { report, result } = subject ?? {};
   return useRemote(
     async () => subject && (await import("./outside-confirmations.tsx")).loadOutsideConfirmations(subject, language),
-    JSON.stringify([
-      language,
-      report?.entry,
-      report?.confirmedBy,
-      report?.notAfter,
-      result?.basis,
-      result?.proof?.length,
-    ]),
+    JSON.stringify([language, subject?.report, subject?.result?.basis]),
   ).value;
 }

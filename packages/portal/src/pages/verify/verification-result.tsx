@@ -1,7 +1,7 @@
 /** The result of a verification: the verdict, who, when and where, every check, and the next steps. */
 
 import { encodeHex } from "@attestry/core";
-import { type ComponentChildren, Fragment, type Ref, type VNode } from "preact";
+import type { ComponentChildren, Ref, VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { Alert } from "../../parts/alert.tsx";
 import { Button } from "../../parts/button.tsx";
@@ -15,6 +15,7 @@ import { keeperNameOf } from "../../parts/verdict-basis.ts";
 import { VerdictSummary } from "../../parts/verdict-summary.tsx";
 import { describeSigner, isKeyName, VerificationFacts } from "../../parts/verification-facts.tsx";
 import { useShell } from "../../shell.ts";
+import { useRemote } from "../../use-remote.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { FileRecipe, FileRecording, SameNameRecordings } from "./file-recording.tsx";
 import { headlineOf } from "./headline.ts";
@@ -78,14 +79,14 @@ export function VerificationResult({
         <LazyLeads key={file.hash} file={file.content} result={result} />
       )}
       {result.attachments && <Attachments words={words} attachments={result.attachments} />}
-      {result.row && <GuardedRow words={words.row} row={result.row} />}
+      {result.row && <LazyDisclosedValues words={words} result={result} />}
       <VerdictSummary
         words={verdictWords}
         result={result}
         file={result.row === undefined ? file : undefined}
         proofName={result.hasNewAnchor || (proof === undefined && !result.isProofInside) ? proofName : undefined}
       />
-      {result.credential !== undefined && <CredentialClaims words={words} credential={result.credential} />}
+      {result.credential && <LazyDisclosedValues words={words} result={result} />}
       {outcome === "verified" && report?.statement?.recipe && <FileRecipe recipe={report.statement.recipe} />}
       {recording !== undefined && subject.file !== undefined && (
         <FileRecording recording={recording} content={subject.file.content} />
@@ -139,48 +140,10 @@ export function VerificationDetails({ words, subject, result }: Omit<Verificatio
   );
 }
 
-/** The claims that the holder of a register's credential chose to disclose. */
-function CredentialClaims({
-  words,
-  credential,
-}: {
-  words: VerifyWords;
-  credential: NonNullable<VerifyResult["credential"]>;
-}): VNode {
-  const { record, version, claims, hidden, binding } = credential;
-  return (
-    <section>
-      <h3>{words.credential.heading(record, version)}</h3>
-      <dl class="compared">
-        {claims.map(({ name, value }) => (
-          <Fragment key={name}>
-            <dt>{name}</dt>
-            <dd>{typeof value === "boolean" ? words.credential[value ? "yes" : "no"] : String(value)}</dd>
-          </Fragment>
-        ))}
-      </dl>
-      {hidden > 0 && <p>{words.credential.hidden(hidden)}</p>}
-      <p>{words.credential[binding === "none" || binding === "not_shown" ? "anybody" : "holder"]}</p>
-    </section>
-  );
-}
-
-/** The columns that the proof of a guarded row discloses. */
-function GuardedRow({ words, row }: { words: VerifyWords["row"]; row: NonNullable<VerifyResult["row"]> }): VNode {
-  return (
-    <section class="shown-row">
-      <h3>{words.heading(row.table, row.guard, row.scan)}</h3>
-      <dl class="compared">
-        {Object.entries(row.values).map(([name, value]) => (
-          <Fragment key={name}>
-            <dt>{name}</dt>
-            <dd>{value === null ? <em>{words.none}</em> : `“${value}”`}</dd>
-          </Fragment>
-        ))}
-      </dl>
-      {row.hidden > 0 && <p>{words.hidden(row.hidden)}</p>}
-    </section>
-  );
+/** Few proofs disclose values, so their view is loaded on demand. */
+function LazyDisclosedValues({ words, result }: Pick<VerificationResultProps, "words" | "result">): VNode | null {
+  const { value: code } = useRemote(() => import("./disclosed-values.tsx"), "values");
+  return code === undefined ? null : <code.DisclosedValues words={words} result={result} />;
 }
 
 function VerificationWarnings({
