@@ -1,9 +1,8 @@
-/** What a PDF has besides its verdict: the records that it seems to be a copy of, and its attachments. */
+/** The records that a PDF seems to be a copy of. */
 import type { Standing } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { LaterStatementNote } from "../../parts/later-statement.tsx";
 import { Time } from "../../parts/time.tsx";
-import { verdictHeadlineOf } from "../../parts/verdict-headline.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import type { VerifyWords } from "./verify-words.ts";
 
@@ -53,32 +52,4 @@ function describeOriginal({ copyOfRecord: { statuses }, verdicts }: VerifyWords,
   if (standing.state === "disputed") return `${verdicts.standing.disputed.title}.`;
   if (standing.reason === "revoked") return statuses.revoked;
   return standing.reason === "replaced" ? statuses.superseded : `${verdicts.standing.ended[standing.reason].title}.`;
-}
-
-interface AttachmentsProps {
-  readonly words: VerifyWords;
-  readonly attachments: NonNullable<VerifyResult["attachments"]>;
-}
-
-export function Attachments({ words, attachments }: AttachmentsProps): VNode {
-  return (
-    <section class="attachments">
-      <h3>{words.attachments.heading}</h3>
-      {"refusal" in attachments ? (
-        <p>{words.container.refusals[attachments.refusal]}</p>
-      ) : (
-        <>
-          <p>{words.attachments.text}</p>
-          <ul>
-            {attachments.map(({ name, answer, unopened }, index) => (
-              <li key={index} data-outcome={answer.outcome} data-standing={answer.standing.state}>
-                <bdi>{name}</bdi>: <strong>{verdictHeadlineOf(words.verdicts, answer).title}</strong>{" "}
-                {unopened && words.attachments.unopened}
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
-    </section>
-  );
 }

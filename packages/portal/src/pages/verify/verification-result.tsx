@@ -20,7 +20,7 @@ import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { FileRecipe, FileRecording, SameNameRecordings } from "./file-recording.tsx";
 import { headlineOf } from "./headline.ts";
 import { hasLeads, LazyLeads } from "./lazy-leads.tsx";
-import { Attachments, CopyOfRecord } from "./pdf-related.tsx";
+import { CopyOfRecord } from "./pdf-related.tsx";
 import type { VerificationSubject } from "./use-verification.ts";
 import { VerdictNotes } from "./verdict-notes.tsx";
 import type { VerifyWords } from "./verify-words.ts";
@@ -78,7 +78,7 @@ export function VerificationResult({
       {file !== undefined && hasLeads(result, file.content) && (
         <LazyLeads key={file.hash} file={file.content} result={result} />
       )}
-      {result.attachments && <Attachments words={words} attachments={result.attachments} />}
+      {result.attachments && <LazyAttachments words={words} result={result} />}
       {result.row && <LazyDisclosedValues words={words} result={result} />}
       <VerdictSummary
         words={verdictWords}
@@ -144,6 +144,11 @@ export function VerificationDetails({ words, subject, result }: Omit<Verificatio
 function LazyDisclosedValues({ words, result }: Pick<VerificationResultProps, "words" | "result">): VNode | null {
   const { value: code } = useRemote(() => import("./disclosed-values.tsx"), "values");
   return code === undefined ? null : <code.DisclosedValues words={words} result={result} />;
+}
+
+function LazyAttachments({ words, result }: Pick<VerificationResultProps, "words" | "result">): VNode | undefined {
+  const { value: code } = useRemote(() => import("./attachments.tsx"), "attachments");
+  return code && result.attachments && <code.Attachments words={words} attachments={result.attachments} />;
 }
 
 function VerificationWarnings({
