@@ -6,7 +6,7 @@ import { Time } from "../../parts/time.tsx";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import type { VerifyWords } from "./verify-words.ts";
 
-interface CopyOfRecordProps {
+export interface CopyOfRecordProps {
   readonly words: VerifyWords;
   readonly source: NonNullable<VerifyResult["copyOf"]>[number];
 }

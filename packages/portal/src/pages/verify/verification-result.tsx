@@ -20,7 +20,7 @@ import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { FileRecipe, FileRecording, SameNameRecordings } from "./file-recording.tsx";
 import { headlineOf } from "./headline.ts";
 import { hasLeads, LazyLeads } from "./lazy-leads.tsx";
-import { CopyOfRecord } from "./pdf-related.tsx";
+import type { CopyOfRecordProps } from "./pdf-related.tsx";
 import type { VerificationSubject } from "./use-verification.ts";
 import { VerdictNotes } from "./verdict-notes.tsx";
 import type { VerifyWords } from "./verify-words.ts";
@@ -73,7 +73,7 @@ export function VerificationResult({
       {result.copyOf
         ?.filter(({ entries }) => entries.length > 0 || !hasLeads(result, file?.content))
         .map((source) => (
-          <CopyOfRecord key={source.address ?? source.subject} words={words} source={source} />
+          <LazyCopyOfRecord key={source.address ?? source.subject} words={words} source={source} />
         ))}
       {file !== undefined && hasLeads(result, file.content) && (
         <LazyLeads key={file.hash} file={file.content} result={result} />
@@ -149,6 +149,11 @@ function LazyDisclosedValues({ words, result }: Pick<VerificationResultProps, "w
 function LazyAttachments({ words, result }: Pick<VerificationResultProps, "words" | "result">): VNode | undefined {
   const { value: code } = useRemote(() => import("./attachments.tsx"), "attachments");
   return code && result.attachments && <code.Attachments words={words} attachments={result.attachments} />;
+}
+
+function LazyCopyOfRecord(props: CopyOfRecordProps): VNode | undefined {
+  const { value: code } = useRemote(() => import("./pdf-related.tsx"), "copy");
+  return code && <code.CopyOfRecord {...props} />;
 }
 
 function VerificationWarnings({
