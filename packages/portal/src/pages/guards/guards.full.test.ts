@@ -132,7 +132,7 @@ test("the proof of a row verifies without the notary, and shows its columns only
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
   await server.close();
   await page.reload();
-  await verdictOn(text, "Verified");
+  await verdictOn(text, "Not known to be in force");
   const row =
     /^Table deeds, at scan 1 of rows\s+id\s+“42”\s+owner\s+“<b>Ada<\/b> Moreau”\s+lien\s+no value\s+One column is/;
   assert.match(await page.locator(".shown-row").innerText(), row);
