@@ -26,14 +26,14 @@ import { acceptedLogsPath, fingerprintOf, readPeers } from "../witness/peer-list
 const flags = {
   "--log <vkey...>": "cosign for the log with this verifier key, which /v1/status shows",
   "--log-list <file...>": "cosign for the logs in this list of the witness network (logs/v0)",
-  "--name <name>": "name of its keys, like a URL without scheme (default: derived from its key)",
+  "--name <name>": "name of its keys, like a URL without scheme (default: the name of its last start)",
 };
 
 type Options = OptionsOf<typeof flags> & ServingOptions;
 
 const notes: readonly string[] = [
   "--log-list is read at the start. Keys of unsupported types, and a log's second key, are skipped. A list's limit " +
-    "of requests per day (qpd) is ignored, by witness and notary alike.",
+    "of requests per day (qpd) is not enforced.",
 ];
 
 export function configure(command: Command): void {

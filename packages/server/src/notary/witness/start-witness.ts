@@ -1,7 +1,7 @@
 /** A witness with its HTTP server, over its own data folder. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { AttestryError, encodeHex, type Signer, sha256 } from "@attestry/core";
+import { AttestryError, type Signer } from "@attestry/core";
 import { pino } from "pino";
 import {
   checkNoNotary,
@@ -19,6 +19,7 @@ import type { LegacyMarkerReader } from "../../platform/keys/marker-file.ts";
 import { isLoopback } from "../../platform/system/loopback.ts";
 import { createWitness, type Witness, type WitnessOptions } from "./witness.ts";
 import { createWitnessApp, witnessLimits } from "./witness-app.ts";
+import { loadWitnessName } from "./witness-name.ts";
 import { openWitnessState, type WitnessState } from "./witness-state.ts";
 import { openWitnessWatermark } from "./witness-watermark.ts";
 
@@ -27,7 +28,7 @@ export interface WitnessServerOptions extends HttpOptions, Pick<WitnessOptions, 
   readonly data: string;
   /** C2SP verifier keys of the logs that the witness cosigns. */
   readonly logs: readonly string[];
-  /** The witness's name in signature lines. Default: derived from its key. Another name gives other verifier keys. */
+  /** The witness's name in signature lines. Default: its last name, at first derived from its key. */
   readonly name?: string;
   /** The address to listen on. Default 127.0.0.1. */
   readonly host?: string;
@@ -87,7 +88,12 @@ async function startWithState(
     ed25519: await loadSigner(witnessKeyFiles.ed25519, "EdDSA"),
     mlDsa44: await loadSigner(witnessKeyFiles.mlDsa44, "ML-DSA-44"),
   };
-  const name = options.name ?? `witness.localhost/${encodeHex(sha256(keys.ed25519.publicKey.bytes).subarray(0, 4))}`;
+  const name = await loadWitnessName(options.name, {
+    folder: folder.folder,
+    key: keys.ed25519.publicKey,
+    state,
+    logger,
+  });
   const watermark = await openWitnessWatermark(folder.folder, keys.ed25519, state, logger, legacyFormat);
   const witness = createWitness({ name, keys, logs: options.logs, listed: options.listed, state, watermark });
   const rateLimit = isLoopback(host) ? undefined : witnessLimits.requestRate;
