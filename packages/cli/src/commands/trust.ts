@@ -14,6 +14,7 @@ import {
 import { listSigners, type TrustedSigner } from "@attestry/core/internal/trust-signers";
 import { describeGroup, encodeLogList, encodePolicy, groupOf } from "@attestry/core/tlog";
 import { parseCertificate } from "@attestry/core/x509";
+import { defaultWitnessRequestsPerDay } from "@attestry/server/internal/settings";
 import { type Command, Option } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
@@ -92,7 +93,11 @@ export function configure(command: Command): void {
         .default("policy"),
     )
     .option("--contact <text>", "for a list of logs: how witnesses reach the log's operator")
-    .option("--per-day <n>", "for a list of logs: the most checkpoints a day that the log sends", "86400");
+    .option(
+      "--per-day <n>",
+      "for a list of logs: the notary's setting publicWitnessPerDay",
+      String(defaultWitnessRequestsPerDay),
+    );
   addExamplesHelp(exportCommand, {
     "attestry trust export county.trust.json > county.policy": "for tools that check .tlog-proof files",
     "attestry trust export county.trust.json --format log-list --contact it@example.gov": "for witnesses",

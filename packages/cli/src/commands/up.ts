@@ -54,6 +54,8 @@ interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOption
   readonly witness?: readonly string[];
   readonly quorum?: string;
   readonly witnessPolicy?: string;
+  readonly publicWitness?: readonly string[];
+  readonly publicWitnessPerDay?: string;
   readonly securityLog?: string;
   readonly publicUrl?: string;
   readonly trustProxy?: string;

@@ -2,7 +2,8 @@
 import { AttestryError, isAttestryError, parseVerifierKey } from "@attestry/core";
 import { groupOf, type ListedLog, parseLogList, satisfies } from "@attestry/core/tlog";
 import type { ServerOptions, WitnessOption } from "@attestry/server";
-import { parseOptionValue, readText, serverUrl } from "../settings/cli-settings.ts";
+import { defaultWitnessRequestsPerDay } from "@attestry/server/internal/settings";
+import { parseOptionValue, parseWholeNumber, readText, serverUrl } from "../settings/cli-settings.ts";
 import { readPolicy } from "../trust/read-trust.ts";
 import { isSamePeer, readPeers, witnessListPath } from "../witness/peer-lists.ts";
 
@@ -10,14 +11,32 @@ interface WitnessCliOptions {
   readonly witnessPolicy?: string;
   readonly witness?: readonly string[];
   readonly quorum?: string;
+  readonly publicWitness?: readonly string[];
+  readonly publicWitnessPerDay?: string;
 }
 
 type WitnessSettings = Pick<ServerOptions, "witnessQuorum" | "witnessGroup"> & { witnesses: readonly WitnessOption[] };
 
-/** The witnesses of a policy; or those of `--witness`, and those that were added to the folder. @throws USAGE, USAGE_FILE */
+/** The witnesses that a quorum counts, and the public ones. @throws USAGE, USAGE_FILE */
 export async function readWitnessSettings(options: WitnessCliOptions, dataDir: string): Promise<WitnessSettings> {
+  const settings = await readRequiredWitnesses(options, dataDir);
+  const { publicWitness = [], publicWitnessPerDay = String(defaultWitnessRequestsPerDay) } = options;
+  const perDay = parseWholeNumber(publicWitnessPerDay, "--public-witness-per-day", 1, 86_400);
+  const publicWitnesses = parseWitnessOptions(publicWitness, "--public-witness");
+  const twice = publicWitnesses.find((witness) => settings.witnesses.some((other) => isSamePeer(witness, other)));
+  if (twice !== undefined)
+    throw new AttestryError("USAGE", `${twice.url} is both a public witness and a required one. Name it only once.`);
+  const intervalMs = Math.ceil(86_400_000 / perDay);
+  return {
+    ...settings,
+    witnesses: [...settings.witnesses, ...publicWitnesses.map((witness) => ({ ...witness, intervalMs }))],
+  };
+}
+
+/** The witnesses of a policy; or those of `--witness`, and those that were added to the folder. */
+async function readRequiredWitnesses(options: WitnessCliOptions, dataDir: string): Promise<WitnessSettings> {
   if (options.witnessPolicy !== undefined) return readPolicySettings(options, options.witnessPolicy);
-  const fromOptions = parseWitnessOptions(options.witness ?? []);
+  const fromOptions = parseWitnessOptions(options.witness ?? [], "--witness");
   const fromFolder = readPeers(witnessListPath(dataDir)).filter(
     (peer) => !fromOptions.some((witness) => isSamePeer(peer, witness)),
   );
@@ -29,12 +48,12 @@ export async function readWitnessSettings(options: WitnessCliOptions, dataDir: s
 }
 
 /** Parses values of the form `vkey=url`. Keys with the same URL belong to one witness. @throws USAGE */
-function parseWitnessOptions(texts: readonly string[]): WitnessOption[] {
+function parseWitnessOptions(texts: readonly string[], flag: string): WitnessOption[] {
   const pairs = texts.map((text) => {
     // The key's base64 may end in "=", so split at the "=" before the URL.
     const [, vkey = "", url = ""] = /^(.+)=(https?:\/\/.+)$/.exec(text) ?? [];
-    if (url === "") throw new AttestryError("USAGE", `--witness takes VKEY=URL, not "${text}".`);
-    return { vkey: parseOptionValue("--witness", () => parseVerifierKey(vkey)).text, url: serverUrl(url) };
+    if (url === "") throw new AttestryError("USAGE", `${flag} takes VKEY=URL, not "${text}".`);
+    return { vkey: parseOptionValue(flag, () => parseVerifierKey(vkey)).text, url: serverUrl(url) };
   });
   return [...Map.groupBy(pairs, ({ url }) => url)].map(([url, keys]) => ({
     url,

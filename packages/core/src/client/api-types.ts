@@ -1686,6 +1686,8 @@ export interface StatusAnswer {
   /** While a restore is unconfirmed: the time of its backup */
   readonly backupTime?: string;
   readonly witnesses: readonly WitnessSummary[];
+  /** C2SP verifier keys of former partners, whose cosignatures still count */
+  readonly formerWitnessKeys?: readonly string[];
   /** Statements that wait to be registered */
   readonly queue: {
     readonly entries: number;
@@ -1932,6 +1934,8 @@ export interface WitnessSummary {
   /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
   readonly lastTime?: string;
   readonly healthy: boolean;
+  /** It is asked at its own pace, and no quorum counts it */
+  readonly isOptional?: boolean;
   /** Why it is not healthy; VERIFY_CONSISTENCY: it has seen a different history of this log */
   readonly code?: string;
 }

@@ -5,6 +5,7 @@ import { decodeBase64 } from "../bytes.ts";
 import { thumbprintUri } from "../cose/cose-key.ts";
 import { AttestryError } from "../errors.ts";
 import { trustFileLogs } from "../log-keys/key-history.ts";
+import { parseVerifierKey } from "../note/vkey.ts";
 import { checkOperatorStatement } from "../statement/operator-statement.ts";
 import { encodeAddresses, isNotaryAddress, splitAddresses } from "../trust/notary-addresses.ts";
 import { encodeAdditions, splitRegisters } from "../trust/trust-additions.ts";
@@ -100,10 +101,18 @@ async function readOperatorEntries({ operator, origin, receiptKey }: NotaryStatu
   return [{ origin, name, keys: keys.map(thumbprintUri) }];
 }
 
-/** @param quorumOf how many of that number of witnesses must have cosigned; default: more than half */
-export function witnessFieldsOf({ witnesses = [] }: NotaryStatus, quorumOf?: (count: number) => number): TrustJson {
-  const count = new Set(witnesses.map(({ name }) => name)).size;
-  if (count === 0 && quorumOf === undefined) return {};
-  const quorum = quorumOf?.(count) ?? Math.floor(count / 2) + 1;
-  return { witnesses: witnesses.flatMap(({ verifierKeys }) => verifierKeys), quorum };
+/**
+ * Former partners are listed and counted, so that old proofs keep their confirmation. Witnesses with a pace are listed
+ * but not counted, so they neither hold up a verdict nor stand in for a required witness.
+ * @param quorumOf how many of that number of witnesses must have cosigned; default: more than half
+ */
+export function witnessFieldsOf(status: NotaryStatus, quorumOf?: (count: number) => number): TrustJson {
+  const { witnesses = [], formerWitnessKeys = [] } = status;
+  const keys = [...witnesses.flatMap(({ verifierKeys }) => verifierKeys), ...formerWitnessKeys];
+  if (keys.length === 0 && quorumOf === undefined) return {};
+  const requiredNames = new Set(witnesses.filter(({ isOptional }) => !isOptional).map(({ name }) => name));
+  const threshold = quorumOf?.(requiredNames.size) ?? (requiredNames.size && Math.floor(requiredNames.size / 2) + 1);
+  if (threshold === 0 || !witnesses.some(({ isOptional }) => isOptional)) return { witnesses: keys, quorum: threshold };
+  const members = [...new Set([...requiredNames, ...formerWitnessKeys.map((key) => parseVerifierKey(key).name)])];
+  return { witnesses: keys, quorum: { threshold, members } };
 }

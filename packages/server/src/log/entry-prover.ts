@@ -60,6 +60,14 @@ export interface EntryProver {
   entryStates(indexes: readonly number[]): Promise<EntryState[]>;
 }
 
+/** Later heads with cosignatures that a checkpoint lacks. */
+export interface FurtherCosignedHeads {
+  /** The newest head with the quorum, if the checkpoint was cosigned before today's witnesses were added. */
+  readonly quorumHead: CurrentHead | undefined;
+  /** The sizes of the stored heads that witnesses with a pace have cosigned last. */
+  readonly storedSizes: readonly number[];
+}
+
 export interface EntryProverOptions {
   readonly store: LogStore;
   readonly reader: LogReader;
@@ -75,6 +83,7 @@ export interface EntryProverOptions {
   readonly currentSize: () => number;
   /** The newest head that witnesses cosigned, which may not be stored yet. */
   readonly newestCosignedHead: () => CurrentHead | undefined;
+  readonly findFurtherCosigned: (note: Uint8Array) => FurtherCosignedHeads;
   /** Returns the heads that cover the entry and are anchored or time-stamped. */
   readonly readAnchoredHeads: (index: number) => Promise<readonly AnchoredHead[]>;
   /** The keys of the configured witnesses. */
@@ -84,6 +93,8 @@ export interface EntryProverOptions {
 
 /** The most later statements in a proof file. */
 const maxLaterStatements = 16;
+/** The most receipts that a verifier reads in a proof file. */
+const maxReceipts = 16;
 
 export function createEntryProver(options: EntryProverOptions): EntryProver {
   const {
@@ -194,7 +205,8 @@ export function createEntryProver(options: EntryProverOptions): EntryProver {
   }
 
   /**
-   * The receipt that `receipt` returns, and one more for each further head that is anchored or proves an earlier time.
+   * The receipt that `receipt` returns, and one more for each further head that is anchored, proves an earlier time,
+   * or has cosignatures that the first lacks.
    */
   async function receiptsFor(entry: FoundEntry): Promise<Uint8Array[]> {
     const { index } = entry;
@@ -209,11 +221,28 @@ export function createEntryProver(options: EntryProverOptions): EntryProver {
     // the witnesses use the log's own time, and should get the earliest.
     const isEarlier =
       batchHead.time < primaryHead.time && !otherAnchored.some(({ head }) => head.size === batchHead.size);
+    const furtherHeads = await readFurtherCosigned(index, primaryHead, anchoredHeads);
+    const freeCount = Math.max(0, maxReceipts - 2 - otherAnchored.length);
     return Promise.all([
       checkedReceipt(entry, primaryHead, primaryAnchored?.anchoredHead, { keyChanges }),
       ...(isEarlier ? [checkedReceipt(entry, batchHead)] : []),
       ...otherAnchored.map(({ head, anchoredHead }) => checkedReceipt(entry, head, anchoredHead)),
+      ...furtherHeads.slice(0, freeCount).map((head) => checkedReceipt(entry, head)),
     ]);
+  }
+
+  async function readFurtherCosigned(
+    index: number,
+    primaryHead: CurrentHead,
+    anchoredHeads: readonly HeadWithAnchors[],
+  ): Promise<CurrentHead[]> {
+    const { quorumHead, storedSizes } = options.findFurtherCosigned(primaryHead.note);
+    const knownSizes = [primaryHead.size, ...anchoredHeads.map(({ head }) => head.size)];
+    const sizes = [...new Set(storedSizes)].filter(
+      (size) => size > index && size <= currentSize() && !knownSizes.includes(size),
+    );
+    const storedHeads = await Promise.all(sizes.map((size) => headOf(size - 1)));
+    return quorumHead !== undefined && quorumHead.size > index ? [quorumHead, ...storedHeads] : storedHeads;
   }
 
   /** Anchors are optional: a proof is still valid without those that cannot be read. */

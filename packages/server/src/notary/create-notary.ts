@@ -93,6 +93,7 @@ async function assembleNotary(
   const { serveOnly, peerTimes: times } = options;
   const canRegister = (): boolean => continuity.refusal === undefined;
   const peers = await joinPeers(storage, { ...signingDeps, canTakeDuties: canRegister, serveOnly, times }, resources);
+  const runBy = new Map(options.runBy); // pairings add to it
   const anchoring = await createAnchoring({
     ...signingDeps,
     storage,
@@ -100,7 +101,7 @@ async function assembleNotary(
     upgrade,
     origin: signer.origin,
     ledgers: options.anchoring ?? [],
-    runBy: options.runBy,
+    runBy,
     agencyName: options.agency?.name,
     folder: options.anchorsFolder ?? folder.folder,
     readHead: () => sequencer.head,
@@ -111,6 +112,8 @@ async function assembleNotary(
   });
   resources.defer(() => anchoring.close());
   const witnesses = createCurrentWitnesses(options, {
+    folder: folder.folder,
+    peers,
     store,
     signer,
     logger,
@@ -172,15 +175,17 @@ async function assembleNotary(
     currentSize: getLogSize,
     newestCosignedHead: () => witnesses.client?.cosignedHead,
     readAnchoredHeads: anchoring.findAnchoredHeads,
+    findFurtherCosigned: witnesses.findFurtherCosigned,
     getWitnessKeys: () => witnesses.trust.witnesses,
     logger,
   });
-  await witnesses.checkAtStart(sequencer.head);
+  await witnesses.start(() => sequencer.head);
   const getStatus = (): NotaryStatus => ({
     head: sequencer.head,
     queued: sequencer.queueSize,
     blockingError: sequencer.blockingError,
-    witnesses: witnesses.client?.status ?? [],
+    witnesses: witnesses.status,
+    formerWitnessKeys: witnesses.formerKeys,
     anchoring: anchoring.status(),
   });
   addStatusGauges(metrics.registry, getStatus, folder.folder);
@@ -198,7 +203,7 @@ async function assembleNotary(
     find,
   });
   const getTrust = async (): Promise<Trust> => ({
-    ...buildOwnTrust(signer, await freshness.readNotaryThumbprints(), options),
+    ...buildOwnTrust(signer, await freshness.readNotaryThumbprints(), { ...options, runBy }),
     ...witnesses.trust,
   });
   const admission = createAdmission({
@@ -223,6 +228,7 @@ async function assembleNotary(
     options,
     resources,
   );
+  let partnerNames: readonly string[] = [];
   const ownedResources = resources.move();
   return {
     ...prover,
@@ -244,7 +250,15 @@ async function assembleNotary(
     get operator(): Uint8Array {
       return ownKeys.operatorStatement;
     },
-    replaceWitnesses: (list) => witnesses.replace(list, () => sequencer.head),
+    replaceWitnesses: witnesses.replace,
+    replacePartners(partners) {
+      for (const name of partnerNames) runBy.delete(name);
+      const added = [...(partners.runBy ?? [])].filter(([name]) => !runBy.has(name));
+      for (const [name, organization] of added) runBy.set(name, organization);
+      partnerNames = added.map(([name]) => name);
+      return witnesses.replacePartners(partners);
+    },
+    probeWitness: (witness, signal) => witnesses.probe(witness, sequencer.head, signal),
     askLedgers: freshness.setLedgerChecks,
     registerRoot: roots.registerIfChanged,
     origin: signer.origin,

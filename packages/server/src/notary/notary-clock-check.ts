@@ -16,8 +16,10 @@ export async function createNotaryClockCheck(
   const { witnesses = [], anchoring = [], database = "", clockIsRight: isConfirmedByOperator = false } = options;
   const readTime = store.shared?.readTime;
   const otherClocks: OtherClock[] = [
-    // A witness is another party, also if it is reached through this machine.
-    ...witnesses.map(({ url }) => createHttpClock(`the witness at ${new URL(url).host}`, url)),
+    // A witness is another party, also if it is reached through this machine. One with a pace gets no extra requests.
+    ...witnesses
+      .filter(({ intervalMs }) => intervalMs === undefined)
+      .map(({ url }) => createHttpClock(`the witness at ${new URL(url).host}`, url)),
     ...anchoring.flatMap(({ name, url }) =>
       url === undefined ? [] : [{ ...createHttpClock(name, url), isLocal: isLocalUrl(url) }],
     ),

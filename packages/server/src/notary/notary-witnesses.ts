@@ -1,111 +1,169 @@
-/** Connects a notary to the witnesses that its options name. */
-import { parseVerifierKey, type Trust, type VerifierKey } from "@attestry/core";
+/** Connects a notary to its witnesses: those that its options name, and the offices that it is paired with. */
+import { parseNote, parseVerifierKey, type Trust } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { groupOf, satisfies } from "@attestry/core/tlog";
 import type { Logger } from "pino";
 import type { ContinuityCheck } from "../log/continuity.ts";
+import type { FurtherCosignedHeads } from "../log/entry-prover.ts";
 import type { HeadSigner } from "../log/head-signer.ts";
 import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
-import type { NotaryOptions, WitnessOption } from "./notary.ts";
+import type { NotaryOptions, PartnerWitnesses, WitnessOption } from "./notary.ts";
+import { leaderDuty, type Peers } from "./peers/peers.ts";
 import { createWitnessComparer } from "./witness/compare-with-witnesses.ts";
-import { createWitnessClient, type WitnessClient } from "./witness/witness-client.ts";
+import { createCosignedWriter } from "./witness/merge-cosignatures.ts";
+import { createPaceStore } from "./witness/pace-store.ts";
+import { startPacedWitnesses } from "./witness/paced-witnesses.ts";
+import { createWitnessClient, type WitnessClient, type WitnessStatus } from "./witness/witness-client.ts";
+import { requestCosignature, type WitnessTarget } from "./witness/witness-requests.ts";
 
 interface WitnessDeps {
+  readonly folder: string;
   readonly signer: HeadSigner;
   readonly store: LogStore;
+  readonly peers: Peers | undefined;
   readonly logger: Logger;
   readonly continuity: ContinuityCheck;
   readonly consistencyPath: (size1: number, size2: number) => Promise<Uint8Array[]>;
 }
 
-interface WitnessConnection {
-  readonly client: WitnessClient;
+type WitnessTrust = Pick<Trust, "witnesses" | "quorum" | "witnessGroup">;
+
+export interface CurrentWitnesses {
+  /** Asks the witnesses that receipts wait for. Undefined while the notary has none. */
+  readonly client: WitnessClient | undefined;
+  readonly status: readonly WitnessStatus[];
+  /** The verifier keys of former partners, whose cosignatures still count. */
+  readonly formerKeys: readonly string[];
+  /** What the notary itself trusts. */
+  readonly trust: WitnessTrust;
   /** Asks the witnesses whether they have cosigned a longer log than this notary has. Waits a few seconds at most. */
-  checkAtStart(head: CurrentHead): Promise<void>;
+  start(getHead: () => CurrentHead): Promise<void>;
+  /** Asks these witnesses from now on, beginning with the newest head. @throws MALFORMED_KEY; nothing changes then */
+  replace(witnesses: readonly WitnessOption[]): Promise<void>;
+  /** As `replace`, for the paired offices. */
+  replacePartners(partners: PartnerWitnesses): Promise<void>;
+  /** Asks a witness once, and stores nothing. @throws as `requestCosignature` */
+  probe(witness: WitnessOption, head: CurrentHead, signal: AbortSignal): Promise<void>;
+  /** As `EntryProverOptions.findFurtherCosigned`. */
+  findFurtherCosigned(note: Uint8Array): FurtherCosignedHeads;
+  close(): Promise<void>;
 }
 
 /** The longest that a start waits for the witnesses. */
 const startTimeoutMs = 2000;
-
-export interface CurrentWitnesses {
-  /** Undefined while the notary has no witnesses. */
-  readonly client: WitnessClient | undefined;
-  /** What the notary itself trusts. */
-  readonly trust: Pick<Trust, "witnesses" | "quorum" | "witnessGroup">;
-  checkAtStart(head: CurrentHead): Promise<void>;
-  /** Asks these witnesses from now on, beginning with the newest head. @throws MALFORMED_KEY; nothing changes then */
-  replace(witnesses: readonly WitnessOption[], getHead: () => CurrentHead): Promise<void>;
-  close(): Promise<void>;
-}
+/** A policy alone says whose cosignatures are required. Beside one, a partner is asked at this pace. */
+const partnerIntervalMs = 60_000;
 
 export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps): CurrentWitnesses {
-  const connect = (notaryOptions: NotaryOptions) => ({
-    trust: {
-      witnesses: witnessKeysOf(notaryOptions),
-      quorum: quorumOf(notaryOptions),
-      witnessGroup: notaryOptions.witnessGroup,
-    },
-    connection: createWitnessConnection(notaryOptions, deps),
-  });
-  let current = connect(options);
+  const { folder, store, peers, logger, continuity, consistencyPath } = deps;
+  const keyChanges = deps.signer.keyChanges.map(({ bytes }) => bytes);
+  const paceStore = createPaceStore(folder, peers?.notes);
+  const save = createCosignedWriter(store, () => current.trust.witnesses);
+  const lock = createLock();
+  let getHead = (): CurrentHead | undefined => undefined;
+
+  function connect(configured: readonly WitnessOption[], partners: PartnerWitnesses) {
+    const pace = options.witnessGroup === undefined ? {} : { intervalMs: partnerIntervalMs };
+    const all = [...configured, ...partners.current.map((partner) => ({ ...partner, ...pace }))].map(toTarget);
+    const targets = all.filter(({ intervalMs }) => intervalMs === undefined);
+    const pacedTargets = all.flatMap(({ intervalMs, ...target }) => (intervalMs ? { ...target, intervalMs } : []));
+    const quorum = options.witnessQuorum ?? majorityOf(targets.length);
+    const formerKeys = partners.formerKeys.map(parseVerifierKey);
+    const countedKeys = [...targets.flatMap(({ keys }) => keys), ...formerKeys];
+    const needsGroup = quorum > 0 && pacedTargets.length > 0;
+    const trust: WitnessTrust = {
+      witnesses: [...all.flatMap(({ keys }) => keys), ...formerKeys],
+      quorum,
+      witnessGroup: options.witnessGroup ?? (needsGroup ? groupOf({ witnesses: countedKeys, quorum }) : undefined),
+    };
+    const comparer = createWitnessComparer({
+      targets,
+      believedTargets: targets.filter(({ url }) => configured.some((witness) => witness.url === url)),
+      quorum,
+      store,
+      continuity,
+      logger,
+      timeoutMs: startTimeoutMs,
+    });
+    const shared = { logger, consistencyPath, save, onRefusal: comparer.onRefusal };
+    const group = options.witnessGroup;
+    const client =
+      targets.length === 0 ? undefined : createWitnessClient({ ...shared, targets, quorum, group, keyChanges });
+    const paced =
+      pacedTargets.length === 0
+        ? undefined
+        : startPacedWitnesses({
+            ...shared,
+            targets: pacedTargets,
+            paceStore,
+            isSender: () => continuity.refusal === undefined && (peers?.hasDuty(leaderDuty) ?? true),
+            // A proof takes the first stored checkpoint after its entry, so none may be stored without the quorum.
+            getHead: () => (client === undefined ? getHead() : client.cosignedHead),
+          });
+    const close = async (): Promise<void> => void (await Promise.all([client?.close(), paced?.close()]));
+    return { configured, partners, trust, comparer, client, paced, close };
+  }
+
+  let current = connect(options.witnesses ?? [], { current: [], formerKeys: [] });
+
+  async function askFirstTime(): Promise<void> {
+    const { client, comparer, paced } = current;
+    const head = getHead();
+    if (head?.size === 0)
+      await comparer.compareAll(); // an empty log has nothing to send
+    else if (head !== undefined) {
+      client?.publish(head);
+      await client?.awaitFirstResponses(startTimeoutMs);
+    }
+    void paced?.run();
+  }
+
+  async function reconnect(configured: readonly WitnessOption[], partners: PartnerWitnesses): Promise<void> {
+    const previous = current;
+    current = connect(configured, partners);
+    await previous.close();
+    await askFirstTime();
+  }
+
+  const listStatus = (): WitnessStatus[] => [...(current.client?.status ?? []), ...(current.paced?.status ?? [])];
   return {
     get client(): WitnessClient | undefined {
-      return current.connection?.client;
+      return current.client;
     },
-    get trust(): CurrentWitnesses["trust"] {
+    get status(): readonly WitnessStatus[] {
+      return listStatus();
+    },
+    get formerKeys(): readonly string[] {
+      return current.partners.formerKeys;
+    },
+    get trust(): WitnessTrust {
       return current.trust;
     },
-    checkAtStart: async (head) => current.connection?.checkAtStart(head),
-    async replace(witnesses, getHead) {
-      const { connection: previous } = current;
-      current = connect({ ...options, witnesses });
-      await previous?.client.close();
-      await current.connection?.checkAtStart(getHead());
+    start(readHead) {
+      getHead = readHead;
+      return askFirstTime();
     },
-    close: async () => current.connection?.client.close(),
+    replace: (witnesses) => lock.run(() => reconnect(witnesses, current.partners)),
+    replacePartners: (partners) => lock.run(() => reconnect(current.configured, partners)),
+    async probe(witness, head, signal) {
+      await requestCosignature(toTarget(witness), head, 0, { consistencyPath, keyChanges, signal });
+    },
+    findFurtherCosigned(note) {
+      const { client, paced, trust } = current;
+      if (client === undefined && paced === undefined) return { quorumHead: undefined, storedSizes: [] };
+      const { signatures } = parseNote(note);
+      const absent = paced?.status.filter(({ name }) => !signatures.some((line) => line.name === name)) ?? [];
+      return {
+        quorumHead: satisfies(signatures, groupOf(trust)) ? undefined : client?.cosignedHead,
+        storedSizes: absent.map(({ lastSize }) => lastSize),
+      };
+    },
+    close: () => lock.run(() => current.close()),
   };
 }
 
-/** Undefined if the notary has no witnesses. */
-function createWitnessConnection(options: NotaryOptions, deps: WitnessDeps): WitnessConnection | undefined {
-  const targets = (options.witnesses ?? []).map(({ url, verifierKeys }) => ({
-    url,
-    keys: verifierKeys.map(parseVerifierKey),
-  }));
-  if (targets.length === 0) return undefined;
-  const { store, logger, continuity, consistencyPath } = deps;
-  const quorum = quorumOf(options);
-  const witnessComparer = createWitnessComparer({
-    targets,
-    quorum,
-    store,
-    continuity,
-    logger,
-    timeoutMs: startTimeoutMs,
-  });
-  const client = createWitnessClient({
-    targets,
-    quorum,
-    group: options.witnessGroup,
-    logger,
-    consistencyPath,
-    keyChanges: deps.signer.keyChanges.map(({ bytes }) => bytes),
-    save: store.putCosigned.bind(store),
-    onRefusal: witnessComparer.onRefusal,
-  });
-  return {
-    client,
-    async checkAtStart(head: CurrentHead): Promise<void> {
-      if (head.size === 0) return witnessComparer.compareAll(); // an empty log has nothing to compare
-      client.publish(head);
-      await client.awaitFirstResponses(startTimeoutMs);
-    },
-  };
+function toTarget({ verifierKeys, ...rest }: WitnessOption): WitnessTarget & Pick<WitnessOption, "intervalMs"> {
+  return { ...rest, keys: verifierKeys.map(parseVerifierKey) };
 }
 
-function witnessKeysOf({ witnesses = [] }: NotaryOptions): VerifierKey[] {
-  return witnesses.flatMap(({ verifierKeys }) => verifierKeys.map(parseVerifierKey));
-}
-
-/** How many witnesses must cosign. By default, a majority. */
-function quorumOf({ witnesses = [], witnessQuorum }: NotaryOptions): number {
-  return witnessQuorum ?? (witnesses.length === 0 ? 0 : Math.floor(witnesses.length / 2) + 1);
-}
+const majorityOf = (count: number): number => (count === 0 ? 0 : Math.floor(count / 2) + 1);

@@ -31,12 +31,29 @@ import type { StatusHistory } from "./metrics/status-history.ts";
 import type { Peers, PeerTimes } from "./peers/peers.ts";
 import type { RegistrationResult } from "./register-statements.ts";
 import type { WitnessStatus } from "./witness/witness-client.ts";
+import type { WitnessFetch } from "./witness/witness-requests.ts";
 
 export interface WitnessOption {
   /** The witness's base URL (its "submission prefix" in C2SP tlog-witness). */
   readonly url: string;
   /** C2SP verifier keys of its cosignatures (types 04 and 06). */
   readonly verifierKeys: readonly string[];
+  /**
+   * The witness's pace: the least milliseconds between two requests. No quorum counts a witness with a pace, and nothing
+   * waits for it. Default: it is asked for each new head.
+   */
+  readonly intervalMs?: number | undefined;
+  /** Replaces the runtime's `fetch`, for an address that is not trusted. */
+  readonly fetch?: WitnessFetch | undefined;
+}
+
+/** The witnesses that come from pairings with other offices. */
+export interface PartnerWitnesses {
+  readonly current: readonly WitnessOption[];
+  /** The verifier keys of former partners. They are not asked, but their cosignatures still count. */
+  readonly formerKeys: readonly string[];
+  /** Who runs these witnesses. */
+  readonly runBy?: RunBy;
 }
 
 export interface NotaryOptions {
@@ -101,6 +118,8 @@ export interface NotaryStatus {
   /** Why nothing can be registered, as of the last attempt. */
   readonly blockingError: AttestryError | undefined;
   readonly witnesses: readonly WitnessStatus[];
+  /** As `PartnerWitnesses.formerKeys`. */
+  readonly formerWitnessKeys: readonly string[];
   readonly anchoring: AnchoringStatus;
 }
 
@@ -109,6 +128,10 @@ export interface Notary
     StatusProofs {
   /** Asks these witnesses from now on. Without `witnessQuorum`, more than half of them must cosign. @throws MALFORMED_KEY */
   replaceWitnesses(witnesses: readonly WitnessOption[]): Promise<void>;
+  /** As `replaceWitnesses`, for the paired offices, which are asked beside those. */
+  replacePartners(partners: PartnerWitnesses): Promise<void>;
+  /** Resolves if the witness cosigns the newest head. Nothing is stored. @throws UNAVAILABLE_SERVER, VERIFY_* */
+  probeWitness(witness: WitnessOption, signal: AbortSignal): Promise<void>;
   /** The log's ES256 key, for the signatures that a ledger checks. */
   readonly signForLedger: Signer;
   readonly origin: string;

@@ -81,7 +81,7 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
 
 /** The part of the status that everybody may see. */
 export function describeStatus(notary: Notary): NotaryStatus {
-  const { head, queued, witnesses, anchoring } = notary.status;
+  const { head, queued, witnesses, formerWitnessKeys, anchoring } = notary.status;
   const { running, leader } = notary.peers?.status() ?? {};
   const closed = notary.closure.current()?.reason;
   const backupTime = earliestBackupTime(notary.closure.restores);
@@ -99,15 +99,17 @@ export function describeStatus(notary: Notary): NotaryStatus {
     treeSize: head.size,
     rootHash: encodeHex(head.rootHash),
     checkpointTime: toIsoTime(head.time),
-    witnesses: witnesses.map(({ name, url, verifierKeys, lastSize, lastTime, healthy, code }) => ({
+    witnesses: witnesses.map(({ name, url, verifierKeys, lastSize, lastTime, healthy, code, isOptional }) => ({
       name,
       url,
       verifierKeys,
       lastSize,
       healthy,
+      ...(isOptional && { isOptional }),
       ...(code === undefined ? {} : { code }),
       ...(lastTime === undefined ? {} : { lastTime: toIsoTime(lastTime) }),
     })),
+    ...(formerWitnessKeys.length > 0 && { formerWitnessKeys: [...formerWitnessKeys] }),
     queue: { entries: queued.entries, bytes: queued.bytes },
     anchoring: {
       ...(anchoring.problem === undefined ? {} : { problem: anchoring.problem }),

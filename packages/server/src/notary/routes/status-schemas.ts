@@ -113,12 +113,16 @@ export const statusSchema: TSchema = defineResource("StatusAnswer", "The log's k
       lastSize: { ...uintSchema, description: "Size of the last tree that it cosigned; 0 for none" },
       lastTime: Type.Optional(timeSchema),
       healthy: Type.Boolean(),
+      isOptional: Type.Optional(Type.Boolean({ description: "It is asked at its own pace, and no quorum counts it" })),
       code: Type.Optional(
         Type.String({
           description: "Why it is not healthy; VERIFY_CONSISTENCY: it has seen a different history of this log",
         }),
       ),
     }),
+  ),
+  formerWitnessKeys: Type.Optional(
+    Type.Array(Type.String(), { description: "C2SP verifier keys of former partners, whose cosignatures still count" }),
   ),
   queue: Type.Object(
     { entries: uintSchema, bytes: uintSchema },

@@ -11,6 +11,8 @@ import { fetchLatestCheckpoint, type WitnessTarget } from "./witness-requests.ts
 
 export interface WitnessComparerOptions {
   readonly targets: readonly WitnessTarget[];
+  /** Those whose mere report counts. Any other must show a checkpoint, so that it cannot stop the log by lying. */
+  readonly believedTargets: readonly WitnessTarget[];
   readonly quorum: number;
   readonly store: Pick<LogStore, "origin" | "readHead">;
   readonly continuity: ContinuityCheck;
@@ -27,7 +29,7 @@ export interface WitnessComparer {
 }
 
 export function createWitnessComparer(options: WitnessComparerOptions): WitnessComparer {
-  const { targets, quorum, store, continuity, logger, timeoutMs } = options;
+  const { targets, believedTargets, quorum, store, continuity, logger, timeoutMs } = options;
   const refusingUrls = new Set<string>();
 
   /** Whether the log has the witness's checkpoint; undefined when there is none that the log signed. */
@@ -47,7 +49,7 @@ export function createWitnessComparer(options: WitnessComparerOptions): WitnessC
     compareAll: async () => void (await Promise.all(targets.map(hasWitnessCheckpoint))),
 
     async onRefusal(target: WitnessTarget, size: number | undefined): Promise<void> {
-      if ((await hasWitnessCheckpoint(target)) !== undefined) return;
+      if ((await hasWitnessCheckpoint(target)) !== undefined || !believedTargets.includes(target)) return;
       const localSize = (await store.readHead().catch(() => undefined))?.size; // harmless: tried again
       if (localSize === undefined || (size !== undefined && size <= localSize)) return; // another notary on the database may have sent the witness a newer head
       refusingUrls.add(target.url);

@@ -10,7 +10,7 @@ import { backOff, pause } from "@attestry/core/retry";
 import { satisfies, type WitnessGroup } from "@attestry/core/tlog";
 import type { Logger } from "pino";
 import type { CurrentHead } from "../../log/store/log-store.ts";
-import { requestCosignature, type WitnessTarget } from "./witness-requests.ts";
+import { requestCosignature, retryAfterMsOf, type WitnessTarget } from "./witness-requests.ts";
 
 export type { WitnessTarget } from "./witness-requests.ts";
 
@@ -28,6 +28,8 @@ export interface WitnessStatus {
   readonly problem: string | undefined;
   /** The error's code: VERIFY_CONSISTENCY if the witness has seen another history of this log. */
   readonly code: ErrorCode | undefined;
+  /** Set for a witness with a pace, which no quorum counts. */
+  readonly isOptional?: true;
 }
 
 export interface WitnessClientOptions {
@@ -166,7 +168,7 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
       if (isAttestryError(error) && error.code === "VERIFY_CONSISTENCY")
         await options.onRefusal?.(witness.target, error.data["witnessSize"] as number | undefined);
       witness.firstResponse.resolve();
-      await pause(backOff(witness.failureCount, retryDelayMs, maxRetryDelayMs), {
+      await pause(Math.max(backOff(witness.failureCount, retryDelayMs, maxRetryDelayMs), retryAfterMsOf(error)), {
         signal: stopController.signal,
         ref: false,
       });

@@ -12,6 +12,7 @@ import {
   encodeHex,
   encodeUtf8,
   equalBytes,
+  isAttestryError,
   type NoteSignature,
   parseNote,
   parseSignatureLines,
@@ -24,11 +25,15 @@ import { readBodyUpTo } from "@attestry/core/internal/body";
 import { describeConnectionFailure, describeTlsError } from "@attestry/core/internal/tls-error";
 import type { CurrentHead } from "../../log/store/log-store.ts";
 
+export type WitnessFetch = (url: string, init: RequestInit) => Promise<Response>;
+
 export interface WitnessTarget {
   /** Submission prefix; `/add-checkpoint` is appended. */
   readonly url: string;
   /** The witness's cosignature keys (types 04 and 06), all with the same name. */
   readonly keys: readonly VerifierKey[];
+  /** Replaces the runtime's `fetch`, for an address that is not trusted. */
+  readonly fetch?: WitnessFetch | undefined;
 }
 
 export interface CosignResult {
@@ -63,10 +68,34 @@ export async function requestCosignature(
   if (response.status === 403 && (await sendKeyChanges(target, options)))
     response = await postCheckpoint(target, head, oldSize, options);
   if (response.status !== 409) return readCosignatures(target, head, response);
-  // A 409 without a size is v1.0.0's answer to another root at the same size.
-  const size = response.text === "" ? undefined : parseTreeSize(response.text.replace(/\n$/, ""), "MALFORMED_REQUEST");
-  if (size === undefined || size > head.size) throw createOtherHistoryError(target, head, size);
+  const size = readWitnessSize(target, head, response);
   return readCosignatures(target, head, await postCheckpoint(target, head, size, options));
+}
+
+/**
+ * As `requestCosignature`, with exactly one request. If the witness's last size is not `lastSize`, the result is its size.
+ */
+export async function requestCosignatureOnce(
+  target: WitnessTarget,
+  head: CurrentHead,
+  lastSize: number,
+  options: CosignRequestOptions,
+): Promise<CosignResult | { readonly witnessSize: number }> {
+  const response = await postCheckpoint(target, head, Math.min(lastSize, head.size), options);
+  if (response.status === 409) return { witnessSize: readWitnessSize(target, head, response) };
+  return readCosignatures(target, head, response);
+}
+
+/** How long the witness that caused this error wants no request; 0 if it has not said. */
+export function retryAfterMsOf(error: unknown): number {
+  return isAttestryError(error) ? Number(error.data["retryAfterMs"] ?? 0) : 0;
+}
+
+function readWitnessSize(target: WitnessTarget, head: CurrentHead, { text }: WitnessResponse): number {
+  // A 409 without a size is v1.0.0's answer to another root at the same size.
+  const size = text === "" ? undefined : parseTreeSize(text.replace(/\n$/, ""), "MALFORMED_REQUEST");
+  if (size === undefined || size > head.size) throw createOtherHistoryError(target, head, size);
+  return size;
 }
 
 /**
@@ -75,12 +104,12 @@ export async function requestCosignature(
  * @throws UNAVAILABLE_SERVER when it does not answer
  */
 export async function fetchLatestCheckpoint(
-  { url }: Pick<WitnessTarget, "url">,
+  target: WitnessAddress,
   origin: string,
   signal: AbortSignal,
 ): Promise<Uint8Array | undefined> {
   const path = `${encodeHex(sha256(encodeUtf8(origin)))}/checkpoint`;
-  const { status, text } = await fetchFromWitness(`${url.replace(/\/$/, "")}/${path}`, { signal });
+  const { status, text } = await fetchFromWitness(target, path, { signal });
   return status === 200 ? encodeUtf8(text) : undefined;
 }
 
@@ -89,7 +118,7 @@ export async function fetchLatestCheckpoint(
  * @throws UNAVAILABLE_SERVER, NOT_FOUND, MALFORMED_KEY
  */
 export async function readVerifierKeys(url: string, signal: AbortSignal): Promise<string[]> {
-  const { status, text } = await fetchFromWitness(`${url}/verifier-keys`, { signal }).catch((cause: unknown) => {
+  const { status, text } = await fetchFromWitness({ url }, "verifier-keys", { signal }).catch((cause: unknown) => {
     const tlsProblem = describeTlsError(cause);
     const message =
       tlsProblem === undefined
@@ -107,7 +136,10 @@ export async function readVerifierKeys(url: string, signal: AbortSignal): Promis
 interface WitnessResponse {
   readonly status: number;
   readonly text: string;
+  readonly retryAfterMs: number;
 }
+
+type WitnessAddress = Pick<WitnessTarget, "url" | "fetch">;
 
 async function postCheckpoint(
   target: WitnessTarget,
@@ -117,7 +149,7 @@ async function postCheckpoint(
 ): Promise<WitnessResponse> {
   const path = await options.consistencyPath(oldSize, head.size);
   const body = encodeAddCheckpoint({ oldSize, path, checkpoint: parseNote(head.note) });
-  return fetchFromWitness(`${target.url.replace(/\/$/, "")}/add-checkpoint`, {
+  return fetchFromWitness(target, "add-checkpoint", {
     method: "POST",
     body: body as BodyInit,
     headers: { "content-type": "text/plain; charset=utf-8" },
@@ -130,21 +162,21 @@ async function postCheckpoint(
  * @returns Whether the witness accepted them.
  */
 async function sendKeyChanges(
-  { url }: WitnessTarget,
+  target: WitnessTarget,
   { keyChanges = [], signal }: CosignRequestOptions,
 ): Promise<boolean> {
   if (keyChanges.length === 0) return false;
   const body = keyChanges.map((change) => `${encodeBase64(change)}\n`).join("");
-  return (
-    (await fetchFromWitness(`${url.replace(/\/$/, "")}/key-changes`, { method: "POST", body, signal })).status === 200
-  );
+  return (await fetchFromWitness(target, "key-changes", { method: "POST", body, signal })).status === 200;
 }
 
-async function fetchFromWitness(url: string, options: RequestInit): Promise<WitnessResponse> {
+async function fetchFromWitness(address: WitnessAddress, path: string, options: RequestInit): Promise<WitnessResponse> {
+  const { url, fetch: send = fetch } = address;
   try {
-    const response = await fetch(url, { ...options, redirect: "error" });
+    const response = await send(`${url.replace(/\/$/, "")}/${path}`, { ...options, redirect: "error" });
     return {
       status: response.status,
+      retryAfterMs: parseRetryAfter(response.headers.get("retry-after") ?? ""),
       text: decodeUtf8(await readBodyUpTo(response, maxResponseBytes, createTooLongError)),
     };
   } catch (cause) {
@@ -157,11 +189,21 @@ async function fetchFromWitness(url: string, options: RequestInit): Promise<Witn
   }
 }
 
+/** A mistaken header must not end all requests for good. */
+const maxRetryAfterMs = 7 * 86_400_000;
+
+/** The header is a number of seconds, or a date (RFC 9110 §10.2.3). Anything else gives 0. */
+function parseRetryAfter(text: string): number {
+  const delayMs = /^\d+$/.test(text) ? Number(text) * 1000 : Date.parse(text) - Date.now();
+  return delayMs > 0 ? Math.min(delayMs, maxRetryAfterMs) : 0;
+}
+
 const createTooLongError = () => new AttestryError("MALFORMED_REQUEST", "The witness's answer is too long.");
 
 const hintByStatus: Readonly<Record<number, string>> = {
   403: " Give its operator the log's current verifier key.",
-  404: " Its operator has yet to accept this log: attestry witness accept ADDRESS.",
+  404: " Its operator has yet to accept this log (docs/witness.md).",
+  429: " It asks for fewer requests (docs/public-witnesses.md).",
 };
 
 async function readCosignatures(
@@ -172,7 +214,10 @@ async function readCosignatures(
   if (response.status === 422) throw createOtherHistoryError(target, head, undefined);
   if (response.status !== 200) {
     const hint = hintByStatus[response.status] ?? "";
-    throw new AttestryError("UNAVAILABLE_SERVER", `The witness answered with status ${response.status}.${hint}`);
+    const data = { retryAfterMs: response.retryAfterMs };
+    throw new AttestryError("UNAVAILABLE_SERVER", `The witness answered with status ${response.status}.${hint}`, {
+      data,
+    });
   }
   const { text } = parseNote(head.note);
   const signatures = parseSignatureLines(response.text).filter((line) =>

@@ -1,6 +1,9 @@
 /** The settings that name who vouches for the log and its papers: witnesses, ledgers, authorities, the PDF certificate. */
 import { httpUrlFormat, patternFormat, type SettingGroup, urlAndFileFormat, wholeNumberFormat } from "./setting.ts";
 
+/** One request every ten minutes. `attestry trust export --format log-list` declares the same rate. */
+export const defaultWitnessRequestsPerDay = 144;
+
 export const witnessSettings: SettingGroup = {
   title: "Witnesses",
   settingsByName: {
@@ -23,6 +26,19 @@ export const witnessSettings: SettingGroup = {
       example: "witnesses.policy",
       path: "whole",
       replaces: ["witness", "quorum"],
+    },
+    publicWitness: {
+      flags: "--public-witness <vkey=url...>",
+      description:
+        "request this witness's cosignatures at a slow pace, and never wait for it (docs/public-witnesses.md)",
+      example: "[witness.example.net+7f80…=https://witness.example.net]",
+      format: patternFormat(/^.+=https?:\/\/.+$/, "a verifier key and an address, with = between them"),
+    },
+    publicWitnessPerDay: {
+      flags: "--public-witness-per-day <n>",
+      description: `the most requests a day to each public witness (default: ${defaultWitnessRequestsPerDay})`,
+      example: "288",
+      format: wholeNumberFormat(1, 86_400),
     },
     runBy: {
       flags: "--run-by <name=organization>",

@@ -12,6 +12,8 @@ import {
   wholeNumberFormat,
 } from "./setting.ts";
 
+export { defaultWitnessRequestsPerDay } from "./evidence-settings.ts";
+
 export { ipRangeFormat, logLevels, type Setting, type SettingGroup };
 
 /** The settings file in a data folder. */
