@@ -375,7 +375,7 @@ export interface Case {
 export interface CheckItem {
   /** The check's name, as in `attestry doctor` and the metrics */
   readonly check: string;
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -1171,6 +1171,42 @@ export interface PackagePreview {
 export interface PackingProgress {
   readonly read: number;
   readonly size: number;
+}
+
+/** Another office that vouches for this one, or this one for it */
+export interface Pairing {
+  readonly id: string;
+  readonly state: "invited" | "comparing" | "confirmed" | "active" | "ended" | "withdrawn";
+  /** When it got that state, RFC 3339 */
+  readonly since: string;
+  /** Whether this office asks the other to cosign its log */
+  readonly asksToCosign: boolean;
+  /** Until it is accepted: the text for the other administrator */
+  readonly invitation?: string;
+  /** The name that the other office gives itself */
+  readonly organization?: string;
+  readonly url?: string;
+  /** Whether the other office asks this one */
+  readonly isAskedToCosign?: boolean;
+  /** Until it is confirmed: the code to compare */
+  readonly code?: string;
+  readonly endedBy?: "us" | "them" | "renewal";
+  /** What this office has found (docs/witness.md) */
+  readonly condition?: "working" | "waiting" | "silent" | "refuses" | "shorter" | "rewritten" | "outdated" | "memory-lost";
+  /** An error's own message */
+  readonly problem?: string;
+  /** Set if it has stopped cosigning */
+  readonly witnessCondition?: "silent" | "refuses";
+}
+
+/** The office's pairings and open invitations */
+export interface PairingList {
+  /** The oldest first */
+  readonly pairings: readonly Pairing[];
+  /** Whether the notary knows its own address, which pairing needs */
+  readonly hasAddress: boolean;
+  /** Whether one more office may be asked to cosign */
+  readonly canAskMore: boolean;
 }
 
 /** A registered step that has a paper among its documents */

@@ -22,6 +22,7 @@ export {
 } from "./name-formats.ts";
 export { createNotaryClient, type EntryQuery, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 export type { HistorySpan, NotaryStatus } from "./notary-status.ts";
+export { createPairingClient, type PairingClient } from "./pairing-client.ts";
 export { recordStateOf } from "./record-state.ts";
 export { maxDocumentBytes } from "./register-casework-client.ts";
 export { createRegisterClient, type RegisterClient, type RegisterClientOptions } from "./register-client.ts";

@@ -68,6 +68,26 @@ export interface AccessTables {
   };
   packages: { id: string; kind: string; expires_at: number; content: string; seal: string | null };
   request_keys: { id: string; request: string; expires_at: number; seal: string | null };
+  pairings: {
+    id: string;
+    state: string;
+    since: number;
+    asks: number;
+    keys_id: string;
+    partner: string | null;
+    code: string | null;
+    was_confirmed: number;
+    ended_by: string | null;
+    rewritten_at: number | null;
+  };
+  witnessed_logs: {
+    id: string;
+    version: number;
+    note: string | null;
+    key_history: string | null;
+    cosigned_at: number;
+    seal: string | null;
+  };
   actions: { sequence: Generated<number>; event: Uint8Array; entry_index: number | null };
   invitations: { key: string; name: string; by: string; kind: string; expires_at: number; seal: string | null };
 }
@@ -230,6 +250,35 @@ async function addRequestKeys({ createTable, createIndex }: Migrator): Promise<v
   await createIndex("request_keys", ["expires_at"]);
 }
 
+async function addPairings({ createTable }: Migrator): Promise<void> {
+  await createTable("pairings", {
+    columns: {
+      id: "id",
+      state: "id",
+      since: "integer",
+      asks: "integer",
+      keys_id: "id",
+      "partner?": "long",
+      "code?": "id",
+      was_confirmed: "integer",
+      "ended_by?": "id",
+      "rewritten_at?": "integer",
+    },
+    key: ["id"],
+  });
+  await createTable("witnessed_logs", {
+    columns: {
+      id: "id",
+      version: "integer",
+      "note?": "long",
+      "key_history?": "long",
+      cosigned_at: "integer",
+      "seal?": "text",
+    },
+    key: ["id"],
+  });
+}
+
 const updateAndDelete = ["UPDATE", "DELETE"] as const;
 
 export const accessSchema: DatabaseSchema<AccessTables> = {
@@ -250,6 +299,8 @@ export const accessSchema: DatabaseSchema<AccessTables> = {
     disclosures: { allowedChanges: ["UPDATE"], sharedName: "access_disclosure", isOptional: true },
     packages: { allowedChanges: ["DELETE"], sharedName: "access_package", isOptional: true },
     request_keys: { allowedChanges: ["DELETE"], sharedName: "access_request_key", isOptional: true },
+    pairings: { allowedChanges: ["UPDATE"], sharedName: "access_pairing", isOptional: true },
+    witnessed_logs: { allowedChanges: updateAndDelete, sharedName: "access_witnessed_log", isOptional: true },
   },
   migrations: [
     { up: createTables },
@@ -262,5 +313,6 @@ export const accessSchema: DatabaseSchema<AccessTables> = {
     { up: addDisclosures, isOptionalForReaders: true },
     { up: addRequestKeys, isOptionalForReaders: true },
     { up: ({ widenColumn }) => widenColumn("webhooks", "url"), isOptionalForReaders: true },
+    { up: addPairings, isOptionalForReaders: true },
   ],
 };

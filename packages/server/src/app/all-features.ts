@@ -4,6 +4,8 @@ import { evidenceFeature } from "../features/evidence/evidence-feature.ts";
 import type { Feature } from "../features/feature.ts";
 import type { GuardRouteContext } from "../features/guards/guard-routes.ts";
 import { guardsFeature } from "../features/guards/guards-feature.ts";
+import { pairingFeature } from "../features/pairing/pairing-feature.ts";
+import type { PairingRouteContext } from "../features/pairing/pairing-routes.ts";
 import { programsFeature } from "../features/programs/programs-feature.ts";
 import type { ProgramRouteContext } from "../features/programs/routes/program-route-context.ts";
 import { registersFeature } from "../features/registers/registers-feature.ts";
@@ -20,6 +22,7 @@ export interface FeatureRouteContext
     RegisterRouteContext,
     GuardRouteContext,
     WalletRouteContext,
+    PairingRouteContext,
     ProgramRouteContext {}
 
 /** The audit and the repair take the features' collections in this order. */
@@ -30,4 +33,5 @@ export const allFeatures: readonly Feature<FeatureRouteContext>[] = [
   vaultFeature,
   registersFeature,
   evidenceFeature,
+  pairingFeature,
 ];

@@ -9,6 +9,7 @@ import { createSecretMatcher } from "../access/secrets.ts";
 import { slowFailedSignIns } from "../access/slow-failed-sign-ins.ts";
 import type { DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import type { Guards } from "../features/guards/guards.ts";
+import type { Pairings } from "../features/pairing/pairings.ts";
 import type { Programs } from "../features/programs/programs.ts";
 import type { Registers } from "../features/registers/registers.ts";
 import type { Wallets } from "../features/registers/wallets/wallets.ts";
@@ -96,6 +97,8 @@ export interface AppOptions extends AppSettings {
   readonly alarms?: Alarms;
   /** The guards that report to this notary; without it their routes do not exist. */
   readonly guards?: Guards;
+  /** The offices that this one is paired with; without it the notary is no witness. */
+  readonly pairings?: Pairings;
   /** The programs that the notary signs for; without it their routes do not exist. */
   readonly programs?: Programs;
   /** Mail and webhook; without it the test notice's route does not exist. */

@@ -6,6 +6,7 @@ import type { SecurityLog } from "../platform/http/security-log.ts";
 import { type CheckItem, runChecks } from "./checks/finding.ts";
 import { folderChecks } from "./checks/folder-checks.ts";
 import { type OfficeSubject, officeChecks } from "./checks/office-checks.ts";
+import { partnerChecks } from "./checks/partner-checks.ts";
 import { type ProcessSubject, processChecks } from "./checks/process-checks.ts";
 import { statusChecks } from "./checks/status-checks.ts";
 import { storageChecks } from "./checks/storage-checks.ts";
@@ -18,7 +19,7 @@ import type { ServerOptions } from "./server-options.ts";
 import type { BaseServices } from "./start-base-services.ts";
 import type { Features } from "./start-features.ts";
 
-export interface CheckDeps extends BaseServices, Pick<Features, "access" | "guards" | "registers"> {
+export interface CheckDeps extends BaseServices, Pick<Features, "access" | "guards" | "pairings" | "registers"> {
   readonly securityLog: SecurityLog;
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   readonly servedTls: ServedTls;
@@ -43,6 +44,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       mailTriedAt = now;
       await notices.probeMail();
     }
+    if (isScheduled) await deps.pairings.visitPartners();
     // A problem is looked at in each run, so that its end is seen soon.
     const hasProblem = costly?.items.some(({ result }) => result !== "pass");
     if (costly === undefined || !isScheduled || isDue(costly.time) || hasProblem)
@@ -59,6 +61,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       ...costly.items,
       ...(await runChecks(folderChecks, { folder, now, running })),
       ...(await runChecks(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
+      ...(await runChecks(partnerChecks, { listPairings: deps.pairings.list, now })),
       ...processItems,
       ...(await runChecks(tokenChecks, deps.access)),
       ...(await runChecks(officeChecks, { ...describeOffice(options, deps, now), processItems })),

@@ -5,6 +5,7 @@ import type { Logger } from "pino";
 import { type AccessControl, loadAccessControl } from "../access/access-control.ts";
 import { createDisclosureService, type DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import { loadGuards } from "../features/guards/guards.ts";
+import { loadPairings } from "../features/pairing/pairings.ts";
 import { createPrograms } from "../features/programs/programs.ts";
 import { openRegisters } from "../features/registers/open-registers.ts";
 import { createWallets } from "../features/registers/wallets/wallets.ts";
@@ -29,7 +30,8 @@ import { recoverFirstSignerKey } from "./upgrade/recover-first-signer-key.ts";
 import { registersUpgrade } from "./upgrade/registers/index.ts";
 
 /** What the routes get of each feature. */
-export interface Features extends Required<Pick<AppOptions, "guards" | "vault" | "registers" | "wallets">> {
+export interface Features
+  extends Required<Pick<AppOptions, "guards" | "pairings" | "vault" | "registers" | "wallets">> {
   readonly access: AccessControl;
   readonly disclosing: DisclosureService;
   readonly programs: ReturnType<typeof createPrograms>;
@@ -66,6 +68,10 @@ export async function startFeatures(
     logger,
   });
   cleanup.defer(access.close);
+  const allowedNetworks = options.alertNetworks ?? [];
+  // Before anything is registered, since a partner may know that this copy lacks entries.
+  const pairings = await loadPairings({ folder: folder.folder, notary, access, allowedNetworks, logger });
+  cleanup.defer(pairings.close);
   // Before the registers open, which write a new address into their rules.
   const waysIn = await checkWaysIn(options, {
     folder,
@@ -89,7 +95,7 @@ export async function startFeatures(
     notary,
     access,
     agencyName: agency?.name,
-    allowedNetworks: options.alertNetworks ?? [],
+    allowedNetworks,
     now,
     logger,
   });
@@ -176,6 +182,7 @@ export async function startFeatures(
   return {
     access,
     guards,
+    pairings,
     programs,
     vault,
     disclosing,

@@ -64,7 +64,8 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
 
   function connect(configured: readonly WitnessOption[], partners: PartnerWitnesses) {
     const pace = options.witnessGroup === undefined ? {} : { intervalMs: partnerIntervalMs };
-    const all = [...configured, ...partners.current.map((partner) => ({ ...partner, ...pace }))].map(toTarget);
+    const furtherPartners = partners.current.filter(({ url }) => !configured.some((witness) => witness.url === url));
+    const all = [...configured, ...furtherPartners.map((partner) => ({ ...partner, ...pace }))].map(toTarget);
     const targets = all.filter(({ intervalMs }) => intervalMs === undefined);
     const pacedTargets = all.flatMap(({ intervalMs, ...target }) => (intervalMs ? { ...target, intervalMs } : []));
     const quorum = options.witnessQuorum ?? majorityOf(targets.length);

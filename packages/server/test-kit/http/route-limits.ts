@@ -3,6 +3,7 @@ import { signInLimits } from "../../src/access/routes/sign-in-limits.ts";
 import { portalLimit } from "../../src/app/routes/portal-routes.ts";
 import { recipientLimits } from "../../src/features/evidence/disclosure/routes/recipient-limits.ts";
 import { guardLimits } from "../../src/features/guards/guard-limits.ts";
+import { pairingLimits } from "../../src/features/pairing/pairing-routes.ts";
 import { verifyLimits } from "../../src/features/programs/routes/verify-limits.ts";
 import { registerLimits } from "../../src/features/registers/routes/register-limits.ts";
 import { walletLimits } from "../../src/features/registers/wallets/wallet-limits.ts";
@@ -19,6 +20,7 @@ export const allRouteLimits: ReadonlyMap<string, RouteLimit> = new Map(
     signIn: signInLimits,
     verify: verifyLimits,
     guard: guardLimits,
+    pairing: pairingLimits,
     recipient: recipientLimits,
     register: registerLimits,
     wallet: walletLimits,

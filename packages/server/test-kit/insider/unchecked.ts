@@ -23,6 +23,7 @@ const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
   ],
   [/^delete (sessions|invitations)$/, "that is a sign-out, or a code that has expired"],
   [/^delete packages$/, "the package is then refused, and is made again"],
+  [/^delete witnessed_logs$/, "the notary then cosigns no more for that log, and its checks say so"],
   [/^delete request_keys$/, "the key is then forgotten, as when it expires"],
   [/^delete (vault_upload|cosigned)$/, "the client uploads again, and the witness cosigns again"],
 ];

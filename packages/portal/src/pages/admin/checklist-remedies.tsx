@@ -63,7 +63,9 @@ export function Remedy(props: ChecklistItemProps): VNode {
       {settingsByCode[code] !== undefined && <CodeSample intro={words.setting} text={settingsByCode[code]} />}
       {check === "backup" && isUnresolved && !isSetUp && <CodeSample intro={words.setting} text="backupTo: FOLDER" />}
       {code === "witness-missing" && (
-        <CodeSample intro={words.command} text="attestry witness add https://witness.example.gov --data DATA_FOLDER" />
+        <a class="usa-button usa-button--outline" href="/admin/partners">
+          {words.pair}
+        </a>
       )}
       {isUnresolved && ["staff", "admins", "officers"].includes(check) && (
         <a class="usa-button usa-button--outline" href="/admin/people">

@@ -14,6 +14,7 @@ import { ChecklistSection } from "./checklist-section.tsx";
 import { Devices } from "./devices.tsx";
 import { Issuers } from "./issuers.tsx";
 import { NetworkSection } from "./networks.tsx";
+import { Partners } from "./partners/index.tsx";
 import { People } from "./people/index.tsx";
 import { RestoreSection } from "./restore-section.tsx";
 import { Sessions } from "./sessions.tsx";
@@ -39,6 +40,7 @@ const sections: readonly Section[] = [
   { name: "tokens", permissions: ["access:manage"], View: Tokens },
   { name: "sessions", permissions: ["access:manage"], View: Sessions },
   { name: "devices", permissions: ["device:read"], View: Devices },
+  { name: "partners", permissions: ["access:manage"], View: Partners },
   { name: "places", permissions: adminPermissions, View: AnchoringSection },
   { name: "networks", permissions: ["access:manage"], View: NetworkSection },
   { name: "vault", permissions: ["vault:manage", "audit:run"], View: VaultSection },

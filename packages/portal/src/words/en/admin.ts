@@ -2,6 +2,7 @@
 import { limitTexts } from "./admin-limits.ts";
 import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
+import { partners } from "./partners.ts";
 import { restore } from "./restore.ts";
 
 export const words = {
@@ -18,6 +19,7 @@ export const words = {
   navigation: "Sections of the administration",
   checklist: checklist as typeof checklist,
   restore: restore as typeof restore,
+  partners: partners as typeof partners,
   registers: "Registers and their forms",
   sections: {
     checklist: "Checklist",
@@ -27,6 +29,7 @@ export const words = {
     tokens: "Roles and tokens",
     sessions: "Who is signed in",
     devices: "Cameras",
+    partners: "Partner offices",
     places: "Witnesses and ledgers",
     networks: "Ledger network",
     vault: "Retention and keys",
@@ -380,6 +383,9 @@ export const words = {
       "token-adopted": "Token of an earlier version recorded",
       "token-revoked": "Token or certificate revoked",
       "session-ended": "Person signed out",
+      "pairing-changed": "Step of a pairing with another office",
+      "partner-log-rewritten": "A partner office’s log was found rewritten",
+      "witness-keys-replaced": "Keys for vouching replaced",
       "disclosure-changed": "Step of a disclosure",
       "time-stamps-chosen": "Public time stamps turned on or off",
       "restore-confirmed": "Restore confirmed",

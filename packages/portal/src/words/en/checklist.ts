@@ -129,7 +129,7 @@ export const checklist = {
     mail: "mail",
   },
   setting: "Write this, with your own values, into settings.yaml in the notary’s data folder, and restart the notary:",
-  command: "On the notary’s machine, with the witness’s address and the notary’s folder:",
+  pair: "Pair with another office",
   manual: (title: string): string => `In the manual: ${title}`,
   stamps: {
     offer: "It is free. Only a hash leaves the office: no record, name or number. The manual links their terms.",

@@ -9,6 +9,16 @@ export const attention: typeof en = {
   codes: {
     "deputies-missing": ({ about, names }) => `${about}: solo hay una persona nombrada como ${names}.`,
     "holidays-ending": ({ about, day }) => `${about}: su lista de días festivos termina el ${day}.`,
+    "partner-waiting": ({ about }) => `${about} aún no ha confirmado la asociación.`,
+    "partner-silent": ({ about }) =>
+      `${about} no contesta, así que usted no puede responder por sus nuevos documentos.`,
+    "partner-refuses": ({ about }) => `${about} ha visto otro historial de esta bitácora.`,
+    "partner-shorter": ({ about }) => `A la bitácora de ${about} le faltan entradas por las que usted respondió.`,
+    "partner-rewritten": ({ about }) => `La bitácora de ${about} contradice aquello por lo que usted respondió.`,
+    "partner-outdated": ({ about }) => `Su oficina tiene claves nuevas. Vuelva a asociarse con ${about}.`,
+    "partner-memory-lost": ({ about }) =>
+      `Falta su constancia de aquello por lo que respondió, o es antigua: ${about}.`,
+    "partner-ended": ({ about }) => `${about} terminó la asociación.`,
     "tls-expiring": ({ day }) => `El certificado del sitio web vence el ${day}.`,
     "tls-expired": ({ day }) => `El certificado del sitio web venció el ${day}.`,
     "tls-misnamed": () => "El certificado del sitio web es de otra dirección, así que los navegadores lo rechazan.",

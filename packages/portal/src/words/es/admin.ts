@@ -3,6 +3,7 @@ import type { words as en } from "../en/admin.ts";
 import { limitTexts } from "./admin-limits.ts";
 import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
+import { partners } from "./partners.ts";
 import { restore } from "./restore.ts";
 
 export const words: typeof en = {
@@ -19,6 +20,7 @@ export const words: typeof en = {
   navigation: "Secciones de la administración",
   checklist,
   restore,
+  partners,
   registers: "Los registros y sus formularios",
   sections: {
     checklist: "Lista de tareas",
@@ -28,6 +30,7 @@ export const words: typeof en = {
     tokens: "Funciones y claves de acceso",
     sessions: "Sesiones abiertas",
     devices: "Cámaras",
+    partners: "Oficinas asociadas",
     places: "Testigos y libros mayores",
     networks: "Red de libro mayor",
     vault: "Conservación y claves",
@@ -383,6 +386,9 @@ export const words: typeof en = {
       "token-adopted": "Clave de acceso de una versión anterior registrada",
       "token-revoked": "Clave de acceso o certificado revocado",
       "session-ended": "Sesión cerrada por un administrador",
+      "pairing-changed": "Paso de una asociación con otra oficina",
+      "partner-log-rewritten": "Se detectó que una oficina asociada reescribió su bitácora",
+      "witness-keys-replaced": "Claves para responder por otros sustituidas",
       "disclosure-changed": "Paso de una entrega de pruebas",
       "time-stamps-chosen": "Sellos de tiempo públicos activados o desactivados",
       "restore-confirmed": "Restauración confirmada",

@@ -132,7 +132,7 @@ export const checklist: typeof en = {
   },
   setting:
     "Escriba esto, con sus propios valores, en settings.yaml, en la carpeta de datos del servicio, y reinícielo:",
-  command: "En la máquina del servicio, con la dirección del testigo y la carpeta del servicio:",
+  pair: "Asociarse con otra oficina",
   manual: (title) => `En el manual (en inglés): ${title}`,
   invite: "Invitar a personas",
   reviewTokens: "Asumir o revocar claves de acceso",

@@ -11,7 +11,7 @@ import { postJson, startTestServer, type TestServer } from "../../../test-kit/no
 import { registerLimits } from "../../features/registers/routes/register-limits.ts";
 import { defaultStrangerLimits } from "../../features/registers/store/state/stranger-quota.ts";
 import { notaryLimits } from "../../notary/routes/notary-limits.ts";
-import { witnessLimits } from "../../notary/witness/witness-app.ts";
+import { witnessLimits } from "../../notary/witness/witness-routes.ts";
 import { formatCount, formatSize } from "../../platform/http/format-limits.ts";
 import type { RateLimit } from "../../platform/http/rate-limit.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
@@ -143,7 +143,7 @@ test("the manual has the limits of the code, and all that /docs cannot state", a
   const { apply, attach } = registerLimits;
   const [, routes] = await withRoutes(() => startTestServer(t, smallPortal(t)));
   const hidden = routes.filter(isHidden).flatMap(({ config }) => config?.limit ?? []);
-  const witness = { description: "requests to a witness server", ...witnessLimits };
+  const witness = witnessLimits;
   const rows = [...new Set([commonLimits.general, batch, search, apply, attach, ...hidden]), witness].map(
     ({ description, maxBodyBytes, requestRate, byteRate }) =>
       `| ${description} | ${maxBodyBytes === 0 ? "" : formatSize(maxBodyBytes)} | ${rate(requestRate, formatCount)} | ${rate(byteRate, formatSize)} |`.replace(

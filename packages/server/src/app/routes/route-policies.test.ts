@@ -10,7 +10,7 @@ import { allRouteLimits } from "../../../test-kit/http/route-limits.ts";
 import { withRoutes } from "../../../test-kit/http/routes.ts";
 import { startTestServer } from "../../../test-kit/notary.ts";
 import type { Witness } from "../../notary/witness/witness.ts";
-import { createWitnessApp, witnessLimits } from "../../notary/witness/witness-app.ts";
+import { createWitnessApp } from "../../notary/witness/witness-app.ts";
 import { formatByteRate, formatRate, formatSize } from "../../platform/http/format-limits.ts";
 import { commonLimits, type RouteLimit } from "../../platform/http/route-limit.ts";
 import { createApp } from "../app.ts";
@@ -80,7 +80,6 @@ test("every route has the policy that the committed table states", async (t) => 
   t.after(() => witnessApp.close());
   const fullRows = new Set(routes.map((route) => formatRoutes([route])));
   const replacingRoutes = bareRoutes.filter((route) => !fullRows.has(formatRoutes([route])));
-  const witnessLimit = { description: "requests to a witness server", ...witnessLimits };
 
   const table = `# The policy of every route
 
@@ -108,7 +107,7 @@ ${formatRoutes(replacingRoutes)}
 
 ## A witness server
 
-Anybody may call these routes, and all of them count toward the limit "witness". A witness is never closed.
+Anybody may call these routes, and all of them count toward the limit pairing.witness. A witness is never closed.
 
 ${formatTable(
   ["method", "address"],
@@ -119,7 +118,7 @@ ${formatTable(
 
 If the last cell is empty, the limit applies to every client, unless only its own machine can reach the server.
 
-${formatLimits([...allRouteLimits, ["witness", witnessLimit]])}
+${formatLimits([...allRouteLimits])}
 `;
   if (process.env["ATTESTRY_TEST_UPDATE"] === "1") writeFileSync(tablePath, table);
   const committedLines = new Set(readFileSync(tablePath, "utf8").split(/\r?\n/));

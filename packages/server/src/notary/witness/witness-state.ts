@@ -44,6 +44,11 @@ const keyHistorySchema: Schema<KeyHistory> = v.object({
   earlierKeys: v.optional(v.array(keyGenerationSchema)),
 });
 
+/** @throws FATAL_CORRUPT */
+export function parseKeyHistory(json: string, origin: string): KeyHistory {
+  return parseStoredJson(json, keyHistorySchema, `The key history of ${origin}`);
+}
+
 /**
  * Opens the file, or creates it.
  * @throws CONFLICT_LOCKED when another process has it open, FATAL_CORRUPT, UNAVAILABLE_STORAGE
@@ -77,9 +82,7 @@ export async function openWitnessState(path: string): Promise<WitnessState> {
 
     readKeys(origin) {
       const history = historyJsonByOrigin.get(origin);
-      return history === undefined
-        ? undefined
-        : parseStoredJson(history, keyHistorySchema, `The key history of ${origin}`);
+      return history === undefined ? undefined : parseKeyHistory(history, origin);
     },
 
     async putKeys(newHistory) {

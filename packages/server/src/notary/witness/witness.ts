@@ -63,8 +63,8 @@ export interface WitnessOptions {
   readonly logs: readonly string[];
   /** Further logs, whose origin need not be their key's name. */
   readonly listed?: readonly { readonly origin: string; readonly vkey: string }[] | undefined;
-  readonly state: WitnessState;
-  readonly watermark: WitnessWatermark;
+  readonly state: Pick<WitnessState, "getHead" | "advanceHead" | "readKeys">;
+  readonly watermark: Pick<WitnessWatermark, "setCosignedSize" | "putKeys">;
   /** Whole seconds of Unix time. */
   readonly now?: () => number;
 }

@@ -78,10 +78,56 @@ const maxResponseLength = 4096;
  * Sends a POST request to an untrusted URL, without following redirects.
  * @throws POLICY_FORBIDDEN for an address that is not public, UNAVAILABLE_SERVER when it does not answer
  */
-export async function postToUntrustedUrl(
+export async function postToUntrustedUrl(url: string, options: PostOptions): Promise<PostResponse> {
+  const maxBytes = 3 * maxResponseLength; // UTF-8 has at most three bytes for each of a string's code units
+  const { status, body } = await requestUntrustedUrl(url, { ...options, method: "POST", maxBytes });
+  return { status, text: body.toString("utf8").slice(0, maxResponseLength) };
+}
+
+/**
+ * A `fetch` for untrusted URLs, with the rules and errors of `postToUntrustedUrl`. A request's body must be text or bytes.
+ * Of the response's headers, only Retry-After is kept.
+ * @param maxBytes a longer response is refused
+ */
+export function createUntrustedFetch(
+  allowedNetworks: PrivateNetworks,
+  maxBytes: number,
+): (url: string, init: RequestInit) => Promise<Response> {
+  return async (url, init) => {
+    const { status, body, retryAfter } = await requestUntrustedUrl(url, {
+      method: init.method ?? "GET",
+      headers: Object.fromEntries(new Headers(init.headers)),
+      body: (init.body ?? "") as string | Uint8Array,
+      signal: init.signal ?? undefined,
+      allowedNetworks,
+      maxBytes,
+    });
+    if (body.length > maxBytes || status < 200 || status > 599)
+      throw new AttestryError("UNAVAILABLE_SERVER", `The answer of ${new URL(url).host} is too long, or is not HTTP.`);
+    const headers = retryAfter === undefined ? {} : { "retry-after": retryAfter };
+    const hasBody = ![204, 205, 304].includes(status);
+    return new Response(hasBody ? new Uint8Array(body) : null, { status, headers });
+  };
+}
+
+interface UntrustedRequest extends Pick<PostOptions, "headers" | "allowedNetworks"> {
+  readonly method: string;
+  readonly body: string | Uint8Array;
+  readonly signal: AbortSignal | undefined;
+  /** Reading stops as soon as the response's body is longer. */
+  readonly maxBytes: number;
+}
+
+interface UntrustedResponse {
+  readonly status: number;
+  readonly body: Buffer;
+  readonly retryAfter: string | undefined;
+}
+
+async function requestUntrustedUrl(
   url: string,
-  { headers, body, allowedNetworks, signal }: PostOptions,
-): Promise<PostResponse> {
+  { method, headers, body, allowedNetworks, signal, maxBytes }: UntrustedRequest,
+): Promise<UntrustedResponse> {
   const { protocol, hostname } = new URL(url);
   const host = hostname.replace(/^\[|\]$/g, "");
   const isEncrypted = protocol === "https:";
@@ -89,27 +135,29 @@ export async function postToUntrustedUrl(
     throw new AttestryError("POLICY_FORBIDDEN", "The address must begin with https://.");
   const isAllowedAddress = (address: string): boolean => isAllowed(address, allowedNetworks, isEncrypted);
   if (isIP(host) !== 0 && !isAllowedAddress(host)) throw createNotPublicError(host);
-  const { promise, resolve, reject } = Promise.withResolvers<PostResponse>();
+  const { promise, resolve, reject } = Promise.withResolvers<UntrustedResponse>();
   const { request: send } = isEncrypted
     ? process.getBuiltinModule("node:https")
     : process.getBuiltinModule("node:http");
-  const lengthHeader = { "content-length": String(Buffer.byteLength(body)) };
+  const lengthHeader = method === "GET" ? {} : { "content-length": String(Buffer.byteLength(body)) };
   const options = {
-    method: "POST",
+    method,
     headers: { ...headers, ...lengthHeader },
     agent: false,
     signal,
     lookup: createRestrictedLookup(isAllowedAddress),
   };
   const request = send(url, options, (response) => {
-    let text = "";
-    response.setEncoding("utf8");
-    response.on("data", (chunk: string) => {
-      text += chunk;
-      if (text.length > maxResponseLength) response.destroy();
+    const chunks: Buffer[] = [];
+    let length = 0;
+    response.on("data", (chunk: Buffer) => {
+      chunks.push(chunk);
+      length += chunk.length;
+      if (length > maxBytes) response.destroy();
     });
     response.on("error", reject);
-    response.on("close", () => resolve({ status: response.statusCode ?? 0, text: text.slice(0, maxResponseLength) }));
+    const retryAfter = response.headers["retry-after"];
+    response.on("close", () => resolve({ status: response.statusCode ?? 0, body: Buffer.concat(chunks), retryAfter }));
   });
   request.on("error", reject);
   request.end(body);

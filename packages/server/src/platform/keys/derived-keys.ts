@@ -23,6 +23,15 @@ export function createEd25519SignerFromSeed(seed: Uint8Array): Signer {
   );
 }
 
+/** PKCS#8 of an ML-DSA-44 key in its seed form, up to the seed's 32 bytes. */
+const mlDsa44Prefix = Buffer.from("3034020100300b060960864801650304031104228020", "hex");
+
+export function createMlDsaSignerFromSeed(seed: Uint8Array): Signer {
+  return createThreadSigner(
+    createPrivateKey({ key: Buffer.concat([mlDsa44Prefix, seed]), format: "der", type: "pkcs8" }),
+  );
+}
+
 /** An ES256 signer. All but one in four billion seeds are valid keys. */
 export function createP256SignerFromSeed(seed: Uint8Array): Signer {
   const curve = createECDH("prime256v1");

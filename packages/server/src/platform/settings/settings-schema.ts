@@ -186,7 +186,7 @@ const clientSettings: SettingGroup = {
     alertsWithin: {
       flags: "--alerts-within <addresses>",
       description:
-        "allow subscribers' and vendors' webhooks in these private networks: IP addresses or CIDR ranges, separated by commas",
+        "allow webhooks and partner offices in these private networks: IP addresses or CIDR ranges, separated by commas",
       example: "10.0.0.0/8",
       format: ipRangeFormat,
       list: "commas",

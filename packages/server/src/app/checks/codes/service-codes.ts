@@ -69,7 +69,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   "witness-idle": unknown(({ about, time }) => [`${about} has had nothing to cosign since ${time}.`]),
   "witness-missing": toDo(() => [
     "No witness would notice an old copy or a fork of the log.",
-    "Add one: attestry witness add URL (docs/witness.md).",
+    "Pair with another office, in Administration, Partner offices (docs/witness.md).",
   ]),
   "witness-silent": warn(
     "a witness does not cosign",

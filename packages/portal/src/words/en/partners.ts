@@ -1,0 +1,88 @@
+/** English words of the section in which offices are paired. */
+import type { Pairing } from "@attestry/core/client";
+
+const conditions: Record<NonNullable<Pairing["condition"]>, string> = {
+  working: "The pairing works.",
+  waiting: "Waiting for their administrator to confirm the code too.",
+  silent: "Their notary is silent, so you cannot vouch for their new records. Call their administrator.",
+  refuses: "They refuse to vouch for you: they have seen a different history of your log.",
+  shorter: "Their log lacks entries that you have vouched for. Call their administrator.",
+  rewritten:
+    "Alarm: their log contradicts what you have vouched for. Tell the head of your office. The evidence is in the record of actions.",
+  outdated:
+    "Your office has new keys, as after a restore, so it no longer vouches for them. Send them a new invitation.",
+  "memory-lost":
+    "Your record of what you have vouched for is missing or old, so you no longer vouch for them. Make new keys, and pair again.",
+};
+
+export const partners = {
+  intro:
+    "Two offices can vouch for each other. Each would then notice if the other’s log were ever rewritten. No record and no name of a person leaves your office.",
+  manual: "In the manual: pair with another office",
+  noAddress:
+    "The other office must be able to reach your notary. First give it a public address, as the checklist says.",
+  none: "Your office is not paired with any other.",
+  invite: "Invite an office",
+  makeInvitation: "Make an invitation",
+  accept: "Accept an invitation",
+  acceptInvitation: "Accept the invitation",
+  invitation: "Invitation",
+  pasteHint: "Paste the text that the other administrator has sent you.",
+  sendHint: "Send this text to the other office’s administrator, for example by email. It works once, for 14 days.",
+  copy: "Copy",
+  copied: "Copied.",
+  copyByHand: "Select the text, and copy it.",
+  ask: "Ask them to vouch for our records",
+  askHint: "Without this, only you vouch for them, as a state archive does for its counties.",
+  askLimit: "Enough offices vouch for you already. You can still vouch for this one.",
+  openInvitation: "Waiting for an office to accept",
+  directions: {
+    both: "You vouch for each other.",
+    them: "They vouch for you.",
+    us: "You vouch for them.",
+  },
+  compare:
+    "Call their administrator, at a number that you already know, and read this code to each other. Also check their name and address above.",
+  confirm: "The codes match",
+  conditions: conditions as typeof conditions,
+  witnessSilent: "They have stopped vouching for your new records. Call their administrator.",
+  working: "Working",
+  attention: "Needs attention",
+  since: "Since",
+  endedBy: {
+    us: "You have ended this pairing. Earlier proofs keep their confirmation.",
+    them: "They have ended this pairing. Earlier proofs keep their confirmation.",
+    renewal: "A new pairing has replaced this one. Earlier proofs keep their confirmation.",
+  },
+  former: (count: number): string => `Former partners (${count})`,
+  cancel: "Call it off",
+  cancelTitle: "Call off this pairing?",
+  cancelText:
+    "Do so if the codes differ: somebody else may have answered in the other office’s place. You can start again.",
+  end: "End the pairing",
+  endTitle: "End this pairing?",
+  endText:
+    "Neither office then vouches for the other’s new records, and they are told. Earlier proofs keep their confirmation.",
+  acknowledge: "Take note",
+  acknowledgeTitle: "Take note of this?",
+  acknowledgeText: "The people on duty are then no longer reminded of it.",
+  withdraw: "Stop trusting",
+  withdrawTitle: "Stop trusting their earlier confirmations?",
+  withdrawText:
+    "Do so only if their keys were stolen. They leave your trust file, and earlier proofs lose their confirmation.",
+  newKeys: "Make new keys",
+  newKeysTitle: "Vouch for others with new keys?",
+  newKeysText: "Each office that you vouch for must then pair with you again.",
+  errors: {
+    MALFORMED_REQUEST: "This is not a whole invitation of another office. Copy all of it, and try again.",
+    NOT_FOUND: "This invitation was used or called off, or has expired. Start again with a new one.",
+    CONFLICT_EXISTS:
+      "Your office has made or used this invitation already, or is paired with that office at another address. See the list.",
+    POLICY_FORBIDDEN: "The invitation’s address is not a secure address on the internet, so nothing was sent there.",
+    POLICY_AUTHORITY: "They do not ask you to vouch for them. So ask them to vouch for you, or get a new invitation.",
+    POLICY_TOO_LARGE: "Enough offices vouch for you already. End one of those pairings first.",
+    UNAVAILABLE_SERVER: "Their notary, or yours, does not answer. Try again, or call their administrator.",
+    UNAVAILABLE_LOG: "Your office cannot vouch for them with its present keys. Make new keys, and pair again.",
+    VERIFY_SIGNATURE: "The answer did not come from the office that made the invitation. Ask for a new one.",
+  },
+};

@@ -1,0 +1,90 @@
+/** Spanish words of the section in which offices are paired. */
+import type { partners as en } from "../en/partners.ts";
+
+export const partners: typeof en = {
+  intro:
+    "Dos oficinas pueden responder la una por la otra. Así cada una detectaría si alguien reescribiera la bitácora de la otra. Ningún documento ni nombre de persona sale de su oficina.",
+  manual: "En el manual: asociarse con otra oficina",
+  noAddress:
+    "La otra oficina debe poder llegar a su servicio. Primero dele una dirección pública, como indica la lista de tareas.",
+  none: "Su oficina no está asociada con ninguna otra.",
+  invite: "Invitar a una oficina",
+  makeInvitation: "Crear una invitación",
+  accept: "Aceptar una invitación",
+  acceptInvitation: "Aceptar la invitación",
+  invitation: "Invitación",
+  pasteHint: "Pegue el texto que le envió el otro administrador.",
+  sendHint:
+    "Envíe este texto al administrador de la otra oficina, por ejemplo por correo. Sirve una vez, durante 14 días.",
+  copy: "Copiar",
+  copied: "Copiado.",
+  copyByHand: "Seleccione el texto y cópielo.",
+  ask: "Pedirles que respondan por nuestros documentos",
+  askHint: "Sin esto, solo su oficina responde por ellos, como hace un archivo estatal con sus condados.",
+  askLimit: "Ya responden por su oficina suficientes oficinas. Aún puede responder por esta.",
+  openInvitation: "A la espera de que una oficina acepte",
+  directions: {
+    both: "Cada oficina responde por la otra.",
+    them: "Ellos responden por su oficina.",
+    us: "Su oficina responde por ellos.",
+  },
+  compare:
+    "Llame a su administrador, a un número que usted ya conozca, y léanse este código. Compruebe también el nombre y la dirección de arriba.",
+  confirm: "Los códigos coinciden",
+  conditions: {
+    working: "La asociación funciona.",
+    waiting: "Falta que su administrador confirme también el código.",
+    silent:
+      "Su servicio no contesta, así que usted no puede responder por sus nuevos documentos. Llame a su administrador.",
+    refuses: "Se niegan a responder por su oficina: han visto otro historial de su bitácora.",
+    shorter: "A su bitácora le faltan entradas por las que usted respondió. Llame a su administrador.",
+    rewritten:
+      "Alarma: su bitácora contradice aquello por lo que usted respondió. Avise a la dirección de su oficina. Las pruebas están en el historial de acciones.",
+    outdated:
+      "Su oficina tiene claves nuevas, como tras una restauración, y ya no responde por ellos. Envíeles una nueva invitación.",
+    "memory-lost":
+      "Falta su constancia de aquello por lo que respondió, o es antigua, así que ya no responde por ellos. Cree claves nuevas y vuelva a asociarse.",
+  },
+  witnessSilent: "Han dejado de responder por los nuevos documentos de su oficina. Llame a su administrador.",
+  working: "Funciona",
+  attention: "Requiere atención",
+  since: "Desde",
+  endedBy: {
+    us: "Su oficina terminó esta asociación. Las pruebas anteriores conservan su confirmación.",
+    them: "Ellos terminaron esta asociación. Las pruebas anteriores conservan su confirmación.",
+    renewal: "Una nueva asociación sustituyó a esta. Las pruebas anteriores conservan su confirmación.",
+  },
+  former: (count) => `Asociaciones terminadas (${count})`,
+  cancel: "Desistir",
+  cancelTitle: "¿Desistir de esta asociación?",
+  cancelText:
+    "Hágalo si los códigos difieren: puede que alguien haya contestado en lugar de la otra oficina. Puede volver a empezar.",
+  end: "Terminar la asociación",
+  endTitle: "¿Terminar esta asociación?",
+  endText:
+    "Ninguna oficina responderá por los nuevos documentos de la otra, y se les avisará. Las pruebas anteriores conservan su confirmación.",
+  acknowledge: "Darse por enterado",
+  acknowledgeTitle: "¿Darse por enterado?",
+  acknowledgeText: "Ya no se le recordará al personal de guardia.",
+  withdraw: "Dejar de confiar",
+  withdrawTitle: "¿Dejar de confiar en sus confirmaciones anteriores?",
+  withdrawText:
+    "Hágalo solo si les robaron las claves. Saldrán de su archivo de confianza, y las pruebas anteriores perderán su confirmación.",
+  newKeys: "Crear claves nuevas",
+  newKeysTitle: "¿Responder por otros con claves nuevas?",
+  newKeysText: "Cada oficina por la que usted responde tendrá que volver a asociarse.",
+  errors: {
+    MALFORMED_REQUEST: "Esto no es una invitación completa de otra oficina. Cópiela entera y vuelva a intentarlo.",
+    NOT_FOUND: "Esta invitación ya se usó, se anuló o venció. Empiece de nuevo con otra.",
+    CONFLICT_EXISTS:
+      "Su oficina ya creó o usó esta invitación, o está asociada con esa oficina en otra dirección. Vea la lista.",
+    POLICY_FORBIDDEN: "La dirección de la invitación no es una dirección segura de internet, así que no se envió nada.",
+    POLICY_AUTHORITY:
+      "No piden que usted responda por ellos. Pídales que respondan por su oficina, o solicite otra invitación.",
+    POLICY_TOO_LARGE: "Ya responden por su oficina suficientes oficinas. Termine antes una de esas asociaciones.",
+    UNAVAILABLE_SERVER: "El servicio de ellos, o el suyo, no contesta. Vuelva a intentarlo o llame a su administrador.",
+    UNAVAILABLE_LOG:
+      "Su oficina no puede responder por ellos con sus claves actuales. Cree claves nuevas y vuelva a asociarse.",
+    VERIFY_SIGNATURE: "La respuesta no vino de la oficina que creó la invitación. Pida una nueva.",
+  },
+};

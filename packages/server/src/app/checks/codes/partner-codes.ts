@@ -1,0 +1,59 @@
+/** The codes of the check of paired offices. */
+import type { PartnerHealth } from "../../../features/pairing/partner-watch.ts";
+import { afterHalfAnHour, type CodeDefinition, fail, pass, warn } from "./code-definition.ts";
+
+export type PartnerCode = `partner-${PartnerHealth["condition"] | "ended"}`;
+
+const callAdvice = "Call its administrator. Administration, Partner offices, has its address.";
+
+export const partnerCodes: Readonly<Record<PartnerCode, CodeDefinition>> = {
+  "partner-working": pass(({ about }) => `This office is paired with ${about}.`),
+  "partner-waiting": warn(
+    "a pairing is not complete",
+    ({ about, problem = "" }) => [
+      `${about} has not cosigned yet. ${problem}`.trim(),
+      "Its administrator must confirm the code too.",
+    ],
+    afterHalfAnHour,
+  ),
+  "partner-silent": warn(
+    "a partner office is silent",
+    ({ about, problem }) => [
+      `${about} is silent, so this office cannot vouch for its new records. ${problem}`,
+      callAdvice,
+    ],
+    afterHalfAnHour,
+  ),
+  "partner-refuses": fail("a partner office has seen another history", ({ about }) => [
+    `${about} has seen a different history of this log.`,
+    "See docs/lost-entries.md.",
+  ]),
+  "partner-shorter": fail("a partner office has lost entries", ({ about }) => [
+    `The log of ${about} lacks entries that this office has cosigned. It was restored from an old copy, or rewritten.`,
+    callAdvice,
+  ]),
+  "partner-rewritten": fail(
+    "a partner office has rewritten its log",
+    ({ about }) => [
+      `${about} has signed a history that contradicts the one that this office has cosigned.`,
+      "Tell the head of your office. The evidence is in the record of actions (docs/witness.md). Ending the pairing ends this alarm.",
+    ],
+    { runsBeforeNotice: 1 },
+  ),
+  "partner-outdated": fail("this office has stopped vouching for a partner", ({ about }) => [
+    `This office has new keys, as after a restore, so it no longer cosigns for ${about}.`,
+    "Pair with it again, in Administration, Partner offices.",
+  ]),
+  "partner-memory-lost": fail("this office has stopped vouching for a partner", ({ about }) => [
+    `The record of what this office has cosigned for ${about} is missing, edited or old, so it no longer cosigns.`,
+    "Find out who changed the database. Then make new keys, and pair again, in Administration, Partner offices.",
+  ]),
+  "partner-ended": warn(
+    "a partner office has ended the pairing",
+    ({ about }) => [
+      `${about} has ended the pairing. Earlier proofs keep their confirmation.`,
+      "Pair with another office (docs/witness.md).",
+    ],
+    { runsBeforeNotice: 1, endsSilently: true },
+  ),
+};

@@ -1,0 +1,9 @@
+/** The routes and the stored state for offices that vouch for each other. */
+import type { Feature } from "../feature.ts";
+import { pairingRows, witnessedLogRows } from "./pairing-collections.ts";
+import { type PairingRouteContext, pairingRoutes, partnerRoutes } from "./pairing-routes.ts";
+
+export const pairingFeature: Feature<PairingRouteContext> = {
+  routes: { partners: [pairingRoutes, partnerRoutes] },
+  collections: [pairingRows, witnessedLogRows],
+};

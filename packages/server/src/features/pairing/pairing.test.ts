@@ -1,0 +1,69 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { parseTrustFile, verify } from "@attestry/core";
+import { createAccessClient } from "@attestry/core/client";
+import { postJson, randomDigest } from "../../../test-kit/notary.ts";
+import { type Office, pairOffices, startOffice } from "../../../test-kit/pairing.ts";
+import { waitUntil } from "../../../test-kit/postgres/until.ts";
+import { encodeInvitation, parseInvitation } from "../../notary/witness/pairing/pairing-protocol.ts";
+
+const readTrust = async ({ url, token }: Office) =>
+  parseTrustFile((await createAccessClient({ url, token }).checklist()).trustFile);
+
+test("two offices pair, confirm each other's proofs, and those proofs outlast the end", async (t) => {
+  let alder = await startOffice(t, "Alder County");
+  const birch = await startOffice(t, "Birch County");
+  const id = await pairOffices(alder, birch);
+  alder = await alder.restart();
+  const digest = randomDigest();
+  const { entries } = await alder.batch([await alder.issuer.statement({ digest })]);
+  const proof = await alder.notary.proofFile(Number(entries[0]?.get("index")));
+  const isConfirmed = async (): Promise<boolean | undefined> =>
+    (await verify({ proof, digest, trust: await readTrust(alder) })).notAfter?.independent;
+  assert.equal((await readTrust(alder)).quorum, 1);
+  assert.equal((await readTrust(alder)).runBy?.[0]?.organization, "Birch County");
+  assert.equal(await isConfirmed(), true);
+  assert.deepEqual(await birch.findings(), ["witness-cosigns", "partner-working"]);
+
+  const stranger = await alder.fetch(`/witness/pairings/${id}/end`, postJson({ secret: "0".repeat(64) }));
+  assert.equal(stranger.status, 404);
+  assert.equal((await alder.fetch(`/v1/pairings/${id}/end`, postJson({}))).status, 401);
+  await birch.client.end(id);
+  await waitUntil(() => alder.notary.status.witnesses.length === 0);
+  assert.deepEqual(await alder.findings(), ["witness-missing", "partner-ended"]);
+  assert.equal((await readTrust(alder)).quorum, 0);
+  assert.equal(await isConfirmed(), true);
+  const formerWitness = { url: `${birch.url}/witness`, verifierKeys: alder.notary.status.formerWitnessKeys };
+  await assert.rejects(alder.notary.probeWitness(formerWitness, t.signal), /status 404/);
+  await alder.client.withdraw(id);
+  assert.equal(await isConfirmed(), false);
+});
+
+test("an invitation works once, only as it was made, and only for allowed addresses", async (t) => {
+  const [alder, birch] = [await startOffice(t, "Alder County"), await startOffice(t, "Birch County")];
+  let cedar = await startOffice(t, "Cedar County", { alertNetworks: [] });
+  await alder.client.invite(false);
+  const { id, invitation = "" } = await alder.newest();
+  await assert.rejects(cedar.client.accept(invitation, true), { code: "POLICY_FORBIDDEN" });
+  await assert.rejects(alder.client.accept(invitation, true), { code: "CONFLICT_EXISTS" });
+  await assert.rejects(birch.client.accept(invitation, false), { code: "POLICY_AUTHORITY" });
+  assert.equal((await alder.newest()).state, "invited");
+
+  await birch.client.accept(invitation, true);
+  const { code = "" } = await birch.newest();
+  assert.equal((await alder.newest()).code, code);
+  cedar = await cedar.restart({ alertNetworks: ["127.0.0.1"] });
+  await assert.rejects(cedar.client.accept(invitation, true), { code: "NOT_FOUND" });
+  await assert.rejects(alder.client.confirm(id, "1"), { code: "VERIFY_SIGNATURE" });
+  await birch.client.confirm(id, code);
+  await waitUntil(async () => (await birch.newest()).problem !== undefined);
+  assert.deepEqual(await birch.findings(), ["witness-missing", "partner-waiting"], "nothing relies on a half pairing");
+
+  await alder.client.invite(true);
+  const altered = encodeInvitation({
+    ...parseInvitation((await alder.newest()).invitation ?? ""),
+    commitment: "0".repeat(64),
+  });
+  await assert.rejects(cedar.client.accept(altered, true), { code: "VERIFY_SIGNATURE" });
+  assert.deepEqual((await cedar.client.list()).pairings, []);
+});

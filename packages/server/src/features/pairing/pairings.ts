@@ -1,0 +1,147 @@
+/** Offices that vouch for each other (docs/witness.md): the notary follows its pairings without a restart. */
+import type { Pairing as PairingJson, PairingList } from "@attestry/core/client";
+import { runEvery } from "@attestry/core/internal/every";
+import { createLock } from "@attestry/core/lock";
+import type { Logger } from "pino";
+import type { AccessControl } from "../../access/access-control.ts";
+import type { Principal } from "../../access/roles.ts";
+import type { Notary } from "../../notary/notary.ts";
+import { leaderDuty } from "../../notary/peers/peers.ts";
+import { witnessNameOf, witnessPrefix } from "../../notary/witness/pairing/pairing-protocol.ts";
+import type { WitnessService } from "../../notary/witness/witness-routes.ts";
+import { createUntrustedFetch, type PrivateNetworks } from "../../platform/http/public-address.ts";
+import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { createOfficeWitness } from "./office-witness.ts";
+import { canAskMore, createPairingSteps, type PairingSteps } from "./pairing-steps.ts";
+import { createPairingStore, hasPartner, isInForce, type Pairing, type PairingsState } from "./pairing-store.ts";
+import { createPartnerWatch, type PartnerHealth, toWitnessOption } from "./partner-watch.ts";
+import { createWitnessMemory } from "./witness-memory.ts";
+
+export interface Pairings {
+  readonly witness: WitnessService;
+  /** Carries out a step, and then brings the notary's witnesses up to date. */
+  change<T>(step: (steps: PairingSteps) => Promise<T>): Promise<T>;
+  /** Gives the witness new keys. Each office that it cosigns for must then pair again. */
+  replaceKeys(actor: Principal): Promise<void>;
+  list(): Promise<PairingList>;
+  /** Reads the partners' logs, and repeats the news of an end. Never rejects. */
+  visitPartners(): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface PairingsDeps {
+  readonly folder: string;
+  readonly notary: Notary;
+  readonly access: AccessControl;
+  readonly allowedNetworks: PrivateNetworks;
+  readonly logger: Logger;
+}
+
+/** A checkpoint with 16 post-quantum signatures is the largest answer. */
+const maxResponseBytes = 128 * 1024;
+/** The other administrator is usually still on the telephone, so a new pairing is tried often. */
+const probeTimes = { newSeconds: 600, newIntervalMs: 2000, intervalMs: 60_000 };
+
+/** Resolves when the partners have said whether they know a longer log, or after a few seconds. */
+export async function loadPairings({
+  folder,
+  notary,
+  access,
+  allowedNetworks,
+  logger,
+}: PairingsDeps): Promise<Pairings> {
+  const { now } = access;
+  const fetch = createUntrustedFetch(allowedNetworks, maxResponseBytes);
+  const store = createPairingStore(access, notary.origin);
+  const memory = createWitnessMemory({ ...access, folder, logger });
+  const { steps, messages } = createPairingSteps({ notary, access, store, memory, fetch });
+  const watch = createPartnerWatch({ notary, store, memory, messages, fetch, now });
+  const syncLock = createLock();
+  let appliedVersion = "";
+
+  async function sync(): Promise<void> {
+    const { pairings } = await store.read();
+    const waiting = pairings.filter(({ state }) => state === "confirmed");
+    const isNew = waiting.some(({ since }) => now() - since < probeTimes.newSeconds);
+    if (waiting.length > 0) probeJob.wake(isNew ? probeTimes.newIntervalMs : probeTimes.intervalMs);
+    const trusted = pairings
+      .filter(hasPartner)
+      .filter(({ asksToCosign, state }) => asksToCosign && (state === "active" || state === "ended"));
+    const version = trusted.map(({ id, state }) => `${id} ${state}`).join();
+    if (version === appliedVersion) return;
+    const current = trusted.filter(isInForce).map((pairing) => toWitnessOption(pairing, fetch));
+    const formerKeys = new Set(trusted.flatMap(({ partner }) => partner.witnessKeys));
+    for (const key of current.flatMap(({ verifierKeys }) => verifierKeys)) formerKeys.delete(key);
+    const runBy = new Map(trusted.map(({ partner }) => [witnessNameOf(partner.origin), partner.organization]));
+    await notary.replacePartners({ current, formerKeys: [...formerKeys], runBy });
+    appliedVersion = version;
+  }
+
+  async function probe(stopSignal: AbortSignal): Promise<void> {
+    try {
+      if (notary.peers?.hasDuty(leaderDuty) ?? true) await watch.probeConfirmed(stopSignal);
+    } finally {
+      await syncLock.run(sync);
+    }
+  }
+
+  const never = Number.POSITIVE_INFINITY;
+  const probeJob = runEvery("waiting for a partner's first cosignature", never, probe, { logger });
+  const visitJob = runEvery("reading the partners' logs", never, watch.visitAll, { logger });
+  const endJob = runEvery("telling a partner of an end", never, watch.sendEnds, { logger });
+
+  async function checkHealth(pairing: Pairing, { getKeys }: PairingsState): Promise<PartnerHealth | undefined> {
+    if (!isInForce(pairing))
+      return pairing.rewrittenAt !== undefined && pairing.endedBy === "them" ? { condition: "rewritten" } : undefined;
+    return watch.checkHealth(pairing, getKeys());
+  }
+
+  async function toJson(pairing: Pairing, state: PairingsState): Promise<PairingJson[]> {
+    const { id, since, asksToCosign, partner, code, endedBy } = pairing;
+    const invitation = messages.findInvitation(pairing, state);
+    if (pairing.state === "withdrawn" || (pairing.state === "invited" && invitation === undefined)) return [];
+    const asWitness =
+      isInForce(pairing) && notary.status.witnesses.find(({ url }) => url === pairing.partner.url + witnessPrefix);
+    const witnessCondition =
+      asWitness && !asWitness.healthy && (asWitness.code === "VERIFY_CONSISTENCY" ? "refuses" : "silent");
+    return [
+      {
+        id,
+        state: pairing.state,
+        since: toIsoTime(since),
+        asksToCosign,
+        ...(invitation !== undefined && { invitation }),
+        ...(partner && { organization: partner.organization, url: partner.url, isAskedToCosign: partner.asksToCosign }),
+        ...(pairing.state === "comparing" && code !== undefined && { code }),
+        ...(endedBy && { endedBy }),
+        ...(witnessCondition && { witnessCondition }),
+        ...(await checkHealth(pairing, state)),
+      },
+    ];
+  }
+
+  // A notary whose log is damaged still starts, to serve what it has.
+  await sync().catch((err: unknown) => logger.error({ err }, "the pairings cannot be read"));
+  notary.peers?.onHeartbeat(() => syncLock.run(sync));
+  return {
+    witness: createOfficeWitness({ store, memory, closure: notary.closure, now }),
+    async change(step) {
+      const result = await step(steps);
+      await syncLock.run(sync);
+      probeJob.wake(0);
+      endJob.wake(0);
+      return result;
+    },
+    replaceKeys: (actor) => access.actions.record(actor, "witness-keys-replaced", {}),
+    async list() {
+      const state = await store.read();
+      const pairings = (await Promise.all(state.pairings.map((pairing) => toJson(pairing, state)))).flat();
+      return { pairings, hasAddress: access.getOwnUrl() !== undefined, canAskMore: canAskMore(state) };
+    },
+    visitPartners: async () => void (await Promise.all([visitJob.run(), endJob.run()])),
+    async close() {
+      await Promise.all([probeJob.stop(), visitJob.stop(), endJob.stop()]);
+      await memory.close();
+    },
+  };
+}

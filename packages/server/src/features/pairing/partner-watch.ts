@@ -1,0 +1,158 @@
+/** Keeps in touch with the partners: waits for their first cosignature, reads their logs, and tells them of an end. */
+import { isAttestryError, parseVerifierKey } from "@attestry/core";
+import type { Notary, WitnessOption } from "../../notary/notary.ts";
+import { resolveCurrentLogKeys } from "../../notary/witness/log-keys.ts";
+import { witnessPrefix } from "../../notary/witness/pairing/pairing-protocol.ts";
+import { visitPartner } from "../../notary/witness/pairing/visit-partner.ts";
+import type { WitnessFetch } from "../../notary/witness/witness-requests.ts";
+import { emptyRoot } from "@attestry/core";
+import { type PairingMessages, pairingPrincipal } from "./pairing-steps.ts";
+import {
+  hasPartner,
+  isInForce,
+  type Pairing,
+  type PairingStore,
+  type PairingWithPartner,
+  type WitnessKeys,
+} from "./pairing-store.ts";
+import type { WitnessMemory } from "./witness-memory.ts";
+
+/**
+ * - `waiting`: the other office has not cosigned yet.
+ * - `silent`: it does not answer, does not cosign, or no longer asks.
+ * - `refuses`: it has seen another history of this office's log.
+ * - `shorter`, `rewritten`: its log lacks entries, or has other entries, than this office has cosigned.
+ * - `outdated`: this office has new keys, and cosigns only after pairing again.
+ * - `memory-lost`: this office's record of the other's log is missing, edited or old, so it needs new keys.
+ */
+export const partnerConditions = [
+  "working",
+  "waiting",
+  "silent",
+  "refuses",
+  "shorter",
+  "rewritten",
+  "outdated",
+  "memory-lost",
+] as const;
+
+export interface PartnerHealth {
+  readonly condition: (typeof partnerConditions)[number];
+  readonly problem?: string;
+}
+
+export interface PartnerWatch {
+  /** Makes each confirmed pairing active whose partner cosigns. */
+  probeConfirmed(signal: AbortSignal): Promise<void>;
+  /** Reads the log of each office that this one cosigns for. */
+  visitAll(): Promise<void>;
+  /** Tells the partners of recent ends, unless this process has done that. */
+  sendEnds(): Promise<void>;
+  /** What this office has found as the partner's witness, and while it waits for the first cosignature. */
+  checkHealth(pairing: PairingWithPartner, keys: WitnessKeys): Promise<PartnerHealth>;
+}
+
+export interface PartnerWatchDeps {
+  readonly notary: Pick<Notary, "probeWitness" | "closure">;
+  readonly store: PairingStore;
+  readonly memory: WitnessMemory;
+  readonly messages: PairingMessages;
+  readonly fetch: WitnessFetch;
+  readonly now: () => number;
+}
+
+/** For this long an end is repeated to the partner, and shown to the people on duty. */
+export const endNoticeSeconds: number = 7 * 86_400;
+const requestTimeoutMs = 20_000;
+/** A partner whose log has grown asks at once, so one that has not asked for this long has stopped asking. */
+const maxUnaskedSeconds = 600;
+
+export function toWitnessOption({ partner }: PairingWithPartner, fetch: WitnessFetch): WitnessOption {
+  return { url: partner.url + witnessPrefix, verifierKeys: partner.witnessKeys, fetch };
+}
+
+export function createPartnerWatch({ notary, store, memory, messages, fetch, now }: PartnerWatchDeps): PartnerWatch {
+  const visitById = new Map<string, PartnerHealth>();
+  const probeById = new Map<string, PartnerHealth>();
+  const toldEndIds = new Set<string>();
+  const isOpen = (): boolean => notary.closure.current() === undefined;
+
+  /** Returns the error's code and message if the other office fails. */
+  async function tryRequest(request: Promise<void>): Promise<{ code: string; message: string } | undefined> {
+    try {
+      await request;
+      return undefined;
+    } catch (error) {
+      if (isAttestryError(error)) return error;
+      throw error;
+    }
+  }
+
+  async function visit(pairing: PairingWithPartner, witnessKeys: WitnessKeys): Promise<Uint8Array | undefined> {
+    const { url, origin, logKeys } = pairing.partner;
+    const log = await memory.read(origin, witnessKeys);
+    if (log === undefined) return undefined;
+    const keys = resolveCurrentLogKeys(logKeys.map(parseVerifierKey), log.keyHistory);
+    const cosigned = log.head ?? { size: 0, rootHash: emptyRoot };
+    const result = await visitPartner({ url, origin, keys, cosigned }, fetch, AbortSignal.timeout(requestTimeoutMs));
+    if (result.code === "silent") visitById.set(pairing.id, { condition: "silent", problem: result.problem });
+    else if (result.code === "grown" && now() - log.cosignedAt > maxUnaskedSeconds)
+      visitById.set(pairing.id, { condition: "silent", problem: "Its log grows, but it asks for no cosignature." });
+    else if (result.code === "shorter" || result.code === "rewritten")
+      visitById.set(pairing.id, { condition: result.code });
+    else visitById.delete(pairing.id);
+    return result.code === "rewritten" ? result.note : undefined;
+  }
+
+  return {
+    async probeConfirmed(stopSignal) {
+      const confirmed = (await store.read()).pairings.filter(isInForce).filter(({ state }) => state === "confirmed");
+      for (const pairing of isOpen() ? confirmed : []) {
+        const signal = AbortSignal.any([stopSignal, AbortSignal.timeout(requestTimeoutMs)]);
+        const error = await tryRequest(notary.probeWitness(toWitnessOption(pairing, fetch), signal));
+        if (error === undefined)
+          await store.put(pairingPrincipal, pairing, { ...pairing, state: "active", since: now() });
+        else
+          probeById.set(pairing.id, {
+            condition: error.code === "VERIFY_CONSISTENCY" ? "refuses" : "waiting",
+            problem: error.message,
+          });
+      }
+    },
+
+    async visitAll() {
+      const { pairings, getKeys } = await store.read();
+      const visited = pairings
+        .filter(isInForce)
+        .filter(({ partner, rewrittenAt }) => partner.asksToCosign && rewrittenAt === undefined);
+      const notes = await Promise.all(visited.map((pairing) => visit(pairing, getKeys())));
+      // Both signed checkpoints go into this office's own log, so the alarm and its evidence outlast any later change.
+      for (const [index, pairing] of visited.entries()) {
+        const served = notes[index];
+        if (served === undefined || !isOpen()) continue;
+        const cosigned = (await memory.read(pairing.partner.origin, getKeys()))?.head?.note ?? null;
+        await store.put(pairingPrincipal, pairing, { ...pairing, rewrittenAt: now() }, { served, cosigned });
+      }
+    },
+
+    async sendEnds() {
+      const isUntold = ({ id, endedBy, since }: Pairing): boolean =>
+        endedBy === "us" && now() - since < endNoticeSeconds && !toldEndIds.has(id);
+      const untold = (await store.read()).pairings.filter(hasPartner).filter(isUntold);
+      await Promise.all(
+        untold.map(async (pairing) => {
+          if ((await tryRequest(messages.sendEnd(pairing))) === undefined) toldEndIds.add(pairing.id);
+        }),
+      );
+    },
+
+    async checkHealth({ id, state, partner, keysId, rewrittenAt }, keys) {
+      if (rewrittenAt !== undefined) return { condition: "rewritten" };
+      if (partner.asksToCosign && keysId !== keys.id) return { condition: "outdated" };
+      if (partner.asksToCosign && (await memory.read(partner.origin, keys)) === undefined)
+        return { condition: "memory-lost" };
+      const probed = state === "confirmed" ? (probeById.get(id) ?? { condition: "waiting" }) : undefined;
+      return visitById.get(id) ?? probed ?? { condition: "working" };
+    },
+  };
+}

@@ -1,0 +1,112 @@
+/**
+ * What this office has cosigned, in one row for each log, which all notaries of a database share. A row is changed only
+ * by compare-and-swap, and is used only if it is sealed, and is not older than this notary has seen it.
+ */
+import { AttestryError, type KeyHistory, parseCheckpoint, parseNote } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import type { Logger } from "pino";
+import type { AccessControl } from "../../access/access-control.ts";
+import { type AccessRow, accessSchema } from "../../access/access-schema.ts";
+import { createSealedStore } from "../../log/state/sealed-collection.ts";
+import { type MemoryWatermark, openMemoryWatermark } from "../../notary/witness/pairing/memory-watermark.ts";
+import { hashText } from "../../notary/witness/pairing/pairing-protocol.ts";
+import { parseKeyHistory, type WitnessedHead } from "../../notary/witness/witness-state.ts";
+import { updateRows } from "../../platform/db/sql/simple-queries.ts";
+import { witnessedLogRows } from "./pairing-collections.ts";
+import type { WitnessKeys } from "./pairing-store.ts";
+
+/** One log's row at the time of reading. */
+export interface LogMemory {
+  readonly head: WitnessedHead | undefined;
+  readonly keyHistory: KeyHistory | undefined;
+  /** When the head was cosigned, or else when the row was made. Whole seconds of Unix time. */
+  readonly cosignedAt: number;
+  /** Both resolve to false, and change nothing, if the row has changed since it was read. */
+  replaceHead(head: WitnessedHead): Promise<boolean>;
+  replaceKeyHistory(history: KeyHistory): Promise<boolean>;
+}
+
+export interface WitnessMemory {
+  /** Undefined if the row is missing, edited or older than it was. */
+  read(origin: string, keys: WitnessKeys): Promise<LogMemory | undefined>;
+  /**
+   * Makes sure that the log has a row. An existing one stays, so that pairing again never makes the witness forget.
+   * @param isKnown whether these keys may have cosigned the log before
+   * @throws UNAVAILABLE_LOG if they may have, and the row is lost
+   */
+  prepare(origin: string, keys: WitnessKeys, isKnown: boolean): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface WitnessMemoryDeps extends Pick<AccessControl, "sources" | "now"> {
+  readonly folder: string;
+  readonly logger: Pick<Logger, "warn">;
+}
+
+type Row = AccessRow<"witnessed_logs">;
+
+export const createOutdatedMemoryError = (): AttestryError =>
+  new AttestryError(
+    "UNAVAILABLE_LOG",
+    "This office may have lost its record of what it cosigned, so it cosigns no more with these keys. Its administrator must pair it again (docs/witness.md).",
+  );
+
+export function createWitnessMemory({ sources, now, folder, logger }: WitnessMemoryDeps): WitnessMemory {
+  const rows = createSealedStore(witnessedLogRows, sources);
+  const watermarkByKeysId = new Map<string, MemoryWatermark>();
+  const lock = createLock();
+
+  function openWatermark({ id, keys }: WitnessKeys): Promise<MemoryWatermark> {
+    return lock.run(async () => {
+      const watermark = watermarkByKeysId.get(id) ?? (await openMemoryWatermark(folder, id, keys.ed25519, logger));
+      watermarkByKeysId.set(id, watermark);
+      return watermark;
+    });
+  }
+
+  async function swap(row: Row, change: Partial<Row>, watermark: MemoryWatermark): Promise<boolean> {
+    const next = { ...row, ...change, version: row.version + 1 };
+    const values = { ...next, seal: await sources.seal(witnessedLogRows.content(next)) };
+    const tables = await sources.tablesOf(accessSchema);
+    if (tables === undefined) throw new AttestryError("UNAVAILABLE_STORAGE");
+    const { id, version } = row;
+    // The database's word is not enough: it could let two requests of this notary replace the same version.
+    return lock.run(async () => {
+      if (watermark.getVersion(id) > version) return false;
+      if ((await tables.durably(() => updateRows(tables, "witnessed_logs", { id, version }, values))) === 0)
+        return false;
+      watermark.raise(id, next.version);
+      return true;
+    });
+  }
+
+  async function read(origin: string, keys: WitnessKeys): Promise<LogMemory | undefined> {
+    const id = hashText(origin);
+    const watermark = await openWatermark(keys);
+    const leastVersion = watermark.getVersion(id); // taken first, since a request may change the row meanwhile
+    const [row] = await rows.find({ id });
+    if (row === undefined || row.version < leastVersion) return undefined;
+    watermark.raise(id, row.version);
+    const { note, key_history: history } = row;
+    return {
+      head: note === null ? undefined : { ...parseCheckpoint(parseNote(note).text), note },
+      keyHistory: history === null ? undefined : parseKeyHistory(history, origin),
+      cosignedAt: row.cosigned_at,
+      replaceHead: (head) => swap(row, { note: head.note, cosigned_at: now() }, watermark),
+      replaceKeyHistory: (next) => swap(row, { key_history: JSON.stringify(next) }, watermark),
+    };
+  }
+
+  return {
+    read,
+    async prepare(origin, keys, isKnown) {
+      if ((await read(origin, keys)) !== undefined) return;
+      const id = hashText(origin);
+      if (isKnown || (await openWatermark(keys)).getVersion(id) > 0) throw createOutdatedMemoryError();
+      await rows.remove({ id }); // an earlier key of the notary may have sealed it
+      await rows.add({ id, version: 1, note: null, key_history: null, cosigned_at: now() });
+    },
+    close: () =>
+      lock.run(async () => void (await Promise.all([...watermarkByKeysId.values()].map(({ close }) => close())))),
+  };
+}
