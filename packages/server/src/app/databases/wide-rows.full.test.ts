@@ -46,6 +46,7 @@ test("a long webhook address that 0.3.0 logged and could not store is stored by 
   assert.equal((await program.post("webhook", { url })).http, 200);
   await server.close();
   await sql(`${unsettleSql}; DELETE FROM attestry.access_webhook; DROP TABLE attestry.access_request_key;
+    DROP TABLE attestry.access_pairing, attestry.access_witnessed_log;
     ALTER TABLE attestry.access_webhook ALTER url TYPE varchar(512);
     UPDATE attestry.part SET version = 8 WHERE name = 'access'`);
   await (await startCopy(t, { ...options, ...where })).close();

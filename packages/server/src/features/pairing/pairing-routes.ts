@@ -21,7 +21,12 @@ export interface PairingRouteContext {
 
 export const pairingLimits: LimitTable<"witness" | "partner"> = {
   witness: witnessLimits,
-  partner: { description: "another office's steps of a pairing", maxBodyBytes: 32 * KiB, requestRate: rate(1, 30) },
+  partner: {
+    description: "another office's steps of a pairing",
+    maxBodyBytes: 32 * KiB,
+    requestRate: rate(1, 30),
+    byteRate: rate(32 * KiB, 1024 * KiB),
+  },
 };
 
 const asksToCosign = Type.Boolean({ description: "Whether this office asks the other to cosign its log" });

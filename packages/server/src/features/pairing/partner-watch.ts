@@ -1,11 +1,10 @@
 /** Keeps in touch with the partners: waits for their first cosignature, reads their logs, and tells them of an end. */
-import { isAttestryError, parseVerifierKey } from "@attestry/core";
+import { emptyRoot, isAttestryError, parseVerifierKey } from "@attestry/core";
 import type { Notary, WitnessOption } from "../../notary/notary.ts";
 import { resolveCurrentLogKeys } from "../../notary/witness/log-keys.ts";
 import { witnessPrefix } from "../../notary/witness/pairing/pairing-protocol.ts";
 import { visitPartner } from "../../notary/witness/pairing/visit-partner.ts";
 import type { WitnessFetch } from "../../notary/witness/witness-requests.ts";
-import { emptyRoot } from "@attestry/core";
 import { type PairingMessages, pairingPrincipal } from "./pairing-steps.ts";
 import {
   hasPartner,

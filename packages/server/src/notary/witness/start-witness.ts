@@ -19,8 +19,8 @@ import type { LegacyMarkerReader } from "../../platform/keys/marker-file.ts";
 import { isLoopback } from "../../platform/system/loopback.ts";
 import { createWitness, type Witness, type WitnessOptions } from "./witness.ts";
 import { createWitnessApp } from "./witness-app.ts";
-import { witnessLimits } from "./witness-routes.ts";
 import { loadWitnessName } from "./witness-name.ts";
+import { witnessLimits } from "./witness-routes.ts";
 import { openWitnessState, type WitnessState } from "./witness-state.ts";
 import { openWitnessWatermark } from "./witness-watermark.ts";
 

@@ -27,9 +27,7 @@ export async function createWitnessApp(options: WitnessAppOptions): Promise<Fast
   });
   app.get("/healthz", async (_request, reply) => sendText(reply, "ok\n"));
   app.get<{ Querystring: WitnessPageQuery }>("/", async ({ query }, reply) =>
-    query.log === undefined
-      ? sendText(reply, describeWitness(witness))
-      : sendWitnessPage(reply, witness, query),
+    query.log === undefined ? sendText(reply, describeWitness(witness)) : sendWitnessPage(reply, witness, query),
   );
   await app.ready();
   return app;

@@ -6,8 +6,8 @@
 import { join } from "node:path";
 import type { Signer } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
-import { v } from "@attestry/core/internal/schema";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { v } from "@attestry/core/internal/schema";
 import type { Logger } from "pino";
 import { createMarkerWriter, readMarker } from "../../../platform/keys/marker-file.ts";
 import { createSeal } from "../../../platform/keys/row-seal.ts";
