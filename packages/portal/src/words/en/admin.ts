@@ -2,7 +2,7 @@
 import { limitTexts } from "./admin-limits.ts";
 import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
-import { partners } from "./partners.ts";
+import { partners } from "./admin-partners.ts";
 import { restore } from "./restore.ts";
 
 export const words = {

@@ -3,7 +3,7 @@ import type { words as en } from "../en/admin.ts";
 import { limitTexts } from "./admin-limits.ts";
 import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
-import { partners } from "./partners.ts";
+import { partners } from "./admin-partners.ts";
 import { restore } from "./restore.ts";
 
 export const words: typeof en = {

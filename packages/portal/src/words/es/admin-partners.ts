@@ -1,5 +1,5 @@
 /** Spanish words of the section in which offices are paired. */
-import type { partners as en } from "../en/partners.ts";
+import type { partners as en } from "../en/admin-partners.ts";
 
 export const partners: typeof en = {
   intro:
