@@ -35,11 +35,11 @@ export const partners: typeof en = {
     working: "La asociación funciona.",
     waiting: "Falta que su administrador confirme también el código.",
     silent:
-      "Su servicio no contesta, así que usted no puede responder por sus nuevos documentos. Llame a su administrador.",
-    refuses: "Se niegan a responder por su oficina: han visto otro historial de su bitácora.",
-    shorter: "A su bitácora le faltan entradas por las que usted respondió. Llame a su administrador.",
+      "El servicio de ellos no contesta, así que usted no puede responder por sus nuevos documentos. Llame a su administrador.",
+    refuses: "Se niegan a responder por su oficina: han visto otro historial de la bitácora de usted.",
+    shorter: "A la bitácora de ellos le faltan entradas por las que usted respondió. Llame a su administrador.",
     rewritten:
-      "Alarma: su bitácora contradice aquello por lo que usted respondió. Avise a la dirección de su oficina. Las pruebas están en el historial de acciones.",
+      "Alarma: la bitácora de ellos contradice aquello por lo que usted respondió. Avise a la dirección de su oficina. Las pruebas están en el historial de acciones.",
     outdated:
       "Su oficina tiene claves nuevas, como tras una restauración, y ya no responde por ellos. Envíeles una nueva invitación.",
     "memory-lost":

@@ -106,6 +106,6 @@ test("a paired office that rebuilds its log misleads neither a visitor nor a ban
     signInLink: restarted.makePortalLink(),
   });
   assert.ok(phone);
-  await phone.getByText(/^Alarma: su bitácora contradice/).waitFor();
+  await phone.getByText(/^Alarma: la bitácora de ellos contradice/).waitFor();
   await look(phone, "partners-alarm-es");
 });
