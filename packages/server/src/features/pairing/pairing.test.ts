@@ -11,12 +11,13 @@ const readTrust = async ({ url, token }: Office) =>
   parseTrustFile((await createAccessClient({ url, token }).checklist()).trustFile);
 
 test("two offices pair, confirm each other's proofs, and those proofs outlast the end", async (t) => {
-  let alder = await startOffice(t, "Alder County");
+  let alder = await startOffice(t, "Alder County", { witnessWait: 1 });
   const birch = await startOffice(t, "Birch County");
   const id = await pairOffices(alder, birch);
   alder = await alder.restart();
   const digest = randomDigest();
   const { entries } = await alder.batch([await alder.issuer.statement({ digest })]);
+  await waitUntil(() => alder.notary.status.witnesses[0]?.lastSize === alder.notary.status.head.size);
   const proof = await alder.notary.proofFile(Number(entries[0]?.get("index")));
   const isConfirmed = async (): Promise<boolean | undefined> =>
     (await verify({ proof, digest, trust: await readTrust(alder) })).notAfter?.independent;
