@@ -1,8 +1,8 @@
 /** English words of the page `admin`. */
 import { limitTexts } from "./admin-limits.ts";
+import { partners } from "./admin-partners.ts";
 import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
-import { partners } from "./admin-partners.ts";
 import { restore } from "./restore.ts";
 
 export const words = {

@@ -1,9 +1,9 @@
 /** Spanish words of the page `admin`. */
 import type { words as en } from "../en/admin.ts";
 import { limitTexts } from "./admin-limits.ts";
+import { partners } from "./admin-partners.ts";
 import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
-import { partners } from "./admin-partners.ts";
 import { restore } from "./restore.ts";
 
 export const words: typeof en = {
