@@ -48,6 +48,7 @@ export const formatsByIdentifier: Readonly<Record<string, SignedFormat | `none: 
   "attestry-track/2": "none: as for version 1",
   "attestry-guard-report/1": "none: a verdict rests only on its hash",
   "application/vnd.attestry.succession+json": "none: a verifier does not read its content",
+  "application/vnd.attestry.register-outdated": "none: a verifier reads only its statement (standing.md)",
   "application/vnd.attestry": "none: the prefix of the notary's types",
   "text/vnd.attestry.manifest": "none: a manifest of another form is incomplete (manifest.md)",
 };

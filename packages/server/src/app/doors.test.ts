@@ -33,6 +33,7 @@ const otherDoors: Readonly<Record<string, string>> = {
   "POST /v1/mail-alerts/confirmation": "shows nothing; the keys are checked for each mail",
   "POST /v1/mail-alerts/end": "only ends a subscription",
   "POST /v1/registers/:register/follows/:follow/end": "only ends a subscription",
+  "POST /witness/pairings/:id/end": "only ends a pairing",
   "POST /wallet/nonce": "admits nobody",
   "POST /wallet/token": "only exchanges a code for a token",
   "POST /wallet/credential": "checks the offer's key where it makes the offer, in `describeForWallet`",

@@ -131,7 +131,9 @@ test("a counter", async (t) => {
     const ended = (await staff.record("deeds", numbered(42))).entries.slice(0, 1).map(({ id }) => id);
     await clerk.correct(numbered(42), { version: 1, note: "Misread", ended });
     const { steps } = await (await server.fetch(`/v1/papers/${encodeHex(sha256(mortgage))}`)).json();
-    assert.deepEqual([steps.length, steps[0].ended], [1, undefined]);
+    assert.equal(steps.length, 1);
+    // Only its recorded release has ended the mortgage.
+    assert.partialDeepStrictEqual(steps[0].ended, { name: "record", reason: "released", instrument: numbered(44) });
   });
 
   await t.test("hands out sealed copies", async () => {
