@@ -39,7 +39,9 @@ export function containerTitle(
   if (documents.some(({ result }) => result?.folder && result.verdict === "altered")) return labels.folder.altered;
   const reports = findClipReports(documents);
   const counted = documents.filter((document) => !reports.includes(document));
-  return labels.title(counted.filter(isGood).length, counted.length);
+  const unansweredCount = counted.filter(isUnanswered).length;
+  const title = labels.title(counted.filter(isGood).length + unansweredCount, counted.length);
+  return unansweredCount === 0 ? title : `${title}. ${labels.notKnownInForce(unansweredCount)}`;
 }
 
 function findClipReports(documents: readonly DocumentResult[]): DocumentResult[] {
@@ -61,6 +63,12 @@ function isGood({ result }: DocumentResult): boolean {
   if (result?.outcome !== "verified") return false;
   const { standing } = result;
   return standing.state === "in_force" || (standing.state === "unknown" && standing.cause === "not_asked");
+}
+
+/** Whether a document is verified, but nobody could say whether it holds today. */
+function isUnanswered({ result }: DocumentResult): boolean {
+  if (result?.outcome !== "verified" || result.standing.state !== "unknown") return false;
+  return ["unanswered", "stale", "register", "source"].includes(result.standing.cause);
 }
 
 function describeTrackView({ result }: DocumentResult, words: typeof en.trackView): string {

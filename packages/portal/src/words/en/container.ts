@@ -13,6 +13,7 @@ export const words = {
   },
   documents: {
     title: (good: number, all: number): string => `Documents verified: ${good} of ${all}`,
+    notKnownInForce: (count: number): string => `Not known to be in force: ${count}`,
     text: (name: string): string => `${name} has no proof of its own, so each document in it was checked.`,
     inFolder: "Each document in the folder was checked.",
     noManifest: "Nothing shows who sent them, or that they are all.",

@@ -14,6 +14,7 @@ export const words: typeof en = {
   },
   documents: {
     title: (good, all) => `Documentos verificados: ${good} de ${all}`,
+    notKnownInForce: (count) => `Sin saber si están vigentes: ${count}`,
     text: (name) => `${name} no tiene prueba propia, así que se comprobó cada documento que contiene.`,
     inFolder: "Se comprobó cada documento de la carpeta.",
     noManifest: "Nada muestra quién los envió, ni que estén todos.",

@@ -235,7 +235,10 @@ test("a bus is found by its number, and its table and map are checked against th
   assert.deepEqual(await verifyByCommand(agency, paths), ["verified", "verified", "verified"]);
   const recipient = await openAsRecipient(t, agency);
   assert.deepEqual(await verifyInPage(recipient, zip, names), ["verified", "verified", "verified"]);
-  assert.match(await recipient.locator(".contents h2").innerText(), /^Documents verified: (\d+) of \1$/);
+  assert.match(
+    await recipient.locator(".contents h2").innerText(),
+    /^Documents verified: (\d+) of \1\. Not known to be in force: \1$/,
+  );
   assert.match(await recipient.locator(".contents li").last().innerText(), /Not checked.*custody-report\.html/s);
   await screenshot(recipient, "verify-bus");
   writeFileSync(join(home, "bus.zip"), zip);
