@@ -11,6 +11,7 @@ import {
   parseRules,
   type RegisterParty,
 } from "@attestry/core/register";
+import type { Notary } from "../../notary/notary.ts";
 import type { WebhookAlerts } from "./alerts/alert-webhooks.ts";
 import type { ApplicationOutcome } from "./applications/advance-application.ts";
 import { approveApplication, lodgeApplication, refuseApplication } from "./applications/application-actions.ts";
@@ -63,7 +64,7 @@ const maxFound = 1000;
 
 export function createRegisters(
   context: RegisterContext,
-  notary: IssueExtractOptions["notary"],
+  notary: IssueExtractOptions["notary"] & Pick<Notary, "closure">,
   { follow, unfollow }: WebhookAlerts,
 ): Omit<Registers, "close" | "setListenUrl" | "connectLedger" | "mailAlerts" | "createCounter" | "revokeExpired"> {
   const { reader, ruleBook } = context;
@@ -308,7 +309,7 @@ export function createRegisters(
     },
     changeCounterTerms: (...change) => changeCounterTerms(context, ...change),
     proposeOfficials: (...appointment) => proposeOfficials(context, ...appointment),
-    recoverOffices: (...recovery) => recoverOffices(context, ...recovery),
+    recoverOffices: (...recovery) => recoverOffices(context, notary.closure, ...recovery),
     listRecoveries: () => Promise.all(ruleBook.registers.map((register) => describeRecovery(context, register))),
     async acceptRecoveryStatement(statement, signatures, log) {
       await acceptRecoveryStatement(context, statement, signatures, log);

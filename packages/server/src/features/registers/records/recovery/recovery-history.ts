@@ -56,6 +56,8 @@ export interface Announcement {
   readonly unreached: readonly string[];
   /** By their keys, the names of those who may acknowledge it. */
   readonly acknowledgers: Map<RegisterParty, string>;
+  /** The entry at which a restored copy was first reopened after it, if any. That copy may lack an objection. */
+  readonly reopenedEntry: number | undefined;
   objection?: SignedAnswer;
   acknowledgment?: SignedAnswer;
 }
@@ -184,7 +186,11 @@ function toAnnouncement(
   ];
   const acknowledgers = new Map(candidates.filter(([party]) => !changes.includes(`${party} comes into office`)));
   const [successors, unreached] = [listOf("successors"), listOf("unreached")];
-  return { id: encodeHex(sha256(event)), time, entryIndex, rules, changes, successors, unreached, acknowledgers };
+  const reopenedEntry = actions.find(
+    (action) => action.action === "restore-confirmed" && action.entryIndex > entryIndex,
+  )?.entryIndex;
+  const id = encodeHex(sha256(event));
+  return { id, time, entryIndex, rules, changes, successors, unreached, acknowledgers, reopenedEntry };
 }
 
 const approvalSchema = v.object({
