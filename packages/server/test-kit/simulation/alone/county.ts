@@ -29,11 +29,30 @@ export interface County extends StaffedOffice {
   readonly holders: Readonly<Record<"ana" | "ben" | "eva" | "flo", Holder>>;
 }
 
-export async function openCounty(t: TestContext, options: Partial<ServerOptions>): Promise<County> {
-  const [office, routes] = await withRoutes(() => openOffice(t, { registers: countyRegisters, ...options }));
-  const { hire, staff, server } = office;
+/** Mail leaves at once, since the simulation's days pass faster than the outbox's usual delays. */
+export const countySettings: Partial<ServerOptions> = {
+  registers: countyRegisters,
+  clock: () => Date.now(),
+  noticeTimes: { gatherDelayMs: 0, minIntervalMs: 0, retryDelayMs: 0 },
+};
+
+/** Its offices are vacant until `appointHolders`. */
+export async function openCounty(t: TestContext, data: string): Promise<County> {
+  const [office, routes] = await withRoutes(() => openOffice(t, { ...countySettings, data }));
+  const { hire, server } = office;
   const holders = { ana: await hire("Ana"), ben: await hire("Ben"), eva: await hire("Eva"), flo: await hire("Flo") };
   const registrar = createRegisterClient({ url: server.url, token: server.token });
+  for (const register of countyRegisters) {
+    const owners = register === "land" ? [{ name: "A. Moreau", share: [1, 1] as const }] : [];
+    const outcome = await registrar.importRecords(register, {
+      records: [{ number: recordNumbers[register], holders: owners }],
+    });
+    assert.deepEqual(outcome.refused, []);
+  }
+  return { ...office, routes, holders };
+}
+
+export async function appointHolders({ staff, holders }: County): Promise<void> {
   for (const register of countyRegisters) {
     const changes = Object.values(holders).map(
       ({ party }, index): OfficeChange => ({
@@ -43,11 +62,5 @@ export async function openCounty(t: TestContext, options: Partial<ServerOptions>
       }),
     );
     await staff.appoint(register, changes);
-    const owners = register === "land" ? [{ name: "A. Moreau", share: [1, 1] as const }] : [];
-    const outcome = await registrar.importRecords(register, {
-      records: [{ number: recordNumbers[register], holders: owners }],
-    });
-    assert.deepEqual(outcome.refused, []);
   }
-  return { ...office, routes, holders };
 }
