@@ -121,7 +121,7 @@ test("the backup unit makes a backup that the doctor and the metrics report", as
   assert.equal(backup.code, 0, backup.stderr);
   assert.match(await (await fetch(`${url}/metrics`)).text(), /^attestry_backup_seconds\S* \d{10}$/m);
   const { code, stdout } = await run(["doctor", "--data", data, "--server", url, "--strict"], { home });
-  assert.match(stdout, /^✓ keys .*^✓ backup .*^! witnesses [^\n]*\n +→ Add one/ms);
+  assert.match(stdout, /^✓ keys .*^✓ backup .*^! witnesses [^\n]*\n +→ Pair with another office/ms);
   assert.equal(code, 1);
 });
 

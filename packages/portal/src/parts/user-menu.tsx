@@ -1,13 +1,14 @@
 /** The signed-in user, and signing out. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { postChange, type Session } from "../session.ts";
 import { useShell } from "../shell.ts";
+import { useRemote } from "../use-remote.ts";
 
 export function UserMenu({ session }: { readonly session: Session }): VNode {
   const { words } = useShell();
   const [failed, setFailed] = useState(false);
-  useEffect(() => void import("../report-activity.ts").then(({ watchActivity }) => watchActivity()), []);
+  useRemote(async () => (await import("../report-activity.ts")).watchActivity(), "activity");
   const signOut = async (): Promise<void> => {
     setFailed(false);
     try {
