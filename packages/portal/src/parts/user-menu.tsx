@@ -1,14 +1,14 @@
 /** The signed-in user, and signing out. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
+import { watchActivity } from "../report-activity.ts";
 import { postChange, type Session } from "../session.ts";
 import { useShell } from "../shell.ts";
-import { useRemote } from "../use-remote.ts";
 
 export function UserMenu({ session }: { readonly session: Session }): VNode {
   const { words } = useShell();
   const [failed, setFailed] = useState(false);
-  useRemote(async () => (await import("../report-activity.ts")).watchActivity(), "activity");
+  useEffect(watchActivity, []);
   const signOut = async (): Promise<void> => {
     setFailed(false);
     try {

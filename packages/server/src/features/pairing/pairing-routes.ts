@@ -52,7 +52,7 @@ const listSchema = defineResource("PairingList", "The office's pairings and open
   hasAddress: Type.Boolean({ description: "Whether the notary knows its own address, which pairing needs" }),
   canAskMore: Type.Boolean({ description: "Whether one more office may be asked to cosign" }),
 });
-const params = Type.Object({ id: Type.String({ pattern: "^[0-9a-f]{32}$" }) });
+const params = Type.Object({ id: Type.String({ pattern: "^[0-9a-f]{32}$", description: "The pairing's id" }) });
 const exact = { additionalProperties: false } as const;
 
 interface StepRequest<Body = unknown> {

@@ -84,7 +84,7 @@ test("on every route, a role for one register counts there as the whole role doe
       return allowed === undefined ? [] : [{ path, method: method.toUpperCase(), allowed: allowed.split(" or ") }];
     }),
   );
-  assert.equal(guarded.filter(({ path }) => path.startsWith("/v1/staff")).length, 6);
+  assert.equal(guarded.filter(({ path }) => path.startsWith("/v1/staff")).length, 7);
   for (const role of ["registrar", "auditor"]) {
     const member = await hire(role, `${role}:land`);
     for (const { path, method, allowed } of guarded)
