@@ -83,7 +83,8 @@ function appearanceOf({ verdict, standing, vouchedBy }: FileReport): {
 } {
   if (standing.state === "in_force") return { color: vouchedBy?.signer === "nobody" ? "yellow" : "green", symbol: "✓" };
   if (standing.state === "disputed") return { color: "yellow", symbol: "!" };
-  if (standing.state === "unknown" && verdict === "verified") return { color: "yellow", symbol: "✓" };
+  if (standing.state === "unknown" && verdict === "verified")
+    return { color: "yellow", symbol: caveatLabels[standing.cause] === undefined ? "✓" : "?" };
   return verdict === "incomplete" ? { color: "yellow", symbol: "?" } : { color: "red", symbol: "✗" };
 }
 

@@ -73,7 +73,10 @@ export const verdicts = {
         sentence: "Its last day in force has passed. Do not rely on it.",
       },
       void: { title: "Void", sentence: "A court has struck this document. It stays on record, and has no effect." },
-      released: { title: "Released", sentence: "A release is on record, so it no longer holds." },
+      released: {
+        title: "Released",
+        sentence: "A release that refers to it is on record. Read that release before you rely on either.",
+      },
       vacated: { title: "Vacated", sentence: "A court has set it aside. It has no effect." },
       suspended: {
         title: "Suspended",

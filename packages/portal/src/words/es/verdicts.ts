@@ -73,7 +73,7 @@ export const verdicts: typeof en = {
       void: { title: "Nulo", sentence: "Un tribunal anuló este documento. Sigue inscrito, y no tiene efecto." },
       released: {
         title: "Cancelado",
-        sentence: "Consta su cancelación, así que ya no está vigente.",
+        sentence: "Consta una cancelación que se refiere a este documento. Léala antes de fiarse de uno u otra.",
       },
       vacated: { title: "Dejado sin efecto", sentence: "Un tribunal lo dejó sin efecto." },
       suspended: { title: "Suspendido", sentence: "Ahora no está vigente. No se fíe de él." },

@@ -20,7 +20,9 @@ const lastingKinds: readonly string[] = ["deed", "release", "court-order", "mili
 
 /** An office may add kinds of its own, and an imported document keeps what it was called. */
 function isFullRelease({ kind = "", "old-kind": oldKind = "" }: Values): boolean {
-  return /release|satisfaction|reconveyance/i.test(kind) && !/\bpart(ial)?\b/i.test(`${kind} ${oldKind}`);
+  return (
+    /release|satisfaction|reconveyance/i.test(kind) && !/(?<![a-z])part(ial(ly)?)?(?![a-z])/i.test(`${kind} ${oldKind}`)
+  );
 }
 
 type Values = Readonly<Record<string, string | undefined>>;
