@@ -1,4 +1,4 @@
-// `attestry join` never opens the database, so these tests need none. serve/alike.full.test.ts joins on PostgreSQL.
+// `attestry join` never opens the database, so these tests need none. serve/alike.release.test.ts joins on PostgreSQL.
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
