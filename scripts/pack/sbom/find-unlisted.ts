@@ -25,7 +25,7 @@ const binaryMagicPattern = /^(\0asm|wOFF|wOF2|OTTO|\0\x01\0\0|ttcf)/;
 const notBundled = [
   ...["pg", "@grpc/grpc-js"], // add-ons
   "@foundry-rs/anvil", // only its binaries are used, which npm installs
-  ...["openapi-types", "@types/dom-mediacapture-transform", "@types/dom-webcodecs"], // only types
+  ...["openapi-types", "@types/dom-mediacapture-transform", "@types/dom-webcodecs", "@types/emscripten"], // only types
   "saxen", // read-excel-file imports its own fork
   // The parts of libraries that import these are not used.
   ...["@scure/bip32", "@scure/bip39", "buffer", "isows", "lit", "ox", "parsedbf", "pino-abstract-transport"],
