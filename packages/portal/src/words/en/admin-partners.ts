@@ -77,12 +77,14 @@ export const partners = {
     MALFORMED_REQUEST: "This is not a whole invitation of another office. Copy all of it, and try again.",
     NOT_FOUND: "This invitation was used or called off, or has expired. Start again with a new one.",
     CONFLICT_EXISTS:
-      "Your office has made or used this invitation already, or is paired with that office at another address. See the list.",
+      "Your office has made or used this invitation already, or is paired with that office under another name or address. See the list.",
     POLICY_FORBIDDEN: "The invitation’s address is not a secure address on the internet, so nothing was sent there.",
     POLICY_AUTHORITY: "They do not ask you to vouch for them. So ask them to vouch for you, or get a new invitation.",
     POLICY_TOO_LARGE: "Enough offices vouch for you already. End one of those pairings first.",
     UNAVAILABLE_SERVER: "Their notary, or yours, does not answer. Try again, or call their administrator.",
     UNAVAILABLE_LOG: "Your office cannot vouch for them with its present keys. Make new keys, and pair again.",
+    VERIFY_CONSISTENCY:
+      "Your earlier pairing with this office has an alarm about its records. Find out why. To go on, end that pairing in the list, and then confirm this code.",
     VERIFY_SIGNATURE: "The answer did not come from the office that made the invitation. Ask for a new one.",
   },
 };

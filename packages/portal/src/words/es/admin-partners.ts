@@ -77,7 +77,7 @@ export const partners: typeof en = {
     MALFORMED_REQUEST: "Esto no es una invitación completa de otra oficina. Cópiela entera y vuelva a intentarlo.",
     NOT_FOUND: "Esta invitación ya se usó, se anuló o venció. Empiece de nuevo con otra.",
     CONFLICT_EXISTS:
-      "Su oficina ya creó o usó esta invitación, o está asociada con esa oficina en otra dirección. Vea la lista.",
+      "Su oficina ya creó o usó esta invitación, o está asociada con esa oficina con otro nombre o en otra dirección. Vea la lista.",
     POLICY_FORBIDDEN: "La dirección de la invitación no es una dirección segura de internet, así que no se envió nada.",
     POLICY_AUTHORITY:
       "No piden que usted responda por ellos. Pídales que respondan por su oficina, o solicite otra invitación.",
@@ -85,6 +85,8 @@ export const partners: typeof en = {
     UNAVAILABLE_SERVER: "El servicio de ellos, o el suyo, no contesta. Vuelva a intentarlo o llame a su administrador.",
     UNAVAILABLE_LOG:
       "Su oficina no puede responder por ellos con sus claves actuales. Cree claves nuevas y vuelva a asociarse.",
+    VERIFY_CONSISTENCY:
+      "Su asociación anterior con esta oficina tiene una alarma sobre sus registros. Averigüe por qué. Para seguir, termine esa asociación en la lista y luego confirme este código.",
     VERIFY_SIGNATURE: "La respuesta no vino de la oficina que creó la invitación. Pida una nueva.",
   },
 };

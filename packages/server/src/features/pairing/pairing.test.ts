@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
+import { cpSync } from "node:fs";
 import { test } from "node:test";
 import { parseTrustFile, verify } from "@attestry/core";
 import { createAccessClient } from "@attestry/core/client";
-import { postJson, randomDigest } from "../../../test-kit/notary.ts";
+import { postJson, randomDigest, temporaryFolder } from "../../../test-kit/notary.ts";
 import { type Office, pairOffices, startOffice } from "../../../test-kit/pairing.ts";
 import { waitUntil } from "../../../test-kit/postgres/until.ts";
 import { encodeInvitation, parseInvitation } from "../../notary/witness/pairing/pairing-protocol.ts";
@@ -67,4 +68,59 @@ test("an invitation works once, only as it was made, and only for allowed addres
   });
   await assert.rejects(cedar.client.accept(altered, true), { code: "VERIFY_SIGNATURE" });
   assert.deepEqual((await cedar.client.list()).pairings, []);
+});
+
+test("a pairing with another log at the same address replaces the one in force", async (t) => {
+  const alder = await startOffice(t, "Alder County", { witnessWait: 1 });
+  const birch = await startOffice(t, "Birch County");
+  await pairOffices(alder, birch);
+  async function register() {
+    const digest = randomDigest();
+    const { entries } = await alder.batch([await alder.issuer.statement({ digest })]);
+    await waitUntil(() => alder.notary.status.witnesses.at(-1)?.lastSize === alder.notary.status.head.size);
+    return { digest, proof: await alder.notary.proofFile(Number(entries[0]?.get("index"))) };
+  }
+  const oldRecord = await register();
+  const successor = await birch.restart({ data: temporaryFolder(t), origin: "birch.example/2" });
+  await pairOffices(alder, successor);
+  const trust = await readTrust(alder);
+  assert.equal(trust.quorum, 1);
+  assert.equal((await alder.client.list()).pairings[0]?.endedBy, "renewal");
+  for (const record of [oldRecord, await register()])
+    assert.equal((await verify({ ...record, trust })).notAfter?.independent, true);
+
+  const stranger = await successor.restart({
+    data: temporaryFolder(t),
+    origin: "c.example",
+    agency: { name: "Cedar" },
+  });
+  await assert.rejects(pairOffices(alder, stranger), { code: "CONFLICT_EXISTS" });
+});
+
+test("pairing again never ends an alarm about the partner's log", async (t) => {
+  const archive = await startOffice(t, "State Archives");
+  let county = await startOffice(t, "Alder County", { witnessWait: 1 });
+  const oldCopy = temporaryFolder(t);
+  county = await county.restart({}, () => cpSync(county.data, oldCopy, { recursive: true }));
+  const id = await pairOffices(archive, county, false);
+  const refusal = { code: "VERIFY_CONSISTENCY", message: /end that pairing first/ };
+  async function confirmAgain(): Promise<unknown> {
+    await archive.client.invite(false);
+    await county.client.accept((await archive.newest()).invitation ?? "", true);
+    const { id: newId, code = "" } = await archive.newest();
+    return archive.client.confirm(newId, code);
+  }
+  county = await county.restart({ data: oldCopy });
+  assert.ok((await archive.findings()).includes("partner-shorter"));
+  await assert.rejects(confirmAgain(), refusal);
+
+  await county.batch(await Array.fromAsync({ length: 10 }, () => county.issuer.statement({ digest: randomDigest() })));
+  assert.ok((await archive.findings()).includes("partner-rewritten"));
+  county = await county.restart({ data: temporaryFolder(t), origin: "alder.example/2" });
+  await assert.rejects(confirmAgain(), refusal);
+  assert.ok((await archive.findings()).includes("partner-rewritten"));
+  const { id: refusedId, code = "" } = await archive.newest();
+  await archive.client.end(id);
+  await archive.client.confirm(refusedId, code);
+  assert.equal((await archive.newest()).state, "active");
 });

@@ -54,7 +54,8 @@ export async function loadPairings({
   const fetch = createUntrustedFetch(allowedNetworks, maxResponseBytes);
   const store = createPairingStore(access, notary.origin);
   const memory = createWitnessMemory({ ...access, folder, logger });
-  const { steps, messages } = createPairingSteps({ notary, access, store, memory, fetch });
+  const hasAlarm = (pairing: Pairing): boolean => watch.hasAlarm(pairing);
+  const { steps, messages } = createPairingSteps({ notary, access, store, memory, fetch, hasAlarm });
   const watch = createPartnerWatch({ notary, store, memory, messages, fetch, now });
   const syncLock = createLock();
   let appliedVersion = "";

@@ -49,6 +49,8 @@ export interface PartnerWatch {
   sendEnds(): Promise<void>;
   /** What this office has found as the partner's witness, and while it waits for the first cosignature. */
   checkHealth(pairing: PairingWithPartner, keys: WitnessKeys): Promise<PartnerHealth>;
+  /** Whether the partner's log was found rewritten, or lacked entries at the last visit. */
+  hasAlarm(pairing: Pairing): boolean;
 }
 
 export interface PartnerWatchDeps {
@@ -143,6 +145,11 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
           if ((await tryRequest(messages.sendEnd(pairing))) === undefined) toldEndIds.add(pairing.id);
         }),
       );
+    },
+
+    hasAlarm({ id, rewrittenAt }) {
+      const condition = visitById.get(id)?.condition;
+      return rewrittenAt !== undefined || condition === "shorter" || condition === "rewritten";
     },
 
     async checkHealth({ id, state, partner, keysId, rewrittenAt }, keys) {
