@@ -97,8 +97,13 @@ export async function draftWithOptions(connection: NotaryConnection, options: Dr
     registers: previousFile["registers"] as unknown[] | undefined,
     predecessors: findPredecessors(trustFileLogs(status), previousFile),
   };
+  // The earlier file may know of key changes that were lost with a predecessor, so its logs stay as they are.
+  const previousLogs = (previousFile["logs"] ?? []) as { origin: string }[];
+  const predecessors = sources.predecessors ?? [];
+  const isKnown = predecessors.some(({ origin }) => previousLogs.some((log) => log.origin === origin));
+  const allSources = { ...sources, timeStampRoots, address, predecessors: isKnown ? [] : predecessors };
   const file = {
-    ...(await draftTrustFile(status, { ...sources, timeStampRoots, address }, choices)),
+    ...(await draftTrustFile(status, allSources, choices)),
     issuers: options.issuers ? groupKeysByIssuer(trustedKeys) : undefined,
     issuerRoots: issuerRoots?.map((der) => encodePemCertificates([der])),
     revokers: options.revoker,

@@ -1855,6 +1855,11 @@ export interface TrustSources {
   }[];
   /** Where verifiers reach the notary, if it knows that */
   readonly address?: string;
+  /** The logs that this one has succeeded, the oldest first */
+  readonly predecessors?: readonly {
+    readonly origin: string;
+    readonly keyChanges: readonly string[];
+  }[];
   readonly omissions: readonly TrustOmission[];
 }
 

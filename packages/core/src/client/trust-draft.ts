@@ -5,6 +5,7 @@ import { decodeBase64 } from "../bytes.ts";
 import { thumbprintUri } from "../cose/cose-key.ts";
 import { AttestryError } from "../errors.ts";
 import { trustFileLogs } from "../log-keys/key-history.ts";
+import { derivePredecessorKeys } from "../log-keys/predecessor-keys.ts";
 import { parseVerifierKey } from "../note/vkey.ts";
 import { checkOperatorStatement } from "../statement/operator-statement.ts";
 import { encodeAddresses, isNotaryAddress, splitAddresses } from "../trust/notary-addresses.ts";
@@ -31,12 +32,14 @@ export interface TrustChoices {
 /** @throws VERIFY_UNTRUSTED if the log did not sign the notary's operator statement; MALFORMED_TRUST_FILE */
 export async function draftTrustFile(
   status: NotaryStatus,
-  { ledgers: sourceLedgers, timeStampRoots, runBy, address }: TrustSources,
+  { ledgers: sourceLedgers, timeStampRoots, runBy, address, predecessors = [] }: TrustSources,
   { witnessFields = witnessFieldsOf(status), ledgers: chosenLedgers = [], ...choices }: TrustChoices = {},
 ): Promise<TrustJson> {
   const { registers: earlierEntries, addresses: earlierAddresses } = splitAddresses(choices.registers);
   const earlier = splitRegisters(earlierEntries);
-  const ownOrigins = [...new Set([...(choices.predecessors ?? []), status.origin])];
+  const ownLogs = [...(await derivePredecessorKeys(status, predecessors)), status];
+  const ownOrigins = [...new Set([...(choices.predecessors ?? []), ...ownLogs.map(({ origin }) => origin)])];
+  const operator = await readOperator(status);
   const ownAddresses =
     address !== undefined && isNotaryAddress(address) ? ownOrigins.map((origin) => ({ origin, url: address })) : [];
   const addresses = [
@@ -56,8 +59,8 @@ export async function draftTrustFile(
     ...(addresses.length > 0 ? [encodeAddresses(addresses)] : []),
   ];
   return {
-    logs: trustFileLogs(status),
-    operators: await readOperatorEntries(status),
+    logs: ownLogs.flatMap(trustFileLogs),
+    operators: operator && ownLogs.map(({ origin }) => ({ origin, ...operator })),
     ...witnessFields,
     ...(ledgers.length > 0 && { ledgers }),
     ...(timeStampRoots.length > 0 && { timeStampRoots }),
@@ -93,12 +96,12 @@ export function trustSourcesFromStatus({ anchoring }: NotaryStatus): TrustSource
   };
 }
 
-async function readOperatorEntries({ operator, origin, receiptKey }: NotaryStatus): Promise<object[] | undefined> {
+async function readOperator({ operator, receiptKey }: NotaryStatus): Promise<object | undefined> {
   if (operator === undefined) return undefined;
   const { name, keys, signer } = await checkOperatorStatement(decodeBase64(operator, "MALFORMED_COSE"));
   if (thumbprintUri(signer) !== receiptKey)
     throw new AttestryError("VERIFY_UNTRUSTED", "The notary's list of its own keys is not signed by its log.");
-  return [{ origin, name, keys: keys.map(thumbprintUri) }];
+  return { name, keys: keys.map(thumbprintUri) };
 }
 
 /**

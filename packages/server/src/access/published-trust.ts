@@ -2,7 +2,7 @@
  * The agency's trust file as the notary publishes it now. A ledger knows only its first and its present signers, but old
  * proofs need those in between. So each announcement is logged with its ledgers, and the next file keeps them.
  */
-import { AttestryError, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
+import { AttestryError, encodeHex, encodeUtf8, isAttestryError, keyHistoryOf, sha256 } from "@attestry/core";
 import type { TrustSources } from "@attestry/core/client";
 import { anyObject, tryParseJson, v } from "@attestry/core/internal/schema";
 import {
@@ -33,13 +33,32 @@ type TrustAccess = Pick<AccessControl, "actions" | "getOwnUrl">;
 
 export async function readTrustDraft(notary: Notary, access: TrustAccess | undefined): Promise<TrustDraft> {
   const sources = await readSourcesWithAddress(notary, access);
-  const text = formatTrustFile(await draftTrustFile(describeStatus(notary), sources));
+  const status = { ...describeStatus(notary), earlierKeys: keyHistoryOf(notary.keyChanges)?.earlierKeys };
+  const text = formatTrustFile(await draftTrustFile(status, sources));
   return { text, fingerprint: encodeHex(sha256(encodeUtf8(text))), sources };
 }
 
 export async function readSourcesWithAddress(notary: Notary, access: TrustAccess | undefined): Promise<TrustSources> {
   const address = access?.getOwnUrl();
-  return { ...(await readSourcesWithHistory(notary, access?.actions)), ...(address !== undefined && { address }) };
+  const sources = await addPredecessors(notary, await readSourcesWithHistory(notary, access?.actions));
+  return { ...sources, ...(address !== undefined && { address }) };
+}
+
+async function addPredecessors(notary: Notary, sources: TrustSources): Promise<TrustSources> {
+  try {
+    const predecessors = await notary.readPredecessors();
+    return predecessors.length === 0 ? sources : { ...sources, predecessors };
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return markUnavailable(sources);
+  }
+}
+
+function markUnavailable(sources: TrustSources): TrustSources {
+  return {
+    ...sources,
+    omissions: withoutRepeats([...sources.omissions, { name: "trust.json", reason: "unavailable" }]),
+  };
 }
 
 /** A ledger that is no longer configured is not kept, so that it can be distrusted. */
@@ -54,7 +73,7 @@ async function readSourcesWithHistory(notary: Notary, actions: ActionLog | undef
     return { ...sources, ledgers: withoutRepeats([...keptLedgers, ...sources.ledgers]) };
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    return { ...sources, omissions: [...sources.omissions, { name: "trust.json", reason: "unavailable" }] };
+    return markUnavailable(sources);
   }
 }
 

@@ -29,6 +29,8 @@ export interface Freshness {
    * @throws as `LogState.read`
    */
   findLoss(): Promise<Loss | undefined>;
+  /** The origins of the logs that this one has succeeded, the oldest first. @throws as `LogState.read` */
+  listPredecessors(): Promise<readonly string[]>;
   /**
    * Why the log may lack a later statement about that entry: entries were lost, or a ledger has a later register step
    * that the log lacks. Undefined if there is no such reason.
@@ -54,13 +56,24 @@ export function createFreshness({
   let readProblem: string | undefined; // set while the database's newest head cannot be read
   let ledgerChecks: LedgerLagChecks = { checkEntry: async () => undefined, checkRecord: async () => undefined };
   let cachedLoss: Promise<Loss | undefined> | undefined;
+  let cachedPredecessors: readonly string[] | undefined;
   const readNotaryThumbprints = async (): Promise<Uint8Array[]> => (await readNotaryKeys()).map(keyThumbprint);
 
-  async function readLoss(): Promise<Loss | undefined> {
+  /** The entries that name a predecessor, the oldest first. */
+  async function findSuccessions(): Promise<number[]> {
     const { contentType, subject } = successionKind;
     const keys = (await readNotaryThumbprints()).map((key) => eventsKey(key, contentType, subject));
     const indexes = await logState.read((map) => keys.flatMap((key) => parseEntryList(map.get(key))));
-    for (const index of indexes.sort((a, b) => b - a)) {
+    return indexes.sort((a, b) => a - b);
+  }
+
+  async function readPredecessors(): Promise<string[]> {
+    const entries = await Promise.all((await findSuccessions()).map((index) => logState.readEntry(index)));
+    return entries.flatMap(({ statement }) => statement.after?.origin ?? []);
+  }
+
+  async function readLoss(): Promise<Loss | undefined> {
+    for (const index of (await findSuccessions()).toReversed()) {
       const { after, issuedAt = 0 } = (await logState.readEntry(index)).statement;
       if (after !== undefined && after.size > index) return { index, time: issuedAt };
     }
@@ -90,6 +103,7 @@ export function createFreshness({
     },
     readNotaryThumbprints,
     findLoss: findCachedLoss,
+    listPredecessors: async () => (cachedPredecessors ??= await readPredecessors()),
     findUnknownReason: async ({ index, statement }) =>
       precedesLoss(await findCachedLoss(), index, statement) ? lostEntriesMessage : ledgerChecks.checkEntry(statement),
     get ledgerChecks(): LedgerLagChecks {

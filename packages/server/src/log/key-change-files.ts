@@ -9,6 +9,7 @@ import {
   AttestryError,
   checkKeyChanges,
   decodeBase64,
+  encodeBase64,
   equalBytes,
   isAttestryError,
   isSameKeySet,
@@ -53,6 +54,18 @@ export async function readKeyChanges(folder: string, keys: KeySet): Promise<KeyC
 export async function readInheritedKeyChanges(dataFolder: string): Promise<KeyChange[]> {
   const paths = globSync(`predecessors/*/${keyChangesFileName}`, { cwd: dataFolder });
   return (await Promise.all(paths.map((path) => readChanges(join(dataFolder, path))))).flat();
+}
+
+/** Gives each of these predecessors its key changes, in base64. @throws FATAL_CORRUPT */
+export async function withInheritedKeyChanges(
+  dataFolder: string,
+  origins: readonly string[],
+): Promise<{ origin: string; keyChanges: string[] }[]> {
+  const changes = origins.length === 0 ? [] : await readInheritedKeyChanges(dataFolder);
+  return origins.map((origin) => ({
+    origin,
+    keyChanges: changes.filter((change) => change.origin === origin).map(({ bytes }) => encodeBase64(bytes)),
+  }));
 }
 
 async function readChanges(path: string): Promise<KeyChange[]> {

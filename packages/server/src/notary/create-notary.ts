@@ -12,7 +12,7 @@ import { createFreshness } from "../log/freshness.ts";
 import type { HeadRange } from "../log/head-run.ts";
 import { checkOrigin, type HeadSigner } from "../log/head-signer.ts";
 import { createIssuers, localUserName } from "../log/issuers/issuers.ts";
-import { readInheritedKeyChanges } from "../log/key-change-files.ts";
+import { readInheritedKeyChanges, withInheritedKeyChanges } from "../log/key-change-files.ts";
 import { createLogReader } from "../log/log-reader.ts";
 import { createMismatchTracker } from "../log/map/mismatches.ts";
 import { type NotaryKeys, signNotaryKeys } from "../log/notary-keys.ts";
@@ -307,6 +307,7 @@ async function assembleNotary(
     chooseAuthorities: anchoring.chooseAuthorities,
     anchors: anchoring.list,
     readTrustSources: anchoring.readTrustSources,
+    readPredecessors: async () => withInheritedKeyChanges(folder.folder, await freshness.listPredecessors()),
     async newestCosigned() {
       const row = await store.readLatestCosigned(); // the row's size is not trusted; the signed note's is
       return (row && (await signer.checkNote(row.note).catch(() => undefined))?.size) ?? 0; // harmless: probe

@@ -238,6 +238,8 @@ export interface Notary
   anchors(limit: number): Promise<AnchorSummary[]>;
   /** What the ledgers and authorities contribute to the trust file, and who runs them. */
   readTrustSources(): Promise<TrustSources>;
+  /** The logs that this one has succeeded, the oldest first. @throws FATAL_CORRUPT; as `LogState.read` */
+  readPredecessors(): Promise<NonNullable<TrustSources["predecessors"]>>;
   /** Size of the newest stored checkpoint with cosignatures; 0 for none. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
   newestCosigned(): Promise<number>;
   /** The latest run of consecutive heads that this process has signed; undefined until it signs one. */

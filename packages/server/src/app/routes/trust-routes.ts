@@ -29,6 +29,14 @@ const sourcesSchema = defineResource(
       description: "The organizations other than the agency",
     }),
     address: Type.Optional(Type.String({ description: "Where verifiers reach the notary, if it knows that" })),
+    predecessors: Type.Optional(
+      Type.Array(
+        Type.Object({ origin: Type.String(), keyChanges: Type.Array(Type.String({ description: "Base64" })) }),
+        {
+          description: "The logs that this one has succeeded, the oldest first",
+        },
+      ),
+    ),
     omissions: Type.Array(omissionSchema),
   },
 );
