@@ -3,8 +3,7 @@
  * `@attestry/core`. `npm run docs` makes the reference from its comments.
  */
 import type { Check, PublicKey, Report, SegmentsReport, Signer, Trust, Verdict } from "@attestry/core";
-import type { ApplicationState } from "@attestry/core/client";
-import type { Standing } from "@attestry/core/client/judge";
+import type { ApplicationState, Standing } from "@attestry/core/client";
 import type { ContainerRefusal, ContainerSignature, SkippedMember } from "@attestry/core/container";
 import type { ShownRow } from "@attestry/core/row";
 
