@@ -86,7 +86,7 @@ export const partners: typeof en = {
     UNAVAILABLE_LOG:
       "Su oficina no puede responder por ellos con sus claves actuales. Cree claves nuevas y vuelva a asociarse.",
     VERIFY_CONSISTENCY:
-      "Su asociación anterior con esta oficina tiene una alarma sobre sus registros. Averigüe por qué. Para seguir, termine esa asociación en la lista y luego confirme este código.",
+      "Su asociación anterior con esta oficina tiene una alarma sobre su historial. Averigüe por qué. Para seguir, termine esa asociación en la lista y luego confirme este código.",
     VERIFY_SIGNATURE: "La respuesta no vino de la oficina que creó la invitación. Pida una nueva.",
   },
 };
