@@ -553,6 +553,9 @@ export interface DayBookLine {
   readonly entryIndex: number;
   readonly changes: readonly StepChange[];
   readonly bill?: CounterBill;
+  readonly previousBill?: CounterBill;
+  /** For a correction of the price: the fee before it */
+  readonly previousFee?: string;
 }
 
 /** Which days to list; default: today */
@@ -740,6 +743,23 @@ export interface ExtractStatus {
   }[];
   /** Why the notary may lack entries of its log; the answer may then be out of date */
   readonly behind?: string;
+}
+
+/** An instrument's right price and exemptions. The table of fees is that of its day of recording */
+export interface FeeCorrection {
+  /** The version of the record that the clerk has looked at */
+  readonly version: number;
+  /** Why */
+  readonly note: string;
+  /** What a tax is charged on, in the currency's smallest unit */
+  readonly price?: number;
+  /** By their names in the table of fees */
+  readonly exemptions?: readonly {
+    readonly name: string;
+    readonly reason: string;
+  }[];
+  /** Nothing is recorded if the fees come to another total */
+  readonly expectedTotal?: number;
 }
 
 /** A record that a search found */
@@ -940,6 +960,21 @@ export interface IndexLine {
   readonly isProtected?: boolean;
 }
 
+/** A step that gave an instrument a scan or a bill. What was erased is left out */
+export interface InstrumentVersion {
+  readonly version: number;
+  /** The step's name */
+  readonly name: string;
+  /** As in RFC 3339 */
+  readonly registeredAt: string;
+  readonly clerk?: string;
+  readonly note?: string;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly scan?: string;
+  readonly pages?: readonly KeptPage[];
+  readonly bill?: CounterBill;
+}
+
 /** A page of a scan that is recorded */
 export interface KeptPage {
   readonly page: number;
@@ -1057,7 +1092,7 @@ export interface NewInstrument {
   readonly isWithheld?: boolean;
   /** What a tax is charged on, in the currency's smallest unit */
   readonly price?: number;
-  /** By their names in today's table of fees */
+  /** By their names in the table of fees */
   readonly exemptions?: readonly {
     readonly name: string;
     readonly reason: string;
@@ -1549,6 +1584,21 @@ export interface RegisterValue {
   readonly salt: string;
   readonly field: string;
   readonly value: string;
+}
+
+/** A stored scan that takes the place of an instrument's image. The earlier black areas do not apply to it */
+export interface Rescan {
+  /** The version of the record that the clerk has looked at */
+  readonly version: number;
+  /** Why */
+  readonly note: string;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly scan: string;
+  /** The pages that stay; default: all. `hidden` is of these, as they are turned */
+  readonly pages?: readonly KeptPage[];
+  readonly hidden?: readonly HiddenArea[];
+  /** The public gets no image until a clerk releases it */
+  readonly isWithheld?: boolean;
 }
 
 /** What an administrator must confirm after a restore */

@@ -3,7 +3,10 @@ import { AttestryError } from "../errors.ts";
 import type {
   CounterAnswer,
   CounterTerms,
+  FeeCorrection,
   ImageRelease,
+  InstrumentVersion,
+  Rescan,
   IndexCorrection,
   NewInstrument,
   NewRejection,
@@ -12,7 +15,7 @@ import type {
   Shielding,
 } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
-import { postJson, readJson } from "./json-requests.ts";
+import { getJson, postJson, readJson } from "./json-requests.ts";
 
 export const maxScanBytes: number = 48 * 1024 * 1024;
 
@@ -28,6 +31,15 @@ export interface CounterClient {
   reject(rejection: NewRejection): Promise<CounterAnswer>;
   /** @throws CONFLICT_EXISTS if the record is no longer at that version */
   correct(number: string, correction: IndexCorrection): Promise<void>;
+  /**
+   * Replaces the image with a stored scan, and supersedes the earlier copies. Sending it again is safe.
+   * @throws CONFLICT_EXISTS if the record is no longer at that version, or the scan is another instrument's
+   */
+  rescan(number: string, rescan: Rescan): Promise<void>;
+  /** Replaces the price and the exemptions. Sending it again is safe. @throws CONFLICT_EXISTS as `correct` */
+  correctFee(number: string, correction: FeeCorrection): Promise<void>;
+  /** The scans and bills that an instrument has had, the oldest first. */
+  versions(number: string): Promise<{ readonly versions: readonly InstrumentVersion[] }>;
   /** A newly protected name withholds the image. Sending it again is safe. */
   shield(number: string, shielding: Shielding): Promise<void>;
   /** Makes a withheld image public, with its black areas. Sending it again is safe. */
@@ -64,6 +76,10 @@ export function createCounterClient(register: string, options: HttpOptions): Cou
     record: (instrument) => postJson(send, `${basePath}/instruments`, instrument),
     reject: (rejection) => postJson(send, `${basePath}/rejections`, rejection),
     correct: async (number, correction) => void (await postJson(send, recordPath(number, "corrections"), correction)),
+    rescan: async (number, rescan) => void (await postJson(send, recordPath(number, "rescans"), rescan)),
+    correctFee: async (number, correction) =>
+      void (await postJson(send, recordPath(number, "fee-corrections"), correction)),
+    versions: (number) => getJson(send, recordPath(number, "scans-and-bills"), ["versions"]),
     shield: async (number, shielding) => void (await postJson(send, recordPath(number, "shielding"), shielding)),
     release: async (number, release) => void (await postJson(send, recordPath(number, "release"), release)),
     changeTerms: (terms) => postJson(send, `${basePath}/counter-terms`, terms),

@@ -1,14 +1,24 @@
 /** What a register's counter expects of its rules and profile (docs/format/register.md). */
-import { type Bill, calculateFees, type FeeQuery } from "./profile/calculate-fees.ts";
+import { type Bill, calculateFees, type FeeQuery, recalculateTaxes } from "./profile/calculate-fees.ts";
 import { kindFields } from "./profile/document-access.ts";
 import { resolveChoices } from "./profile/profile-labels.ts";
 import type { FeeSchedule, Profile } from "./profile/register-profile.ts";
+import { normalizeRecordNumber } from "./record-numbers.ts";
 
 /** The kind of link from an instrument to an earlier one that it names. */
 export const referenceLinkKind = "refers";
 
 /** The kind of link from an instrument to the recorded order by which a court has struck it. */
 export const voidLinkKind = "voided-by";
+
+/** The step that replaces an instrument's scan. */
+export const rescanStepName = "rescan";
+
+/** The step that corrects an instrument's price or exemptions, and so its fees. */
+export const feeCorrectionStepName = "correct-fee";
+
+/** The kind of line in the index that names a parcel. */
+export const parcelRole = "parcel";
 
 /** Asks for a specimen of the stamp, in place of a kind of certificate. */
 export const stampSpecimenKind = "stamp";
@@ -34,6 +44,17 @@ export function parseWrongReferences(value: string | undefined): string[] {
   return JSON.parse(value ?? "[]");
 }
 
+/** The numbers that an instrument refers to, given its links and its value of `counter-wrong`. */
+export function referencesOf(
+  links: readonly { readonly kind: string; readonly record?: string | undefined }[],
+  wrongValue: string | undefined,
+): string[] {
+  const wrongNumbers = parseWrongReferences(wrongValue);
+  return links.flatMap(({ kind, record = "" }) =>
+    kind === referenceLinkKind && !wrongNumbers.includes(record) ? record : [],
+  );
+}
+
 export function hasCounter(profile: Profile | undefined): boolean {
   return profile?.stamp !== undefined && profile.fees !== undefined;
 }
@@ -49,21 +70,33 @@ export function findVoidingOrder(
 
 interface PresentedInstrument extends Pick<FeeQuery, "day" | "price" | "exemptions"> {
   readonly pages: number;
-  readonly lines: readonly { readonly role: string }[];
+  readonly lines: readonly { readonly role: string; readonly name?: string | undefined }[];
   readonly fieldValues: Readonly<Record<string, string>>;
+  /** The numbers of the earlier instruments that it names. */
+  readonly refers?: readonly string[] | undefined;
 }
 
-/**
- * The fees for recording, at a register that has a counter. Every line of the index counts as a name, except those of
- * the kind `parcel`.
- * @throws as `calculateFees`
- */
-export function billFor(profile: Profile, { pages, lines, fieldValues, ...basis }: PresentedInstrument): Bill {
-  return calculateFees(profile.fees as FeeSchedule, {
+/** Every line of the index counts as a name, except a parcel's. A parcel or a reference that is typed twice counts once. */
+function toFeeQuery(profile: Profile, instrument: PresentedInstrument): FeeQuery {
+  const { pages, lines, fieldValues, refers = [], ...basis } = instrument;
+  const parcels = lines.filter(({ role }) => role === parcelRole);
+  return {
     ...basis,
     serviceName: "record",
     pageCount: pages,
-    nameCount: lines.filter(({ role }) => role !== "parcel").length,
+    nameCount: lines.length - parcels.length,
+    parcelCount: new Set(parcels.map(({ name }, index) => (name ? normalizeRecordNumber(name) : index))).size,
+    referenceCount: new Set(refers.map(normalizeRecordNumber)).size,
     fieldValues: resolveChoices(profile, fieldValues),
-  });
+  };
+}
+
+/** The fees for recording, at a register that has a counter. @throws as `calculateFees` */
+export function billFor(profile: Profile, instrument: PresentedInstrument): Bill {
+  return calculateFees(profile.fees as FeeSchedule, toFeeQuery(profile, instrument));
+}
+
+/** A recorded instrument's bill with another price or other exemptions. @throws as `calculateFees` */
+export function correctedBillFor(profile: Profile, instrument: PresentedInstrument, charged: Bill): Bill {
+  return recalculateTaxes(profile.fees as FeeSchedule, toFeeQuery(profile, instrument), charged);
 }

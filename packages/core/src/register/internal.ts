@@ -3,7 +3,12 @@
 export { certificateKindsOf } from "./certificate-rules.ts";
 export {
   billFor,
+  correctedBillFor,
   counterDataFields,
+  feeCorrectionStepName,
+  parcelRole,
+  referencesOf,
+  rescanStepName,
   counterFields,
   findVoidingOrder,
   hasCounter,

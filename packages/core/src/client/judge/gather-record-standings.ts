@@ -92,7 +92,7 @@ async function findAnswer(
 async function findScanStanding(digest: Uint8Array, connection: Registers): Promise<RecordAnswer | undefined> {
   if (connection.findPaper === undefined || (await connection.hasCounter?.()) === false) return undefined;
   const { steps, incomplete, behind } = await connection.findPaper(digest);
-  const recordings = steps.filter(({ name }) => name === "record");
+  const recordings = steps.filter(({ name }) => name === "record" || name === "rescan");
   if (recordings.length > 0) return recordStandingOfSteps(recordings);
   return incomplete || behind !== undefined ? { incomplete: true } : undefined;
 }

@@ -118,3 +118,20 @@ test("a kind that is removed takes its own fees with it, and no others", () => {
     [...["Recording/release", "Further pages/release", "Further names/release", "Excise tax/"]],
   );
 });
+
+test("fees count parcels and references, each once, beyond those that are included", () => {
+  const items = [
+    { ...item, amount: 5700 },
+    { ...item, amount: 500, per: "parcel" },
+    { ...item, amount: 700, per: "reference", after: 1 },
+  ];
+  function totalOf(parcels: readonly string[], refers: readonly string[] = []): number {
+    const lines = [{ role: "grantor", name: "PINE, AL" }, ...parcels.map((name) => ({ role: "parcel", name }))];
+    return billFor(profileWith({ items }), { day: query.day, pages: 1, lines, refers, fieldValues: {} }).total;
+  }
+  assert.equal(totalOf(["12-01"]), 6200);
+  assert.equal(totalOf(["12-01", "12-02", "12-03"]), 7200);
+  assert.equal(totalOf(["12-01", "12 1"]), 6200);
+  assert.equal(totalOf([], ["2026-000001"]), 5700);
+  assert.equal(totalOf([], ["2026-000001", "2026-1", "2026-000002", "2026-000003"]), 7100);
+});

@@ -16,6 +16,9 @@ export interface FeeQuery {
   readonly day: string;
   readonly pageCount?: number | undefined;
   readonly nameCount?: number | undefined;
+  readonly parcelCount?: number | undefined;
+  /** How many earlier instruments it names. */
+  readonly referenceCount?: number | undefined;
   /** By field. */
   readonly fieldValues?: Readonly<Record<string, string>> | undefined;
   /** What a rate is charged on: the price of a sale, or the amount of a loan. */
@@ -57,7 +60,16 @@ export function listApplicableFees(fees: FeeSchedule, { serviceName, day, fieldV
 
 /** @throws MALFORMED_REQUEST with the `day`, and the fault `price`, `exemption` or `exemption_reason` */
 export function calculateFees(fees: FeeSchedule, query: FeeQuery): Bill {
-  const { day, pageCount = 0, nameCount = 0, price, exemptions: claims = [] } = query;
+  const {
+    day,
+    pageCount = 0,
+    nameCount = 0,
+    parcelCount = 0,
+    referenceCount = 0,
+    price,
+    exemptions: claims = [],
+  } = query;
+  const counts = { page: pageCount, name: nameCount, parcel: parcelCount, reference: referenceCount };
   const feeError = (message: string, fault: string): AttestryError =>
     new AttestryError("MALFORMED_REQUEST", message, { data: { fault, day } });
   const items = listApplicableFees(fees, query);
@@ -69,7 +81,7 @@ export function calculateFees(fees: FeeSchedule, query: FeeQuery): Bill {
   const { exemptions: exemptionLabels } = feeTableOn(fees, day);
 
   function toLine({ label, amount, per, after, rate, waivedBy }: Fee): BillLine {
-    const count = per === undefined ? 1 : { page: pageCount, name: nameCount }[per] - after;
+    const count = per === undefined ? 1 : counts[per] - after;
     const claim = claims.find(({ name }) => waivedBy?.includes(name));
     if (claim !== undefined) {
       const exemptionLabel = getOwn(exemptionLabels, claim.name) ?? { en: claim.name };
@@ -88,6 +100,26 @@ export function calculateFees(fees: FeeSchedule, query: FeeQuery): Bill {
   const total = lines.reduce((sum, { amount }) => sum + amount, 0);
   if (!Number.isSafeInteger(total)) throw feeError("The price is too large. Check it.", "price");
   return { currency: fees.currency, lines, total };
+}
+
+/**
+ * Works out again the fees that depend on the price or on an exemption. The others stay as they were charged, although
+ * the table, the pages or the index may have changed since.
+ * @throws as `calculateFees`
+ */
+export function recalculateTaxes(fees: FeeSchedule, query: FeeQuery, charged: Bill): Bill {
+  const variableLabels = feeTableOn(fees, query.day)
+    .items.filter(
+      ({ rate, ifTaxed, waivedBy = [] }) => rate !== undefined || ifTaxed !== undefined || waivedBy.length > 0,
+    )
+    .map(({ label }) => label.en);
+  const isVariable = ({ label, price, exemption }: BillLine): boolean =>
+    price !== undefined || exemption !== undefined || variableLabels.includes(label.en);
+  const lines = [
+    ...charged.lines.filter((line) => !isVariable(line)),
+    ...calculateFees(fees, query).lines.filter(isVariable),
+  ];
+  return { currency: charged.currency, lines, total: lines.reduce((sum, { amount }) => sum + amount, 0) };
 }
 
 /** A percentage has at most six decimals, so it is a whole number of these parts of one. */

@@ -39,7 +39,7 @@ const feeSchema = exactObject({
   label: shortTextSchema,
   for: nameListSchema,
   amount: amountSchema,
-  per: v.optional(v.picklist(["page", "name"])),
+  per: v.optional(v.picklist(["page", "name", "parcel", "reference"])),
   after: v.optional(minIntegerSchema(0), 0),
   rate: v.optional(rateSchema),
   when: namedMembersSchema(nameListSchema),

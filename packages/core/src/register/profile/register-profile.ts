@@ -192,8 +192,8 @@ export interface Fee {
   /** 0 if it has a rate. */
   readonly amount: number;
   /** Undefined if it is charged once. */
-  readonly per?: "page" | "name" | undefined;
-  /** How many pages or names are free of it. */
+  readonly per?: "page" | "name" | "parcel" | "reference" | undefined;
+  /** How many of those are free of it. */
   readonly after: number;
   /** A tax on the price, in place of an amount. */
   readonly rate?: Rate | undefined;

@@ -7,6 +7,8 @@ export const words = {
   charge: charges.charge as typeof charges.charge,
   access: charges.access as typeof charges.access,
   voiding: charges.voiding as typeof charges.voiding,
+  releasing: charges.releasing as typeof charges.releasing,
+  versions: charges.versions as typeof charges.versions,
   pages: charges.pages as typeof charges.pages,
   chargeFaults: charges.chargeFaults as typeof charges.chargeFaults,
   title: "Record a document",

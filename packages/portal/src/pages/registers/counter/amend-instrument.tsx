@@ -23,7 +23,7 @@ import { type Arrangement, pageUrlOf, recordedPagesOf } from "./page-arrangement
 import { resolveReferences } from "./references.tsx";
 import { ScanPages } from "./scan-pages.tsx";
 
-interface AmendInstrumentProps {
+export interface AmendInstrumentProps {
   readonly words: CounterWords;
   readonly context: CounterContext;
   readonly record: RegisterRecord;

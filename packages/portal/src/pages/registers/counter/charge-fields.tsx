@@ -5,6 +5,7 @@ import {
   type Bill,
   billFor,
   type ClaimedExemption,
+  correctedBillFor,
   describeBill,
   type FeeSchedule,
   feeTableOn,
@@ -38,8 +39,16 @@ export interface Charge {
   readonly bill: Bill | undefined;
 }
 
-/** What was typed for another kind of document does not count. */
-export function chargeOf(profile: Profile, instrument: Parameters<typeof billFor>[1], input: ChargeInput): Charge {
+/**
+ * What was typed for another kind of document does not count.
+ * @param charged the bill that is corrected, if the instrument is recorded already
+ */
+export function chargeOf(
+  profile: Profile,
+  instrument: Parameters<typeof billFor>[1],
+  input: ChargeInput,
+  charged?: Bill,
+): Charge {
   const fees = profile.fees as FeeSchedule;
   const items = listApplicableFees(fees, { ...instrument, serviceName: "record" });
   const offered = Object.entries(feeTableOn(fees, instrument.day).exemptions ?? {}).filter(([name]) =>
@@ -55,7 +64,8 @@ export function chargeOf(profile: Profile, instrument: Parameters<typeof billFor
   const price = asksPrice ? parseAmount(input.priceText, fees.currency) : undefined;
   const charge = { asksPrice, price, offered, exemptions };
   try {
-    return { ...charge, bill: billFor(profile, { ...instrument, price, exemptions }) };
+    const priced = { ...instrument, price, exemptions };
+    return { ...charge, bill: charged ? correctedBillFor(profile, priced, charged) : billFor(profile, priced) };
   } catch (error) {
     if (!isAttestryError(error) || error.code !== "MALFORMED_REQUEST") throw error;
     return { ...charge, bill: undefined };
@@ -127,7 +137,7 @@ export function ChargeFields({ words, charge, input, showsErrors, onChange }: Ch
   );
 }
 
-function BillTable({ words, bill }: { readonly words: CounterWords["charge"]; readonly bill: Bill }): VNode {
+export function BillTable({ words, bill }: { readonly words: CounterWords["charge"]; readonly bill: Bill }): VNode {
   const { language } = useShell();
   return (
     <table class="counter__bill" aria-label={words.bill}>

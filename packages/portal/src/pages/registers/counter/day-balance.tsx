@@ -2,7 +2,7 @@
 import type { DayBookLine } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { readDayBook } from "@attestry/core/internal/day-book";
-import { type Bill, localize } from "@attestry/core/internal/register";
+import { type Bill, feeCorrectionStepName, localize } from "@attestry/core/internal/register";
 import { type MoneyWithCurrency, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { type LabeledRow, LabeledRows } from "../../../parts/labeled-rows.tsx";
@@ -30,6 +30,20 @@ function formatSum(amounts: readonly MoneyWithCurrency[], language: string): str
   return sums.join(" + ") || "0";
 }
 
+function toMoney(text: string | undefined): MoneyWithCurrency | undefined {
+  const money = parseMoney(text ?? "");
+  return typeof money === "string" || money.currency === undefined ? undefined : { ...money, currency: money.currency };
+}
+
+/** A corrected bill counts against the day of the correction, since that is when the money changes hands. */
+function toReversal({ lines, total, currency }: Bill): Bill {
+  return {
+    currency,
+    total: -total,
+    lines: lines.map(({ label, count, amount }) => ({ label, count, amount: -amount })),
+  };
+}
+
 /** Each fee goes to a fund of its own, so each has its own sum. Only staff get the bills. */
 function sumByFee(bills: readonly Bill[], words: CounterWords, language: string): LabeledRow[] {
   const lines = bills.flatMap(({ lines: billLines, currency }) => billLines.map((line) => ({ ...line, currency })));
@@ -51,11 +65,23 @@ export function DayBalance({ words: counterWords, register, days }: DayBalancePr
     `${days.from} ${days.to}`,
   );
   const numberedLines = dayBook?.lines.filter(({ name }) => name === "record" || name === "reject") ?? [];
-  if (dayBook?.incomplete || numberedLines.length === 0) return <CounterError words={counterWords} error={problem} />;
+  const corrections = dayBook?.lines.filter(({ name }) => name === feeCorrectionStepName) ?? [];
+  if (dayBook?.incomplete || numberedLines.length + corrections.length === 0)
+    return <CounterError words={counterWords} error={problem} />;
   const { record: recorded = [], reject: rejected = [] } = Object.groupBy(numberedLines, ({ name }) => name);
-  const fees = recorded
-    .map((line) => parseMoney(findFieldValue(line, "fee") ?? ""))
-    .filter((fee): fee is MoneyWithCurrency => typeof fee !== "string");
+  const recordingFees = recorded.flatMap((line) => toMoney(findFieldValue(line, "fee")) ?? []);
+  const changes = corrections.flatMap((line) => {
+    const [before, after] = [toMoney(line.previousFee), toMoney(findFieldValue(line, "fee"))];
+    return before && after
+      ? { line, before, after, difference: { ...after, amount: after.amount - before.amount } }
+      : [];
+  });
+  const fees = [...recordingFees, ...changes.map(({ difference }) => difference)];
+  const hiddenCount = recorded.length + corrections.length - fees.length;
+  const bills = [
+    ...recorded.flatMap(({ bill }) => bill ?? []),
+    ...corrections.flatMap(({ bill, previousBill }) => (bill && previousBill ? [bill, toReversal(previousBill)] : [])),
+  ];
   return (
     <section aria-labelledby="balance">
       <h2 id="balance">{words.title}</h2>
@@ -63,22 +89,23 @@ export function DayBalance({ words: counterWords, register, days }: DayBalancePr
         rows={[
           {
             label: words.numbers,
-            value: [...new Set([numberedLines[0]?.record, numberedLines.at(-1)?.record])].join(" – "),
+            value: [...new Set([numberedLines[0]?.record, numberedLines.at(-1)?.record])].join(" – ") || "–",
           },
           { label: words.recorded, value: recorded.length.toLocaleString(language) },
           ...rejected.map((line) => ({
             label: words.rejected(line.record),
             value: findFieldValue(line, "reason") ?? counterWords.withheld,
           })),
-          ...sumByFee(
-            recorded.flatMap(({ bill }) => bill ?? []),
-            counterWords,
-            language,
-          ),
+          ...changes.map(({ line, before, after, difference }) => ({
+            label: counterWords.versions.corrected(line.record),
+            value: formatAmount(difference, language),
+            note: counterWords.versions.change(formatAmount(before, language), formatAmount(after, language)),
+          })),
+          ...sumByFee(bills, counterWords, language),
           {
             label: words.total,
             value: <strong>{formatSum(fees, language)}</strong>,
-            note: fees.length < recorded.length ? words.hiddenFees(recorded.length - fees.length) : undefined,
+            note: hiddenCount > 0 ? words.hiddenFees(hiddenCount) : undefined,
           },
         ]}
       />

@@ -7,6 +7,8 @@ import {
   accessOfRecord,
   choiceLabel,
   counterDataFields,
+  feeCorrectionStepName,
+  rescanStepName,
   findVoidingOrder,
   isTypedField,
   listProfileFields,
@@ -32,6 +34,10 @@ import { CounterError } from "./counter-error.tsx";
 import { CounterNav } from "./counter-nav.tsx";
 import { pageUrlOf, recordedPagesOf } from "./page-arrangement.ts";
 import { type Paper, PaperButtons } from "./paper-buttons.tsx";
+import { EarlierVersions } from "./earlier-versions.tsx";
+import { FeeCorrectionForm } from "./fee-correction-form.tsx";
+import { ReleaseNotice } from "./release-notice.tsx";
+import { RescanForm } from "./rescan-form.tsx";
 import { VoidForm, VoidNotice } from "./void-form.tsx";
 import "../../../style/counter.scss";
 
@@ -46,6 +52,7 @@ export interface InstrumentProps {
 export function Instrument({ words, record: initialRecord, session, children }: InstrumentProps): VNode {
   const { register, number } = initialRecord;
   const [record, setRecord] = useState(initialRecord);
+  const [showsVersions, setShowsVersions] = useState(false);
   const { value: context, problem } = useRemote(() => loadCounterContext(register, session), register);
   if (context === undefined)
     return problem ? <CounterError words={words} error={problem} /> : <p role="status">{words.loading}</p>;
@@ -74,6 +81,8 @@ export function Instrument({ words, record: initialRecord, session, children }: 
     scanId === undefined
       ? `/v1/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(number)}/pages/${page}`
       : pageUrlOf(register, scanId, keptPages[page - 1] ?? { page, turns: 0 });
+  const lastRescan = record.steps.findLast(({ name }) => name === rescanStepName);
+  const hasVersions = lastRescan !== undefined || record.steps.some(({ name }) => name === feeCorrectionStepName);
   const amendProps = {
     words,
     context,
@@ -85,11 +94,23 @@ export function Instrument({ words, record: initialRecord, session, children }: 
     <div class="counter">
       {!isRecorded && <p class="stopped">{words.wasRejected}</p>}
       {voidedBy !== undefined && <VoidNotice words={words} register={register} order={voidedBy} />}
+      {isRecorded && voidedBy === undefined && (
+        <ReleaseNotice key={record.version} words={words} register={register} number={number} />
+      )}
+      {lastRescan && record.steps[0]?.name === "record" && (
+        <p>
+          {words.versions.rescannedOn} <Time at={lastRescan.registeredAt} isDateOnly />.
+        </p>
+      )}
       {access !== "public" && <p>{words.access.notices[access]}</p>}
       <RecordBody
         picture={
           (scanId !== undefined || (access === "public" && isImageOpen)) && (
-            <ScanViewer urlOf={pictureUrlOf} pageCount={Number(fieldValues["pages"]) || undefined} />
+            <ScanViewer
+              key={lastRescan?.version}
+              urlOf={pictureUrlOf}
+              pageCount={Number(fieldValues["pages"]) || undefined}
+            />
           )
         }
         actions={
@@ -116,8 +137,17 @@ export function Instrument({ words, record: initialRecord, session, children }: 
         <RelatedInstruments key={record.version} words={words} context={context} record={record} />
       </RecordBody>
       {isClerk && isRecorded && <CorrectionForm {...amendProps} />}
-      {isClerk && <ShieldForm {...amendProps} />}
+      {isClerk && isRecorded && <RescanForm {...amendProps} />}
+      {isClerk && <FeeCorrectionForm {...amendProps} />}
+      {/* The black areas of an earlier scan must not stay in the form. */}
+      {isClerk && <ShieldForm key={`shield ${lastRescan?.version}`} {...amendProps} />}
       {isClerk && isRecorded && voidedBy === undefined && <VoidForm {...amendProps} />}
+      {isClerk && hasVersions && (
+        <details class="counter__more" onToggle={(event) => setShowsVersions(event.currentTarget.open)}>
+          <summary>{words.versions.earlier}</summary>
+          {showsVersions && <EarlierVersions key={record.version} words={words} context={context} number={number} />}
+        </details>
+      )}
       <CounterNav words={words} register={register} isClerk={isClerk} />
     </div>
   );

@@ -48,7 +48,11 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
   // A name that was selected for shielding and then edited must not become public unnoticed.
   const hasStaleSelection = shieldedNames.some((name) => !typedTexts.includes(name));
   const { pages, areas } = arrangement;
-  const charge = chargeOf(profile, { day, pages: pages.length, lines, fieldValues: values }, chargeInput);
+  const charge = chargeOf(
+    profile,
+    { day, pages: pages.length, lines, refers: instrumentFields.refers, fieldValues: values },
+    chargeInput,
+  );
   const access = accessOf(profile, values["kind"] ?? "");
 
   /** A refusal that names a day is of the fees: this page's table or its day is no longer the office's. */

@@ -34,6 +34,16 @@ export function checkVersion(record: RecordState, version: number): void {
     throw new AttestryError("CONFLICT_EXISTS", `${record.number} has changed meanwhile. Look at it again.`);
 }
 
+/** @throws MALFORMED_REQUEST without a reason, or if the register's rules are older than the step */
+export function checkCorrection({ context, register }: CounterContext, stepName: string, note: string): void {
+  if (context.ruleBook.current(register).rules.steps[stepName] === undefined)
+    throw counterRefusalError(
+      `The rules of "${register}" lack the step "${stepName}". Ask an administrator to propose the template's new rules.`,
+      "old_rules",
+    );
+  if (tidyText(note) === "") throw counterRefusalError("A correction needs a reason.", "reason");
+}
+
 /** The wrong lines end, and stay in the history and in the search. @throws CONFLICT_EXISTS if the record has changed */
 export async function correctIndex(
   counter: CounterContext,

@@ -7,6 +7,8 @@
  * - `reject`: `recorded` and `reason`.
  * - `correct-index`: `note`, the corrected fields, and `counter-wrong`. It also ends and adds entries for indexed names,
  *   and links the order that makes an instrument void.
+ * - `rescan`: `note`, `pages`, `copy`, `counter-scan`, `counter-pages` and `counter-hidden`.
+ * - `correct-fee`: `note`, `fee`, `counter-bill` and `counter-basis`.
  * - `shield`: `copy`, `counter-hidden` and `protected`. What is protected is then erased where it was public.
  */
 import { AttestryError, tidyText } from "@attestry/core";
@@ -30,6 +32,8 @@ export interface CounterStep extends Pick<Step, "register" | "record" | "version
   readonly voidedBy?: string | undefined;
   /** Its kind is for entitled persons only, so nobody is alerted of its names. */
   readonly isRestricted?: boolean | undefined;
+  /** Names that it has already, and whose followers are alerted of this step. */
+  readonly alertedNames?: readonly string[];
   readonly instruments?: readonly Hash[];
 }
 
@@ -60,6 +64,7 @@ export async function registerCounterStep(
     referencedRecords = [],
     voidedBy,
     isRestricted = false,
+    alertedNames = [],
     instruments = [],
     ...stepHeader
   }: CounterStep,
@@ -90,11 +95,10 @@ export async function registerCounterStep(
     applicant: tx.notaryParty,
     at: { number: 1, time: 0 },
   };
-  const followedTargets = await findFollowedNameTargets(
-    tx,
-    stepHeader.register,
-    indexLines.flatMap(({ name, isProtected }) => (isProtected || isRestricted ? [] : name)),
-  );
+  const followedTargets = await findFollowedNameTargets(tx, stepHeader.register, [
+    ...alertedNames,
+    ...indexLines.flatMap(({ name, isProtected }) => (isProtected || isRestricted ? [] : name)),
+  ]);
   const { application } = await applyAsNotary(tx, step, draft.values, async (received) => {
     await beforeRegistering?.(received.number);
     return followedTargets.length === 0

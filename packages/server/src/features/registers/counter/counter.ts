@@ -5,7 +5,10 @@
 import { AttestryError } from "@attestry/core";
 import type {
   CounterAnswer,
+  FeeCorrection,
   ImageRelease,
+  InstrumentVersion,
+  Rescan,
   IndexCorrection,
   NewInstrument,
   NewRejection,
@@ -26,6 +29,9 @@ import { createRegisterView, type RegisterView } from "../views/register-view.ts
 import { correctIndex } from "./change-instrument.ts";
 import { readFieldValues, readRecordedValues } from "./counter-steps.ts";
 import { findReservedNumber } from "./instrument-numbers.ts";
+import { correctFee } from "./correct-fee.ts";
+import { readInstrumentVersions } from "./instrument-versions.ts";
+import { rescanInstrument } from "./rescan-instrument.ts";
 import { createPdfWorker } from "./pdf-worker.ts";
 import { createProtectedNames } from "./protected-names.ts";
 import { type CounterContext, recordInstrument, rejectPaper } from "./record-instrument.ts";
@@ -58,6 +64,10 @@ export interface Counter {
   recordInstrument(request: CounterRequest, instrument: NewInstrument): Promise<CounterAnswer>;
   reject(request: CounterRequest, rejection: NewRejection): Promise<CounterAnswer>;
   correctIndex(request: CounterRequest, number: string, correction: IndexCorrection): Promise<void>;
+  rescan(request: CounterRequest, number: string, rescan: Rescan): Promise<void>;
+  correctFee(request: CounterRequest, number: string, correction: FeeCorrection): Promise<void>;
+  /** The scans and bills that an instrument has had, the oldest first. */
+  listVersions(request: CounterRequest, number: string): Promise<InstrumentVersion[]>;
   shieldNames(request: CounterRequest, number: string, shielding: Shielding): Promise<void>;
   releaseImage(request: CounterRequest, number: string, release: ImageRelease): Promise<void>;
   renderPaper(
@@ -147,6 +157,7 @@ export function createCounter(
         ...counter,
         ...record,
         recordedValues: await readRecordedValues(context, storedRecord),
+        versions: await readInstrumentVersions(context, storedRecord),
         notary,
         scans,
         redrawnScans,
@@ -195,6 +206,22 @@ export function createCounter(
     reject: (request, rejection) => asStaff(request, (counter) => rejectPaper(counter, rejection)),
     correctIndex: (request, number, correction) =>
       asStaff(request, (counter) => correctIndex(counter, number, correction)),
+    rescan: (request, number, rescan) =>
+      asStaff(request, async (counter) =>
+        rescanInstrument(
+          counter,
+          number,
+          rescan,
+          await scans.load(counter.register, rescan.scan, counter.clerk, staffWorker),
+        ),
+      ),
+    correctFee: (request, number, correction) => asStaff(request, (counter) => correctFee(counter, number, correction)),
+    listVersions: (request, number) =>
+      asStaff(request, async ({ register }) => {
+        const record = await context.reader.readRecord(register, number);
+        if (record === undefined) throw recordNotFoundError(register, number);
+        return readInstrumentVersions(context, record);
+      }),
     shieldNames: (request, number, shielding) => asStaff(request, (counter) => shieldNames(counter, number, shielding)),
     releaseImage: (request, number, release) => asStaff(request, (counter) => releaseImage(counter, number, release)),
     renderPaper: (request, number, kind, language) =>

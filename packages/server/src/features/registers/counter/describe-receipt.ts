@@ -1,6 +1,8 @@
 /** The receipt for an instrument's fees, or the notice that a paper was rejected. */
 import { AttestryError } from "@attestry/core";
+import type { InstrumentVersion } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
+import { formatTime } from "@attestry/core/internal/format";
 import { type Bill, describeBill, localize } from "@attestry/core/internal/register";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import type { Paper } from "../../../pdf/paper.ts";
@@ -16,6 +18,15 @@ const receiptMessages = {
     paper: "Document",
     fees: "Fees",
     total: "Total",
+    correction: {
+      title: "Corrected Receipt",
+      heading: "Correction",
+      at: "Corrected",
+      by: "Corrected by",
+      before: "Charged before",
+      due: "Still to pay",
+      refund: "To be refunded",
+    },
     recorded: (agency: string) => `${agency} has recorded this document, and has charged the fees above.`,
     rejected: (agency: string) => `${agency} has not recorded this document, for the reason above.`,
   },
@@ -26,27 +37,42 @@ const receiptMessages = {
     paper: "Documento",
     fees: "Tasas",
     total: "Total",
+    correction: {
+      title: "Recibo corregido",
+      heading: "Corrección",
+      at: "Corregido",
+      by: "Corregido por",
+      before: "Cobrado antes",
+      due: "Falta por pagar",
+      refund: "Por devolver",
+    },
     recorded: (agency: string) => `${agency} ha inscrito este documento y ha cargado las tasas indicadas.`,
     rejected: (agency: string) => `${agency} no ha inscrito este documento, por el motivo indicado.`,
   },
 } as const;
 
-/** @throws NOT_FOUND for a record that did not come over the counter */
-export function describeReceipt(input: PaperInput): Paper {
+/**
+ * @param versions after a correction of the price, the receipt has the last bill, and its difference from the one before
+ * @throws NOT_FOUND for a record that did not come over the counter
+ */
+export function describeReceipt(input: PaperInput, versions: readonly InstrumentVersion[] = []): Paper {
   const { context, profile, notary, number, fieldValues, language, officer } = input;
   const messages = receiptMessages[language];
-  const bill = billOf(input);
+  const [last, previous] = versions.filter((version) => version.bill !== undefined).toReversed();
+  const correction = last && previous && correctionRows(input, last, previous);
+  const bill = last?.bill ?? billOf(input);
   if (bill === undefined && fieldValues["reason"] === undefined)
     throw new AttestryError("NOT_FOUND", `${number} did not come over this counter, and has no receipt.`);
   const agencyName = notary.agency?.name ?? paperMessages[language].unnamedAgency;
   return {
     ...timeStyleOf(input),
     agency: notary.agency,
-    title: bill === undefined ? messages.rejection : messages.receipt,
+    title: bill === undefined ? messages.rejection : correction ? messages.correction.title : messages.receipt,
     subtitle: `${localize(profile.title, language) ?? input.rules.title} · ${messages.number(number)}`,
     sections: [
       { heading: messages.paper, rows: fieldRows(input, ["recorded", "kind", "pages", "reason", "clerk"]) },
       ...(bill === undefined ? [] : [{ heading: messages.fees, rows: feeRows(bill, language) }]),
+      ...(correction ? [{ heading: messages.correction.heading, rows: correction }] : []),
     ],
     statement: bill === undefined ? messages.rejected(agencyName) : messages.recorded(agencyName),
     officer,
@@ -60,5 +86,22 @@ function feeRows(bill: Bill, language: CertificateLanguage): LabeledRow[] {
   return [
     ...describeBill(bill, language).map((row): LabeledRow => ({ ...row, amountKind: "line" })),
     { label: receiptMessages[language].total, value: total, amountKind: "total" },
+  ];
+}
+
+function correctionRows(input: PaperInput, last: InstrumentVersion, previous: InstrumentVersion): LabeledRow[] {
+  const messages = receiptMessages[input.language].correction;
+  const { total: charged, currency } = previous.bill as Bill;
+  const difference = (last.bill as Bill).total - charged;
+  const format = (amount: number): string => formatAmount({ amount, currency }, input.language);
+  return [
+    { label: messages.at, value: formatTime(Date.parse(last.registeredAt) / 1000, timeStyleOf(input)) },
+    ...(last.clerk === undefined ? [] : [{ label: messages.by, value: last.clerk }]),
+    { label: messages.before, value: format(charged), amountKind: "line" },
+    {
+      label: difference < 0 ? messages.refund : messages.due,
+      value: format(Math.abs(difference)),
+      amountKind: "total",
+    },
   ];
 }

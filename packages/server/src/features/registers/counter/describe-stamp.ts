@@ -1,6 +1,7 @@
 /** The stamp on each page of an instrument, as the profile words it. */
+import type { InstrumentVersion } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatTime, localeOf } from "@attestry/core/internal/format";
+import { formatDay, formatTime, localeOf } from "@attestry/core/internal/format";
 import { choiceLabel, formatStampLines, type StampLayout } from "@attestry/core/internal/register";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { zoneNameAt } from "@attestry/core/internal/time-zone";
@@ -20,6 +21,15 @@ function formatTimeAsFirstReleased(seconds: number, { language, timeZone = "UTC"
   const locale = localeOf(language);
   const options = { dateStyle: "long", timeStyle: "medium", hourCycle: "h23", timeZone } as const;
   return `${new Intl.DateTimeFormat(locale, options).format(seconds * 1000)} ${zoneNameAt(seconds, timeZone, locale)}`;
+}
+
+const rescanMarks = { en: "Scanned again", es: "Escaneado de nuevo el" } as const;
+
+/** A line for the stamp if the pages are not those that were first recorded. */
+export function describeRescan(input: PaperInput, versions: readonly InstrumentVersion[]): string[] {
+  const last = versions.slice(1).findLast(({ scan }) => scan !== undefined);
+  if (last === undefined) return [];
+  return [`${rescanMarks[input.language]} ${formatDay(Date.parse(last.registeredAt) / 1000, timeStyleOf(input))}`];
 }
 
 /** @param extraLines added on every page */

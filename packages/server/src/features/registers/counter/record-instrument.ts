@@ -76,7 +76,7 @@ export function checkAreas(areas: readonly HiddenArea[], pages: number): void {
 }
 
 /** The value of `counter-pages`; undefined if the scan is recorded as it is. @throws MALFORMED_REQUEST */
-function encodeKeptPages(pages: NewInstrument["pages"], scannedPages: number): string | undefined {
+export function encodeKeptPages(pages: NewInstrument["pages"], scannedPages: number): string | undefined {
   if (pages === undefined) return undefined;
   if (
     pages.length === 0 ||
@@ -105,12 +105,12 @@ function withoutProtectedValues(
 /** The fees by the table of that moment's day. @throws MALFORMED_REQUEST */
 function feeValuesOf(
   { context, profile }: CounterContext,
-  { lines, values: fieldValues, price, exemptions, expectedTotal }: NewInstrument,
+  { lines, refers, values: fieldValues, price, exemptions, expectedTotal }: NewInstrument,
   pages: number,
   now: number,
 ): FirstStep["fieldValues"] {
   const day = formatLocalDay(now, context.timeZone ?? "UTC");
-  const bill = billFor(profile, { day, pages, lines, fieldValues, price, exemptions });
+  const bill = billFor(profile, { day, pages, lines, refers, fieldValues, price, exemptions });
   const fee = writeMoney({ amount: bill.total, currency: bill.currency });
   if ((expectedTotal ?? bill.total) !== bill.total)
     throw new AttestryError("MALFORMED_REQUEST", `The fees come to ${fee}, so nothing was recorded.`, {
@@ -120,7 +120,10 @@ function feeValuesOf(
 }
 
 /** The value of `counter-basis`, by which a repeated request with another price or exemption is told apart. */
-function encodeBasis({ price, exemptions = [] }: NewInstrument): string | undefined {
+export function encodeBasis({
+  price,
+  exemptions = [],
+}: Pick<NewInstrument, "price" | "exemptions">): string | undefined {
   const members = ["price", "exemptions", "name", "reason"];
   return price === undefined && exemptions.length === 0 ? undefined : JSON.stringify({ price, exemptions }, members);
 }

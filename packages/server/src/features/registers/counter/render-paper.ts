@@ -1,7 +1,7 @@
 /** The papers that the counter hands out: a stamped instrument, a certified copy, a receipt, a notice of rejection. */
 
 import { AttestryError, sealPdf, sha256 } from "@attestry/core";
-import type { HiddenArea } from "@attestry/core/client";
+import type { HiddenArea, InstrumentVersion } from "@attestry/core/client";
 import { copySubjects } from "@attestry/core/internal/proofs";
 import { billFor, describeVoid } from "@attestry/core/internal/register";
 import { v } from "@attestry/core/internal/schema";
@@ -16,7 +16,8 @@ import { findCopySources, withUpgradeNotice } from "./copy-sources.ts";
 import { toLocalTimeText } from "./counter-steps.ts";
 import { describeCopy } from "./describe-copy.ts";
 import { describeReceipt } from "./describe-receipt.ts";
-import { describeStamp, stampFormatMark } from "./describe-stamp.ts";
+import { describeRescan, describeStamp, stampFormatMark } from "./describe-stamp.ts";
+import { parseKeptPages } from "./instrument-versions.ts";
 import { type PaperInput, portalLinkOf } from "./paper-input.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
 import type { CounterContext } from "./record-instrument.ts";
@@ -37,6 +38,8 @@ export type PaperRequest = CounterContext &
     readonly version: number;
     /** A stamp and a receipt show these, and so match what the customer was handed. */
     readonly recordedValues: PaperInput["fieldValues"];
+    /** The scans and bills that it has had. */
+    readonly versions: readonly InstrumentVersion[];
   };
 
 const specimenMarks = { en: "SPECIMEN", es: "MUESTRA" } as const;
@@ -45,10 +48,13 @@ const specimenMarks = { en: "SPECIMEN", es: "MUESTRA" } as const;
 export async function renderPaper(request: PaperRequest, kind: PaperKind): Promise<Uint8Array> {
   const { context, rules, notary, pdfWorker, number, version } = request;
   const asRecorded = { ...request, fieldValues: request.recordedValues };
-  if (kind === "receipt") return pdfWorker.run("paper", describeReceipt(asRecorded));
+  if (kind === "receipt") return pdfWorker.run("paper", describeReceipt(asRecorded, request.versions));
   const { scan, receivedScan, hiddenAreas, redraw } = await loadRecordedScan(request, kind);
   const isRedacted = hiddenAreas.length > 0;
-  const marks = request.voidedBy === undefined ? [] : [describeVoid(request.voidedBy, request.language)];
+  const marks = [
+    ...describeRescan(request, request.versions),
+    ...(request.voidedBy === undefined ? [] : [describeVoid(request.voidedBy, request.language)]),
+  ];
   const copy = kind === "certified" ? describeCopy(request, { version, pages: scan.pages, isRedacted }) : undefined;
   const certificate = copy && { ...copy, cover: await pdfWorker.run("paper", copy.cover) };
   const address = (copy?.cover.code ?? portalLinkOf(request, "records"))?.link;
@@ -93,7 +99,12 @@ async function loadRecordedScan(request: PaperRequest, kind: PaperKind): Promise
   const receivedScan = await request.scans.load(register, scanId, request.clerk, pdfWorker);
   const scan = await arrangeAsRecorded(request, scanId, receivedScan);
   const redraw = () =>
-    request.redrawnScans.redraw(recordKeyOf(register, number) + scanId, scan, hiddenAreas, pdfWorker);
+    request.redrawnScans.redraw(
+      `${recordKeyOf(register, number)}${scanId} ${fieldValues["counter-pages"]}`,
+      scan,
+      hiddenAreas,
+      pdfWorker,
+    );
   return { receivedScan, scan, hiddenAreas, redraw };
 }
 
@@ -130,8 +141,6 @@ function hiddenAreasOf({ number, fieldValues }: PaperRequest): HiddenArea[] {
   throw new AttestryError("POLICY_FORBIDDEN", `The image of ${number} is not public. Ask the office for a copy.`);
 }
 
-const keptPagesSchema = v.array(v.object({ page: numberSchema, turns: numberSchema }));
-
 /** The pages that the clerk has kept, turned as they were recorded. The vault has the scan as it arrived. */
 async function arrangeAsRecorded(request: PaperRequest, scanId: string, scan: ParsedScan): Promise<ParsedScan> {
   const { register, number, fieldValues, pdfWorker, redrawnScans } = request;
@@ -141,7 +150,7 @@ async function arrangeAsRecorded(request: PaperRequest, scanId: string, scan: Pa
       throw new AttestryError("POLICY_ERASED", `Which pages of the scan belong to ${number} was erased.`);
     return scan;
   }
-  const keptPages = parseStoredJson(pagesJson, keptPagesSchema, `The pages of ${number}`);
+  const keptPages = parseKeptPages(pagesJson, number);
   const pdf = await pdfWorker.run("arrangePages", scan, keptPages);
   if (pdf !== undefined) return { pdf, pages: keptPages.length, hasSeparatePages: scan.hasSeparatePages };
   const redrawnPdf = await redrawnScans.redraw(

@@ -1,13 +1,13 @@
 /** A counter's scan as the vault's readers meet it: which instrument it is, and what its pages show. */
 import { AttestryError } from "@attestry/core";
-import { choiceLabel, hasCounter } from "@attestry/core/internal/register";
+import { choiceLabel, hasCounter, rescanStepName } from "@attestry/core/internal/register";
 import type { Actor, VaultObject } from "../../vault/vault.ts";
 import { type DocumentVault, readMimeWrapped } from "../applications/application-documents.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";
-import { readFieldValues } from "./counter-steps.ts";
+import { readInstrumentVersions } from "./instrument-versions.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
 import type { ScanMemory } from "./scan-memory.ts";
 import { scanHeadBytes, scanMessageType, scanSubjectOf } from "./scan-store.ts";
@@ -73,8 +73,8 @@ export function createStoredScans(
     for (let number = first; number <= Math.min(last, first + maxLaterApplications); number++) {
       const application = await reader.readApplication(register, number);
       const record = application && (await reader.readRecord(register, application.record));
-      const scanId = record && (await readFieldValues(context, record))["counter-scan"];
-      if (scanId !== undefined && scanSubjectOf(register, scanId) === subject) return record?.number;
+      const versions = record === undefined ? [] : await readInstrumentVersions(context, record);
+      if (versions.some(({ scan }) => scan && scanSubjectOf(register, scan) === subject)) return record?.number;
     }
     return undefined;
   }
@@ -91,8 +91,11 @@ export function createStoredScans(
         const fields = record && (await view.showRecord(record))?.fields;
         if (fields === undefined) return undefined;
         const { kind, pages } = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
-        // The vault's scan still has the pages that the clerk removed.
-        const isArranged = record?.fields.some(({ name }) => name === "counter-pages");
+        // The vault's scan still has the pages that the clerk removed, and a replaced scan has a length of its own.
+        const steps = await reader.readSteps(register, number);
+        const isArranged =
+          record?.fields.some(({ name }) => name === "counter-pages") ||
+          steps.some(({ parsedStep }) => parsedStep.name === rescanStepName);
         const title = kind === undefined ? number : `${choiceLabel(profile, "kind", kind, language)} ${number}`;
         return { register, number, title, ...(pages !== undefined && !isArranged && { pages: Number(pages) }) };
       }

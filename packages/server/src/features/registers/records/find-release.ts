@@ -16,7 +16,7 @@ export interface ReleaseSearch {
 const maxReferences = 1000;
 
 /** A release also names the deed of the land, or an earlier release, and ends neither. */
-const lastingKinds: readonly string[] = ["deed", "release", "court-order", "military-discharge"];
+const lastingKinds: readonly string[] = ["deed", "release", "partial-release", "court-order", "military-discharge"];
 
 /** An office may add kinds of its own, and an imported document keeps what it was called. */
 function isFullRelease({ kind = "", "old-kind": oldKind = "" }: Values): boolean {

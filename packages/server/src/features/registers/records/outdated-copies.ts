@@ -1,5 +1,5 @@
-/** A counter's copy says whether its instrument is void. A step that changes this ends the copy. */
-import { voidLinkKind } from "@attestry/core/internal/register";
+/** A counter's copy shows a scan, and says whether its instrument is void. A step that changes either ends the copy. */
+import { rescanStepName, voidLinkKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type RecordState, recordSubject } from "@attestry/core/register";
 import { findAllEntries } from "../../../log/find-entries.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
@@ -21,12 +21,16 @@ export async function findOutdatedCopies(
   recordAfter: RecordState,
 ): Promise<NewStep["voiding"]> {
   const { register, number, links } = recordAfter;
-  if (!links.some(({ kind }) => kind === voidLinkKind) || !isPublicRegister(tx.ruleBook.current(register).rules))
+  const isRescan = application.step.name === rescanStepName;
+  if (
+    !(isRescan || links.some(({ kind }) => kind === voidLinkKind)) ||
+    !isPublicRegister(tx.ruleBook.current(register).rules)
+  )
     return undefined;
   const recordBefore = await tx.reader.readRecord(register, number);
   const orderBefore = recordBefore && (await readVoidingOrder(tx, recordBefore));
   const order = await readVoidingOrder(tx, recordAfter, application);
-  if (orderBefore === order) return undefined;
+  if (orderBefore === order && !isRescan) return undefined;
   await tx.issuer.notaryState.log.refresh(); // another notary may have just made a copy
   const subject = recordSubject(register, number);
   const outdatedCopies: LoggedPaper[] = [];

@@ -4,12 +4,11 @@ import { AttestryError } from "@attestry/core";
 import type { ImageRelease, IndexCorrection, NewInstrument, NewRejection, Shielding } from "@attestry/core/client";
 import { maxScanBytes } from "@attestry/core/internal/counter-client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { type TSchema, Type } from "typebox";
-import { labelOf } from "../../../access/roles.ts";
+import { Type } from "typebox";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import { isLoopback } from "../../../platform/system/loopback.ts";
-import type { Counter, CounterRequest } from "../counter/counter.ts";
+import type { Counter } from "../counter/counter.ts";
 import {
   counterResponse,
   imageReleaseSchema,
@@ -20,6 +19,8 @@ import {
   shieldingSchema,
   turnsSchema,
 } from "./counter-schemas.ts";
+import { clerkRouteOptions, toCounterRequest } from "./counter-request.ts";
+import { addInstrumentVersionRoutes } from "./instrument-version-routes.ts";
 import { registerLimits } from "./register-limits.ts";
 import { accountViewerOf } from "./request-viewer.ts";
 import { addStoredScanRoutes } from "./stored-scan-routes.ts";
@@ -48,30 +49,11 @@ const paperRoutes = [
   ["certified", "certified-copy", "Issue a certified copy of what is public of an instrument"],
 ] as const;
 
-function toCounterRequest(request: FastifyRequest<{ Params: RegisterParams }>): CounterRequest {
-  return {
-    register: request.params.register,
-    viewer: accountViewerOf(request),
-    accountName: request.principal && labelOf(request.principal),
-  };
-}
-
 /** The client chooses the Host header, and the agency must not seal a stranger's link to another site. */
 function trustedOriginOf(request: FastifyRequest<{ Params: RegisterParams }>): string | undefined {
   const origin = requestOriginOf(request);
   const isLocal = isLoopback(new URL(origin).hostname.replace(/^\[|\]$/g, ""));
   return isLocal || accountViewerOf(request).roles.includes("officers") ? origin : undefined;
-}
-
-function clerkRouteOptions(
-  summary: string,
-  description: string,
-  params: TSchema,
-  body: TSchema,
-  responseSchema: TSchema,
-) {
-  const schema = { summary, description, params, body, response: { 200: responseSchema } };
-  return { config, bodyLimit: 1024 * 1024, schema };
 }
 
 export async function addCounterRoutes(
@@ -191,6 +173,7 @@ export async function addCounterRoutes(
     },
   });
 
+  addInstrumentVersionRoutes(app, counter);
   addStoredScanRoutes(app, counter.storedScans);
   await app.register(async (scope) => addScanUploadRoute(scope, counter));
 }

@@ -66,6 +66,33 @@ const publicNames = Type.Optional(
 const isWithheld = Type.Optional(Type.Boolean({ description: "The public gets no image until a clerk releases it" }));
 const seenVersion = { ...positiveIntSchema, description: "The version of the record that the clerk has looked at" };
 
+const keptPages = Type.Optional(
+  Type.Array(keptPageSchema, {
+    minItems: 1,
+    maxItems: 500,
+    description: "The pages that stay; default: all. `hidden` is of these, as they are turned",
+  }),
+);
+const chargeProperties = {
+  price: Type.Optional(
+    Type.Integer({
+      minimum: 0,
+      maximum: 10 ** 15,
+      description: "What a tax is charged on, in the currency's smallest unit",
+    }),
+  ),
+  exemptions: Type.Optional(
+    Type.Array(Type.Object({ name: nameSchema, reason: Type.String({ maxLength: 200 }) }, strict), {
+      maxItems: 8,
+      description: "By their names in the table of fees",
+    }),
+  ),
+  expectedTotal: Type.Optional({
+    ...uintSchema,
+    description: "Nothing is recorded if the fees come to another total",
+  }),
+};
+
 export const scanResponse: TSchema = defineResource("ScanAnswer", "A scan that the counter has stored", {
   scan: hashSchema,
   pages: positiveIntSchema,
@@ -80,13 +107,7 @@ export const newInstrumentSchema: TSchema = defineResource(
     values: fieldValuesSchema,
     lines: Type.Array(indexLineSchema, { minItems: 1, maxItems: 500 }),
     ...referenceProperties,
-    pages: Type.Optional(
-      Type.Array(keptPageSchema, {
-        minItems: 1,
-        maxItems: 500,
-        description: "The pages that stay; default: all. `hidden` is of these, as they are turned",
-      }),
-    ),
+    pages: keptPages,
     hidden: hiddenAreas,
     protectedFields: Type.Optional(
       Type.Array(Type.String({ maxLength: 64 }), {
@@ -96,23 +117,7 @@ export const newInstrumentSchema: TSchema = defineResource(
     ),
     publicNames,
     isWithheld,
-    price: Type.Optional(
-      Type.Integer({
-        minimum: 0,
-        maximum: 10 ** 15,
-        description: "What a tax is charged on, in the currency's smallest unit",
-      }),
-    ),
-    exemptions: Type.Optional(
-      Type.Array(Type.Object({ name: nameSchema, reason: Type.String({ maxLength: 200 }) }, strict), {
-        maxItems: 8,
-        description: "By their names in today's table of fees",
-      }),
-    ),
-    expectedTotal: Type.Optional({
-      ...uintSchema,
-      description: "Nothing is recorded if the fees come to another total",
-    }),
+    ...chargeProperties,
   },
   strict,
 );
@@ -149,6 +154,27 @@ export const indexCorrectionSchema: TSchema = defineResource(
     ...referenceProperties,
     publicNames,
   },
+  strict,
+);
+
+export const rescanSchema: TSchema = defineResource(
+  "Rescan",
+  "A stored scan that takes the place of an instrument's image. The earlier black areas do not apply to it",
+  {
+    version: seenVersion,
+    note: { ...textSchema, description: "Why" },
+    scan: hashSchema,
+    pages: keptPages,
+    hidden: hiddenAreas,
+    isWithheld,
+  },
+  strict,
+);
+
+export const feeCorrectionSchema: TSchema = defineResource(
+  "FeeCorrection",
+  "An instrument's right price and exemptions. The table of fees is that of its day of recording",
+  { version: seenVersion, note: { ...textSchema, description: "Why" }, ...chargeProperties },
   strict,
 );
 
@@ -192,6 +218,25 @@ export const billSchema: TSchema = defineResource(
     total: uintSchema,
   },
 );
+
+export const instrumentVersionsSchema: TSchema = Type.Object({
+  versions: Type.Array(
+    defineResource(
+      "InstrumentVersion",
+      "A step that gave an instrument a scan or a bill. What was erased is left out",
+      {
+        version: positiveIntSchema,
+        name: Type.String({ description: "The step's name" }),
+        registeredAt: Type.String({ description: "As in RFC 3339" }),
+        clerk: Type.Optional(Type.String()),
+        note: Type.Optional(Type.String()),
+        scan: Type.Optional(hashSchema),
+        pages: Type.Optional(Type.Array(keptPageSchema)),
+        bill: Type.Optional(billSchema),
+      },
+    ),
+  ),
+});
 
 export const counterTermsSchema: TSchema = defineResource(
   "CounterTerms",

@@ -156,6 +156,8 @@ export const dayBookSchema: TSchema = defineResource(
         entryIndex: uintSchema,
         changes: stepChangesSchema,
         bill: Type.Optional(billSchema),
+        previousBill: Type.Optional(billSchema),
+        previousFee: Type.Optional(Type.String({ description: "For a correction of the price: the fee before it" })),
       }),
     ),
     next: Type.Optional({ ...uintSchema, description: "Set if there is another page" }),

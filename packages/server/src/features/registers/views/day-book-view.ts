@@ -5,12 +5,13 @@
 
 import { AttestryError } from "@attestry/core";
 import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
-import { hasCounterSteps, parseBill } from "@attestry/core/internal/register";
+import { feeCorrectionStepName, hasCounterSteps, parseBill } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay, startOfDay } from "@attestry/core/internal/time-zone";
-import { isGranted, type Part, type RecordState, type Rules } from "@attestry/core/register";
+import { type Grants, isGranted, type Part, type RecordState, type Rules } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
-import { findSetDigest, kindField } from "../records/mentions.ts";
+import { readValueSetBy } from "../records/earlier-fields.ts";
+import { kindField } from "../records/mentions.ts";
 import { describeChanges } from "../records/record-history.ts";
 import { parseTimeKey, timeRange } from "../store/index/index-keys.ts";
 import type { KeyRange } from "../store/index/segment-list.ts";
@@ -56,14 +57,26 @@ function kindOfStep(rules: Rules, name: string, kind: string | undefined): strin
   return kind && (name === "record" || !hasCounterSteps(rules)) ? kind : name;
 }
 
-async function readBill(
+/** The bill of a step that charges fees. A correction also has what was charged before it. */
+async function readCharges(
   context: ReadContext,
   record: RecordState,
-  { parsedStep }: HistoryStep,
-): Promise<DayBookLine["bill"]> {
-  const digest = parsedStep.name === "record" ? findSetDigest(parsedStep, "counter-bill") : undefined;
-  const opening = digest && (await (await context.loadSecrets()).decryptAll([digest], undefined, [record]))(digest);
-  return opening && opening.field === "counter-bill" ? (parseBill(opening.value) as DayBookLine["bill"]) : undefined;
+  stepsSoFar: readonly HistoryStep[],
+  grants: Grants,
+): Promise<Pick<DayBookLine, "bill" | "previousBill" | "previousFee">> {
+  const name = stepsSoFar.at(-1)?.parsedStep.name;
+  if (name !== "record" && name !== feeCorrectionStepName) return {};
+  const read = (field: string, steps: readonly HistoryStep[]) =>
+    isGranted(grants, "field", field) ? readValueSetBy(context, record, steps, field) : undefined;
+  const toBill = (json: string) => parseBill(json) as NonNullable<DayBookLine["bill"]>;
+  const bill = await read("counter-bill", stepsSoFar.slice(-1));
+  const previousBill = await read("counter-bill", stepsSoFar.slice(0, -1));
+  const previousFee = await read("fee", stepsSoFar.slice(0, -1));
+  return {
+    ...(bill && { bill: toBill(bill) }),
+    ...(previousBill && { previousBill: toBill(previousBill) }),
+    ...(previousFee && { previousFee }),
+  };
 }
 
 /** A list of all steps would show a hidden record by its gap, so it is only for those from whom none is hidden. */
@@ -102,7 +115,6 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
         name,
         changes.findLast(({ verb, role }) => verb === "set" && role === kindField)?.text,
       );
-      const bill = isGranted(recordGrants, "field", "counter-bill") ? await readBill(context, record, step) : undefined;
       const times = { registeredAt: toIsoTime(entered), day: formatLocalDay(entered, days.timeZone) };
       return {
         application: step.number,
@@ -112,7 +124,7 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
         ...times,
         entryIndex: entry,
         changes,
-        ...(bill && { bill }),
+        ...(await readCharges(context, record, history.slice(0, index + 1), recordGrants)),
       };
     }
 

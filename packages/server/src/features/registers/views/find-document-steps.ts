@@ -1,7 +1,7 @@
 /** Finds the registered steps that a document supports. A hidden step is treated as if it did not exist. */
 import { encodeBase64Url } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
-import { endReasonOfStep, forceOf, hasCounterSteps } from "@attestry/core/internal/register";
+import { endReasonOfStep, forceOf, hasCounterSteps, rescanStepName } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   type Grants,
@@ -14,6 +14,7 @@ import {
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
+import { fieldsSetBy } from "../records/earlier-fields.ts";
 import { findDispute } from "../records/find-dispute.ts";
 import { findStepEnding } from "../records/find-step-ending.ts";
 import { computeScanHashes, maySeeScanHash, type ScanHashes } from "../records/scan-hashes.ts";
@@ -92,7 +93,11 @@ async function describeStep(
     const step = history[index];
     if (step === undefined) return undefined;
     const isScan = scan !== undefined && step.parsedStep.instruments.includes(scan.saltedHash);
-    if (isScan ? !(await maySeeScanHash(context, record, grants)) : !step.parsedStep.instruments.includes(hash))
+    if (
+      isScan
+        ? !(await maySeeScan(context, { record, history, index, grants }))
+        : !step.parsedStep.instruments.includes(hash)
+    )
       return undefined;
     const summarizeStep = ({ number, parsedStep, registeredStep }: HistoryStep) => ({
       application: number,
@@ -131,6 +136,26 @@ interface StepInRecord {
   readonly grants: Grants;
 }
 
+/** The position of the first later step that gave the instrument another file, or -1 if it has this step's file now. */
+function findReplacingScan({ history, index }: StepInRecord): number {
+  const [scanHash = ""] = history[index]?.parsedStep.instruments ?? [];
+  const isOtherScan = ({ parsedStep }: HistoryStep): boolean =>
+    parsedStep.name === rescanStepName && !parsedStep.instruments.includes(scanHash);
+  const lastScan = history.findLast(({ parsedStep }) => parsedStep.name === rescanStepName);
+  if (lastScan === undefined || !isOtherScan(lastScan)) return -1;
+  return history.findIndex((step, position) => position > index && isOtherScan(step));
+}
+
+/** A replaced scan keeps its hidden parts, although the new scan may have none. */
+async function maySeeScan(context: ReadContext, stepInRecord: StepInRecord): Promise<boolean> {
+  const { record, history, grants } = stepInRecord;
+  if (!(await maySeeScanHash(context, record, grants))) return false;
+  const position = findReplacingScan(stepInRecord);
+  return (
+    position < 0 || maySeeScanHash(context, { ...record, fields: fieldsSetBy(history.slice(0, position)) }, grants)
+  );
+}
+
 interface StepOutcome extends Pick<PaperStep, "disputed" | "incomplete"> {
   readonly ending?: {
     readonly step: HistoryStep;
@@ -151,6 +176,9 @@ async function describeOutcome(
     const { ending, isComplete } = await findInstrumentEnding(context, view, record, history, grants);
     if (ending?.step !== undefined)
       return { ending: { step: ending.step, details: { reason: ending.reason, instrument: ending.instrument } } };
+    const replacingStep =
+      scanHash === false ? undefined : history[findReplacingScan({ record, history, index, grants })];
+    if (replacingStep !== undefined) return { ending: { step: replacingStep, details: { reason: "replaced" } } };
     const dispute = scanHash === false ? {} : await findDispute(context, scanHash);
     return { ...dispute, ...((!isComplete || ending !== undefined) && { incomplete: true }) };
   }

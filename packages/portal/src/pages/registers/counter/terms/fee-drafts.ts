@@ -3,7 +3,7 @@ import type { Bracket, Fee, FeeSchedule, FeeTable, LocalizedText, Rounding } fro
 import { writeMoney } from "@attestry/core/register";
 import { parseAmount } from "../parse-amount.ts";
 
-export const feeBases = ["once", "page", "name", "unit", "percent"] as const;
+export const feeBases = ["once", "page", "name", "parcel", "reference", "unit", "percent"] as const;
 export const kindScopes = ["all", "only", "except"] as const;
 export const taxConditions = ["always", "taxed", "untaxed"] as const;
 

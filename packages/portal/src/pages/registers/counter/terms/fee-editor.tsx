@@ -135,6 +135,8 @@ function summarize({ words, fee, currency, kinds }: FeeEditorProps, language: st
     once: format(fee.amount),
     page: words.summaries.page(format(fee.amount), Number(fee.after) || 0),
     name: words.summaries.name(format(fee.amount), Number(fee.after) || 0),
+    parcel: words.summaries.parcel(format(fee.amount), Number(fee.after) || 0),
+    reference: words.summaries.reference(format(fee.amount), Number(fee.after) || 0),
     unit: words.summaries.unit(rates.map((rate) => format(rate)).join(" – "), format(fee.unit)),
     percent: rates.map((rate) => `${rate?.replace("%", "").trim() || "…"}%`).join(" – "),
   }[basis];
@@ -153,7 +155,7 @@ function AmountFields(props: FeeEditorProps): VNode {
         value={fee.amount}
         onInput={(amount) => onChange({ amount })}
       />
-      {(basis === "page" || basis === "name") && (
+      {basis !== "once" && basis !== "unit" && basis !== "percent" && (
         <TextField
           {...fieldOf(props, "after")}
           label={words.after[basis]}

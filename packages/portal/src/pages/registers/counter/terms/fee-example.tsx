@@ -1,5 +1,5 @@
 /** Tries the fees, as they are typed, on a document that the recorder describes. */
-import type { Profile } from "@attestry/core/internal/register";
+import { type Profile, parcelRole } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ChoiceField, TextField } from "../../../../parts/field.tsx";
@@ -18,6 +18,7 @@ interface FeeExampleProps {
 
 /** A scan has at most so many pages, and its index so many lines. */
 const maxCount = 500;
+const countMembers = ["pages", "names", "parcels", "references"] as const;
 
 const parseCount = (text: string): number | undefined =>
   /^\s*\d+\s*$/.test(text) && Number(text) <= maxCount ? Number(text) : undefined;
@@ -28,16 +29,32 @@ export function FeeExample({
   kinds,
   initialDay,
 }: FeeExampleProps): VNode {
-  const [input, setInput] = useState({ kind: kinds[0]?.[0] ?? "", day: initialDay, pages: "3", names: "2" });
+  const [input, setInput] = useState({
+    kind: kinds[0]?.[0] ?? "",
+    day: initialDay,
+    pages: "3",
+    names: "2",
+    parcels: "1",
+    references: "0",
+  });
   const [chargeInput, setChargeInput] = useState(emptyChargeInput);
   const setterOf = (member: keyof typeof input) => (text: string) =>
     setInput((previous) => ({ ...previous, [member]: text }));
   useEffect(() => setterOf("day")(initialDay), [initialDay]);
-  const [pages, names] = [parseCount(input.pages), parseCount(input.names)];
-  const lines = Array.from({ length: names ?? 0 }, () => ({ role: "grantor" }));
+  const countOf = (member: (typeof countMembers)[number]): number => parseCount(input[member]) ?? 0;
+  const lines = [
+    ...Array.from({ length: countOf("names") }, () => ({ role: "grantor" })),
+    ...Array.from({ length: countOf("parcels") }, () => ({ role: parcelRole })),
+  ];
+  const refers = Array.from({ length: countOf("references") }, (_, index) => String(index));
+  const hasCounts = countMembers.every((member) => parseCount(input[member]) !== undefined);
   const charge =
-    profile !== undefined && pages !== undefined && names !== undefined && input.day !== ""
-      ? chargeOf(profile, { day: input.day, pages, lines, fieldValues: { kind: input.kind } }, chargeInput)
+    profile !== undefined && hasCounts && input.day !== ""
+      ? chargeOf(
+          profile,
+          { day: input.day, pages: countOf("pages"), lines, refers, fieldValues: { kind: input.kind } },
+          chargeInput,
+        )
       : undefined;
   return (
     <section aria-labelledby="example" class="counter__example">
@@ -51,7 +68,7 @@ export function FeeExample({
           onChange={setterOf("kind")}
         />
         <TextField id="example-day" label={words.day} isDate value={input.day} onInput={setterOf("day")} />
-        {(["pages", "names"] as const).map((member) => (
+        {countMembers.map((member) => (
           <TextField
             key={member}
             id={`example-${member}`}

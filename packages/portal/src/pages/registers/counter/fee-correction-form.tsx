@@ -1,0 +1,91 @@
+/** A clerk corrects the price or the exemptions of a recorded instrument. */
+import { formatAmount } from "@attestry/core/internal/amount";
+import { parseBill, referencesOf } from "@attestry/core/internal/register";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { SubmitButton } from "../../../parts/button.tsx";
+import { TextField } from "../../../parts/field.tsx";
+import { useShell } from "../../../shell.ts";
+import { useAction } from "../../../use-action.ts";
+import type { AmendInstrumentProps } from "./amend-instrument.tsx";
+import { ChargeFields, chargeOf, emptyChargeInput } from "./charge-fields.tsx";
+import { CounterError } from "./counter-error.tsx";
+
+/** Nothing if none of the instrument's fees depends on a price or an exemption. */
+export function FeeCorrectionForm({
+  words,
+  context,
+  record,
+  fieldValues,
+  onChanged,
+}: AmendInstrumentProps): VNode | null {
+  const { versions } = words;
+  const { language } = useShell();
+  const { busy, error, run } = useAction();
+  const [input, setInput] = useState(emptyChargeInput);
+  const [note, setNote] = useState("");
+  const [wasSubmitted, setSubmitted] = useState(false);
+  const [isSaved, setSaved] = useState(false);
+  const [isOpen, setOpen] = useState(false);
+  const { recorded, "counter-bill": billJson } = fieldValues;
+  if (recorded === undefined || billJson === undefined) return null;
+  const charged = parseBill(billJson);
+  const instrument = {
+    day: recorded.slice(0, 10),
+    pages: Number(fieldValues["pages"] ?? 0),
+    lines: record.entries.map(({ kind }) => ({ role: kind })),
+    refers: referencesOf(record.links ?? [], fieldValues["counter-wrong"]),
+    fieldValues: Object.fromEntries(Object.entries(fieldValues).map(([field, value = ""]) => [field, value])),
+  };
+  const charge = chargeOf(context.profile, instrument, input, charged);
+  const { bill, price, exemptions } = charge;
+  const difference = (bill ?? charged).total - charged.total;
+  if (!charge.asksPrice && charge.offered.length === 0 && difference === 0 && !isSaved) return null;
+  const format = (amount: number): string => formatAmount({ amount, currency: charged.currency }, language);
+  async function correct(expectedTotal: number): Promise<void> {
+    const correction = { version: record.version, note: note || " ", exemptions, expectedTotal };
+    await context.client.correctFee(record.number, { ...correction, ...(price !== undefined && { price }) });
+    setNote("");
+    setSaved(true);
+    await onChanged();
+  }
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    setSubmitted(true);
+    setSaved(false);
+    if (!busy && bill !== undefined) void run(() => correct(bill.total));
+  };
+  const lacksNote = error?.data["fault"] === "reason";
+  return (
+    <details class="counter__more" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{versions.correctFee}</summary>
+      {isOpen && (
+        <form onSubmit={submit}>
+          <p>{versions.charged(format(charged.total))}</p>
+          <ChargeFields
+            words={words.charge}
+            charge={charge}
+            input={input}
+            showsErrors={wasSubmitted}
+            onChange={setInput}
+          />
+          {difference !== 0 && (
+            <p>
+              <strong>{(difference < 0 ? versions.refund : versions.due)(format(Math.abs(difference)))}</strong>
+            </p>
+          )}
+          <TextField
+            id="fee-note"
+            label={versions.feeReason}
+            error={lacksNote ? words.faults.reason : undefined}
+            value={note}
+            onInput={setNote}
+          />
+          {!lacksNote && <CounterError words={words} error={error} />}
+          <SubmitButton label={versions.submitFee} />
+          <p role="status">{isSaved && versions.feeCorrected}</p>
+        </form>
+      )}
+    </details>
+  );
+}

@@ -1,0 +1,119 @@
+// New versions of a recorded instrument: another scan, and a corrected price.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { encodeHex, sha256 } from "@attestry/core";
+import type { NewInstrument, Rescan } from "@attestry/core/client";
+import { recordSubject } from "@attestry/core/register";
+import { noPdfText, paper, secretArea, textOf } from "../../../../test-kit/registers/counter.ts";
+import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
+import { localPrincipal } from "../../../access/roles.ts";
+import { findNewestEntry } from "../../../log/find-entries.ts";
+import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
+
+const { register } = clerk;
+const visitor = { register, viewer: anonymousViewer, accountName: undefined };
+const lines = [{ role: "grantor", name: "PINE, AL" }];
+const hasFault = (fault: string) => (error: { data: Record<string, unknown> }) => error.data["fault"] === fault;
+
+test("versions of an instrument", { skip: noPdfText }, async (t) => {
+  const { counter, registers, notary, fieldsOf } = await openCounter(t);
+  const profile = JSON.parse((await registers.getProfile(register)).text);
+  const rate = { unit: 50_000, rounding: "up", brackets: [{ amount: 50 }] };
+  profile.fees.items.push({
+    label: { en: "Transfer tax" },
+    for: ["record"],
+    when: { kind: ["deed"] },
+    amount: 0,
+    rate,
+  });
+  const rules = JSON.parse(registers.getRules(register).text);
+  const propose = (changes: object) =>
+    registers.proposeRules(register, JSON.stringify({ ...rules, ...changes }), async () => {}, {
+      text: JSON.stringify(profile),
+      principal: localPrincipal,
+    });
+  await propose({});
+  const upload = async (title: string, pages = 1) =>
+    (await counter.uploadScan(clerk, await paper(title, "", pages))).scan;
+  async function record(title: string, more: Partial<NewInstrument> = {}): Promise<string> {
+    const instrument = { scan: await upload(title), lines, values: { kind: "lien" }, ...more };
+    return (await counter.recordInstrument(clerk, instrument)).number;
+  }
+  const rescan = async (number: string, title: string, more: Partial<Rescan> = {}) =>
+    counter.rescan(clerk, number, { version: 1, note: "Folded page", scan: await upload(title), ...more });
+  const findSteps = async (title: string, viewer = anonymousViewer) =>
+    (await registers.findStepsByDocument(encodeHex(sha256(await paper(title))), async () => viewer)).steps;
+
+  await t.test("a new scan replaces the image and the earlier copies, and the old scan is kept", async () => {
+    const number = await record("Folded");
+    await counter.renderPaper(visitor, number, "certified", "en");
+    const copy = await findNewestEntry(notary, { subject: recordSubject(register, number) });
+    await rescan(number, "Flat");
+    await rescan(number, "Flat");
+    assert.deepEqual(await notary.statusesOf(copy ? [copy] : []), ["superseded"]);
+    const text = textOf(await counter.renderPaper(visitor, number, "certified", "en"));
+    assert.match(text, /Flat/);
+    assert.match(text, /Scanned again/);
+    const scans = (await counter.listVersions(clerk, number)).map(({ scan }) => scan);
+    assert.deepEqual(scans, [await upload("Folded"), await upload("Flat")]);
+    await assert.rejects(counter.listVersions(visitor, number), { code: "POLICY_FORBIDDEN" });
+    assert.equal((await findSteps("Folded"))[0]?.ended?.reason, "replaced");
+    assert.deepEqual(
+      (await findSteps("Flat")).map(({ name, ended }) => ({ name, ended })),
+      [{ name: "rescan", ended: undefined }],
+    );
+    assert.equal((await counter.uploadScan(clerk, await paper("Flat"))).number, number);
+    await assert.rejects(rescan(number, "Flat", { version: 2 }), hasFault("same_scan"));
+    await assert.rejects(rescan(number, "Other"), { code: "CONFLICT_EXISTS" });
+    await assert.rejects(rescan(number, "Other", { version: 2, note: " " }), hasFault("reason"));
+    await assert.rejects(rescan(await record("Second"), "Folded"), hasFault("other_instrument"));
+  });
+
+  await t.test("the earlier choice of pages does not apply to the new scan", async () => {
+    const number = await record("", { scan: await upload("Long", 3), pages: [{ page: 3, turns: 1 }] });
+    await rescan(number, "", { scan: await upload("Short", 2) });
+    assert.match(textOf(await counter.renderPaper(clerk, number, "stamped", "en")), /Short, continued/);
+    assert.equal((await fieldsOf(number))["fee"], "10.00 USD");
+  });
+
+  await t.test("what was hidden stays hidden, on the new scan and on the old one", async () => {
+    const number = await record("With a number", { hidden: [secretArea] });
+    await rescan(number, "Without it");
+    assert.equal((await fieldsOf(number))["copy"], "withheld");
+    await counter.releaseImage(clerk, number, { version: 2 });
+    assert.equal((await findSteps("Without it")).length, 1);
+    assert.deepEqual(await findSteps("With a number"), []);
+    assert.equal((await findSteps("With a number", registrarViewer)).length, 1);
+  });
+
+  await t.test("a corrected price changes only the tax, and the day book has both bills", async () => {
+    const number = await record("Deed", { values: { kind: "deed" }, price: 200_000_000 });
+    profile.fees.items[0].amount = 9900;
+    await propose({});
+    const correction = { version: 1, note: "A zero too many", price: 20_000_000 };
+    await assert.rejects(
+      counter.correctFee(clerk, number, { ...correction, expectedTotal: 1 }),
+      hasFault("other_total"),
+    );
+    await counter.correctFee(clerk, number, correction);
+    await counter.correctFee(clerk, number, correction);
+    assert.equal((await fieldsOf(number))["fee"], "210.00 USD");
+    await assert.rejects(counter.correctFee(clerk, number, { ...correction, version: 2 }), hasFault("unchanged"));
+    const receipt = textOf(await counter.renderPaper(clerk, number, "receipt", "en"));
+    assert.match(receipt, /Total +\$210\.00/);
+    assert.match(receipt, /To be refunded +\$1,800\.00/);
+    const lastLine = async (viewer = registrarViewer) =>
+      (await registers.readDayBook(register, {}, viewer)).lines.at(-1);
+    assert.equal((await lastLine())?.bill?.total, 21_000);
+    assert.equal((await lastLine())?.previousBill?.total, 201_000);
+    assert.equal((await lastLine(anonymousViewer))?.previousBill, undefined);
+    assert.equal((await lastLine(anonymousViewer))?.previousFee, "2010.00 USD");
+  });
+
+  await t.test("rules without the step refuse it, and say what to do", async () => {
+    const number = await record("Old rules");
+    delete profile.steps.rescan;
+    await propose({ steps: { ...rules.steps, rescan: undefined } });
+    await assert.rejects(rescan(number, "Refused"), hasFault("old_rules"));
+  });
+});

@@ -1,0 +1,41 @@
+/** The scans and bills that an instrument has had. A later one replaces an earlier one, and the history keeps both. */
+import type { InstrumentVersion, KeptPage } from "@attestry/core/client";
+import { parseBill } from "@attestry/core/internal/register";
+import { v } from "@attestry/core/internal/schema";
+import type { RecordState } from "@attestry/core/register";
+import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { parseStoredJson } from "../../../platform/system/stored-json.ts";
+import { fieldsSetBy } from "../records/earlier-fields.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+import { readFieldValues } from "./counter-steps.ts";
+
+const keptPagesSchema = v.array(v.object({ page: v.number(), turns: v.number() }));
+
+/** Reads the value of `counter-pages`. */
+export const parseKeptPages = (json: string, number: string): KeptPage[] =>
+  parseStoredJson(json, keptPagesSchema, `The pages of ${number}`);
+
+export const allPagesOf = (pageCount: number): KeptPage[] =>
+  Array.from({ length: pageCount }, (_, index) => ({ page: index + 1, turns: 0 }));
+
+/** The oldest first. They are for those who may see whole records. */
+export async function readInstrumentVersions(context: ReadContext, record: RecordState): Promise<InstrumentVersion[]> {
+  const versions: InstrumentVersion[] = [];
+  for (const [index, step] of (await context.reader.readSteps(record.register, record.number)).entries()) {
+    const fields = fieldsSetBy([step]);
+    if (!fields.some(({ name }) => name === "counter-scan" || name === "counter-bill")) continue;
+    const values = await readFieldValues(context, record, fields);
+    const { clerk, note, "counter-scan": scan, "counter-pages": keptPages, "counter-bill": bill } = values;
+    const pages = keptPages ? parseKeptPages(keptPages, record.number) : allPagesOf(Number(values["pages"] ?? 0));
+    versions.push({
+      version: index + 1,
+      name: step.parsedStep.name,
+      registeredAt: toIsoTime(step.registeredStep.entered),
+      ...(clerk !== undefined && { clerk }),
+      ...(note !== undefined && { note }),
+      ...(scan !== undefined && { scan, pages }),
+      ...(bill !== undefined && { bill: parseBill(bill) as NonNullable<InstrumentVersion["bill"]> }),
+    });
+  }
+  return versions;
+}

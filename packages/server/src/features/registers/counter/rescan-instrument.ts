@@ -1,0 +1,89 @@
+/** Replaces the scan of a recorded instrument. The earlier scan stays in the vault and in the record's history. */
+import { AttestryError } from "@attestry/core";
+import type { Rescan } from "@attestry/core/client";
+import { rescanStepName } from "@attestry/core/internal/register";
+import type { RecordState } from "@attestry/core/register";
+import { readAccess } from "../records/audience/restricted-kinds.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+import { changeRecord, checkCorrection, checkVersion } from "./change-instrument.ts";
+import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
+import { findReservedNumber, logNumberReservation } from "./instrument-numbers.ts";
+import { allPagesOf } from "./instrument-versions.ts";
+import {
+  type CounterContext,
+  checkAreas,
+  counterRefusalError,
+  encodeAreas,
+  encodeKeptPages,
+} from "./record-instrument.ts";
+import type { Scan } from "./scan-store.ts";
+
+/** Whether anything of the instrument was blacked out, withheld, shielded or erased. A new scan may show it again. */
+async function hasHiddenParts(context: ReadContext, record: RecordState): Promise<boolean> {
+  const values = await readFieldValues(context, record);
+  return (
+    (Object.hasOwn(values, "counter-scan") && values["copy"] !== "whole") ||
+    Object.hasOwn(values, "protected") ||
+    (await readAccess(context, record)) !== "public" ||
+    (await context.reader.listErasures(record.register, record.number)).length > 0
+  );
+}
+
+async function readIndexedNames(context: ReadContext, record: RecordState): Promise<string[]> {
+  const parties = record.entries.flatMap(({ party }) => party ?? []);
+  const findOpening = await (await context.loadSecrets()).decryptAll(parties, undefined, [record]);
+  return parties.flatMap((party) => findOpening(party)?.value ?? []);
+}
+
+/**
+ * It also gives an imported instrument its first image. The fees stay as they were charged. Whoever follows one of the
+ * instrument's names is alerted of a replaced scan, since a swapped page is as good as a forged deed.
+ * @throws MALFORMED_REQUEST; CONFLICT_EXISTS if the record has changed, or the scan is another instrument's
+ */
+export function rescanInstrument(counter: CounterContext, number: string, rescan: Rescan, scan: Scan): Promise<void> {
+  const { register, clerk } = counter;
+  const { version, note, hidden: hiddenAreas = [] } = rescan;
+  return changeRecord(counter, number, async (tx, record) => {
+    checkCorrection(counter, rescanStepName, note);
+    const keptPages = encodeKeptPages(rescan.pages, scan.pages);
+    const pageCount = rescan.pages?.length ?? scan.pages;
+    checkAreas(hiddenAreas, pageCount);
+    const ownerNumber = await findReservedNumber(tx, register, scan.saltedHash);
+    if (ownerNumber !== undefined && ownerNumber !== number)
+      throw new AttestryError("CONFLICT_EXISTS", `This scan is recorded as ${ownerNumber}. Scan ${number} itself.`, {
+        data: { fault: "other_instrument", numbers: [ownerNumber] },
+      });
+    const values = await readFieldValues(tx, record);
+    // A field cannot be emptied, so an earlier choice of pages is replaced with a list of all.
+    const pagesValue =
+      keptPages ?? (Object.hasOwn(values, "counter-pages") ? JSON.stringify(allPagesOf(scan.pages)) : undefined);
+    if (values["counter-scan"] === rescan.scan && values["counter-pages"] === pagesValue) {
+      const lastStep = (await tx.reader.readSteps(register, number)).at(-1)?.parsedStep;
+      const hidesAsAsked =
+        values["counter-hidden"] === encodeAreas(hiddenAreas) && (!rescan.isWithheld || values["copy"] === "withheld");
+      if (lastStep?.name === rescanStepName && lastStep.version === version && hidesAsAsked) return;
+      throw counterRefusalError(`This is the scan that ${number} has already.`, "same_scan");
+    }
+    checkVersion(record, version);
+    const publicCopy = hiddenAreas.length > 0 ? "redacted" : "whole";
+    const fieldValues = {
+      "counter-scan": rescan.scan,
+      "counter-pages": pagesValue,
+      pages: String(pageCount),
+      copy: rescan.isWithheld || (await hasHiddenParts(tx, record)) ? "withheld" : publicCopy,
+      "counter-hidden": encodeAreas(hiddenAreas),
+      note,
+    };
+    const isAlerted = Object.hasOwn(values, "counter-scan") && (await readAccess(tx, record)) !== "entitled";
+    await registerCounterStep(
+      tx,
+      {
+        ...{ register, record: number, version, name: rescanStepName, clerk, fieldValues },
+        instruments: [scan.saltedHash],
+        alertedNames: isAlerted ? await readIndexedNames(tx, record) : [],
+      },
+      // So the new file is not recorded a second time, under a number of its own.
+      (application) => logNumberReservation(tx, register, scan.saltedHash, application),
+    );
+  });
+}
