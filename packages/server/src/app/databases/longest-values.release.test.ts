@@ -89,7 +89,7 @@ async function startFilledNotary(t: TestContext, database: string) {
   const counter = { register: "instruments", number: instrument.number, values: { kind: "mortgage" }, role: "grantor" };
   const byRoute: readonly (readonly [RegExp, () => object])[] = [
     [/^/, () => ({ ...common, sha256: randomHash(), key: randomUUID(), name: randomUUID() })],
-    [/\/(instruments|rejections|corrections|shielding)$/, () => counter],
+    [/\/(instruments|rejections|corrections|shielding|rescans|fee-corrections|scans-and-bills)$/, () => counter],
     [/\/(import|cases)$/, () => ({ number: randomUUID() })],
     [/^\/v1\/staff/, () => ({ id: person.id })],
     [/^\/v1\/issuers/, () => ({ id: issuer["id"], key: newKey() })],

@@ -4,6 +4,7 @@
  * each mail.
  */
 import { createHash } from "node:crypto";
+import { rescanStepName } from "@attestry/core/internal/register";
 import { isGranted, partiesIn } from "@attestry/core/register";
 import { compareNames, parseName } from "../fields/names/compare-names.ts";
 import { wordsOf } from "../fields/search-words.ts";
@@ -44,7 +45,7 @@ export async function findFollowedNameTargets(
   return targets.filter((_, index) => followers[index]?.length);
 }
 
-/** Whether the public sees now that the step has added a name that a search for this one finds. */
+/** Whether the public sees now that the step has added, or scanned again, a name that a search for this one finds. */
 export async function isRecordedUnderName(
   context: ReadContext,
   { register, record, step }: RegisterApplication,
@@ -55,6 +56,7 @@ export async function isRecordedUnderName(
   const visibleRecord = stored && isGranted(view.grants, "names") ? await view.showRecord(stored) : undefined;
   const addedParties = new Set(partiesIn(step.change));
   const followedName = parseName(name);
-  const entries = visibleRecord?.entries.filter(({ party = "" }) => addedParties.has(party)) ?? [];
+  const entries =
+    visibleRecord?.entries.filter(({ party = "" }) => step.name === rescanStepName || addedParties.has(party)) ?? [];
   return entries.some((entry) => compareNames(followedName, parseName(entry.name ?? "")) !== undefined);
 }

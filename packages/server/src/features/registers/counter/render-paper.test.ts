@@ -60,6 +60,7 @@ test("papers", async (t) => {
     }
     const order = {
       ...{ rules, profile, fieldValues, register: "instruments", number: "7", language: "en", clerk: "Ben" },
+      versions: [],
       recordedValues: fieldValues,
       context: { issuer: access.notaryIssuer, now: () => Date.parse("2031-05-06T10:00:00Z") / 1000, timeZone: "UTC" },
       notary: { origin: "notary.example", proofFile: notary.proofFile, signPdf: async () => signed },
