@@ -12,6 +12,7 @@ import { createNotaryAuthority } from "../platform/tsa/notary-authority.ts";
 import { type Agency, readAgency } from "./agency.ts";
 import { loadAlarms } from "./alarms/alarms.ts";
 import { createBackups } from "./backup/backups.ts";
+import { withdrawCleanStop } from "./backup/clean-stop.ts";
 import { parseTimeZone } from "./office.ts";
 import { cannotSignError, createPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import type { ServerOptions } from "./server-options.ts";
@@ -46,6 +47,12 @@ export async function startBaseServices(
   const agency = options.agency ?? readAgency(folder.agency);
   checkRestoreFinished(folder.folder);
   await adjustDiskReserve(folder.folder);
+  const withdrawStop = (): Promise<void> =>
+    withdrawCleanStop(folder.folder, {
+      connectionString:
+        options.backups?.connectionString ?? (process.env["AZURE_STORAGE_CONNECTION_STRING"] || undefined),
+    });
+  await withdrawStop();
   let pdfSigning: PdfSigning | undefined; // set later: PDF signing needs the time stamp authority, named after the log
   const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => {
     if (options.pdfProblem !== undefined) throw cannotSignError();
@@ -54,6 +61,7 @@ export async function startBaseServices(
   const notary = cleanup.adopt(await openNotary({ ...options, agency, timeZone, signPdf }), (resource) =>
     resource.close(),
   );
+  await withdrawStop(); // another process may have left a proof before this one got the folder's lock
   const { peers } = notary;
   const notices = await loadNotices({
     folder,

@@ -8,6 +8,7 @@ import { makeFolder, syncFolderSync } from "@attestry/files";
 import { readUpTo } from "../../features/vault/objects/fs-file.ts";
 import { backupFailureFileName, restoreTrialFileName } from "../../platform/folder/backup-state.ts";
 import { lastBackupFileName } from "../../platform/folder/last-backup.ts";
+import { stopNoteFileName } from "./clean-stop.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { backupSharesFileName } from "./missing-share.ts";
 import { type BackupWriter, chunkName } from "./repository/backup-writer.ts";
@@ -38,6 +39,7 @@ const excludedPaths = new Set([
   backupFailureFileName,
   restoreTrialFileName,
   backupSharesFileName,
+  stopNoteFileName,
 ]);
 const temporaryPattern = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 

@@ -28,6 +28,7 @@ import { version } from "../../platform/system/version.ts";
 import { readAlarms } from "../alarms/saved-alarms.ts";
 import { isDatabase, listBackupFiles, storeFiles } from "./backup-files.ts";
 import { checkOutsideDataFolder, checkOutsideObjectStore } from "./check-location.ts";
+import { writeCleanStop } from "./clean-stop.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
@@ -38,7 +39,13 @@ import { checkSharesMounted, rememberShares } from "./missing-share.ts";
 import { readRows } from "./read-rows.ts";
 import { type BackupWriter, createBackupWriter } from "./repository/backup-writer.ts";
 import { type BackupLocation, openRepository } from "./repository/repository.ts";
-import { listSnapshotNumbers, readNewestSnapshot, type Snapshot, writeSnapshot } from "./repository/snapshot.ts";
+import {
+  listSnapshotNumbers,
+  readNewestSnapshot,
+  type Snapshot,
+  stateIdOf,
+  writeSnapshot,
+} from "./repository/snapshot.ts";
 import { entriesMatchRoot, openStoredLog, type StoredLog } from "./stored-log.ts";
 import {
   backUpObject,
@@ -60,6 +67,8 @@ export interface BackupOptions extends BackupLocation {
   readonly reread?: boolean | undefined;
   /** Marks the last backup of a stopped notary, which must never register from this folder again. */
   readonly isFinal?: boolean | undefined;
+  /** If the notary is stopped and its storage is embedded, also leaves the proof of a clean stop in the backup. */
+  readonly provesStop?: boolean | undefined;
   /** Called after each vault object. */
   readonly onRecord?: (() => void) | undefined;
 }
@@ -93,6 +102,14 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   await using liveLog = await openStoredLog(data, database);
   using cleanup = new DisposableStack();
   if (isFinal) cleanup.defer(acquireFolderLock(data, "The notary is running. Stop it before the final backup."));
+  let isStopped = false;
+  if (options.provesStop === true && database === undefined && !isFinal)
+    try {
+      cleanup.defer(acquireFolderLock(data, "The notary is running."));
+      isStopped = true;
+    } catch (error) {
+      if (!isAttestryError(error) || error.code !== "CONFLICT_LOCKED") throw error;
+    }
   const scratch = join(options.scratch ?? data, "backup.tmp");
   makeFolder(scratch, 0o700);
   cleanup.defer(acquireFolderLock(scratch, `Another backup is using ${scratch}. Wait until it finishes.`));
@@ -140,6 +157,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   const keptErasedCount = await writer.removeObjects(new Set(listErasedObjects(copyPath).map(storageIdOf)));
   const keptSnapshotCount = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
   if (problems.length === 0) await saveBackupTime(data, time);
+  if (isStopped && problems.length === 0) await writeCleanStop(repository, options, stateIdOf(repository, snapshot));
   const { bytesWritten, repairedCount } = writer.stats;
   return {
     snapshot,

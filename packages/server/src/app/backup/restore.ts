@@ -19,6 +19,7 @@ import { type LaterErasure, readUnconfirmedRestores } from "../../platform/folde
 import { loadSettings } from "../../platform/settings/settings-file.ts";
 import { replacePrivateFile } from "../../platform/system/private-file.ts";
 import { restoreFiles } from "./backup-files.ts";
+import { claimCleanStop } from "./clean-stop.ts";
 import { importTables, prepareDatabase } from "./database/copy-tables.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
 import { reapplyKeyErasures, reapplyValueErasures } from "./erasures.ts";
@@ -26,7 +27,13 @@ import { findMissingEntries, type HeadSources, type MissingEntries } from "./fin
 import { acquireFolderLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { type BackupLocation, type BackupRepository, noBackupError, openRepository } from "./repository/repository.ts";
-import { listSnapshotNumbers, readNewestSnapshot, readSnapshot, type Snapshot } from "./repository/snapshot.ts";
+import {
+  listSnapshotNumbers,
+  readNewestSnapshot,
+  readSnapshot,
+  type Snapshot,
+  stateIdOf,
+} from "./repository/snapshot.ts";
 import { requireConfirmation } from "./require-confirmation.ts";
 import { openStoredLog } from "./stored-log.ts";
 import { beginSuccessor, type Successor } from "./successor.ts";
@@ -57,6 +64,8 @@ export interface RestoreOptions extends BackupLocation, HeadSources {
   readonly prepare?: boolean | undefined;
   /** Accepts a backup that the given passphrase does not protect, and that anybody could therefore have made. */
   readonly allowUnprotected?: boolean | undefined;
+  /** Marks a copy that will never be started. It leaves the proof of a clean stop in the backup. */
+  readonly isTrial?: boolean | undefined;
   /** Called after each vault object. */
   readonly onRecord?: (() => void) | undefined;
 }
@@ -76,6 +85,8 @@ export interface RestoreResult {
   /** This member and the following ones are undefined after a run with `prepare`. */
   readonly missing?: MissingEntries;
   readonly successor?: Successor | undefined;
+  /** When the notary stopped cleanly, if the backup proves that this copy has all that it ever acknowledged. */
+  readonly stoppedAt?: string | undefined;
   /** Whether a notary that starts on this copy will accept new statements, once it is confirmed. */
   readonly registers?: boolean;
   /** Whether the copy is closed until an administrator confirms it. Only a planned move is not. */
@@ -125,6 +136,11 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   if (options.prepare === true) return result;
 
   const missing = await compareWithSources(newestSnapshot, options);
+  const mayBeWhole = snapshot.number === newestSnapshot.number && problems.length === 0 && !missing.missingHead;
+  const stoppedAt =
+    mayBeWhole && !options.isTrial
+      ? await claimCleanStop(repository, options, stateIdOf(repository, snapshot))
+      : undefined;
   const successor =
     origin === undefined ? undefined : await beginSuccessor(data, origin, missing.missingHead, passphrase);
   const reasonToRetire =
@@ -139,7 +155,7 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   rmSync(join(data, restoringFolderName), { recursive: true });
   syncFolderSync(data);
   const needsConfirmation = !isPlannedMove || readUnconfirmedRestores(data).length > 0;
-  return { ...result, missing, successor, registers: reasonToRetire === undefined, needsConfirmation };
+  return { ...result, missing, stoppedAt, successor, registers: reasonToRetire === undefined, needsConfirmation };
 }
 
 function checkProtected({ isProtected }: BackupRepository, options: RestoreOptions): void {

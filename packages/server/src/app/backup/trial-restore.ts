@@ -61,6 +61,7 @@ async function restoreAndAudit(
   const { snapshot, problems } = await restore({
     ...backupLocation,
     data: copyPath,
+    isTrial: true,
     allowUnprotected: options.allowUnprotected,
     onRecord: () => checkFreeSpace(scratch, 0),
   });

@@ -16,6 +16,11 @@ export function isRemoteLocation(location: string): boolean {
   return /^[a-z][a-z0-9+.-]+:\/\//i.test(location);
 }
 
+/** The location in a form that can be compared and shown: a full path, or an address without its query, which may be a secret. */
+export function describeLocation(location: string): string {
+  return isRemoteLocation(location) ? location.replace(/\/*(\?.*)?$/s, "") : resolve(location);
+}
+
 /** Creates nothing. @throws USAGE for an address that cannot be used */
 export async function openBackupStore(
   location: string,

@@ -69,6 +69,12 @@ async function checkStoresMatch(dataStore: BackupStore, keyStore: BackupStore, k
   if (keysId === undefined) await keyStore.put("keys/backup.id", id);
 }
 
+/** The random text that tells one backup from another; undefined where there is none. */
+export async function readBackupId(store: BackupStore): Promise<string | undefined> {
+  const bytes = await store.get("backup.id");
+  return bytes && new TextDecoder().decode(bytes).trim();
+}
+
 export function noBackupError(location: string): AttestryError {
   return new AttestryError(
     "USAGE_FILE",

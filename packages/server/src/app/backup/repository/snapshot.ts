@@ -65,6 +65,11 @@ const snapshotSchema: Schema<Snapshot> = v.object({
 
 export const snapshotName = (number: number): string => `snapshots/${String(number).padStart(8, "0")}`;
 
+/** Identifies the state that a snapshot holds, for the files that build on it. */
+export function stateIdOf(repository: BackupRepository, { number, time, rootHash, files }: Snapshot): string {
+  return repository.contentIdOf(encodeUtf8(JSON.stringify([number, time, rootHash, files])));
+}
+
 /** The snapshots' numbers, newest first. */
 export async function listSnapshotNumbers(repository: BackupRepository): Promise<number[]> {
   const numbers = (await repository.list("snapshots")).flatMap((name) => /^snapshots\/(\d{8})$/.exec(name)?.[1] ?? []);

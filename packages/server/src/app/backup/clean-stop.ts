@@ -1,0 +1,103 @@
+/**
+ * The proof of a clean stop (docs/format/backup.md): a file in the backup which says that the notary has stopped, and
+ * that the backup has everything. Whoever goes on from that state first withdraws the proof: the notary's next start,
+ * or a restore.
+ */
+import { randomUUID } from "node:crypto";
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { AttestryError, encodeUtf8, isAttestryError } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
+import { tryParseJson, v } from "@attestry/core/internal/schema";
+import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import { withTimeout } from "../../platform/system/with-timeout.ts";
+import type { BackupStore, StoreCredentials } from "./repository/backup-store.ts";
+import { describeLocation, isRemoteLocation, openBackupStore } from "./repository/open-backup-store.ts";
+import { type BackupLocation, type BackupRepository, readBackupId } from "./repository/repository.ts";
+
+/** The note in a data folder that names the proof which its next start must withdraw. */
+export const stopNoteFileName = "backup.stopped";
+
+const noteSchema = v.object({ location: v.string(), backupId: v.string(), name: v.string() });
+const proofSchema = v.object({ time: v.string(), location: v.string(), stateId: v.string() });
+const proofPattern = /^stops\/[0-9a-f-]{36}$/;
+const withdrawalName = (name: string): string => `${name}.withdrawn`;
+const withdrawalTimeoutMs = 30_000;
+
+/**
+ * The caller holds the lock of the data folder, whose storage is embedded.
+ * @param stateId identifies the snapshot or increment that has everything in the folder
+ */
+export async function writeCleanStop(
+  repository: BackupRepository,
+  options: BackupLocation & { readonly data: string },
+  stateId: string,
+): Promise<void> {
+  const { data, location } = options;
+  await withdrawCleanStop(data, options);
+  const name = `stops/${randomUUID()}`;
+  const backupId = await readBackupId(await openBackupStore(location, options));
+  const note = { location: isRemoteLocation(location) ? location : resolve(location), backupId, name };
+  // The note comes first, so that there is never a proof which the next start does not know.
+  await replacePrivateFile(join(data, stopNoteFileName), JSON.stringify(note));
+  const proof = { time: `${new Date().toISOString().slice(0, 19)}Z`, location: describeLocation(location), stateId };
+  await repository.write(name, encodeUtf8(JSON.stringify(proof)));
+}
+
+/**
+ * Withdraws the proof that this folder's notary left, if it left one. It needs no passphrase, which may have changed.
+ * @throws UNAVAILABLE_STORAGE if the proof may still be there
+ */
+export async function withdrawCleanStop(data: string, credentials: StoreCredentials): Promise<void> {
+  const path = resolve(data, stopNoteFileName);
+  if (!existsSync(path)) return;
+  const note = tryParseJson(readFileSync(path), noteSchema);
+  const withdrawNoted = async (): Promise<void> => {
+    if (note === undefined) throw new Error(`${path} is damaged.`);
+    const store = await openBackupStore(note.location, credentials);
+    if ((await readBackupId(store)) !== note.backupId)
+      throw new Error(`${describeLocation(note.location)} does not have the backup. Is its share mounted?`);
+    await withdraw(store, note.name);
+  };
+  await withTimeout(withdrawalTimeoutMs, withdrawNoted(), () => {
+    throw new Error("The backup's storage does not answer.");
+  }).catch((cause: Error) => {
+    const message = `The backup says that this notary has stopped, and the notary cannot take that back. ${cause.message} Make the backup's location available, and start again. To start without it, delete ${path}. Then, until the notary has backed up there again, restore from that location only with --successor.`;
+    throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
+  });
+  rmSync(path, { force: true });
+}
+
+/** Either step is enough. A full disk allows only the removal, and a storage that locks its files only the new file. */
+async function withdraw(store: BackupStore, name: string): Promise<void> {
+  const isRemoved = await store.remove(name).then(() => true, fallbackIf(isAttestryError, false));
+  if (isRemoved && store.isDurableWhenRead) return;
+  // In a folder, this write also makes the removal durable.
+  await store.put(withdrawalName(name), encodeUtf8("withdrawn\n")).catch((error: unknown) => {
+    if (!isRemoved) throw error;
+  });
+  if (isRemoved) await store.remove(withdrawalName(name));
+}
+
+/**
+ * When the notary stopped, if the backup proves that it did so in this state and that nobody has gone on from there.
+ * The proof is used up, since the restored copy will go on. A proof counts only in the location that it was written
+ * to: it cannot have been withdrawn from a copy of the backup.
+ */
+export async function claimCleanStop(
+  repository: BackupRepository,
+  options: BackupLocation,
+  stateId: string,
+): Promise<string | undefined> {
+  const names = await repository.list("stops");
+  const store = await openBackupStore(options.location, options);
+  let time: string | undefined;
+  for (const name of names.filter((name) => proofPattern.test(name) && !names.includes(withdrawalName(name)))) {
+    const bytes = await repository.read(name);
+    const proof = bytes && tryParseJson(bytes, proofSchema);
+    if (proof?.stateId !== stateId || proof.location !== describeLocation(options.location)) continue;
+    if (!(await withdraw(store, name).then(() => true, fallbackIf(isAttestryError, false)))) return undefined;
+    time = proof.time;
+  }
+  return time;
+}
