@@ -1,7 +1,9 @@
 /** `attestry reopen`: lists what a restored notary would let in again, and confirms it. */
+
 import type { RestoreReview } from "@attestry/core/client";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
 import { type Command, Option } from "commander";
+import { describeLastNumbers, parseLastNumberOption } from "../backup/last-numbers.ts";
 import { actsToRepeat } from "../backup/restore-report.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp } from "../help.ts";
@@ -15,6 +17,7 @@ import { sanitize } from "../terminal/output.ts";
 
 interface Options extends AdministratorOptions {
   readonly server?: string;
+  readonly lastNumber?: readonly string[];
   readonly confirm?: "access" | "all";
 }
 
@@ -37,10 +40,15 @@ export function configure(command: Command): void {
         "access: all that is listed works again; all: the registers also open to the public",
       ).choices(["access", "all"]),
     )
+    .option(
+      "--last-number <register=number...>",
+      "the last number that a register gave out: a counter's instrument, or else its application",
+    )
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--json", "print one JSON object");
   addExamplesHelp(command, {
     "attestry reopen --data /srv/new": "only lists",
+    "attestry reopen --data /srv/new --last-number instruments=2026-000057": "so that the counter skips no more",
     "attestry reopen --data /srv/new --confirm access": "once you have ended again what was ended after the backup",
     "attestry reopen --data /srv/new --confirm all": "once the clerks have shielded, sealed and erased again",
   });
@@ -50,8 +58,12 @@ export function configure(command: Command): void {
 
 async function reopen({ output }: CommandContext, options: Options): Promise<ExitCode> {
   const client = createRestoreClient({ url: serverUrl(options.server), token: readAdministratorToken(options) });
+  for (const answer of options.lastNumber?.map(parseLastNumberOption) ?? []) await client.giveLastNumber(answer);
   const review = await (options.confirm === undefined ? client.review() : client.confirm(options.confirm));
-  output.printJson(review);
+  const asksNumbers = review.closed === undefined ? options.lastNumber !== undefined : review.closed !== "behind";
+  const lastNumbers = asksNumbers ? await client.lastNumbers() : [];
+  output.printJson({ ...review, ...(lastNumbers.length > 0 && { lastNumbers }) });
+  for (const line of describeLastNumbers(lastNumbers)) output.line(sanitize(line));
   for (const line of describeReview(review)) output.line(sanitize(line));
   return review.closed === "behind" ? 3 : 0;
 }

@@ -1,4 +1,5 @@
 /** `attestry register day-book`: what was registered on some days, or how much of each kind. */
+
 import { AttestryError, encodeUtf8 } from "@attestry/core";
 import type { DayBookQuery, StepCountsQuery } from "@attestry/core/client";
 import { formatCountsTable, formatDayBookTable, readDayBook } from "@attestry/core/internal/day-book";
@@ -9,6 +10,7 @@ import { addExamplesHelp } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { waitForIndex } from "./find-command.ts";
+import { printLostNumbers } from "./lost-numbers.ts";
 import { addReaderKeyOptions, connectReader, type ReadingOptions } from "./party-session.ts";
 import { formatStepChange } from "./print-record.ts";
 import { addRegisterOptions } from "./register-client.ts";
@@ -63,5 +65,6 @@ async function printDayBook(register: string, options: DayBookOptions, output: O
   else for (const line of lines) output.line(sanitize(line.join("  ").trimEnd()));
   if (lines.length === 0)
     output.line(`Nothing was registered from ${response.from} to ${response.to} (${response.timeZone}).`);
+  if ("lines" in response) printLostNumbers(response.lost ?? [], output);
   return 0;
 }

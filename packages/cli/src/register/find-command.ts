@@ -1,7 +1,7 @@
 /** `attestry register find`: searches for records by free text, or by a whole name or parcel number. */
 
 import { AttestryError } from "@attestry/core";
-import type { FoundRecord, SearchFilter } from "@attestry/core/client";
+import type { FoundRecord, LostNumbers, SearchFilter } from "@attestry/core/client";
 import { poll } from "@attestry/core/internal/every";
 import { describeVoid } from "@attestry/core/internal/register";
 import type { Command } from "commander";
@@ -10,6 +10,7 @@ import { addExamplesHelp } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { parseWholeNumber } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { printLostNumbers } from "./lost-numbers.ts";
 import { addReaderKeyOptions, connectReader, type ReadingOptions } from "./party-session.ts";
 import { printPending } from "./print-application.ts";
 import { findProfile } from "./profile-commands.ts";
@@ -24,6 +25,7 @@ interface FindOptions extends ReadingOptions, Omit<SearchFilter, "most"> {
 interface SearchResult {
   readonly records: readonly Pick<FoundRecord, "number" | "about" | "matches" | "voidedBy">[];
   readonly more?: boolean | undefined;
+  readonly lost?: readonly LostNumbers[] | undefined;
 }
 
 export function addFind(command: Command): void {
@@ -65,7 +67,11 @@ async function findRecords(register: string, text: string, options: FindOptions,
     );
     return { records: numbers.map((number) => ({ number })) };
   };
-  const { records, more: hasMore }: SearchResult = await (isSearch
+  const {
+    records,
+    more: hasMore,
+    lost = [],
+  }: SearchResult = await (isSearch
     ? waitForIndex(() => client.lookUp(register, text, filter), output)
     : findByExactValue());
   // What the public applies for, such as the declaration of a birth, has no record until it is accepted.
@@ -76,6 +82,7 @@ async function findRecords(register: string, text: string, options: FindOptions,
   output.printJson({
     records: records.map(({ number }) => number),
     ...(hasMore && { more: hasMore }),
+    ...(lost.length > 0 && { lost }),
     ...(pendingApplications.length > 0 && { pending: pendingApplications }),
   });
   for (const { number, about = [], matches = [], voidedBy } of records) {
@@ -88,6 +95,7 @@ async function findRecords(register: string, text: string, options: FindOptions,
   const isEmpty = records.length + pendingApplications.length === 0;
   if (isEmpty) output.line("No records found.");
   if (isEmpty && text !== "") output.note("Names and dates are found only for those who may see them.");
+  printLostNumbers(lost, output);
   printPending(pendingApplications, output);
   return isEmpty ? 1 : 0;
 }

@@ -530,6 +530,7 @@ export interface DayBook {
   /** A day in the agency's time zone: 2026-12-31 */
   readonly to: string;
   readonly timeZone: string;
+  readonly lost?: readonly LostNumbers[];
   readonly lines: readonly DayBookLine[];
   /** Set if there is another page */
   readonly next?: number;
@@ -982,6 +983,29 @@ export interface KeptPage {
   readonly turns: number;
 }
 
+/** The last number that a register gave out before it was restored */
+export interface LastNumber {
+  readonly register: string;
+  /** Not needed if the number has it */
+  readonly year?: string;
+  /** Like 2026-000057, or 57. 0 if there was none */
+  readonly lastNumber: string;
+}
+
+/** A run of numbers whose end a restore has lost */
+export interface LastNumberQuestion {
+  readonly register: string;
+  /** A counter is asked for its last instrument */
+  readonly kind: "instrument" | "application";
+  /** For numbers that begin anew each year */
+  readonly year?: string;
+  /** The highest number that the copy or a proof shows */
+  readonly known?: string;
+  /** The number that would be given out now */
+  readonly next: string;
+  readonly isAnswered: boolean;
+}
+
 /** A record that links to another */
 export interface LinkingRecord {
   readonly register: string;
@@ -990,6 +1014,25 @@ export interface LinkingRecord {
   readonly kind: string;
   /** The linking record's field `kind` */
   readonly recordKind?: string;
+}
+
+/** Record numbers that a restore has lost. Some may have been recorded again since */
+export interface LostNumbers {
+  readonly first: string;
+  readonly last: string;
+  /** Each number is the pattern with a count of at least that many digits for `{application}` */
+  readonly series: {
+    readonly pattern: string;
+    readonly digits: number;
+    readonly from: number;
+    readonly to: number;
+  };
+  /** The office knew its last number. Otherwise most of these were never used */
+  readonly isExact: boolean;
+  /** When the backup was made */
+  readonly since: string;
+  /** When the register went on */
+  readonly until: string;
 }
 
 /** A confirmed address that gets alerts */

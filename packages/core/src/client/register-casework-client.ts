@@ -13,6 +13,7 @@ import type {
   DayBookQuery,
   FoundRecord,
   LinkingRecord,
+  LostNumbers,
   NameList,
   SearchFilter,
   StepCounts,
@@ -34,7 +35,14 @@ export interface CaseworkClient {
     register: string,
     text: string,
     filter?: SearchFilter,
-  ): Promise<{ readonly records: readonly FoundRecord[]; readonly more?: boolean; readonly incomplete?: boolean }>;
+  ): Promise<{
+    readonly records: readonly FoundRecord[];
+    readonly more?: boolean;
+    readonly incomplete?: boolean;
+    readonly lost?: readonly LostNumbers[];
+  }>;
+  /** The numbers that restores have lost, so that no search finds their records unless they were recorded again. */
+  lostNumbers(register: string): Promise<readonly LostNumbers[]>;
   /** The names before and after this one in the alphabet, as far as the caller may see them. */
   browseNames(register: string, from: string): Promise<NameList>;
   /** The records of any register that link to this one. */
@@ -83,6 +91,7 @@ export function createCaseworkClient(send: Send): CaseworkClient {
   return {
     lookUp: (register, q, filter) =>
       getJson(send, registerPath(register, `search?${toSearchParams({ q: q || undefined, ...filter })}`), ["records"]),
+    lostNumbers: (register) => getList(send, registerPath(register, "lost-numbers"), "lost"),
     browseNames: (register, from) =>
       getJson(send, registerPath(register, `names?${toSearchParams({ from })}`), ["before", "after"]),
     linkedFrom: (register, number) =>

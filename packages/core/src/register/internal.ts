@@ -24,6 +24,13 @@ export { readHistory } from "./extract-history.ts";
 export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
 export { needsNewVerifier } from "./needs-new-verifier.ts";
 export {
+  type CountRange,
+  formatSeriesNumber,
+  isInRange,
+  type NumberSeries,
+  parseSeriesNumber,
+} from "./number-ranges.ts";
+export {
   type Bill,
   type BillLine,
   type ClaimedExemption,

@@ -27,6 +27,7 @@ export interface AccessTables {
   };
   programs: { name: string; salt: string; key: string };
   profiles: { register: string; version: number; content: string };
+  number_gaps: { register: string; content: string };
   webhooks: { program: string; id: string; url: string; events: string; since: number };
   webhook_progress: {
     id: string;
@@ -279,6 +280,10 @@ async function addPairings({ createTable }: Migrator): Promise<void> {
   });
 }
 
+async function addNumberGaps({ createTable }: Migrator): Promise<void> {
+  await createTable("number_gaps", { columns: { register: "name", content: "long" }, key: ["register"] });
+}
+
 const updateAndDelete = ["UPDATE", "DELETE"] as const;
 
 export const accessSchema: DatabaseSchema<AccessTables> = {
@@ -296,6 +301,7 @@ export const accessSchema: DatabaseSchema<AccessTables> = {
     webhook_progress: { allowedChanges: updateAndDelete, sharedName: "access_webhook_progress", isOptional: true },
     people: { allowedChanges: ["UPDATE"], sharedName: "access_person", isOptional: true },
     profiles: { allowedChanges: updateAndDelete, sharedName: "access_profile", isOptional: true },
+    number_gaps: { allowedChanges: updateAndDelete, sharedName: "access_number_gap", isOptional: true },
     disclosures: { allowedChanges: ["UPDATE"], sharedName: "access_disclosure", isOptional: true },
     packages: { allowedChanges: ["DELETE"], sharedName: "access_package", isOptional: true },
     request_keys: { allowedChanges: ["DELETE"], sharedName: "access_request_key", isOptional: true },
@@ -314,5 +320,6 @@ export const accessSchema: DatabaseSchema<AccessTables> = {
     { up: addRequestKeys, isOptionalForReaders: true },
     { up: ({ widenColumn }) => widenColumn("webhooks", "url"), isOptionalForReaders: true },
     { up: addPairings, isOptionalForReaders: true },
+    { up: addNumberGaps, isOptionalForReaders: true },
   ],
 };

@@ -64,6 +64,7 @@ export type ActionName =
   | "recovery-announced"
   | "recovery-objected"
   | "recovery-acknowledged"
+  | "numbers-skipped"
   | "profile-changed"
   | "rules-proposed";
 

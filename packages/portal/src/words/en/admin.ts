@@ -421,6 +421,7 @@ export const words = {
       "application-refused": "Application to a register refused",
       "officials-appointed": "Officials of a register appointed",
       "objection-set-aside": "Objection to an application set aside",
+      "numbers-skipped": "Lost numbers set aside after a restore",
       "profile-changed": "A register’s words or fees changed",
       "rules-proposed": "New rules for a register proposed",
     },

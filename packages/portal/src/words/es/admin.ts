@@ -424,6 +424,7 @@ export const words: typeof en = {
       "application-refused": "Solicitud a un registro rechazada",
       "officials-appointed": "Funcionarios de un registro nombrados",
       "objection-set-aside": "Oposición a una solicitud desestimada",
+      "numbers-skipped": "Números perdidos apartados tras una restauración",
       "profile-changed": "Textos o tasas de un registro cambiados",
       "rules-proposed": "Nuevas reglas de un registro propuestas",
     },

@@ -149,7 +149,8 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
       : undefined;
   if (reasonToRetire !== undefined) await retireFolder(data, reasonToRetire);
   const isPlannedMove = snapshot.isFinal && successor === undefined && reasonToRetire === undefined;
-  if (!isPlannedMove) await requireConfirmation(options, { backupTime: snapshot.time, erased });
+  const lostSubjects = [...new Set(missing?.lostProofs.map(({ subject }) => subject))];
+  if (!isPlannedMove) await requireConfirmation(options, { backupTime: snapshot.time, erased, lostSubjects });
   if (database !== undefined) await importTables(data, database);
   cleanup.dispose();
   rmSync(join(data, restoringFolderName), { recursive: true });

@@ -1,4 +1,5 @@
 /** Puts the routes of the HTTP API together: those of the features, and those that every notary has. */
+
 import type { FastifyInstance } from "fastify";
 import { noticeRoutes } from "../../access/notices/notice-routes.ts";
 import { issuerRoutes } from "../../access/routes/issuer-routes.ts";
@@ -21,6 +22,7 @@ import { auditRoutes } from "./audit-routes.ts";
 import { backupRoutes } from "./backup-routes.ts";
 import { checklistRoutes } from "./checklist-routes.ts";
 import { introductionRoutes } from "./introduction-routes.ts";
+import { lastNumberRoutes } from "./last-number-routes.ts";
 import { networkRoutes } from "./network-routes.ts";
 import { withTag } from "./openapi.ts";
 import { restoreRoutes } from "./restore-routes.ts";
@@ -36,7 +38,16 @@ const baseRoutes: RoutesByHeading<RouteContext> = {
   access: [tokenRoutes, sessionRoutes],
   registers: [introductionRoutes],
   audit: [auditRoutes],
-  status: [checklistRoutes, trustRoutes, backupRoutes, restoreRoutes, noticeRoutes, statusRoutes, historyRoutes],
+  status: [
+    checklistRoutes,
+    trustRoutes,
+    backupRoutes,
+    restoreRoutes,
+    lastNumberRoutes,
+    noticeRoutes,
+    statusRoutes,
+    historyRoutes,
+  ],
   log: [logRoutes],
   anchors: [anchorRoutes],
   network: [networkRoutes],

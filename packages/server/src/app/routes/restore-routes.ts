@@ -89,6 +89,7 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       const closure = await notary.closure.check();
       if (closure?.reason === "behind") throw closure.error;
       const scope = registers?.allRules().size === 0 ? "all" : request.body.scope;
+      await registers?.numberGaps.skipLostNumbers(principalOf(request));
       const statedFacts = restores.prepareConfirmation(scope);
       const facts = { scope, backupTime: earliestBackupTime(restores) ?? null };
       if (statedFacts.length > 0)

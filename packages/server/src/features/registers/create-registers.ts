@@ -40,6 +40,7 @@ import {
   issueExtract,
 } from "./records/extracts/issue-extract.ts";
 import { findRegisterStaleReason } from "./records/ledger-staleness.ts";
+import { listLostNumbers } from "./records/lost-numbers.ts";
 import { describeRecovery } from "./records/recovery/read-recoveries.ts";
 import { findByHolder } from "./records/search-records.ts";
 import type { ApplicationResponder, ApplicationResult, Registers } from "./registers.ts";
@@ -66,7 +67,10 @@ export function createRegisters(
   context: RegisterContext,
   notary: IssueExtractOptions["notary"] & Pick<Notary, "closure">,
   { follow, unfollow }: WebhookAlerts,
-): Omit<Registers, "close" | "setListenUrl" | "connectLedger" | "mailAlerts" | "createCounter" | "revokeExpired"> {
+): Omit<
+  Registers,
+  "close" | "setListenUrl" | "connectLedger" | "mailAlerts" | "createCounter" | "revokeExpired" | "numberGaps"
+> {
   const { reader, ruleBook } = context;
   const viewOf = (register: string, viewer: Viewer): RegisterView => createRegisterView(context, register, viewer);
 
@@ -174,6 +178,8 @@ export function createRegisters(
     },
     readDayBook: async (register, query, viewer) =>
       readDayBook(withCachedSecrets(context), viewOf(register, viewer), query),
+    listLostNumbers: async (register, viewer) =>
+      viewOf(register, viewer).seesInAllRecords(["record"]) ? listLostNumbers(context, register) : [],
     countSteps: async (register, query, viewer) => countSteps(context, viewOf(register, viewer), query),
     findStepsByDocument: (hash, viewerOfRegister) => findStepsByDocument(context, hash, viewerOfRegister),
     showStanding: (register, number, viewer, readScanHash) =>

@@ -18,6 +18,7 @@ import { advanceInIsolation, reevaluatePending, reevaluateWaiting } from "./appl
 import { createCounter } from "./counter/counter.ts";
 import { createRegisters } from "./create-registers.ts";
 import { createRegisterLedgers } from "./ledger/register-ledgers.ts";
+import { createNumberGaps } from "./numbers/number-gaps.ts";
 import { createExpiryTask } from "./records/extracts/revoke-expired.ts";
 import { findEntryStaleReason, findRecordStaleReason } from "./records/ledger-staleness.ts";
 import type { Registers } from "./registers.ts";
@@ -29,6 +30,7 @@ import { openRegisterStore } from "./store/register-store.ts";
 import { createSecretsKey, type RegistersLocation } from "./store/secrets/secrets-key.ts";
 import { isDecided, isPending } from "./store/state/application-state.ts";
 import { createDuplicateIndex } from "./store/state/duplicate-index.ts";
+import { createGapStore } from "./store/state/gap-store.ts";
 import { createProfileStore } from "./store/state/profile-store.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "./store/state/register-context.ts";
 import { loadRegisterState, type StateAccess } from "./store/state/register-state.ts";
@@ -113,6 +115,7 @@ export async function openRegisters({
     notaryParty,
     passkeyOrigin: passkeyOriginOf(publicUrl),
     chosenRegisters: chosenTemplates,
+    readGaps: (register) => numberGaps.readForNumbering(register),
     onApplication: (register, number) => alerts.markAsChanged(register, number),
     onRecordChanged(register, number) {
       for (const listener of recordListeners) listener(register, number);
@@ -166,6 +169,7 @@ export async function openRegisters({
     ledgers,
     ruleBook,
     profiles: createProfileStore(access),
+    gaps: createGapStore(access),
     checkKeyMayAct: async (id) => access?.principals.checkMayAct({ kind: "key", id }),
     listActions: async () => (await access?.actions.listAll()) ?? [],
     issuer,
@@ -189,6 +193,7 @@ export async function openRegisters({
     startRequest: () => createContext(state.startRequest()),
   });
   const context = createContext(state);
+  const numberGaps = createNumberGaps(context, notary.closure.restores);
   const renewals = createRuleRenewals(context, logger);
   let baseUrl = publicUrl ?? "";
   const mailAlerts = createMailAlerts({ context, store, mail, baseUrl: () => baseUrl, logger });
@@ -249,6 +254,7 @@ export async function openRegisters({
   return {
     ...createRegisters(context, notary, alerts),
     mailAlerts,
+    numberGaps,
     createCounter: (vault) =>
       createCounter(context, notary, vault, {
         subscribe: (listener) => recordListeners.push(listener),

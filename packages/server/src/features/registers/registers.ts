@@ -12,6 +12,7 @@ import type {
   ErasureAnswer,
   ExportPage,
   ExtractStatus,
+  LostNumbers,
   MappedRecord,
   NameList,
   NameListQuery,
@@ -44,6 +45,7 @@ import type { Counter } from "./counter/counter.ts";
 import type { TermsEditor } from "./counter/counter-terms.ts";
 import type { ExportOptions } from "./import/export-records.ts";
 import type { ImportOptions, ImportResult } from "./import/import-records.ts";
+import type { NumberGaps } from "./numbers/number-gaps.ts";
 import type { Viewer } from "./records/audience/viewer.ts";
 import type { EraseValuesRequest } from "./records/erase-values.ts";
 import type { IssueCredentialOptions, IssuedCredential } from "./records/extracts/issue-credential.ts";
@@ -129,6 +131,9 @@ export interface Registers extends OwnRecordService {
 
   /** @param vault where the documents of applications are stored */
   createCasework(vault: DocumentVault): Casework;
+  readonly numberGaps: NumberGaps;
+  /** The numbers that restores have lost; none for a viewer from whom records are hidden. */
+  listLostNumbers(register: string, viewer: Viewer): Promise<LostNumbers[]>;
   /** @param vault where scans are stored */
   createCounter(vault: DocumentVault): Counter;
 

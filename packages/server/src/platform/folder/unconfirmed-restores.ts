@@ -17,12 +17,18 @@ export interface UnconfirmedRestore {
   readonly backupTime: string;
   /** The erasures that a later snapshot knew of. */
   readonly erased: readonly LaterErasure[];
+  /** After a `clean-stop`, the copy is proved to lack nothing, so its registers skip no numbers. */
+  readonly decision?: "clean-stop" | "successor" | undefined;
+  /** The subjects of known proofs whose entries the copy lacks. They may name records' numbers. */
+  readonly lostSubjects?: readonly string[] | undefined;
 }
 
 const restoresSchema: Schema<UnconfirmedRestore[]> = v.array(
   v.object({
     id: v.string(),
     backupTime: v.string(),
+    decision: v.optional(v.picklist(["clean-stop", "successor"])),
+    lostSubjects: v.optional(v.array(v.string())),
     erased: v.array(
       v.union([
         v.object({ object: v.string(), subject: v.optional(v.string()) }),

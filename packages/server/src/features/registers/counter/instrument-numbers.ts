@@ -1,43 +1,63 @@
 /**
  * The counter's numbers. They follow each other without a gap, whatever other applications the register gets: a number is
- * used up only by the step that opens its record.
+ * used up only by the step that opens its record. Only a restore leaves a gap (`../numbers/`).
  */
+
 import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { formatSeriesNumber, type NumberSeries, parseSeriesNumber } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
+import type { Rules } from "@attestry/core/register";
+import { lastSkippedInstrumentOf, type NumberGap, type YearSeries } from "../store/state/gap-store.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 export const numberDigits = 6;
-const maxNumber = 10 ** numberDigits - 1;
+export const maxInstrumentCount: number = 10 ** numberDigits - 1;
 
-/** The number after the highest that is in use, also by an imported record. Call it while all registers are locked. */
-export async function findNextInstrumentNumber(
-  { reader, ruleBook, timeZone }: ReadContext,
+export const yearOf = ({ timeZone }: Pick<ReadContext, "timeZone">, seconds: number): number =>
+  Number(formatLocalDay(seconds, timeZone ?? "UTC").slice(0, 4));
+
+/** The counter's numbers of that year. */
+export function seriesOf({ numbers }: Pick<Rules, "numbers">, year: number): YearSeries {
+  const pattern = numbers.replaceAll("{year}", String(year));
+  return { pattern, digits: numberDigits, ...(pattern !== numbers && { year: String(year) }) };
+}
+
+/** The highest count that is in use, also by an imported record, or else `least`. */
+export async function findHighestCount(
+  { reader }: Pick<ReadContext, "reader">,
   register: string,
-  now: number,
-): Promise<string> {
-  const pattern = ruleBook
-    .current(register)
-    .rules.numbers.replaceAll("{year}", formatLocalDay(now, timeZone ?? "UTC").slice(0, 4));
-  const formatNumber = (count: number): string =>
-    pattern.replaceAll("{application}", String(count).padStart(numberDigits, "0"));
-  const start = pattern.indexOf("{application}");
+  series: NumberSeries,
+  least = 0,
+): Promise<number> {
+  const formatNumber = (count: number): string => formatSeriesNumber(series, count);
   const matchesPattern = (number: string): boolean =>
-    formatNumber(Number(number.slice(start, start + numberDigits))) === number;
-  let low = 0;
-  let high = maxNumber;
+    (parseSeriesNumber(series, number) ?? Infinity) <= maxInstrumentCount;
+  let low = least;
+  let high = maxInstrumentCount;
   while (low < high) {
     const middle = (low + high) >> 1;
     const { records, damagedNumbers } = await reader.scanRecords(register, formatNumber(middle), 4);
     if ([...records.map(({ number }) => number), ...damagedNumbers].some(matchesPattern)) low = middle + 1;
     else high = middle;
   }
-  // The table only suggests where the numbers end. That one is free needs proof.
-  do low += 1;
-  while ((await reader.readRecord(register, formatNumber(low))) !== undefined);
-  if (low <= maxNumber) return formatNumber(low);
+  // The table only suggests where the numbers end. That the next one is free needs proof.
+  while ((await reader.readRecord(register, formatNumber(low + 1))) !== undefined) low += 1;
+  return low;
+}
+
+/** The number after the highest that is in use, or that a gap has. Call it while all registers are locked. */
+export async function findNextInstrumentNumber(
+  context: ReadContext,
+  register: string,
+  now: number,
+  gaps: readonly NumberGap[] = [],
+): Promise<string> {
+  const series = seriesOf(context.ruleBook.current(register).rules, yearOf(context, now));
+  const highest = await findHighestCount(context, register, series, lastSkippedInstrumentOf(gaps, series.year));
+  if (highest < maxInstrumentCount) return formatSeriesNumber(series, highest + 1);
   throw new AttestryError(
     "POLICY_TOO_LARGE",
-    `All numbers like ${formatNumber(1)} are used. Change "numbers" in the rules.`,
+    `All numbers like ${formatSeriesNumber(series, 1)} are used. Change "numbers" in the rules.`,
   );
 }
 

@@ -143,7 +143,7 @@ async function createNextRecord(
       return { number: existingNumber, isRepeated: true };
     }
     const now = tx.now();
-    const record = await findNextInstrumentNumber(tx, register, now);
+    const record = await findNextInstrumentNumber(tx, register, now, await tx.readGaps(register));
     const fieldValues = { ...step.fieldValues, ...valuesAt?.(now), recorded: toLocalTimeText(now, tx.timeZone) };
     const firstStep = { ...step, register, record, version: 0, clerk, fieldValues, instruments: [idempotencyKey] };
     await registerCounterStep(tx, firstStep, (application) =>

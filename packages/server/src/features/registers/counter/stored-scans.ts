@@ -1,6 +1,7 @@
 /** A counter's scan as the vault's readers meet it: which instrument it is, and what its pages show. */
+
 import { AttestryError } from "@attestry/core";
-import { choiceLabel, hasCounter, rescanStepName } from "@attestry/core/internal/register";
+import { choiceLabel, hasCounter, isInRange, rescanStepName } from "@attestry/core/internal/register";
 import type { Actor, VaultObject } from "../../vault/vault.ts";
 import { type DocumentVault, readMimeWrapped } from "../applications/application-documents.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
@@ -55,7 +56,8 @@ export function createStoredScans(
 
   /** The lowest number of an application that arrived at that time or later. */
   async function findFirstApplicationSince(register: string, seconds: number, last: number): Promise<number> {
-    let low = 1;
+    const gapBefore = (await context.gaps.list(register)).findLast(({ since }) => since < seconds);
+    let low = (gapBefore?.applications.to ?? 0) + 1;
     let high = last + 1;
     while (low < high) {
       const middle = (low + high) >> 1;
@@ -70,7 +72,9 @@ export function createStoredScans(
   async function findRecordNumber(register: string, { subject, storedAt }: VaultObject): Promise<string | undefined> {
     const last = await reader.lastApplicationNumber(register);
     const first = await findFirstApplicationSince(register, storedAt - clockSlackSeconds, last);
-    for (let number = first; number <= Math.min(last, first + maxLaterApplications); number++) {
+    const gaps = await context.gaps.list(register);
+    for (let number = first, count = 0; number <= last && count <= maxLaterApplications; number++, count++) {
+      for (const { applications } of gaps) if (isInRange(applications, number)) number = applications.to + 1;
       const application = await reader.readApplication(register, number);
       const record = application && (await reader.readRecord(register, application.record));
       const versions = record === undefined ? [] : await readInstrumentVersions(context, record);

@@ -48,7 +48,22 @@ export const searchQuery: TSchema = Type.Object(
   { ...strict, minProperties: 1 },
 );
 
+export const lostNumbersSchema: TSchema = Type.Array(
+  defineResource("LostNumbers", "Record numbers that a restore has lost. Some may have been recorded again since", {
+    first: Type.String(),
+    last: Type.String(),
+    series: Type.Object(
+      { pattern: Type.String(), digits: uintSchema, from: uintSchema, to: uintSchema },
+      { description: "Each number is the pattern with a count of at least that many digits for `{application}`" },
+    ),
+    isExact: Type.Boolean({ description: "The office knew its last number. Otherwise most of these were never used" }),
+    since: { ...timeSchema, description: "When the backup was made" },
+    until: { ...timeSchema, description: "When the register went on" },
+  }),
+);
+
 export const searchResponse: TSchema = Type.Object({
+  lost: Type.Optional(lostNumbersSchema),
   records: Type.Array(
     defineResource("FoundRecord", "A record that a search found", {
       number: Type.String(),
@@ -145,6 +160,7 @@ export const dayBookSchema: TSchema = defineResource(
   "The registered steps of some days, in the order of the log",
   {
     ...periodProperties,
+    lost: Type.Optional(lostNumbersSchema),
     lines: Type.Array(
       defineResource("DayBookLine", "A registered step", {
         application: uintSchema,

@@ -1,7 +1,9 @@
 /** Routes that search and count the registers' histories. The rule file says who sees what. */
+
 import { isAttestryError } from "@attestry/core";
 import type { DayBookQuery, NameListQuery, SearchFilter, StepCountsQuery } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { Type } from "typebox";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";
@@ -31,8 +33,24 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
     },
     async handler(request) {
       const { q = "", ...filter } = request.query;
-      return registers.search(request.params.register, q, await viewerOf(registers, request), filter);
+      const viewer = await viewerOf(registers, request);
+      const result = await registers.search(request.params.register, q, viewer, filter);
+      const lost = await registers.listLostNumbers(request.params.register, viewer);
+      return { ...result, ...(lost.length > 0 && { lost }) };
     },
+  });
+
+  app.get<{ Params: RegisterParams }>("/v1/registers/:register/lost-numbers", {
+    config: { limit: commonLimits.general },
+    schema: {
+      summary: "The numbers that a restore has lost",
+      description: "None unless the caller may know of every record.",
+      params: registerParams,
+      response: { 200: Type.Object({ lost: schemas.lostNumbersSchema }) },
+    },
+    handler: async (request) => ({
+      lost: await registers.listLostNumbers(request.params.register, await viewerOf(registers, request)),
+    }),
   });
 
   app.get<{ Params: RegisterParams; Querystring: NameListQuery }>("/v1/registers/:register/names", {

@@ -4,9 +4,12 @@
  */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { FastifyInstance } from "fastify";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
+import { findLostRange, lostNumberError } from "../records/lost-numbers.ts";
+import type { Registers } from "../registers.ts";
+import { recordNotFoundError } from "../store/state/register-context.ts";
 import { addApplicationRoutes } from "./application-routes.ts";
 import { addCaseworkRoutes } from "./casework-routes.ts";
 import { addCounterRoutes } from "./counter-routes.ts";
@@ -24,6 +27,7 @@ import { accountViewerOf } from "./request-viewer.ts";
 import { addRuleRoutes } from "./rule-routes.ts";
 import { addStaleResponseHook, findAbsenceError, type StalenessDeps } from "./stale-responses.ts";
 import { addStandingRoute } from "./standing-route.ts";
+import type { RecordParams } from "./value-schemas.ts";
 
 export async function registerRoutes(app: FastifyInstance, context: RegisterRouteContext): Promise<void> {
   const { registers } = context;
@@ -49,10 +53,31 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   addDataRoutes(app, registers, context);
 }
 
-function replaceErrors(app: FastifyInstance, behindDeps: StalenessDeps): void {
+/** The office cannot say that there is no record with a number that it has lost. */
+async function findLostNumberError(
+  registers: Registers,
+  error: AttestryError,
+  request: FastifyRequest,
+): Promise<AttestryError | undefined> {
+  const { register, number: record } = request.params as Partial<RecordParams>;
+  if (
+    register === undefined ||
+    typeof record !== "string" ||
+    error.message !== recordNotFoundError(register, record).message
+  )
+    return undefined;
+  const range = findLostRange(await registers.listLostNumbers(register, accountViewerOf(request)), record);
+  return range && lostNumberError(record, range);
+}
+
+function replaceErrors(app: FastifyInstance, behindDeps: StalenessDeps & { readonly registers: Registers }): void {
   app.setErrorHandler(async (error, request) => {
     if (isAttestryError(error) && error.code === "NOT_FOUND")
-      throw (await findAbsenceError(behindDeps, request)) ?? error;
+      throw (
+        (await findAbsenceError(behindDeps, request)) ??
+        (await findLostNumberError(behindDeps.registers, error, request)) ??
+        error
+      );
     // A request can run into a damaged record that its sender may not know of, so only officers and auditors are told
     // which record it is.
     const isMismatch = isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH";

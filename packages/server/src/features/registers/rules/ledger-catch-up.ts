@@ -2,7 +2,9 @@
  * After a restore, a register's ledger may have steps that the copy lacks. The ledger has each step with its approvals,
  * so they are checked and registered again. The ledger has no names or values, no imports and no rule files.
  */
+
 import { isAttestryError } from "@attestry/core";
+import { isInRange } from "@attestry/core/internal/register";
 import {
   checkApprovals,
   decide,
@@ -75,7 +77,8 @@ function toApplication({ step, approvals }: AcceptedStep): RegisterApplication {
 
 /**
  * Nothing is written unless the rules allow the step, and it leads to the version that the ledger has.
- * @param lastNumber The highest application number before catching up; an import may have used any number up to it.
+ * @param lastNumber The highest application number before catching up; an import may have used any number up to it,
+ *   but for those in a gap.
  * @returns why the step cannot be registered
  * @throws VERIFY_SIGNATURE
  */
@@ -87,9 +90,10 @@ async function recoverStep(
 ): Promise<string | undefined> {
   const { register, number, step, approvals } = ledgerApplication;
   const localApplication = await writeLock.reader.readApplication(register, number);
+  const isSkipped = (await writeLock.gaps.list(register)).some(({ applications }) => isInRange(applications, number));
   if (
     localApplication === undefined
-      ? number <= lastNumber
+      ? number <= lastNumber && !isSkipped
       : stepHashOf(localApplication) !== stepHashOf(ledgerApplication)
   )
     return "Its number is used here.";

@@ -11,6 +11,7 @@ import { type Grants, isGranted, type Part, type RecordState, type Rules } from 
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
 import { readValueSetBy } from "../records/earlier-fields.ts";
+import { listLostNumbers } from "../records/lost-numbers.ts";
 import { kindField } from "../records/mentions.ts";
 import { describeChanges } from "../records/record-history.ts";
 import { parseTimeKey, timeRange } from "../store/index/index-keys.ts";
@@ -128,8 +129,13 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
       };
     }
 
+    const dayOf = (time: string): string => formatLocalDay(Date.parse(time) / 1000, days.timeZone);
+    const lost = (await listLostNumbers(context, view.rules.register)).filter(
+      ({ since, until }) => dayOf(since) <= days.to && days.from <= dayOf(until),
+    );
     return {
       ...days,
+      ...(lost.length > 0 && { lost }),
       lines: await Promise.all(storedSteps.map(describeLine)),
       ...(entries.length > pageSize && { next: page.at(-1) as number }),
       ...(!isComplete && { incomplete: true }),

@@ -47,10 +47,17 @@ export function createNumbering(): Numbering {
 /**
  * Numbers above the log's highest belong to unsigned applications. The highest stored number counts only if its row
  * is authentic, so that a forged row cannot use up all numbers.
+ * @param lastSkipped the end of the newest gap; no number up to it is given out
  */
-export async function findNextNumber(store: RegisterStore, reader: RegisterReader, register: string): Promise<number> {
+export async function findNextNumber(
+  store: RegisterStore,
+  reader: RegisterReader,
+  register: string,
+  lastSkipped: number,
+): Promise<number> {
   const highestStored = await selectMax(store, "applications", "number", { register });
-  for (let number = (await reader.hasUnsignedApplication(register, highestStored)) ? highestStored + 1 : 1; ; ) {
+  const highestUnsigned = (await reader.hasUnsignedApplication(register, highestStored)) ? highestStored : 0;
+  for (let number = Math.max(highestUnsigned, lastSkipped) + 1; ; ) {
     // Read before `lastApplicationNumber`, so that an application which enters the log meanwhile is not missed.
     const isTaken = await reader.hasUnsignedApplication(register, number);
     const highestLogged = await reader.lastApplicationNumber(register);

@@ -11,6 +11,7 @@ import type { RegisterLedgers } from "../../ledger/register-ledgers.ts";
 import type { LegacySearchKeys } from "../secrets/value-cipher.ts";
 import type { CheckedSecrets } from "./checked-secrets.ts";
 import type { DuplicateIndex } from "./duplicate-index.ts";
+import type { GapStore } from "./gap-store.ts";
 import type { ProfileStore } from "./profile-store.ts";
 import type { RegisterReader } from "./register-reader.ts";
 import type { RegisterWriter } from "./register-writer.ts";
@@ -26,6 +27,8 @@ export interface ReadContext {
   readonly followedNames: FollowedNames;
   readonly ruleBook: RuleBook;
   readonly profiles: ProfileStore;
+  /** The numbers that restores have lost. To give out a number, use `WriteLock.readGaps`. */
+  readonly gaps: GapStore;
   readonly ledgers: RegisterLedgers;
   /** The remaining storage quota of strangers (people with no office and no right in the record). */
   readonly strangerQuota: StrangerQuota;

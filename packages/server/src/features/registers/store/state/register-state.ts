@@ -35,6 +35,8 @@ export interface RegisterStateDeps {
   readonly passkeyOrigin: string | undefined;
   /** The shipped registers that the office has chosen; default: all. */
   readonly chosenRegisters?: readonly string[] | undefined;
+  /** Default: none, for callers that give out no number. */
+  readonly readGaps?: RegisterWriterDeps["readGaps"];
   readonly onApplication?: RegisterWriterDeps["onApplicationChanged"];
   readonly onRecordChanged?: RegisterWriterDeps["onRecordChanged"];
   /** Whole seconds of Unix time. */
@@ -105,6 +107,7 @@ export async function loadRegisterState(deps: RegisterStateDeps): Promise<Regist
     issuer,
     ruleBook,
     numbering: createNumbering(),
+    readGaps: deps.readGaps ?? (async () => []),
     valueLocks: createKeyedLock(),
     unsignedCleanup: { deletedBefore: 0 },
     onApplicationChanged: deps.onApplication,

@@ -47,6 +47,7 @@ import {
 import type { BlindingSecret } from "./blinding.ts";
 import { draftValueStatuses, hashesOf } from "./checked-secrets.ts";
 import { draftApplication, draftSteps, listValueHashesToLock, type NewStep } from "./draft-changes.ts";
+import { lastSkippedApplicationOf, type NumberGap } from "./gap-store.ts";
 import { findNextNumber, type Numbering } from "./numbering.ts";
 import { createEndingEntry, type PaperEnding } from "./paper-endings.ts";
 import { createStateEntry, type DraftEntry } from "./register-entries.ts";
@@ -64,6 +65,8 @@ import { draftSubscriptions, draftUnsubscribe, type FollowRequest } from "./subs
 export interface RegisterWriter {
   /** Changes an item that no other depends on (`tables/items.ts`). The write lock must cover what it belongs to. */
   updateItem<K extends ItemKind>(item: ItemId<K>, updateValue: (value?: ItemValues[K]) => ItemValues[K]): Promise<void>;
+  /** The numbers that the register must not give out, since a restore may have lost their use. */
+  readGaps(register: string): Promise<readonly NumberGap[]>;
   /** The register's next application number. It is used up only by an application or step that has it. */
   nextApplicationNumber(register: string): Promise<number>;
   /** Calls `use` with the next application number. Concurrent changes each get a different number. */
@@ -126,6 +129,7 @@ export interface RegisterWriterDeps {
   readonly issuer: NotaryIssuer;
   readonly ruleBook: RuleBook & RuleWriter;
   readonly numbering: Numbering;
+  readonly readGaps: RegisterWriter["readGaps"];
   /** Locks by hash of a name or value, since steps on different records may supply the same one. */
   readonly valueLocks: KeyedLock<string>;
   /** The time up to which unsigned applications have been deleted. */
@@ -196,7 +200,8 @@ export function createRegisterWriter(
     return { ...application, signedAt, decidedAt };
   }
 
-  const nextApplicationNumber = (register: string): Promise<number> => findNextNumber(store, reader, register);
+  const nextApplicationNumber = async (register: string): Promise<number> =>
+    findNextNumber(store, reader, register, lastSkippedApplicationOf(await deps.readGaps(register)));
 
   async function writeRules(register: string, text: string): Promise<void> {
     const body = encodeUtf8(text);
@@ -221,6 +226,7 @@ export function createRegisterWriter(
 
   return {
     updateItem,
+    readGaps: deps.readGaps,
     nextApplicationNumber,
     withNextNumber: (register, use) => numbering.withNumber(register, () => nextApplicationNumber(register), use),
     async putApplication(application, status, secrets = []) {

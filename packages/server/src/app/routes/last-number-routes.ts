@@ -1,0 +1,67 @@
+/** Each register's last number, which an administrator gives after a restore (docs/lost-numbers.md). */
+import { AttestryError } from "@attestry/core";
+import type { LastNumber } from "@attestry/core/client";
+import type { FastifyInstance } from "fastify";
+import { type TSchema, Type } from "typebox";
+import { principalOf } from "../../access/access-hook.ts";
+import { forbidCaching } from "../../platform/http/no-store.ts";
+import { defineResource } from "../../platform/http/resource.ts";
+import type { RouteContext } from "./route-context.ts";
+
+const config = { permission: "access:manage" } as const;
+
+const questionsSchema: TSchema = Type.Object({
+  questions: Type.Array(
+    defineResource("LastNumberQuestion", "A run of numbers whose end a restore has lost", {
+      register: Type.String(),
+      kind: Type.Enum(["instrument", "application"], { description: "A counter is asked for its last instrument" }),
+      year: Type.Optional(Type.String({ description: "For numbers that begin anew each year" })),
+      known: Type.Optional(Type.String({ description: "The highest number that the copy or a proof shows" })),
+      next: Type.String({ description: "The number that would be given out now" }),
+      isAnswered: Type.Boolean(),
+    }),
+  ),
+});
+
+const answerSchema: TSchema = defineResource(
+  "LastNumber",
+  "The last number that a register gave out before it was restored",
+  {
+    register: Type.String({ maxLength: 64 }),
+    year: Type.Optional(Type.String({ maxLength: 4, description: "Not needed if the number has it" })),
+    lastNumber: Type.String({ maxLength: 100, description: "Like 2026-000057, or 57. 0 if there was none" }),
+  },
+  { additionalProperties: false },
+);
+
+export async function lastNumberRoutes(
+  app: FastifyInstance,
+  { notary, access, registers }: RouteContext,
+): Promise<void> {
+  if (access === undefined) return;
+  forbidCaching(app);
+  const listQuestions = async () => ({ questions: (await registers?.numberGaps.listQuestions()) ?? [] });
+
+  app.get("/v1/restore/numbers", {
+    config,
+    schema: { summary: "The last numbers to give after a restore", response: { 200: questionsSchema } },
+    handler: listQuestions,
+  });
+
+  app.post<{ Body: LastNumber }>("/v1/restore/numbers", {
+    config,
+    schema: {
+      summary: "Give a register's last number",
+      description: "The register goes on after it. It can be corrected until a later number is given out.",
+      body: answerSchema,
+      response: { 200: questionsSchema },
+    },
+    async handler(request) {
+      const closure = await notary.closure.check();
+      if (closure?.reason === "behind") throw closure.error;
+      if (registers === undefined) throw new AttestryError("NOT_FOUND", "This notary keeps no registers.");
+      await registers.numberGaps.giveLastNumber(principalOf(request), request.body);
+      return listQuestions();
+    },
+  });
+}

@@ -1,0 +1,32 @@
+/** The record numbers that a restore has lost, as the index lists them (docs/lost-numbers.md). */
+import { AttestryError } from "@attestry/core";
+import type { LostNumbers } from "@attestry/core/client";
+import { formatSeriesNumber, isInRange, parseSeriesNumber } from "@attestry/core/internal/register";
+import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+
+/** Oldest first. Some of the numbers may have been recorded again since. */
+export async function listLostNumbers({ gaps }: Pick<ReadContext, "gaps">, register: string): Promise<LostNumbers[]> {
+  return (await gaps.list(register)).flatMap(({ since, until, applications, recordSeries, instruments }) =>
+    [...instruments, ...recordSeries.map((series) => ({ ...series, ...applications }))]
+      .filter(({ from, to }) => from <= to)
+      .map(({ pattern, digits, from, to, isExact }) => ({
+        first: formatSeriesNumber({ pattern, digits }, from),
+        last: formatSeriesNumber({ pattern, digits }, to),
+        series: { pattern, digits, from, to },
+        isExact,
+        since: toIsoTime(since),
+        until: toIsoTime(until),
+      })),
+  );
+}
+
+export function findLostRange(lost: readonly LostNumbers[], number: string): LostNumbers | undefined {
+  return lost.find(({ series }) => isInRange(series, parseSeriesNumber(series, number)));
+}
+
+/** Takes the place of "there is no record", which the office cannot know. */
+export function lostNumberError(number: string, { since, until, isExact }: LostNumbers): AttestryError {
+  const message = `${number} is among the numbers that the office lost between ${since} and ${until}. It ${isExact ? "was" : "may have been"} given out, and its record is not in the index. Ask the office.`;
+  return new AttestryError("NOT_FOUND", message, { data: { fault: "lost_number" } });
+}
