@@ -1117,6 +1117,8 @@ export interface NewFollow {
 export interface NewInstrument {
   /** 32 bytes, lower-case hexadecimal */
   readonly scan: string;
+  /** Records a lost instrument again, as it was and without a fee */
+  readonly lostTicket?: string;
   /** By field, such as `kind` */
   readonly values: Readonly<Record<string, string>>;
   readonly lines: readonly IndexLine[];
@@ -1706,6 +1708,16 @@ export interface ScanAnswer {
   readonly pages: number;
   /** The instrument that it is recorded as already */
   readonly number?: string;
+  /** The file is the stamped copy of an instrument that a restore has lost */
+  readonly lost?: {
+    readonly number: string;
+    /** ISO 8601, in the agency's time */
+    readonly recorded: string;
+    /** Its image was not wholly public, and will be withheld */
+    readonly isWithheld: boolean;
+    /** For `lostTicket` */
+    readonly ticket: string;
+  };
 }
 
 /** Narrows a search. The days are those of a record's field `recorded`, or else of its steps */

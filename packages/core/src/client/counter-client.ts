@@ -20,8 +20,12 @@ import { getJson, postJson, readJson } from "./json-requests.ts";
 export const maxScanBytes: number = 48 * 1024 * 1024;
 
 export interface CounterClient {
-  /** Stores a PDF or TIFF. Sending it again is safe. @throws MALFORMED_REQUEST, POLICY_TOO_LARGE */
-  storeScan(file: Uint8Array): Promise<ScanAnswer>;
+  /**
+   * Stores a PDF or TIFF. Sending it again is safe.
+   * @param options `isLost` refuses all but the stamped copy of an instrument that a restore has lost
+   * @throws MALFORMED_REQUEST, POLICY_TOO_LARGE
+   */
+  storeScan(file: Uint8Array, options?: { readonly isLost?: boolean }): Promise<ScanAnswer>;
   /**
    * Gives a stored scan the next number. Sending it again is safe.
    * @throws CONFLICT_EXISTS if it was recorded with other details; MALFORMED_REQUEST with the fault `protected_name`
@@ -64,14 +68,17 @@ export function createCounterClient(register: string, options: HttpOptions): Cou
   const recordPath = (number: string, rest: string): string =>
     `${basePath}/records/${encodeURIComponent(number)}/${rest}`;
   return {
-    async storeScan(body) {
+    async storeScan(body, { isLost = false } = {}) {
       if (body.length > maxScanBytes)
         throw new AttestryError(
           "POLICY_TOO_LARGE",
           "A scan has at most 48 MiB. Scan it at 300 dpi, in black and white.",
         );
       const contentType = "application/octet-stream";
-      return readJson(await send({ path: `${basePath}/scans`, method: "POST", body, contentType }), ["scan"]);
+      return readJson(
+        await send({ path: `${basePath}/scans${isLost ? "?lost=true" : ""}`, method: "POST", body, contentType }),
+        ["scan"],
+      );
     },
     record: (instrument) => postJson(send, `${basePath}/instruments`, instrument),
     reject: (rejection) => postJson(send, `${basePath}/rejections`, rejection),

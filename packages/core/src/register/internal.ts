@@ -25,6 +25,7 @@ export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
 export { needsNewVerifier } from "./needs-new-verifier.ts";
 export {
   type CountRange,
+  findLostRange,
   formatSeriesNumber,
   isInRange,
   type NumberSeries,

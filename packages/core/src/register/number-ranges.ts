@@ -30,3 +30,11 @@ export function parseSeriesNumber(series: NumberSeries, number: string): number 
     ? Number(digits)
     : undefined;
 }
+
+/** The first of the lost ranges that has the number. */
+export function findLostRange<Lost extends { readonly series: NumberSeries & CountRange }>(
+  lost: readonly Lost[],
+  number: string,
+): Lost | undefined {
+  return lost.find(({ series }) => isInRange(series, parseSeriesNumber(series, number)));
+}

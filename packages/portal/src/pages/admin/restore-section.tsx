@@ -1,4 +1,5 @@
 /** After a restore: who would be let in again, what must be repeated, and the two confirmations that reopen the notary. */
+import { LastNumbers } from "./last-numbers.tsx";
 import type { RestoredGrant, RestoreReview } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
@@ -62,6 +63,7 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
       ) : (
         <p>{words.access.done}</p>
       )}
+      <LastNumbers context={context} />
       <ActsToRepeat context={context} review={review} />
       {closed === "acts-to-repeat" && renderConfirmButton("all", words.acts)}
     </>

@@ -1,5 +1,6 @@
 /** The records and pending applications that a search finds. */
 
+import { LostNumbersPart } from "./counter/counter-part.tsx";
 import type { FoundRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -48,6 +49,7 @@ export function SearchResults({ words, register, text, filter, isStaff }: Search
     <section aria-labelledby="results">
       <h2 id="results">{search.results}</h2>
       {problem && <ProblemAlert error={problem} />}
+      {response?.lost && <LostNumbersPart register={register} number={records?.length ? undefined : text.trim()} />}
       <p role="status">
         {!records && !problem && words.loading}
         {records && (hasNothing ? search.none : search.found(records.length))}

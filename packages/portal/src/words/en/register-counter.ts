@@ -1,5 +1,6 @@
 /** English words of a register's counter. */
 
+import { words as lost } from "./lost-numbers.ts";
 import { words as charges } from "./counter-charges.ts";
 import { names } from "./register-names.ts";
 
@@ -11,6 +12,7 @@ export const words = {
   versions: charges.versions as typeof charges.versions,
   pages: charges.pages as typeof charges.pages,
   chargeFaults: charges.chargeFaults as typeof charges.chargeFaults,
+  lost: lost as typeof lost,
   title: "Record a document",
   intro: "Record a scanned document, and hand back its stamped copy and its receipt.",
   names: names as typeof names,

@@ -1,4 +1,5 @@
 /** Spanish words of a register's counter. */
+import { words as lost } from "./lost-numbers.ts";
 import type { words as en } from "../en/register-counter.ts";
 import { words as charges } from "./counter-charges.ts";
 
@@ -6,6 +7,7 @@ import { names } from "./register-names.ts";
 
 export const words: typeof en = {
   ...charges,
+  lost,
   title: "Inscribir un documento",
   intro: "Inscriba un documento escaneado y entregue su copia sellada y su recibo.",
   names,

@@ -16,7 +16,12 @@ export interface Endorsement {
   readonly linesByPage: readonly (readonly string[])[];
   /** The page that checks the paper. It is not printed, but a verifier finds it even in a rewritten copy. */
   readonly address?: string | undefined;
+  /** Facts of the recording, for programs. They are not printed. */
+  readonly recording?: Uint8Array | undefined;
 }
+
+/** A key in the dictionary of a stamp's stream. Such a dictionary is never compressed, so it can be searched for. */
+export const recordingKey = "/AttestryRecording";
 
 /** Points. The margin is wider than the edge that printers leave blank. */
 const margin = 14;
@@ -52,6 +57,7 @@ export function addStamps(editor: PdfEditor, endorsement: Endorsement): void {
   const streamEntries = {
     "/AttestrySalt": `<${randomBytes(16).toString("hex")}>`,
     ...(endorsement.address && { [addressKey]: `<${Buffer.from(endorsement.address).toString("hex")}>` }),
+    ...(endorsement.recording && { [recordingKey]: `<${Buffer.from(endorsement.recording).toString("hex")}>` }),
   };
   for (const [pageIndex, page] of pages.entries()) {
     const lines = (endorsement.linesByPage[pageIndex] ?? []).map(searchableText);

@@ -12,7 +12,12 @@ export function CounterError({
   readonly error: AttestryError | undefined;
 }): VNode | null {
   if (error === undefined) return null;
-  const messages: Partial<Record<string, string>> = { ...words.faults, ...words.chargeFaults, ...words.errors };
+  const messages: Partial<Record<string, string>> = {
+    ...words.faults,
+    ...words.chargeFaults,
+    ...words.lost.faults,
+    ...words.errors,
+  };
   const serverMessage = /^(MALFORMED|USAGE)/.test(error.code) ? error.message : undefined;
   const text = messages[String(error.data["fault"])] ?? messages[error.code] ?? serverMessage;
   return <FailureAlert words={{ errors: { [error.code]: text } }} error={error} />;

@@ -1,5 +1,5 @@
 /** What a counter adds to the pages of every register. Its code and words are loaded only for a register that has one. */
-import type { RegisterRecord } from "@attestry/core/client";
+import type { LostNumbers, RegisterRecord } from "@attestry/core/client";
 import { hasCounter } from "@attestry/core/internal/register";
 import type { ComponentChildren, VNode } from "preact";
 import { ProblemAlert } from "../../../parts/problem-alert.tsx";
@@ -60,6 +60,31 @@ export function CounterPart({ register, record, days, sample, children }: Counte
   return (
     <CounterNav words={words} register={register} isClerk={hasPermissionIn(session, register, "register:decide")} />
   );
+}
+
+const lostDictionaries = {
+  en: () => import("../../../words/en/lost-numbers.ts"),
+  es: () => import("../../../words/es/lost-numbers.ts"),
+};
+
+interface LostNumbersPartProps {
+  readonly register: string;
+  /** Default: all that the register has lost. */
+  readonly lost?: readonly LostNumbers[];
+  /** A number that was looked up in vain. */
+  readonly number?: string | undefined;
+}
+
+/** For a register that has lost numbers, with or without a counter. Its code is loaded only then. */
+export function LostNumbersPart({ register, lost, number }: LostNumbersPartProps): VNode | null {
+  const { language } = useShell();
+  const { value, problem } = useRemote(
+    () => Promise.all([import("./lost-notices.tsx"), lostDictionaries[language](), registers.lostNumbers(register)]),
+    `${register} ${language}`,
+  );
+  if (value === undefined) return problem ? <ProblemAlert error={problem} /> : null;
+  const [{ LostNotice }, { words }, allLost] = value;
+  return <LostNotice words={words} lost={lost ?? allLost} number={number} />;
 }
 
 interface WithoutCounterProps {

@@ -1,4 +1,6 @@
 /** Closes a counter's day: the numbers that were given, why one has no instrument, and the fees, line by line. */
+import { findLostRange } from "@attestry/core/internal/register";
+import { useLostNumbers } from "./lost-notices.tsx";
 import type { DayBookLine } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { readDayBook } from "@attestry/core/internal/day-book";
@@ -64,11 +66,14 @@ export function DayBalance({ words: counterWords, register, days }: DayBalancePr
     () => readDayBook(registers, register, days),
     `${days.from} ${days.to}`,
   );
+  const lost = useLostNumbers(register) ?? [];
   const numberedLines = dayBook?.lines.filter(({ name }) => name === "record" || name === "reject") ?? [];
   const corrections = dayBook?.lines.filter(({ name }) => name === feeCorrectionStepName) ?? [];
   if (dayBook?.incomplete || numberedLines.length + corrections.length === 0)
     return <CounterError words={counterWords} error={problem} />;
   const { record: recorded = [], reject: rejected = [] } = Object.groupBy(numberedLines, ({ name }) => name);
+  const newLines = numberedLines.filter(({ record }) => findLostRange(lost, record) === undefined);
+  const againCount = numberedLines.length - newLines.length;
   const recordingFees = recorded.flatMap((line) => toMoney(findFieldValue(line, "fee")) ?? []);
   const changes = corrections.flatMap((line) => {
     const [before, after] = [toMoney(line.previousFee), toMoney(findFieldValue(line, "fee"))];
@@ -89,9 +94,12 @@ export function DayBalance({ words: counterWords, register, days }: DayBalancePr
         rows={[
           {
             label: words.numbers,
-            value: [...new Set([numberedLines[0]?.record, numberedLines.at(-1)?.record])].join(" – ") || "–",
+            value: [...new Set([newLines[0]?.record, newLines.at(-1)?.record])].join(" – ") || "–",
           },
           { label: words.recorded, value: recorded.length.toLocaleString(language) },
+          ...(againCount > 0
+            ? [{ label: counterWords.lost.recordedAgain.count, value: againCount.toLocaleString(language) }]
+            : []),
           ...rejected.map((line) => ({
             label: words.rejected(line.record),
             value: findFieldValue(line, "reason") ?? counterWords.withheld,

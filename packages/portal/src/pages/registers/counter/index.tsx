@@ -1,5 +1,6 @@
 /** The counter: a clerk drops a scan, indexes it, and gets its number, its stamped copy and its receipt. */
 
+import { LostInstrumentNotice, StampedCopyDrop } from "./record-again.tsx";
 import type { CounterAnswer, ScanAnswer } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { maxScanBytes } from "@attestry/core/internal/counter-client";
@@ -47,11 +48,11 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
     setResult((previous) => ({ ...response, resultCount: (previous?.resultCount ?? 0) + 1 }));
     setScan(undefined);
   };
-  async function uploadScan(file: File): Promise<void> {
+  async function uploadScan(file: File, isLost = false): Promise<void> {
     latestFile.current = file;
     setScan(undefined);
     const bytes = new Uint8Array(await file.slice(0, maxScanBytes + 1).arrayBuffer());
-    const upload = context.client.storeScan(bytes);
+    const upload = context.client.storeScan(bytes, { isLost });
     await Promise.allSettled([upload]); // harmless: awaited elsewhere
     // Neither the answer nor the refusal of an earlier file is about the one that the clerk has now.
     if (latestFile.current !== file) return;
@@ -70,9 +71,10 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
       />
       <p role="status">{busy ? words.reading : scan && words.scanSummary(scan.name, scan.pages)}</p>
       <CounterError words={words} error={error} />
+      {scan?.lost && <LostInstrumentNotice words={words.lost.counter} lost={scan.lost} />}
       {scan && (
         <RecordForm
-          key={scan.scan}
+          key={`${scan.scan} ${scan.lost?.number}`}
           words={words}
           context={context}
           scan={scan}
@@ -81,6 +83,11 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
         />
       )}
       <RejectionForm key={result?.resultCount} words={words} context={context} onDone={finish} />
+      <StampedCopyDrop
+        words={words.lost.counter}
+        register={context.register}
+        onFile={(file) => void run(() => uploadScan(file, true))}
+      />
     </>
   );
 }

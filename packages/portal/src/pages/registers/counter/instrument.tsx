@@ -1,5 +1,6 @@
 /** A record of a register that has a counter: its lines of the index, also the wrong ones, and its copies. */
 
+import { RecordedAgainNotice } from "./lost-notices.tsx";
 import type { RegisterRecord } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import {
@@ -102,6 +103,7 @@ export function Instrument({ words, record: initialRecord, session, children }: 
           {words.versions.rescannedOn} <Time at={lastRescan.registeredAt} isDateOnly />.
         </p>
       )}
+      <RecordedAgainNotice words={words.lost} record={record} />
       {access !== "public" && <p>{words.access.notices[access]}</p>}
       <RecordBody
         picture={

@@ -34,7 +34,7 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
   const [arrangement, setArrangement] = useState<Arrangement>({ pages: allPagesOf(scan.pages), areas: [] });
   const [shieldedNames, setShieldedNames] = useState<readonly string[]>([]);
   const [publicNames, setPublicNames] = useState<readonly string[]>([]);
-  const [isWithheld, setWithheld] = useState(false);
+  const [isWithheld, setWithheld] = useState(scan.lost?.isWithheld ?? false);
   const [wasSubmitted, setSubmitted] = useState(false);
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => form.current?.querySelector<HTMLElement>("select, input, textarea")?.focus(), []);
@@ -79,6 +79,7 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
         isWithheld,
       },
       ...{ exemptions, expectedTotal, ...(price !== undefined && { price }) },
+      ...(scan.lost && { lostTicket: scan.lost.ticket }),
       refers: await resolveReferences(register, instrumentFields.refers),
     };
     onDone(await context.client.record(instrument).catch(reloadFees));
@@ -87,7 +88,7 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
   const submit = (event: Event): void => {
     event.preventDefault();
     setSubmitted(true);
-    const { bill } = charge;
+    const bill = scan.lost ? { total: 0 } : charge.bill;
     if (lines.length > 0 && bill !== undefined && !hasStaleSelection && !busy) void run(() => record(bill.total));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -97,18 +98,21 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
       form.current?.requestSubmit();
     } else if (event.target instanceof HTMLInputElement) event.preventDefault();
   };
+  const submitLabel = scan.lost ? words.lost.counter.submit : words.record;
   const fault = wasSubmitted && lines.length === 0 ? "no_lines" : indexFaultOf(error);
   return (
     <div class="counter__work">
       <form ref={form} onSubmit={submit} onKeyDown={onKeyDown}>
         <IndexFields {...{ words, context, indexInput, fault }} step="record" onChange={setIndexInput} />
-        <ChargeFields
-          words={words.charge}
-          charge={charge}
-          input={chargeInput}
-          showsErrors={wasSubmitted}
-          onChange={setChargeInput}
-        />
+        {!scan.lost && (
+          <ChargeFields
+            words={words.charge}
+            charge={charge}
+            input={chargeInput}
+            showsErrors={wasSubmitted}
+            onChange={setChargeInput}
+          />
+        )}
         <details class="counter__more" open={hasStaleSelection || isProtectedWarning(error) || undefined}>
           <summary>{words.shieldPerson}</summary>
           <p>{words.shieldHint}</p>
@@ -140,7 +144,7 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
           publicNames={publicNames}
           onChange={setPublicNames}
         />
-        <SubmitButton label={busy ? words.submitting : words.record} aria-describedby="record-hint" />
+        <SubmitButton label={busy ? words.submitting : submitLabel} aria-describedby="record-hint" />
         <p class="field__hint" id="record-hint">
           {words.recordHint}
         </p>
@@ -149,7 +153,7 @@ export function RecordForm({ words, context, scan, onProfileChange, onDone }: Re
         words={words}
         urlOf={(page) => pageUrlOf(register, scan.scan, page)}
         arrangement={arrangement}
-        isArrangeable
+        isArrangeable={!scan.lost}
         onChange={setArrangement}
       />
     </div>

@@ -19,7 +19,7 @@ import { formatIsoDate, formatTimeZone, Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
-import { CounterPart, useHasCounter } from "../counter/counter-part.tsx";
+import { CounterPart, LostNumbersPart, useHasCounter } from "../counter/counter-part.tsx";
 import type { RegisterWords } from "../display-context.ts";
 import { PassPrompt } from "../pass-prompt.tsx";
 import { describeChange } from "../record/describe-change.ts";
@@ -59,6 +59,7 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
       <DayRangeForm key={JSON.stringify(activeQuery)} words={words} register={register} initialValues={activeQuery} />
       {problem && <FailureAlert words={labels} error={problem} />}
       {problem?.code === "POLICY_FORBIDDEN" && <PassPrompt terms={words.terms} register={register} showsIfPublic />}
+      {dayBook?.lost && <LostNumbersPart register={register} lost={dayBook.lost} />}
       <p role="status">
         {!value && !problem && words.loading}
         {dayBook?.incomplete ? labels.incomplete : dayBook?.lines.length === 0 && labels.nothing}

@@ -15,7 +15,7 @@ import { fetchSession, hasPermission, type Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { CertificateButtons } from "../certificate-buttons.tsx";
-import { CounterPart, useHasCounter } from "../counter/counter-part.tsx";
+import { CounterPart, LostNumbersPart, useHasCounter } from "../counter/counter-part.tsx";
 import { withDeclaredValues } from "../declaration.ts";
 import type { RegisterWords } from "../display-context.ts";
 import { FrozenRecords } from "../frozen-records.tsx";
@@ -61,7 +61,11 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
       <RecoveryNotice register={register} />
       {problem && (
         <>
-          <FailureAlert words={words} error={problem} />
+          {problem.data["fault"] === "lost_number" ? (
+            <LostNumbersPart register={register} number={number} />
+          ) : (
+            <FailureAlert words={words} error={problem} />
+          )}
           <p>
             <a href={searchHref(register)}>{words.record.searchAgain}</a>
           </p>

@@ -2,7 +2,11 @@
  * The counter of a register whose profile has a stamp and fees: it takes in scans, records them in the order of their
  * arrival, and hands out stamped copies.
  */
-import { AttestryError } from "@attestry/core";
+import { readTrustDraft } from "../../../access/published-trust.ts";
+import type { Notary } from "../../../notary/notary.ts";
+import { fallbackIf } from "@attestry/core/internal/fallback";
+import { claimsLostNumber, receiveStampedCopy, recordAgain } from "./record-again.ts";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import type {
   CounterAnswer,
   FeeCorrection,
@@ -36,7 +40,7 @@ import { createPdfWorker } from "./pdf-worker.ts";
 import { createProtectedNames } from "./protected-names.ts";
 import { type CounterContext, recordInstrument, rejectPaper } from "./record-instrument.ts";
 import { createRedrawnScans } from "./redrawn-scans.ts";
-import { type PaperKind, type PaperNotary, type PaperRequest, renderPaper, renderPublicPage } from "./render-paper.ts";
+import { type PaperKind, type PaperRequest, renderPaper, renderPublicPage } from "./render-paper.ts";
 import { createScanMemory, type RecordChanges } from "./scan-memory.ts";
 import { createScanStore } from "./scan-store.ts";
 import { releaseImage, shieldNames } from "./shield-instrument.ts";
@@ -57,8 +61,12 @@ export interface CounterRequest {
  * those who may see whole records.
  */
 export interface Counter {
-  /** @throws MALFORMED_REQUEST */
-  uploadScan(request: CounterRequest, file: Uint8Array): Promise<ScanAnswer>;
+  /**
+   * The stamped copy of a lost instrument is recognized, so that it can be recorded again.
+   * @param isStampedCopy refuses any other file
+   * @throws MALFORMED_REQUEST
+   */
+  uploadScan(request: CounterRequest, file: Uint8Array, isStampedCopy?: boolean): Promise<ScanAnswer>;
   /** A page of a scan, as a PNG. @param turns quarter turns, clockwise */
   renderPage(request: CounterRequest, scan: Hash, page: number, turns?: number): Promise<Uint8Array>;
   recordInstrument(request: CounterRequest, instrument: NewInstrument): Promise<CounterAnswer>;
@@ -101,7 +109,7 @@ async function readPaperValues(
 
 export function createCounter(
   context: RegisterContext,
-  notary: PaperNotary,
+  notary: Notary,
   vault: DocumentVault,
   recordChanges: RecordChanges,
 ): Counter {
@@ -180,11 +188,21 @@ export function createCounter(
   }
 
   return {
-    uploadScan: (request, file) =>
-      asStaff(request, async ({ register, clerk }) => {
-        const { id, pages, saltedHash } = await storeLock.run([`${register} ${file.length}`], () =>
-          scans.store(register, file, clerk),
-        );
+    uploadScan: (request, file, isStampedCopy = false) =>
+      asStaff(request, async (counter) => {
+        const { register, clerk } = counter;
+        const store = (scan: Uint8Array) =>
+          storeLock.run([`${register} ${scan.length}`], () => scans.store(register, scan, clerk));
+        if (isStampedCopy || (await claimsLostNumber(counter, file))) {
+          const receive = async () =>
+            receiveStampedCopy(counter, file, (await readTrustDraft(notary, undefined)).text, store);
+          // Another county may have the same number, and its copy is recorded like any paper.
+          const isForeign = (error: unknown) =>
+            !isStampedCopy && isAttestryError(error) && error.data["fault"] === "copy_foreign";
+          const answer = await receive().catch(fallbackIf(isForeign, undefined));
+          if (answer !== undefined) return answer;
+        }
+        const { id, pages, saltedHash } = await store(file);
         const number = await findReservedNumber(context, register, saltedHash);
         return { scan: id, pages, ...(number !== undefined && { number }) };
       }),
@@ -196,13 +214,13 @@ export function createCounter(
         return png;
       }),
     recordInstrument: (request, instrument) =>
-      asStaff(request, async (counter) =>
-        recordInstrument(
-          counter,
-          instrument,
-          await scans.load(counter.register, instrument.scan, counter.clerk, staffWorker),
-        ),
-      ),
+      asStaff(request, async (counter) => {
+        const scan = await scans.load(counter.register, instrument.scan, counter.clerk, staffWorker);
+        const { lostTicket } = instrument;
+        return lostTicket === undefined
+          ? recordInstrument(counter, instrument, scan)
+          : recordAgain(counter, instrument, lostTicket, scan);
+      }),
     reject: (request, rejection) => asStaff(request, (counter) => rejectPaper(counter, rejection)),
     correctIndex: (request, number, correction) =>
       asStaff(request, (counter) => correctIndex(counter, number, correction)),

@@ -5,7 +5,7 @@ import { formatDay, formatTime, localeOf } from "@attestry/core/internal/format"
 import { choiceLabel, formatStampLines, type StampLayout } from "@attestry/core/internal/register";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { zoneNameAt } from "@attestry/core/internal/time-zone";
-import { formatMoney, isGranted } from "@attestry/core/register";
+import { formatMoney, isGranted, type MoneyWithCurrency } from "@attestry/core/register";
 import type { TimeStyle } from "../../../pdf/localization.ts";
 import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
 import { billOf, type PaperInput, timeStyleOf } from "./paper-input.ts";
@@ -32,11 +32,20 @@ export function describeRescan(input: PaperInput, versions: readonly InstrumentV
   return [`${rescanMarks[input.language]} ${formatDay(Date.parse(last.registeredAt) / 1000, timeStyleOf(input))}`];
 }
 
+const paidEarlierSchema = v.object({ paidEarlier: v.number() });
+
+/** An instrument that was recorded again has an empty bill, and its stamp shows what was paid the first time. */
+export function stampedFeeOf(input: PaperInput): MoneyWithCurrency | undefined {
+  const bill = billOf(input);
+  const paidEarlier = tryParseJson(input.fieldValues["counter-bill"], paidEarlierSchema)?.paidEarlier;
+  return bill && { amount: paidEarlier ?? bill.total, currency: bill.currency };
+}
+
 /** @param extraLines added on every page */
 export function describeStamp(input: PaperInput, pages: number, extraLines: readonly string[] = []): Endorsement {
   const { rules, profile, language, notary, fieldValues, number } = input;
   const { lines, laterPages = { en: "{number}" }, ...frame } = profile.stamp as StampLayout;
-  const bill = billOf(input);
+  const fee = stampedFeeOf(input);
   const recorded = fieldValues["recorded"];
   const formats =
     tryParseJson(fieldValues["counter-bill"], markSchema) === undefined
@@ -53,7 +62,7 @@ export function describeStamp(input: PaperInput, pages: number, extraLines: read
     number,
     time: recorded && formats.time(Date.parse(recorded) / 1000, timeStyleOf(input)),
     pages: String(pages),
-    fee: bill && formats.money({ amount: bill.total, currency: bill.currency }, language),
+    fee: fee && formats.money(fee, language),
   };
   const linesForPage = (_: unknown, pageIndex: number): string[] => [
     ...formatStampLines(

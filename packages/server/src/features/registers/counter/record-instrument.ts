@@ -1,4 +1,6 @@
 /** Records an instrument, or rejects a paper. Either takes the next number, and can be repeated safely. */
+import { findLostRange } from "@attestry/core/internal/register";
+import { listLostNumbers } from "../records/lost-numbers.ts";
 import { AttestryError, encodeHex, encodeUtf8, sha256, tidyText } from "@attestry/core";
 import type { CounterAnswer, HiddenArea, NewInstrument, NewRejection } from "@attestry/core/client";
 import {
@@ -45,7 +47,7 @@ export function checkIndexInput({ lines = [], values = {} }: Partial<Pick<NewIns
 
 /** Old books may have instruments that the index lacks, but more often such a number is mistyped. */
 export async function checkReferences(
-  { reader }: ReadContext,
+  { reader, gaps }: ReadContext,
   register: string,
   { refers = [], refersOutside }: Pick<NewInstrument, "refers" | "refersOutside">,
 ): Promise<void> {
@@ -53,7 +55,12 @@ export async function checkReferences(
     const record = await reader.readRecord(register, number);
     if (record?.state === "rejected")
       throw counterRefusalError(`${number} was rejected, so nothing can refer to it.`, "rejected");
-    if (record === undefined && !refersOutside)
+    // A release may be recorded before the lost mortgage that it names is back.
+    if (
+      record === undefined &&
+      !refersOutside &&
+      findLostRange(await listLostNumbers({ gaps }, register), number)?.isExact !== true
+    )
       throw counterRefusalError(
         `The index has no ${number}. Check the number, or say that it is in an older book.`,
         "not_indexed",
@@ -154,14 +161,16 @@ async function createNextRecord(
 }
 
 /**
- * A scan is recorded only once. With anything protected, its image is withheld until a clerk releases it.
- * @throws MALFORMED_REQUEST, MALFORMED_STEP; CONFLICT_EXISTS if it was recorded with other details
+ * The step that records a scan, without its number, time and fees. With anything protected, the image is withheld until a
+ * clerk releases it.
+ * @throws MALFORMED_REQUEST
  */
-export async function recordInstrument(
+export async function buildRecordStep(
   counter: CounterContext,
   instrument: NewInstrument,
-  { pages: scannedPages, saltedHash }: Scan,
-): Promise<CounterAnswer> {
+  { pages: scannedPages }: Scan,
+  { isRepeated }: { readonly isRepeated: boolean },
+): Promise<FirstStep> {
   const { context, register } = counter;
   const { lines: indexLines, values: fieldValues, refers: referencedRecords, hidden: hiddenAreas = [] } = instrument;
   checkIndexInput(instrument);
@@ -172,8 +181,7 @@ export async function recordInstrument(
   const pages = instrument.pages?.length ?? scannedPages;
   checkAreas(hiddenAreas, pages);
   const publicValues = withoutProtectedValues(counter, instrument);
-  if ((await findReservedNumber(context, register, saltedHash)) === undefined)
-    await counter.protectedNames.checkNoneExposed(register, instrument);
+  if (!isRepeated) await counter.protectedNames.checkNoneExposed(register, instrument);
   const access = accessOfRecord(counter.profile, fieldValues);
   const protectedNames = [
     ...indexLines.flatMap(({ name, isProtected }) => (isProtected ? name : [])),
@@ -189,14 +197,28 @@ export async function recordInstrument(
     "counter-hidden": encodeAreas(hiddenAreas),
     protected: protectedNames.join(nameSeparator) || undefined,
   };
-  const step = {
+  return {
     name: "record",
     indexLines,
     referencedRecords,
     isRestricted: access === "entitled",
     fieldValues: { ...publicValues, ...counterValues },
   };
-  return createNextRecord(counter, saltedHash, step, (now) => feeValuesOf(counter, instrument, pages, now));
+}
+
+/**
+ * A scan is recorded only once.
+ * @throws MALFORMED_REQUEST, MALFORMED_STEP; CONFLICT_EXISTS if it was recorded with other details
+ */
+export async function recordInstrument(
+  counter: CounterContext,
+  instrument: NewInstrument,
+  scan: Scan,
+): Promise<CounterAnswer> {
+  const isRepeated = (await findReservedNumber(counter.context, counter.register, scan.saltedHash)) !== undefined;
+  const step = await buildRecordStep(counter, instrument, scan, { isRepeated });
+  const pages = instrument.pages?.length ?? scan.pages;
+  return createNextRecord(counter, scan.saltedHash, step, (now) => feeValuesOf(counter, instrument, pages, now));
 }
 
 /** The paper goes back to whoever brought it, so nothing of it is kept but the reason. */

@@ -1,5 +1,6 @@
 /** The papers that the counter hands out: a stamped instrument, a certified copy, a receipt, a notice of rejection. */
 
+import { encodeStampFacts, stampSubjectOf } from "./stamp-facts.ts";
 import { AttestryError, sealPdf, sha256 } from "@attestry/core";
 import type { HiddenArea, InstrumentVersion } from "@attestry/core/client";
 import { copySubjects } from "@attestry/core/internal/proofs";
@@ -16,7 +17,7 @@ import { findCopySources, withUpgradeNotice } from "./copy-sources.ts";
 import { toLocalTimeText } from "./counter-steps.ts";
 import { describeCopy } from "./describe-copy.ts";
 import { describeReceipt } from "./describe-receipt.ts";
-import { describeRescan, describeStamp, stampFormatMark } from "./describe-stamp.ts";
+import { describeRescan, describeStamp, stampedFeeOf, stampFormatMark } from "./describe-stamp.ts";
 import { parseKeptPages } from "./instrument-versions.ts";
 import { type PaperInput, portalLinkOf } from "./paper-input.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
@@ -59,18 +60,37 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
   const certificate = copy && { ...copy, cover: await pdfWorker.run("paper", copy.cover) };
   const address = (copy?.cover.code ?? portalLinkOf(request, "records"))?.link;
   const endorsement = { ...describeStamp(asRecorded, scan.pages, marks), address };
-  const stamp = (pdf: Uint8Array) => pdfWorker.run("stamp", pdf, endorsement, certificate);
-  const stampedPdf = (isRedacted ? undefined : await stamp(scan.pdf)) ?? (await stamp(await redraw()));
+  const stamp = async (pdf: Uint8Array) => {
+    const recording = kind === "stamped" ? describeRecording(request, pdf.length) : undefined;
+    const stampedPdf = await pdfWorker.run("stamp", pdf, { ...endorsement, recording }, certificate);
+    return stampedPdf && { stampedPdf, recording };
+  };
+  const { stampedPdf, recording } =
+    (isRedacted ? undefined : await stamp(scan.pdf)) ?? (await stamp(await redraw())) ?? {};
   if (stampedPdf === undefined) throw createScanError("damaged");
   const sources = findCopySources(receivedScan.pdf, notary.origin);
   const signedPdf = await notary.signPdf(await withUpgradeNotice(stampedPdf, sources));
   const digest = sha256(signedPdf);
-  const also = [...copySubjects(digest, sources), ...publicVoidSubjects(rules, request.voidedBy, digest)];
+  const also = [
+    ...copySubjects(digest, sources),
+    ...publicVoidSubjects(rules, request.voidedBy, digest),
+    ...(recording === undefined ? [] : [stampSubjectOf(recording)]),
+  ];
   const claims = { contentType: "application/pdf", subject: logSubjectOf(rules, number), also };
   const { index, leafHash } = await context.issuer.register(signedPdf, claims);
   if (request.voidedBy !== undefined)
     await revokeAsVoid(context, rules, { subject: claims.subject, leafHash, order: request.voidedBy });
   return sealPdf(signedPdf, await notary.proofFile(index));
+}
+
+/** What it takes to record the instrument again if a restore loses it. A void one must not come back in force. */
+function describeRecording(request: PaperRequest, scanLength: number): Uint8Array | undefined {
+  const { register, number, recordedValues, fieldValues, voidedBy } = request;
+  const { recorded } = recordedValues;
+  if (recorded === undefined || voidedBy !== undefined) return undefined;
+  const paid = stampedFeeOf({ ...request, fieldValues: recordedValues })?.amount;
+  const isWithheld = fieldValues["copy"] !== "whole" || recordedValues["copy"] !== "whole";
+  return encodeStampFacts({ register, number, recorded, scanLength, paid, isWithheld });
 }
 
 /** A page of the certified copy as a PNG, without its stamp. Nothing is issued. @throws as `renderPaper` */

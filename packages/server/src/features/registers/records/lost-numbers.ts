@@ -1,7 +1,7 @@
 /** The record numbers that a restore has lost, as the index lists them (docs/lost-numbers.md). */
 import { AttestryError } from "@attestry/core";
 import type { LostNumbers } from "@attestry/core/client";
-import { formatSeriesNumber, isInRange, parseSeriesNumber } from "@attestry/core/internal/register";
+import { formatSeriesNumber } from "@attestry/core/internal/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
@@ -19,10 +19,6 @@ export async function listLostNumbers({ gaps }: Pick<ReadContext, "gaps">, regis
         until: toIsoTime(until),
       })),
   );
-}
-
-export function findLostRange(lost: readonly LostNumbers[], number: string): LostNumbers | undefined {
-  return lost.find(({ series }) => isInRange(series, parseSeriesNumber(series, number)));
 }
 
 /** Takes the place of "there is no record", which the office cannot know. */

@@ -181,19 +181,25 @@ export async function addCounterRoutes(
 function addScanUploadRoute(app: FastifyInstance, counter: Counter): void {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("application/octet-stream", { parseAs: "buffer" }, (_, body, done) => done(null, body));
-  app.post<{ Params: RegisterParams; Body: Buffer | undefined }>(`${registerPath}/scans`, {
-    config,
-    bodyLimit: maxScanBytes,
-    schema: {
-      consumes: ["application/octet-stream"],
-      summary: "Store a scan, to record it",
-      description: "Body: a PDF or TIFF of at most 48 MiB and 500 pages.",
-      params: registerParams,
-      response: { 200: scanResponse },
+  app.post<{ Params: RegisterParams; Querystring: { lost?: boolean }; Body: Buffer | undefined }>(
+    `${registerPath}/scans`,
+    {
+      config,
+      bodyLimit: maxScanBytes,
+      schema: {
+        consumes: ["application/octet-stream"],
+        summary: "Store a scan, to record it",
+        description: "Body: a PDF or TIFF of at most 48 MiB and 500 pages.",
+        params: registerParams,
+        querystring: Type.Object({
+          lost: Type.Optional(Type.Boolean({ description: "Refuses all but the stamped copy of a lost instrument" })),
+        }),
+        response: { 200: scanResponse },
+      },
+      async handler(request) {
+        if (!request.body?.length) throw new AttestryError("MALFORMED_REQUEST", "The scan is empty.");
+        return counter.uploadScan(toCounterRequest(request), request.body, request.query.lost);
+      },
     },
-    async handler(request) {
-      if (!request.body?.length) throw new AttestryError("MALFORMED_REQUEST", "The scan is empty.");
-      return counter.uploadScan(toCounterRequest(request), request.body);
-    },
-  });
+  );
 }

@@ -97,6 +97,17 @@ export const scanResponse: TSchema = defineResource("ScanAnswer", "A scan that t
   scan: hashSchema,
   pages: positiveIntSchema,
   number: Type.Optional(Type.String({ description: "The instrument that it is recorded as already" })),
+  lost: Type.Optional(
+    Type.Object(
+      {
+        number: Type.String(),
+        recorded: Type.String({ description: "ISO 8601, in the agency's time" }),
+        isWithheld: Type.Boolean({ description: "Its image was not wholly public, and will be withheld" }),
+        ticket: Type.String({ description: "For `lostTicket`" }),
+      },
+      { description: "The file is the stamped copy of an instrument that a restore has lost" },
+    ),
+  ),
 });
 
 export const newInstrumentSchema: TSchema = defineResource(
@@ -104,6 +115,9 @@ export const newInstrumentSchema: TSchema = defineResource(
   "A scan to record, with its lines of the index",
   {
     scan: hashSchema,
+    lostTicket: Type.Optional(
+      Type.String({ maxLength: 16_384, description: "Records a lost instrument again, as it was and without a fee" }),
+    ),
     values: fieldValuesSchema,
     lines: Type.Array(indexLineSchema, { minItems: 1, maxItems: 500 }),
     ...referenceProperties,

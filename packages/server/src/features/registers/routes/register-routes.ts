@@ -3,11 +3,12 @@
  * require a registrar, and extracts of whole records a registrar or an auditor.
  */
 
+import { findLostRange } from "@attestry/core/internal/register";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
-import { findLostRange, lostNumberError } from "../records/lost-numbers.ts";
+import { lostNumberError } from "../records/lost-numbers.ts";
 import type { Registers } from "../registers.ts";
 import { recordNotFoundError } from "../store/state/register-context.ts";
 import { addApplicationRoutes } from "./application-routes.ts";
