@@ -7,7 +7,7 @@ import { describeSnapshot, formatEntryCount, toSnapshotJson } from "./backup-opt
 export const actsToRepeat: { readonly access: string; readonly records: readonly string[] } = {
   access: "departures, lost passkeys and changes of roles; revoked tokens and keys; withdrawn disclosures",
   records: [
-    "before the counter records anything new: the lost instruments, in order, or their numbers are given out again",
+    "lost instruments, from their stamped copies (docs/lost-numbers.md)",
     "shielded names and blacked-out areas; sealed records; erased names and files",
     "revocations, holds, court orders, register steps, and changes of rules and officers",
     "changes of fees, and of which kinds of document are withheld; subscriptions to alerts",

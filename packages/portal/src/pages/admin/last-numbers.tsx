@@ -74,7 +74,7 @@ function LastNumberForm({ context, client, words, question, title, onSaved }: La
       />
       {error && fault === undefined && <FailureAlert words={context.words} error={error} />}
       <div role="status">{isAnswered && <p>{words.answered(next)}</p>}</div>
-      {lastNumber.trim() !== "" && <SubmitButton variant="secondary" label={words.save} />}
+      {lastNumber.trim() !== "" && <SubmitButton label={words.save} />}
     </form>
   );
 }

@@ -1,5 +1,5 @@
 /** After a restore: who would be let in again, what must be repeated, and the two confirmations that reopen the notary. */
-import { LastNumbers } from "./last-numbers.tsx";
+
 import type { RestoredGrant, RestoreReview } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
@@ -13,6 +13,7 @@ import { useRegisterTitles } from "../../use-profiles.ts";
 import { useReloadable } from "../../use-remote.ts";
 import { ConfirmButton, IsolatedName, SuccessNotice } from "./admin-components.tsx";
 import type { AdminContext } from "./admin-context.ts";
+import { LastNumbers } from "./last-numbers.tsx";
 import { RoleTags } from "./tokens.tsx";
 
 const grantKinds = ["person", "token", "issuer", "link"] as const;

@@ -1,6 +1,6 @@
 /** The pages' client for the notary's registers. */
 
-import { AttestryError, decodeBase64Url } from "@attestry/core";
+import { AttestryError, decodeBase64Url, isAttestryError } from "@attestry/core";
 import {
   type ApplicationState,
   createRegisterClient,
@@ -50,6 +50,10 @@ export const registers: RegisterClient = {
 export function fetchRules(register: string): Promise<Rules> {
   return dedupeRequest(`rules of ${register}`, async () => parseRules((await registers.rules(register)).text));
 }
+
+/** Whether a restore has lost that number, so that a paper with it may be genuine. */
+export const isLostNumberError = (error: unknown): boolean =>
+  isAttestryError(error) && error.data["fault"] === "lost_number";
 
 /** Undefined when there is no record with that number. @throws UNAVAILABLE_SERVER */
 export function findRecord(register: string, number: string): Promise<RegisterRecord | undefined> {

@@ -1,12 +1,12 @@
 /** The records and pending applications that a search finds. */
 
-import { LostNumbersPart } from "./counter/counter-part.tsx";
 import type { FoundRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
 import { useRemote } from "../../use-remote.ts";
+import { LostNumbersPart } from "./counter/counter-part.tsx";
 import type { RegisterWords } from "./display-context.ts";
 import { NameNeighbors } from "./name-neighbors.tsx";
 import { PendingResults } from "./pending-results.tsx";
@@ -43,7 +43,7 @@ export function SearchResults({ words, register, text, filter, isStaff }: Search
     `${register} ${text}`,
   );
   const records = response?.records;
-  const hasNothing = records?.length === 0 && !response?.incomplete && !pendingApplications?.length;
+  const hasNothing = records?.length === 0 && !response?.incomplete && !response?.lost && !pendingApplications?.length;
   const { search } = words;
   return (
     <section aria-labelledby="results">

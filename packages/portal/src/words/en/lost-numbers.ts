@@ -2,7 +2,7 @@
 
 export const words = {
   notice: {
-    heading: "Some records were lost",
+    heading: "Some records may be missing",
     period: (since: string, until: string): string =>
       `The office had a computer failure. What it recorded between ${since} and ${until} is listed only if it has been recorded again.`,
     exact: (numbers: string): string => `Lost numbers: ${numbers}.`,

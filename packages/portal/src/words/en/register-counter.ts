@@ -1,7 +1,7 @@
 /** English words of a register's counter. */
 
-import { words as lost } from "./lost-numbers.ts";
 import { words as charges } from "./counter-charges.ts";
+import { words as lost } from "./lost-numbers.ts";
 import { names } from "./register-names.ts";
 
 export const words = {

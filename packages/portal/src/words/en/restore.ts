@@ -47,7 +47,7 @@ export const restore = {
     heading: "2. What must be done again",
     text: "The registers stay closed to the public until you confirm this. After step 1, their staff can sign in and repeat:",
     kinds: [
-      "Before the counter records anything new: the lost documents, in order. Otherwise their numbers are given out again.",
+      "Lost documents: the counter records them again from their stamped copies",
       "Shielded names and blacked-out areas",
       "Sealed records, and erased names and files",
       "Revocations, holds and court orders",

@@ -3,7 +3,7 @@ import type { words as en } from "../en/lost-numbers.ts";
 
 export const words: typeof en = {
   notice: {
-    heading: "Se perdieron algunas inscripciones",
+    heading: "Pueden faltar inscripciones",
     period: (since, until) =>
       `La oficina tuvo una falla informática. Lo que inscribió entre el ${since} y el ${until} solo aparece si se ha vuelto a inscribir.`,
     exact: (numbers) => `Números perdidos: ${numbers}.`,

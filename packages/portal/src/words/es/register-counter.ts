@@ -1,7 +1,8 @@
 /** Spanish words of a register's counter. */
-import { words as lost } from "./lost-numbers.ts";
+
 import type { words as en } from "../en/register-counter.ts";
 import { words as charges } from "./counter-charges.ts";
+import { words as lost } from "./lost-numbers.ts";
 
 import { names } from "./register-names.ts";
 

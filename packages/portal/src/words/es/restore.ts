@@ -49,7 +49,7 @@ export const restore: typeof en = {
     heading: "2. Qué hay que hacer de nuevo",
     text: "Los registros siguen cerrados al público hasta que confirme esto. Tras el paso 1, su personal puede entrar y repetir:",
     kinds: [
-      "Antes de inscribir nada nuevo en la ventanilla: los documentos perdidos, en orden. Si no, sus números se asignan otra vez.",
+      "Documentos perdidos: la ventanilla los vuelve a inscribir a partir de sus copias selladas",
       "Nombres ocultados y partes tachadas",
       "Inscripciones reservadas, y nombres y archivos borrados",
       "Revocaciones, retenciones y órdenes judiciales",

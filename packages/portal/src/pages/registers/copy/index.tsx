@@ -2,7 +2,9 @@
  * The page behind a certified copy's QR code, `…/copies/NUMBER?version=…`. A genuine code can be pasted onto forged
  * pages, so the page vouches for the record alone, and offers today's copy to compare.
  */
+
 import type { RegisterRecord } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { choiceLabel, profileLabelOf } from "@attestry/core/internal/register";
 import { isPublicRegister } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -19,9 +21,10 @@ import type { VerifyResult } from "../../../verify/verify-messages.ts";
 import type { words as en } from "../../../words/en/register-copy.ts";
 import { type CounterContext, loadCounterContext } from "../counter/counter-context.ts";
 import { CounterError } from "../counter/counter-error.tsx";
+import { LostNumbersPart } from "../counter/counter-part.tsx";
 import { PaperButtons } from "../counter/paper-buttons.tsx";
 import { Notice } from "../notice.tsx";
-import { findRecord } from "../register-client.ts";
+import { isLostNumberError, registers } from "../register-client.ts";
 import { readRoute, recordHref } from "../register-hrefs.ts";
 import { StandingNotice } from "../standing-notice.tsx";
 import "../../../style/registers.scss";
@@ -32,6 +35,8 @@ type Words = typeof en;
 const fieldOf = (record: RegisterRecord | undefined, field: string): string | undefined =>
   record?.fields.find(({ name }) => name === field)?.value;
 
+const isUnknown = (error: unknown): boolean => hasCode("NOT_FOUND")(error) && !isLostNumberError(error);
+
 export function Page({ words, route }: PageProps<Words>): VNode {
   const { register, number } = readRoute(route);
   const issued = route.query.get("issued");
@@ -40,7 +45,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
     () =>
       Promise.all([
         loadCounterContext(register, undefined),
-        findRecord(register, number),
+        registers.record(register, number).catch(fallbackIf(isUnknown, undefined)),
         requestVerification({ notary: location.origin, trust: loadTrustInput(), copy }),
       ]),
     `${route.path} ${issued}`,
@@ -54,7 +59,11 @@ export function Page({ words, route }: PageProps<Words>): VNode {
       <h1>
         <bdi>{words.heading(number)}</bdi>
       </h1>
-      <CounterError words={words.counter} error={problem} />
+      {isLostNumberError(problem) ? (
+        <LostNumbersPart register={register} number={number} />
+      ) : (
+        <CounterError words={words.counter} error={problem} />
+      )}
       {!value && !problem && <p role="status">{words.counter.loading}</p>}
       {problemOfCode !== undefined && (
         <Notice tone={problemOfCode === "closed" ? "open" : "bad"} heading={words[problemOfCode].heading(agencyName)}>

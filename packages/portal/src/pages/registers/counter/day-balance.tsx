@@ -1,10 +1,9 @@
 /** Closes a counter's day: the numbers that were given, why one has no instrument, and the fees, line by line. */
-import { findLostRange } from "@attestry/core/internal/register";
-import { useLostNumbers } from "./lost-notices.tsx";
+
 import type { DayBookLine } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { readDayBook } from "@attestry/core/internal/day-book";
-import { type Bill, feeCorrectionStepName, localize } from "@attestry/core/internal/register";
+import { type Bill, feeCorrectionStepName, findLostRange, localize } from "@attestry/core/internal/register";
 import { type MoneyWithCurrency, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { type LabeledRow, LabeledRows } from "../../../parts/labeled-rows.tsx";
@@ -13,6 +12,7 @@ import { useRemote } from "../../../use-remote.ts";
 import { registers } from "../register-client.ts";
 import type { CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
+import { useLostNumbers } from "./lost-notices.tsx";
 
 export interface DayBalanceProps {
   readonly words: CounterWords;

@@ -1,6 +1,5 @@
 /** The counter: a clerk drops a scan, indexes it, and gets its number, its stamped copy and its receipt. */
 
-import { LostInstrumentNotice, StampedCopyDrop } from "./record-again.tsx";
 import type { CounterAnswer, ScanAnswer } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { maxScanBytes } from "@attestry/core/internal/counter-client";
@@ -22,6 +21,7 @@ import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
 import { CounterFrame } from "./counter-frame.tsx";
 import { PaperButtons } from "./paper-buttons.tsx";
+import { LostInstrumentNotice, StampedCopyDrop } from "./record-again.tsx";
 import { RecordForm } from "./record-form.tsx";
 
 interface CounterViewProps {

@@ -1,6 +1,5 @@
 /** A record of a register that has a counter: its lines of the index, also the wrong ones, and its copies. */
 
-import { RecordedAgainNotice } from "./lost-notices.tsx";
 import type { RegisterRecord } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import {
@@ -9,12 +8,12 @@ import {
   choiceLabel,
   counterDataFields,
   feeCorrectionStepName,
-  rescanStepName,
   findVoidingOrder,
   isTypedField,
   listProfileFields,
   parseWrongReferences,
   profileLabelOf,
+  rescanStepName,
   voidLinkKind,
 } from "@attestry/core/internal/register";
 import { parseMoney } from "@attestry/core/register";
@@ -33,10 +32,11 @@ import { CorrectionForm, ShieldForm } from "./amend-instrument.tsx";
 import { type CounterContext, type CounterWords, loadCounterContext } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
 import { CounterNav } from "./counter-nav.tsx";
-import { pageUrlOf, recordedPagesOf } from "./page-arrangement.ts";
-import { type Paper, PaperButtons } from "./paper-buttons.tsx";
 import { EarlierVersions } from "./earlier-versions.tsx";
 import { FeeCorrectionForm } from "./fee-correction-form.tsx";
+import { RecordedAgainNotice } from "./lost-notices.tsx";
+import { pageUrlOf, recordedPagesOf } from "./page-arrangement.ts";
+import { type Paper, PaperButtons } from "./paper-buttons.tsx";
 import { ReleaseNotice } from "./release-notice.tsx";
 import { RescanForm } from "./rescan-form.tsx";
 import { VoidForm, VoidNotice } from "./void-form.tsx";

@@ -46,6 +46,10 @@ test("a lost deed is listed as lost, and then recorded again", async (t) => {
   await look(searcher, "lost-search");
   await searcher.goto(`${at}/day-book`);
   await searcher.getByText(words.notice.heading).waitFor();
+  for (const page of ["copies", "extracts"]) {
+    await searcher.goto(`${at}/${page}/${number}?version=1`);
+    await searcher.getByText(words.notice.numberHeading(number)).waitFor();
+  }
   await searcher.goto(`${at}/records/${number}`);
   await searcher.getByText(words.notice.numberHeading(number)).waitFor();
   await look(searcher, "lost-number");

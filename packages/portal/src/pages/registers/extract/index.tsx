@@ -2,6 +2,7 @@
  * The page behind an extract's QR code: whether the extract is still current, and what has been registered since. The
  * names that it shows come from the address's fragment, which no server gets.
  */
+
 import { isAttestryError, type Verdict } from "@attestry/core";
 import type { RegisterRecord, Standing, VersionStatus } from "@attestry/core/client";
 import { standingOfVersion } from "@attestry/core/internal/standing";
@@ -16,8 +17,9 @@ import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestStatusProof, requestVerification } from "../../../verify/verifier.ts";
 import type { VerifyResult } from "../../../verify/verify-messages.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
+import { LostNumbersPart } from "../counter/counter-part.tsx";
 import { Notice } from "../notice.tsx";
-import { fetchRules, registers } from "../register-client.ts";
+import { fetchRules, isLostNumberError, registers } from "../register-client.ts";
 import { readRoute, recordHref } from "../register-hrefs.ts";
 import { StandingNotice } from "../standing-notice.tsx";
 import { formatTerm, registerTitleOf } from "../terms.ts";
@@ -54,7 +56,8 @@ async function loadExtractStatus(
       : standingOfVersion(status.standing, await registers.standing(register, number));
     return { status, standing, record, rules };
   } catch (error) {
-    if (isAttestryError(error) && error.code === "NOT_FOUND") return { status: undefined, rules };
+    if (isAttestryError(error) && error.code === "NOT_FOUND" && !isLostNumberError(error))
+      return { status: undefined, rules };
     throw error;
   }
 }
@@ -116,7 +119,12 @@ export function Page({ words, route }: PageProps<Words>): VNode {
       <p class="intro">
         {registerTitleOf({ name: register, title: pageData?.rules.title ?? register })}, {words.version(version)}
       </p>
-      {problem && <FailureAlert words={words} error={problem} />}
+      {problem &&
+        (isLostNumberError(problem) ? (
+          <LostNumbersPart register={register} number={number} />
+        ) : (
+          <FailureAlert words={words} error={problem} />
+        ))}
       {!pageData && !problem && <p role="status">{words.loading}</p>}
       {doubt !== undefined && (
         <Notice tone={doubt === "unknown" ? "caution" : "bad"} heading={words.doubts[doubt].heading}>

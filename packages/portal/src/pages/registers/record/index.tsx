@@ -23,7 +23,7 @@ import { PassPrompt } from "../pass-prompt.tsx";
 import { createPeople } from "../people.ts";
 import { recordTitleOf } from "../record-title.ts";
 import { RecoveryNotice } from "../recovery-notice.tsx";
-import { fetchRules, registers } from "../register-client.ts";
+import { fetchRules, isLostNumberError, registers } from "../register-client.ts";
 import { applyHref, readRoute, searchHref } from "../register-hrefs.ts";
 import { formatFieldValue, formatTerm, registerTitleOf, withRegisterTerms } from "../terms.ts";
 import { FollowRecord } from "./follow-record.tsx";
@@ -61,7 +61,7 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
       <RecoveryNotice register={register} />
       {problem && (
         <>
-          {problem.data["fault"] === "lost_number" ? (
+          {isLostNumberError(problem) ? (
             <LostNumbersPart register={register} number={number} />
           ) : (
             <FailureAlert words={words} error={problem} />

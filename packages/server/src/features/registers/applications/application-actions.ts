@@ -27,6 +27,7 @@ import { placeholderStepHash } from "../records/audience/placeholder-step.ts";
 import { anonymousViewer, type Viewer, withParties } from "../records/audience/viewer.ts";
 import { mayCheckAgainstRecords, seesAllRecords } from "../records/audience/viewer-grants.ts";
 import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
+import { checkNoLostNumber } from "../records/lost-numbers.ts";
 import type { EncryptedSecret } from "../store/register-store.ts";
 import {
   createApplication,
@@ -84,6 +85,7 @@ export async function lodgeApplication(
     throw new AttestryError("MALFORMED_STEP", `The step is for the register "${step.register}".`);
   await checkFreezable(context, step);
   await checkNoLedgerMismatch(context, step);
+  await checkNoLostNumber(context, step);
   await evictUnlisted(context);
   if (!context.ruleBook.isInitialized(register)) await context.transact((tx) => tx.beginRegister(register));
   return context.transact((tx) => receiveApplication(tx, step, values, viewer, clientIp, shouldAssignNumbers), step);

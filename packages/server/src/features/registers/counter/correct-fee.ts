@@ -1,10 +1,12 @@
 /** Corrects the price or the exemptions of a recorded instrument. The earlier bill stays in the record's history. */
+
 import { AttestryError } from "@attestry/core";
 import type { FeeCorrection } from "@attestry/core/client";
 import { correctedBillFor, feeCorrectionStepName, parseBill, referencesOf } from "@attestry/core/internal/register";
 import { writeMoney } from "@attestry/core/register";
 import { changeRecord, checkCorrection, checkVersion } from "./change-instrument.ts";
 import { readFieldValues, registerCounterStep } from "./counter-steps.ts";
+import { paidEarlierOf } from "./describe-stamp.ts";
 import { type CounterContext, counterRefusalError, encodeBasis } from "./record-instrument.ts";
 
 /**
@@ -18,7 +20,8 @@ export function correctFee(counter: CounterContext, number: string, correction: 
     checkCorrection(counter, feeCorrectionStepName, note);
     const values = await readFieldValues(tx, record);
     const { recorded, "counter-bill": chargedJson } = values;
-    if (recorded === undefined || chargedJson === undefined)
+    // The first bill of an instrument that was recorded again is lost, so a new one would charge everything twice.
+    if (recorded === undefined || chargedJson === undefined || paidEarlierOf(chargedJson) !== undefined)
       throw counterRefusalError(`This counter has no bill for ${number}.`, "no_bill");
     const basis = encodeBasis(correction) ?? "{}";
     const lastStep = (await tx.reader.readSteps(register, number)).at(-1)?.parsedStep;

@@ -2,26 +2,26 @@
  * The counter of a register whose profile has a stamp and fees: it takes in scans, records them in the order of their
  * arrival, and hands out stamped copies.
  */
-import { readTrustDraft } from "../../../access/published-trust.ts";
-import type { Notary } from "../../../notary/notary.ts";
-import { fallbackIf } from "@attestry/core/internal/fallback";
-import { claimsLostNumber, receiveStampedCopy, recordAgain } from "./record-again.ts";
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type {
   CounterAnswer,
   FeeCorrection,
   ImageRelease,
-  InstrumentVersion,
-  Rescan,
   IndexCorrection,
+  InstrumentVersion,
   NewInstrument,
   NewRejection,
+  Rescan,
   ScanAnswer,
   Shielding,
 } from "@attestry/core/client";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import { findVoidingOrder, hasCounter } from "@attestry/core/internal/register";
 import { createKeyedLock } from "@attestry/core/lock";
 import { type Hash, isGranted, type RecordState } from "@attestry/core/register";
+import { readTrustDraft } from "../../../access/published-trust.ts";
+import type { Notary } from "../../../notary/notary.ts";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import type { DocumentVault } from "../applications/application-documents.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
@@ -31,16 +31,17 @@ import { type RegisterContext, recordNotFoundError } from "../store/state/regist
 import type { ReadScanHash } from "../views/record-standing-view.ts";
 import { createRegisterView, type RegisterView } from "../views/register-view.ts";
 import { correctIndex } from "./change-instrument.ts";
+import { correctFee } from "./correct-fee.ts";
 import { readFieldValues, readRecordedValues } from "./counter-steps.ts";
 import { findReservedNumber } from "./instrument-numbers.ts";
-import { correctFee } from "./correct-fee.ts";
 import { readInstrumentVersions } from "./instrument-versions.ts";
-import { rescanInstrument } from "./rescan-instrument.ts";
 import { createPdfWorker } from "./pdf-worker.ts";
 import { createProtectedNames } from "./protected-names.ts";
+import { claimsLostNumber, receiveStampedCopy, recordAgain } from "./record-again.ts";
 import { type CounterContext, recordInstrument, rejectPaper } from "./record-instrument.ts";
 import { createRedrawnScans } from "./redrawn-scans.ts";
 import { type PaperKind, type PaperRequest, renderPaper, renderPublicPage } from "./render-paper.ts";
+import { rescanInstrument } from "./rescan-instrument.ts";
 import { createScanMemory, type RecordChanges } from "./scan-memory.ts";
 import { createScanStore } from "./scan-store.ts";
 import { releaseImage, shieldNames } from "./shield-instrument.ts";

@@ -34,10 +34,15 @@ export function describeRescan(input: PaperInput, versions: readonly InstrumentV
 
 const paidEarlierSchema = v.object({ paidEarlier: v.number() });
 
+/** Undefined unless the bill is that of an instrument that was recorded again. */
+export function paidEarlierOf(billJson: string | undefined): number | undefined {
+  return tryParseJson(billJson, paidEarlierSchema)?.paidEarlier;
+}
+
 /** An instrument that was recorded again has an empty bill, and its stamp shows what was paid the first time. */
 export function stampedFeeOf(input: PaperInput): MoneyWithCurrency | undefined {
   const bill = billOf(input);
-  const paidEarlier = tryParseJson(input.fieldValues["counter-bill"], paidEarlierSchema)?.paidEarlier;
+  const paidEarlier = paidEarlierOf(input.fieldValues["counter-bill"]);
   return bill && { amount: paidEarlier ?? bill.total, currency: bill.currency };
 }
 

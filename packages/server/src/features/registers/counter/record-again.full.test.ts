@@ -1,12 +1,13 @@
 // A deed that a restore has lost is recorded again from its stamped copy.
-import { judgeContent, reachNotary } from "@attestry/core/client/judge";
-import { describeResult } from "@attestry/core/internal/report";
-import { contentOf } from "@attestry/core/internal/judge";
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { openSealedPdf, parseTrustFile, sha256 } from "@attestry/core";
 import type { NewInstrument } from "@attestry/core/client";
+import { judgeContent, reachNotary } from "@attestry/core/client/judge";
+import { contentOf } from "@attestry/core/internal/judge";
+import { describeResult } from "@attestry/core/internal/report";
 import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
 import { noPdfText, officeAt, paper, startInstruments, textOf } from "../../../../test-kit/registers/counter.ts";
 import { recordDeed, restoreOffice } from "../../../../test-kit/registers/restored-office.ts";
@@ -79,8 +80,12 @@ test("a successor records lost deeds again from their stamped copies", { skip: n
     assert.deepEqual(await copy.clerk.record(deed), { number, isRepeated: true });
     await refuses({ lines: lineOf("THIEF") }, "other_details");
     assert.partialDeepStrictEqual(await fieldsOf(copy, number), { recorded, fee: "0.00 USD", copy: "whole" });
+    await assert.rejects(copy.clerk.correctFee(number, { version: 1, note: "price", price: 100 }), {
+      message: /no bill/,
+    });
     assert.equal((await copy.clerk.storeScan(await paper("LOST"))).number, number);
-    assert.equal(textOf(await copy.clerk.paper(number, "stamped-copy")), textOf(stamped));
+    const belowAgency = (pdf: Uint8Array) => textOf(pdf).split("\n").slice(1);
+    assert.deepEqual(belowAgency(await copy.clerk.paper(number, "stamped-copy")), belowAgency(stamped));
   });
 
   await t.test("the owner's copy verifies as that instrument", async () => {

@@ -1,9 +1,10 @@
 /** Records an instrument that a restore has lost, under its old number and time (docs/lost-numbers.md). */
-import { findLostRange } from "@attestry/core/internal/register";
+
 import { AttestryError, decodeBase64Url, encodeBase64Url, parseTrustFile } from "@attestry/core";
 import type { CounterAnswer, NewInstrument, ScanAnswer } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FeeSchedule } from "@attestry/core/internal/register";
+import { findLostRange } from "@attestry/core/internal/register";
 import { type Schema, tryParseJson, v } from "@attestry/core/internal/schema";
 import { type Hash, writeMoney } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
@@ -113,7 +114,7 @@ export async function recordAgain(
   if (step.fieldValues["counter-pages"] !== undefined)
     throw counterRefusalError("A document is recorded again with the pages that were stamped.", "page");
   const { currency } = profile.fees as FeeSchedule;
-  const bill = JSON.stringify({ currency, lines: [], total: 0, paidEarlier: paid, ...stampFormatMark });
+  const bill = JSON.stringify({ currency, lines: [], total: 0, paidEarlier: paid ?? 0, ...stampFormatMark });
   const fieldValues = { ...step.fieldValues, fee: writeMoney({ amount: 0, currency }), "counter-bill": bill, recorded };
   await evictUnlisted(context);
   const isRepeated = await context.transact(async (tx) => {

@@ -1,12 +1,12 @@
 /** Records an instrument, or rejects a paper. Either takes the next number, and can be repeated safely. */
-import { findLostRange } from "@attestry/core/internal/register";
-import { listLostNumbers } from "../records/lost-numbers.ts";
+
 import { AttestryError, encodeHex, encodeUtf8, sha256, tidyText } from "@attestry/core";
 import type { CounterAnswer, HiddenArea, NewInstrument, NewRejection } from "@attestry/core/client";
 import {
   accessOfRecord,
   billFor,
   counterFields,
+  findLostRange,
   isIndexName,
   isTypedField,
   type Profile,
@@ -15,6 +15,7 @@ import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { writeMoney } from "@attestry/core/register";
 import { evictUnlisted } from "../applications/stranger-applications.ts";
 import { nameSeparator, toProtectedName } from "../fields/protected-field.ts";
+import { listLostNumbers } from "../records/lost-numbers.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
 import { registerCounterStep, toLocalTimeText } from "./counter-steps.ts";
 import { stampFormatMark } from "./describe-stamp.ts";

@@ -1,6 +1,5 @@
 /** The papers that the counter hands out: a stamped instrument, a certified copy, a receipt, a notice of rejection. */
 
-import { encodeStampFacts, stampSubjectOf } from "./stamp-facts.ts";
 import { AttestryError, sealPdf, sha256 } from "@attestry/core";
 import type { HiddenArea, InstrumentVersion } from "@attestry/core/client";
 import { copySubjects } from "@attestry/core/internal/proofs";
@@ -25,6 +24,7 @@ import type { CounterContext } from "./record-instrument.ts";
 import type { RedrawnScans } from "./redrawn-scans.ts";
 import { recordKeyOf } from "./scan-memory.ts";
 import type { ScanStore } from "./scan-store.ts";
+import { encodeStampFacts, stampSubjectOf } from "./stamp-facts.ts";
 
 export type PaperKind = "stamped" | "certified" | "receipt";
 export type PaperNotary = Pick<Notary, "agency" | "origin" | "signPdf" | "proofFile">;

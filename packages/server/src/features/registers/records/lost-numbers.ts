@@ -1,8 +1,11 @@
 /** The record numbers that a restore has lost, as the index lists them (docs/lost-numbers.md). */
+
 import { AttestryError } from "@attestry/core";
 import type { LostNumbers } from "@attestry/core/client";
-import { formatSeriesNumber } from "@attestry/core/internal/register";
+import { findLostRange, formatSeriesNumber } from "@attestry/core/internal/register";
+import type { Step } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { newNumbersOf } from "../fields/field-faults.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /** Oldest first. Some of the numbers may have been recorded again since. */
@@ -25,4 +28,14 @@ export async function listLostNumbers({ gaps }: Pick<ReadContext, "gaps">, regis
 export function lostNumberError(number: string, { since, until, isExact }: LostNumbers): AttestryError {
   const message = `${number} is among the numbers that the office lost between ${since} and ${until}. It ${isExact ? "was" : "may have been"} given out, and its record is not in the index. Ask the office.`;
   return new AttestryError("NOT_FOUND", message, { data: { fault: "lost_number" } });
+}
+
+/** A paper with a lost number may be about, so no other record is opened under it. @throws MALFORMED_STEP */
+export async function checkNoLostNumber(context: Pick<ReadContext, "gaps">, step: Step): Promise<void> {
+  const newNumbers = newNumbersOf(step);
+  const lost = newNumbers.length === 0 ? [] : await listLostNumbers(context, step.register);
+  const number = newNumbers.find((candidate) => findLostRange(lost, candidate) !== undefined);
+  if (number === undefined) return;
+  const message = `${number} may have been given to a record that was lost in a restore. Let the office assign a number, or import the lost record.`;
+  throw new AttestryError("MALFORMED_STEP", message);
 }

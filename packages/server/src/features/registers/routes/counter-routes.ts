@@ -9,6 +9,7 @@ import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import { isLoopback } from "../../../platform/system/loopback.ts";
 import type { Counter } from "../counter/counter.ts";
+import { clerkRouteOptions, toCounterRequest } from "./counter-request.ts";
 import {
   counterResponse,
   imageReleaseSchema,
@@ -19,7 +20,6 @@ import {
   shieldingSchema,
   turnsSchema,
 } from "./counter-schemas.ts";
-import { clerkRouteOptions, toCounterRequest } from "./counter-request.ts";
 import { addInstrumentVersionRoutes } from "./instrument-version-routes.ts";
 import { registerLimits } from "./register-limits.ts";
 import { accountViewerOf } from "./request-viewer.ts";

@@ -3,8 +3,8 @@
  * require a registrar, and extracts of whole records a registrar or an auditor.
  */
 
-import { findLostRange } from "@attestry/core/internal/register";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { findLostRange } from "@attestry/core/internal/register";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { commonLimits } from "../../../platform/http/route-limit.ts";

@@ -1,10 +1,12 @@
 // A successor log is restored from an older backup, while its ledger (a real chain) has later steps.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { encodeHex, parseProofFile, sha256, verify, verifyRecordStatus } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, type RegisterClient } from "@attestry/core/client";
 import { credentialContentType } from "@attestry/core/credential";
+import { createRestoreClient } from "@attestry/core/internal/restore-client";
 import { recordSubject } from "@attestry/core/register";
 import { confirmRestore } from "../../../../test-kit/backup.ts";
 import { now, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../../test-kit/notary.ts";
@@ -85,13 +87,27 @@ test("a successor log never reports a former owner as the current one", { timeou
     },
   );
 
+  await t.test("the sales are recovered although other steps were registered first", async (own) => {
+    const copy = await succeed(own, 2);
+    const alone = await start(own, copy, { publicUrl });
+    await confirmRestore(alone.server);
+    await alone.client.importRecords("land", {
+      records: [{ number: "1", holders: [{ name: "C. Roe", share: [1, 1] }] }],
+    });
+    await alone.server.close();
+    await awaitVersion((await start(own, copy)).client, 4);
+  });
+
   await t.test("the successor confirms nothing without its ledger, or if it cannot recover steps", async (own) => {
     const copy = await succeed(own, 1);
     const alone = await start(own, copy, { publicUrl });
     await confirmRestore(alone.server);
     assert.equal((await alone.client.extractStatus(extract)).standing, "unknown");
     await assert.rejects(alone.client.credential("land", "4711", {}), { code: "UNAVAILABLE_LEDGER" });
-    // These applications get the same numbers as the lost sales.
+    // After a wrong answer, these applications get the same numbers as the lost sales.
+    const admin = createRestoreClient({ url: alone.server.url, token: alone.server.token });
+    const { known = "0" } = (await admin.lastNumbers()).find(({ register }) => register === "land") ?? {};
+    await admin.giveLastNumber({ register: "land", lastNumber: known });
     const records = ["1", "2"].map((number) => ({ number, holders: [{ name: "C. Roe", share: [1, 1] as const }] }));
     await alone.client.importRecords("land", { records });
     await alone.server.close();
