@@ -23,7 +23,7 @@ if (pairs % 2 !== 1) fail("--pairs takes an odd number, so that one pair is the 
 const clones = { other: resolve(process.env.INIT_CWD ?? ".", otherClone), this: join(import.meta.dirname, "..") };
 if (!existsSync(join(clones.other, "bench/main.ts"))) fail(`${clones.other} is not a clone of Attestry.`);
 /** The parts that only send requests to a notary. Others would measure this clone's code on both sides. */
-const notaryParts = ["counter", "waits", "registration", "programs"];
+const notaryParts = ["counter", "papers", "waits", "registration", "programs"];
 if (options["notary-only"] && !parts.every((part) => notaryParts.includes(part)))
   fail(`--notary-only works for these parts: ${notaryParts.join(", ")}.`);
 

@@ -27,6 +27,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Bench>>> = {
   package: async () => (await import("./package.ts")).benchPackage,
   registers: async () => (await import("./registers.ts")).benchRegisters,
   "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
+  papers: async () => (await import("./papers.ts")).benchPapers,
   counter: async () => (await import("./counter.ts")).benchCounter,
   waits: async () => (await import("./waits.ts")).benchWaits,
   busy: async () => (await import("./busy.ts")).benchBusy,

@@ -1,6 +1,7 @@
 /**
  * Renders certificates one at a time, on another thread: reading fonts and laying out pages takes some tenths of a
- * second of processor time, which must not delay registrations.
+ * second of processor time, which must not delay registrations. The thread stays for the next paper, since loading it
+ * takes longer still. Each paper parses its fonts anew, because a parsed font remembers the text that it has set.
  */
 
 import { AttestryError } from "@attestry/core";
@@ -29,7 +30,7 @@ export const printQueueLimits = { maxLength: 16, maxSharePerNetwork: 0.25 } as c
 export function createPrinter(maxQueueLength: number = printQueueLimits.maxLength): Printer {
   const threadPool = createThreadPool<PrintRequest, Uint8Array>(new URL("./worker.ts", import.meta.url), {
     maxTasksPerThread: 1,
-    idleTimeoutMs: 0,
+    idleTimeoutMs: 300_000,
   });
   const queuedNetworks: (string | undefined)[] = [];
   let isClosed = false;

@@ -59,6 +59,9 @@ const eastAsianFontPrefixes = ["NotoSansSC_", "NotoSansJP_", "NotoSansKR_"];
 /** Where the Debian and Ubuntu package fonts-noto-core installs its fonts, which cover less common scripts. */
 const systemFontsFolder = "/usr/share/fonts/truetype/noto";
 
+/** HarfBuzz's fonts, by path. They are kept for all papers, since HarfBuzz's memory never shrinks. They hold no text. */
+const fontCache = new Map<string, object>();
+
 /**
  * Loads the add-on; undefined when it is not installed. Fonts are preferred in this order: those in the folder
  * `$ATTESTRY_FONTS`, the add-on's own, and the system's Noto fonts.
@@ -70,7 +73,6 @@ export async function loadFontsAddOn(): Promise<FontsAddOn | undefined> {
   const bidi = loadAddOn<Bidi>("fonts", "bidi-js")();
   const rank = (font: string): number => eastAsianFontPrefixes.findIndex((name) => font.includes(name));
   const notoFonts = listFonts(fileURLToPath(addOns.fonts.folder), "node_modules/@expo-google-fonts/*/400Regular/*.ttf");
-  const fontCache = new Map<string, object>();
   return {
     fonts: [
       ...listFonts(process.env["ATTESTRY_FONTS"], "*.{ttf,otf}"),
