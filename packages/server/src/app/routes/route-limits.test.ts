@@ -162,3 +162,10 @@ test("the manual has the limits of the code, and all that /docs cannot state", a
   ])
     assert.ok(page.replaceAll("\n", " ").includes(` ${words}`), words);
 });
+
+test("the refusal of a large body names the route's limit", async (t) => {
+  const server = await startTestServer(t);
+  const response = await server.fetch("/v1/issuers", postJson({ name: "x".repeat(70_000) }, server.token));
+  assert.equal(response.status, 413);
+  assert.match(await response.text(), /at most 65536 bytes/);
+});

@@ -3,7 +3,7 @@
  * programs, the detail for people; it never contains a path, a secret or other internals.
  */
 import {
-  type AttestryError,
+  AttestryError,
   type CborValue,
   type ErrorCode,
   encodeCbor,
@@ -57,7 +57,7 @@ export function toProblem(error: unknown): Problem {
 
 /** Answers with the error; the server's own faults are also logged. */
 export function sendProblem(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
-  const problem = withAcceptedTypes(toProblem(error), request);
+  const problem = withAcceptedTypes(toProblem(withBodyLimit(error, request)), request);
   if (problem.status >= 500 && problem.code !== "PUSHBACK")
     request.log.error({ err: error, code: problem.code }, "request failed");
   if (problem.retryAfter !== undefined) reply.header("retry-after", String(problem.retryAfter));
@@ -78,6 +78,17 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
   const { status, code, title, detail, data } = problem;
   const body = { status, code, title, detail, ...(data && { data }) };
   return reply.type("application/problem+json").serializer(JSON.stringify).send(body);
+}
+
+/** Fastify's refusal of a large body does not name the route's limit. */
+function withBodyLimit(error: unknown, request: FastifyRequest): unknown {
+  if ((error as Partial<FastifyError> | undefined)?.code !== "FST_ERR_CTP_BODY_TOO_LARGE") return error;
+  return createBodyTooLargeError(request.routeOptions.bodyLimit);
+}
+
+export function createBodyTooLargeError(maxBytes: number): AttestryError {
+  const limit = maxBytes % 2 ** 20 === 0 ? `${maxBytes / 2 ** 20} MiB` : `${maxBytes} bytes`;
+  return new AttestryError("POLICY_TOO_LARGE", `The body is too long: at most ${limit} are accepted.`);
 }
 
 /** The titles that SCRAPI gives to the errors that it defines. */

@@ -1,6 +1,7 @@
 /** Request bodies as bytes, each within its limit, and all together within the memory reserved for them. */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { createBodyTooLargeError } from "./problem.ts";
 
 /** The media types of a signed statement: COSE's own (RFC 9052), and SCITT's (RFC 9943). */
 export const statementMediaTypes: readonly string[] = ["application/cose", "application/scitt-statement+cose"];
@@ -65,14 +66,12 @@ function readBytes(
   memoryBudget: BodyMemoryBudget,
 ): Promise<Uint8Array> {
   const limit = request.routeOptions.bodyLimit;
-  const createTooLargeError = (): AttestryError =>
-    new AttestryError("POLICY_TOO_LARGE", `The body is too long: at most ${limit} bytes are accepted.`);
-  if (Number(request.headers["content-length"] ?? 0) > limit) return Promise.reject(createTooLargeError());
+  if (Number(request.headers["content-length"] ?? 0) > limit) return Promise.reject(createBodyTooLargeError(limit));
   return new Promise((resolve, reject) => {
     const chunks: Uint8Array[] = [];
     const onData = (chunk: Uint8Array): void => {
       try {
-        if (request.heldBytes + chunk.length > limit) throw createTooLargeError();
+        if (request.heldBytes + chunk.length > limit) throw createBodyTooLargeError(limit);
         memoryBudget.reserve(chunk.length);
         request.heldBytes += chunk.length;
         chunks.push(chunk);
