@@ -1,6 +1,6 @@
 /** A TIFF of many letter pages in Group 4, as an office's scanner writes it. */
 import { readFileSync } from "node:fs";
-import utif from "utif2";
+import { parseTiffDirectories } from "../src/pdf/scan/tiff-directories.ts";
 
 const sample = new Uint8Array(readFileSync(new URL("tiff/letter.tiff", import.meta.url)));
 
@@ -12,8 +12,8 @@ interface LongScanOptions {
 }
 
 export function createLongScan(pages: number, { markOf = String, hasOverlap }: LongScanOptions = {}): Buffer {
-  const [ifd] = utif.decode(sample.buffer);
-  const [offset = 0, length = 0] = ["t273", "t279"].flatMap((tag) => Array.from(ifd?.[tag] as number[]));
+  const [page] = parseTiffDirectories(sample);
+  const [offset = 0, length = 0] = [page?.value("stripOffsets", 0), page?.value("stripLengths", 0)];
   const strips = Array.from({ length: pages }, (_, index) =>
     Buffer.concat([sample.subarray(offset, offset + length), Buffer.from(markOf(index + 1))]),
   );

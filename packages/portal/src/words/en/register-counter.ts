@@ -121,7 +121,8 @@ export const words = {
     damaged: "The file is damaged or cut short. Scan the document again.",
     encrypted: "The file is locked with a password. Ask for a copy without one.",
     encoding: "This kind of TIFF cannot be read. Scan in black and white, gray or RGB color, or to PDF.",
-    too_large: "The file has over 500 pages, or pages that are too large. Scan at 300 dpi, in black and white.",
+    too_large:
+      "The file has over 500 pages, or a page of over 100 million dots, or takes over two minutes to read. Scan at 300 dpi, in black and white.",
     kind: "Choose the kind of document.",
     name: "Each line needs a name or a number, without “|”.",
     reason: "Give a reason.",

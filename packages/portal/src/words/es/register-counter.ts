@@ -117,7 +117,7 @@ export const words: typeof en = {
     encrypted: "El archivo tiene contraseña. Pida una copia sin ella.",
     encoding: "Este tipo de TIFF no se puede leer. Escanee en blanco y negro, en gris, en color RGB o a PDF.",
     too_large:
-      "El archivo tiene más de 500 páginas, o páginas demasiado grandes. Escanee a 300 ppp, en blanco y negro.",
+      "El archivo tiene más de 500 páginas, o una página de más de 100 millones de puntos, o tarda más de dos minutos en leerse. Escanee a 300 ppp, en blanco y negro.",
     kind: "Elija el tipo de documento.",
     name: "Cada línea necesita un nombre o un número, sin «|».",
     reason: "Indique un motivo.",

@@ -3,7 +3,7 @@ import { deflateSync } from "node:zlib";
 import PDFDocument from "pdfkit";
 import { finishDocument } from "../pdf-document.ts";
 
-/** A picture, or a band of rows of one. */
+/** A picture, or a band of rows or a tile of one. */
 export interface PdfImage {
   readonly width: number;
   readonly height: number;
@@ -18,14 +18,15 @@ export interface PicturePage {
   readonly height: number;
   /** Where the stored rows and columns begin, as in TIFF 6.0's tag Orientation. Default 1: top, left. */
   readonly orientation?: number | undefined;
-  /** From top to bottom. */
+  /** The size of the whole picture. What the bands have beyond it is cut off. */
+  readonly pixels: { readonly width: number; readonly height: number };
+  /** From left to right if they are narrower than the picture, and from top to bottom. */
   readonly bands: readonly PdfImage[];
 }
 
-/** Compresses rows of samples without loss. Each row begins with a new byte, and 0 is black. */
-export function compressImage(width: number, height: number, samples: Uint8Array, bits: number, colours = 1): PdfImage {
-  const ColorSpace = colours === 1 ? "DeviceGray" : "DeviceRGB";
-  const encoding = { Filter: "FlateDecode", BitsPerComponent: bits, ColorSpace };
+/** Compresses rows of grey bytes without loss. 0 is black. */
+export function compressGreyImage(width: number, height: number, samples: Uint8Array): PdfImage {
+  const encoding = { Filter: "FlateDecode", BitsPerComponent: 8, ColorSpace: "DeviceGray" };
   return { width, height, encoding, data: deflateSync(samples) };
 }
 
@@ -38,23 +39,23 @@ export async function createPdfFromImages(
 ): Promise<Uint8Array> {
   const info = { Creator: "Attestry", CreationDate: new Date(0) };
   const doc = new PDFDocument({ autoFirstPage: false, font: "", pdfVersion: "1.7", info });
-  for await (const { width, height, orientation = 1, bands } of pages) {
+  for await (const { width, height, orientation = 1, pixels, bands } of pages) {
     const [pageWidth, pageHeight] = orientation > 4 ? [height, width] : [width, height];
     doc.addPage({ size: [pageWidth, pageHeight], margin: 0 });
     // pdfkit has turned the page upside down, for coordinates from the top.
     doc.addContent(
       `${pageWidth} 0 0 ${-pageHeight} 0 ${pageHeight} cm ${uprightMatrices[orientation - 1] ?? uprightMatrices[0]} cm`,
     );
-    const totalRows = bands.reduce((sum, band) => sum + band.height, 0);
-    let rowsBelow = totalRows;
+    doc.addContent("0 0 1 1 re W n");
+    let [left, top] = [0, 0];
     for (const [index, { width: Width, height: Height, encoding, data }] of bands.entries()) {
       const image = doc.ref({ Type: "XObject", Subtype: "Image", Width, Height, ...encoding });
       image.end(Buffer.from(data.buffer, data.byteOffset, data.length));
       doc.page.xobjects[`I${index}`] = image;
-      rowsBelow -= Height;
-      doc.addContent(
-        `q 1 0 0 ${(Height / totalRows).toFixed(8)} 0 ${(rowsBelow / totalRows).toFixed(8)} cm /I${index} Do Q`,
-      );
+      const [xScale, x] = [Width, left].map((columns) => (columns / pixels.width).toFixed(8));
+      const [yScale, y] = [Height, pixels.height - top - Height].map((rows) => (rows / pixels.height).toFixed(8));
+      doc.addContent(`q ${xScale} 0 0 ${yScale} ${x} ${y} cm /I${index} Do Q`);
+      [left, top] = left + Width < pixels.width ? [left + Width, top] : [0, top + Height];
     }
   }
   return finishDocument(doc);

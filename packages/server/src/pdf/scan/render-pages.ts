@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { crc32, deflateSync } from "node:zlib";
 import type { HiddenArea } from "@attestry/core/client";
 import { type PDFiumDocument, PDFiumLibrary } from "@hyzyla/pdfium";
-import { compressImage, type PicturePage } from "./picture-pdf.ts";
+import { compressGreyImage, type PicturePage } from "./picture-pdf.ts";
 import { createScanError, maxScanPages } from "./scan-error.ts";
 
 /** Named here, so that it is packed. */
@@ -116,7 +116,7 @@ export function redrawPage(
     }
     // Sixteen greys are enough for paper, and leave out most of a scanner's noise.
     for (let offset = 0; offset < grey.length; offset++) grey[offset] = ((grey[offset] as number) >> 4) * 17;
-    return { width, height, bands: [compressImage(columns, rows, grey, 8)] };
+    return { width, height, pixels: { width: columns, height: rows }, bands: [compressGreyImage(columns, rows, grey)] };
   });
 }
 

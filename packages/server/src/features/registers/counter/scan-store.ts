@@ -94,7 +94,7 @@ export function createScanStore(
         const actor = { who: actorName, purpose: `a copy from the register ${register}` };
         const file = await readMimeWrapped(vault, objectRef, actor, messageHeadOf(id).length);
         const { saltedHash } = scanHashesOf(id, encodeHex(sha256(file)));
-        return { ...(await pdfWorker.run("read", file)), saltedHash };
+        return { ...(await pdfWorker.run("read", file, { isRecorded: true })), saltedHash };
       };
       // Another notary may have erased it.
       return (await vault.readObject(objectRef)).state === "whole" ? cache(id, readScan) : readScan();

@@ -8,11 +8,11 @@ import { arrangePages } from "../../../pdf/scan/arrange-pages.ts";
 import { countPages, redrawPage, renderPagePng } from "../../../pdf/scan/render-pages.ts";
 import { replacePages } from "../../../pdf/scan/replace-pages.ts";
 import { createScanError } from "../../../pdf/scan/scan-error.ts";
-import { convertTiffToPdf, isTiff, type ParsedScan } from "../../../pdf/scan/tiff.ts";
+import { convertTiffToPdf, isTiff, type ParsedScan, type ScanReadOptions } from "../../../pdf/scan/tiff.ts";
 
 export interface PdfJobs {
   /** The scan as a PDF. */
-  read(file: Uint8Array): Promise<ParsedScan>;
+  read(file: Uint8Array, options?: ScanReadOptions): Promise<ParsedScan>;
   picture: typeof renderPagePng;
   arrangePages: typeof arrangePages;
   redrawPage: typeof redrawPage;
@@ -23,8 +23,8 @@ export interface PdfJobs {
 }
 
 const jobs: PdfJobs = {
-  async read(file) {
-    if (isTiff(file)) return convertTiffToPdf(file);
+  async read(file, options) {
+    if (isTiff(file)) return convertTiffToPdf(file, options);
     if (!Buffer.from(file.subarray(0, 1024)).includes("%PDF-")) throw createScanError("not_scan");
     return { pdf: file, pages: await countPages(file), hasSeparatePages: false };
   },
