@@ -37,6 +37,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Bench>>> = {
   "register-size-postgres": async () => (await import("./register-size.ts")).benchRegisterSizeOnPostgres,
   recordings: async () => (await import("./recordings.ts")).benchRecordings,
   video: async () => (await import("./video.ts")).benchVideo,
+  backup: async () => (await import("./backup.ts")).benchBackup,
   postgres: async () => (await import("./postgres.ts")).benchPostgres,
   guard: async () => (await import("./guard.ts")).benchGuard,
   "guard-tables": async () => (await import("./guard-tables.ts")).benchGuardTables,

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
@@ -9,9 +9,13 @@ import type { Notary } from "@attestry/server";
 import { backUp, restore } from "@attestry/server/backup";
 import { maxRowsPerStatement } from "../../../server/src/app/backup/database/copy-statements.ts";
 import { sharedFileSchemas as movedSchemas } from "../../../server/src/app/backup/database/table-mappings.ts";
+import { openObjectStore } from "../../../server/src/features/vault/objects/open-object-store.ts";
+import { openStorage } from "../../../server/src/platform/db/storage.ts";
+import { dataFolder } from "../../../server/src/platform/folder/data-folder.ts";
 import { findingsOf, startCopy, startFullNotary } from "../../../server/test-kit/backup.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
+import { seaweedWanted, startSeaweed, weedPath } from "../../../server/test-kit/s3/seaweedfs.ts";
 import { sqlServerForTests } from "../../../server/test-kit/sqlserver/server.ts";
 import { run } from "../../test-kit/program.ts";
 
@@ -69,6 +73,61 @@ async function moveThereAndBack(t: TestContext, database: string): Promise<void>
 const postgres = postgresForTests();
 test("a notary moves to PostgreSQL and back, row for row", { skip: postgres.skip ?? false }, async (t) => {
   await moveThereAndBack(t, await (await postgres.server()).createDatabase());
+});
+
+const skipWithoutS3 = postgres.skip ?? (weedPath === undefined && seaweedWanted);
+test("an embedded office moves to PostgreSQL and S3, with its stored files", { skip: skipWithoutS3 }, async (t) => {
+  const home = temporaryFolder(t);
+  const s3 = await startSeaweed(temporaryFolder(t));
+  try {
+    await s3.addBucket("records");
+    const { AWS_ACCESS_KEY_ID: keyId, AWS_SECRET_ACCESS_KEY: secret, AWS_ENDPOINT_URL: endpoint } = s3.env;
+    const credentials = `[default]\naws_access_key_id=${keyId}\naws_secret_access_key=${secret}\n`;
+    writeFileSync(join(home, "s3.credentials"), credentials, { mode: 0o600 });
+    const objectStore = join(home, "store.json");
+    writeFileSync(
+      objectStore,
+      JSON.stringify({ kind: "s3", url: "s3://records/vault", endpoint, credentialsFile: "s3.credentials" }),
+    );
+    const { server, deed, store } = await startFullNotary(t);
+    const location = join(home, "backup");
+    const there = { data: join(home, "there"), database: await (await postgres.server()).createDatabase() };
+    const restoreCommand = [
+      "restore",
+      "--from",
+      location,
+      "--data",
+      there.data,
+      "--database",
+      there.database,
+      "--object-store",
+      objectStore,
+    ];
+
+    await backUp({ data: server.data, location });
+    assert.equal((await run([...restoreCommand, "--prepare"], { home })).code, 0);
+    const later = await store();
+    await server.close();
+    await backUp({ data: server.data, location, isFinal: true });
+    const { code, stdout, stderr } = await run(restoreCommand, { home });
+    assert.equal(code, 0, stdout + stderr);
+    const moved = await startCopy(t, there);
+    for (const { id, content } of [deed, later]) assert.deepEqual(await moved.read(id), content);
+    await moved.close();
+    await using resources = new AsyncDisposableStack();
+    const storage = resources.adopt(await openStorage(dataFolder(there.data), there.database), (open) => open.close());
+    await assert.rejects(openObjectStore(storage, { readOnly: true }), /no tables of the part "objects"/);
+
+    const other = { location, data: join(home, "other") };
+    await assert.rejects(restore({ ...other, objectStore, snapshot: 1 }), /records that are not in this backup/);
+    await backUp({ ...there, location });
+    await assert.rejects(restore({ ...other, objectStore }), /store of the notary that was backed up/);
+    const database = await (await postgres.server()).createDatabase();
+    await assert.rejects(restore({ ...other, database }), /--object-store none/);
+    assert.equal((await restore({ ...other, database, objectStore: "none" })).recordsPlace, "database");
+  } finally {
+    await s3.kill();
+  }
 });
 
 const sqlServer = sqlServerForTests();

@@ -64,8 +64,16 @@ function* describeMissing(result: RestoreResult): Generator<string> {
     yield "Not checked: what was registered after the backup. --witness, --ledger and --proofs show that.";
 }
 
-function* describeRecords({ erased, erasuresUntil, snapshot, hasLeftObjectStore }: RestoreResult): Generator<string> {
+function* describeRecords({
+  erased,
+  erasuresUntil,
+  snapshot,
+  hasLeftObjectStore,
+  recordsPlace,
+}: RestoreResult): Generator<string> {
   if (hasLeftObjectStore) yield "The copy has its own stored records: its vault.json no longer names the object store.";
+  if (recordsPlace === "database" && snapshot.records > 0)
+    yield "The stored records are in the database, which suits a few gigabytes. For more, restore with --object-store FILE.";
   if (erased.length > 0) yield "Left out, because they were erased after this snapshot:";
   for (const erasure of erased)
     yield "object" in erasure

@@ -6,7 +6,13 @@ import type { AuditDataOptions, Finding } from "@attestry/server";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
 import { settingGroups } from "@attestry/server/internal/settings";
 import { Command, Option } from "commander";
-import { describeSnapshot, loadBackupPlan, parseBackupLocation, toSnapshotJson } from "../backup/backup-options.ts";
+import {
+  describeSnapshot,
+  formatEntryCount,
+  loadBackupPlan,
+  parseBackupLocation,
+  toSnapshotJson,
+} from "../backup/backup-options.ts";
 import { findProofs, readProofs } from "../backup/client-proofs.ts";
 import { describeConfirmation, printRestoreResult, toRestoreJson } from "../backup/restore-report.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -31,6 +37,7 @@ interface Options extends AnchoringOptions {
   readonly proofs?: readonly string[];
   readonly successor?: string;
   readonly keepObjectStore?: boolean;
+  readonly objectStore?: string;
   readonly prepare?: boolean;
   readonly trial?: boolean;
   readonly copied?: boolean;
@@ -41,7 +48,7 @@ interface Options extends AnchoringOptions {
 const ledgerOptions = ["ledger", "contract", "fabric", "corda", "network", "member"];
 
 /** The options that choose a snapshot, or say what becomes of it. */
-const copyOptions = ["list", "snapshot", "successor", "witness", "proofs", "keepObjectStore", "prepare"];
+const copyOptions = ["list", "snapshot", "successor", "witness", "proofs", "keepObjectStore", "objectStore", "prepare"];
 
 const notes: readonly string[] = [
   "With --successor, links that were sent to hand over evidence stop working. Custodians must send new ones.",
@@ -82,7 +89,7 @@ export function configure(command: Command): void {
     )
     .option("--allow-unprotected", "accept a backup without a passphrase, although one was given")
     .option("--list", "only list the snapshots")
-    .option("--snapshot <n>", "restore this snapshot (default: the newest)")
+    .option("--snapshot <n>", "restore this snapshot, without later changes (default: the newest state)")
     .option("--successor <origin>", "continue as a new log of this name, because entries are lost")
     .option("--witness <url...>", "ask this witness what it has seen; VKEY=URL is also accepted")
     .option("--proofs <path...>", "compare these proof files, or folders of them");
@@ -90,6 +97,12 @@ export function configure(command: Command): void {
     if (ledgerOptions.includes(option.name())) command.option(option.flags, "a ledger to ask, as for attestry up");
   command
     .option("--keep-object-store", "keep using the object store in vault.json; the old notary must be gone")
+    .addOption(
+      new Option(
+        "--object-store <file>",
+        "copy the stored records into the S3 or Azure store that this JSON file describes, or none (docs/move.md)",
+      ).conflicts("keepObjectStore"),
+    )
     .addOption(new Option("--prepare", "before a move: only copy the stored records in advance").conflicts("successor"))
     .option("--json", "print one JSON object; with --list, one for each snapshot");
   addExamplesHelp(command, {
@@ -156,8 +169,11 @@ async function listSnapshots(output: Output, options: Options, passphrase: strin
       output.printJson({ snapshot, damaged: true });
       output.line(`snapshot ${snapshot} is damaged`);
     } else {
-      output.printJson(toSnapshotJson(snapshot));
+      const { changesUntil } = snapshot;
+      output.printJson({ ...toSnapshotJson(snapshot), changesUntil });
       output.line(sanitize(describeSnapshot(snapshot) + (snapshot.problems.length > 0 ? "; of damaged data" : "")));
+      if (changesUntil !== undefined)
+        output.line(sanitize(`  and changes until ${changesUntil.time}: ${formatEntryCount(changesUntil.treeSize)}`));
     }
   }
   return exitCode;
@@ -178,6 +194,7 @@ async function restore(output: Output, options: Options, passphrase: string | un
       options.snapshot === undefined ? undefined : parseWholeNumber(options.snapshot, "--snapshot", 1, 99_999_999),
     successor: options.successor,
     keepObjectStore: options.keepObjectStore,
+    objectStore: options.objectStore,
     prepare: options.prepare,
     allowUnprotected: options.allowUnprotected,
     witnesses: [...new Set(options.witness?.map(parseWitnessUrl))],

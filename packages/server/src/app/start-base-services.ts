@@ -58,6 +58,8 @@ export async function startBaseServices(
     if (options.pdfProblem !== undefined) throw cannotSignError();
     return pdfSigning?.sign(pdf) ?? pdf;
   };
+  let finishBackups: (() => Promise<void>) | undefined;
+  cleanup.defer(() => finishBackups?.()); // runs after the notary has closed
   const notary = cleanup.adopt(await openNotary({ ...options, agency, timeZone, signPdf }), (resource) =>
     resource.close(),
   );
@@ -96,6 +98,7 @@ export async function startBaseServices(
     logger,
   });
   cleanup.defer(backups.close);
+  finishBackups = backups.finish;
   const now = (): number => Math.floor((options.clock ?? Date.now)() / 1000);
   const { passphrase, publicUrl, pdfCertificate } = options;
   const { origin } = notary;

@@ -51,6 +51,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       costly = { time: now, items: await runChecks(storageChecks, { folder, storage: notary.storage, now }) };
     const running = {
       backupState: backups.state(),
+      incrementState: backups.incrementState(),
       deliveryRecord: notices.getDeliveryRecord(),
       backupIntervalSeconds: options.backups?.intervalSeconds,
       auditIntervalSeconds: options.auditEvery,

@@ -57,6 +57,7 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "backup-missing": () => "There is no backup yet.",
   "backup-old": ({ time }) => `The last backup is more than a day old: ${time}.`,
   "backup-behind": ({ time }) => `Keys or renewals have changed since the backup of ${time}.`,
+  "backup-lagging": ({ time }) => `The backup is behind: work since ${time} may not be in it.`,
   "backup-failed": ({ time }) => `The backup of ${time} failed.`,
   "trust-published": ({ time }) => `An administrator noted on ${time} that its fingerprint is announced.`,
   "trust-unpublished": () =>

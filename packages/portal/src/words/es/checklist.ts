@@ -60,6 +60,8 @@ export const checklist: typeof en = {
     "backup-missing": () => "Todavía no hay ninguna copia de seguridad.",
     "backup-old": ({ time }) => `La última copia tiene más de un día: ${time}.`,
     "backup-behind": ({ time }) => `Han cambiado claves o renovaciones desde la copia del ${time}.`,
+    "backup-lagging": ({ time }) =>
+      `La copia de seguridad va atrasada: puede faltarle el trabajo hecho desde el ${time}.`,
     "backup-failed": ({ time }) => `La copia del ${time} falló.`,
     "trust-published": ({ time }) => `Un administrador anotó el ${time} que su huella está anunciada.`,
     "trust-unpublished": () =>

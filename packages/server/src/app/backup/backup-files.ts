@@ -10,6 +10,7 @@ import { backupFailureFileName, restoreTrialFileName } from "../../platform/fold
 import { lastBackupFileName } from "../../platform/folder/last-backup.ts";
 import { stopNoteFileName } from "./clean-stop.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
+import { knownSnapshotsFileName } from "./known-snapshots.ts";
 import { backupSharesFileName } from "./missing-share.ts";
 import { type BackupWriter, chunkName } from "./repository/backup-writer.ts";
 import type { BackupRepository } from "./repository/repository.ts";
@@ -31,7 +32,6 @@ const excludedPaths = new Set([
   "digests.cache",
   "search.cache",
   "working.cache",
-  "outbox.json",
   "told.json",
   "deliveries.json",
   "audit.failed",
@@ -40,6 +40,7 @@ const excludedPaths = new Set([
   restoreTrialFileName,
   backupSharesFileName,
   stopNoteFileName,
+  knownSnapshotsFileName,
 ]);
 const temporaryPattern = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 
@@ -74,7 +75,7 @@ export function preparePath(folder: string, path: string): string {
 /** SQLite changes pages in place, so chunks at fixed offsets mostly stay the same. */
 export const chunkBytes: number = 256 * 1024;
 
-const isKeyFile = (path: string): boolean => /(^|\/)keys\/|\.(key|pem|token|secret)$/.test(path);
+export const isKeyFile = (path: string): boolean => /(^|\/)keys\/|\.(key|pem|token|secret)$/.test(path);
 
 /** @param folder a copy that does not change */
 export async function storeFiles(folder: string, writer: BackupWriter): Promise<Snapshot["files"]> {

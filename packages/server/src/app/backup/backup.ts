@@ -3,8 +3,7 @@
 import { rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { AttestryError, decodeHex, encodeHex, encodeUtf8, isAttestryError } from "@attestry/core";
-import { fallbackIf } from "@attestry/core/internal/fallback";
+import { AttestryError, encodeHex } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
 import {
   createMissingKeyCheck,
@@ -23,29 +22,27 @@ import {
   retireFolder,
 } from "../../platform/folder/restore-markers.ts";
 import { createFileSigner, listKeyFiles } from "../../platform/keys/file-signer.ts";
-import { replacePrivateFile } from "../../platform/system/private-file.ts";
 import { version } from "../../platform/system/version.ts";
 import { readAlarms } from "../alarms/saved-alarms.ts";
 import { isDatabase, listBackupFiles, storeFiles } from "./backup-files.ts";
+import type { BackupOptions } from "./backup-options.ts";
 import { checkOutsideDataFolder, checkOutsideObjectStore } from "./check-location.ts";
-import { writeCleanStop } from "./clean-stop.ts";
+import { checkLogExtendsBackup } from "./check-log.ts";
+import { withdrawCleanStop } from "./clean-stop.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
-import { acquireFolderLock } from "./folder-lock.ts";
+import { acquireFolderLock, tryFolderLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
+import { openIncrementWriter } from "./increments/increment-writer.ts";
+import { findLongestState } from "./increments/read-backup.ts";
+import { checkKnownSnapshots, rememberSnapshot } from "./known-snapshots.ts";
 import { findLostFiles } from "./lost-files.ts";
 import { checkSharesMounted, rememberShares } from "./missing-share.ts";
 import { readRows } from "./read-rows.ts";
-import { type BackupWriter, createBackupWriter } from "./repository/backup-writer.ts";
-import { type BackupLocation, openRepository } from "./repository/repository.ts";
-import {
-  listSnapshotNumbers,
-  readNewestSnapshot,
-  type Snapshot,
-  stateIdOf,
-  writeSnapshot,
-} from "./repository/snapshot.ts";
+import { type BackupWriter, createBackupWriter, pruneIncrements } from "./repository/backup-writer.ts";
+import { openRepository } from "./repository/repository.ts";
+import { listSnapshotNumbers, readNewestSnapshot, type Snapshot, writeSnapshot } from "./repository/snapshot.ts";
 import { entriesMatchRoot, openStoredLog, type StoredLog } from "./stored-log.ts";
 import {
   backUpObject,
@@ -55,23 +52,6 @@ import {
   openVaultObjectStore,
   storageIdOf,
 } from "./vault-objects.ts";
-
-export interface BackupOptions extends BackupLocation {
-  readonly data: string;
-  readonly database?: string | undefined;
-  /** A folder with room for a copy of the databases. Default: the data folder. */
-  readonly scratch?: string | undefined;
-  /** How many snapshots to keep. Default: all. */
-  readonly keep?: number | undefined;
-  /** Rereads the files that earlier backups wrote, and replaces damaged ones. */
-  readonly reread?: boolean | undefined;
-  /** Marks the last backup of a stopped notary, which must never register from this folder again. */
-  readonly isFinal?: boolean | undefined;
-  /** If the notary is stopped and its storage is embedded, also leaves the proof of a clean stop in the backup. */
-  readonly provesStop?: boolean | undefined;
-  /** Called after each vault object. */
-  readonly onRecord?: (() => void) | undefined;
-}
 
 export interface BackupResult {
   readonly snapshot: Snapshot;
@@ -94,7 +74,7 @@ const movedMessage = "This notary was moved";
  * Damaged entries, damaged vault objects and alarms do not prevent the backup: the snapshot lists them, and no earlier
  * snapshot is removed.
  * @throws CONFLICT_EXISTS when the location has another log's backup; VERIFY_CONSISTENCY when it has entries that this
- * log lacks; CONFLICT_LOCKED, USAGE_*, UNAVAILABLE_*, FATAL_*
+ * log lacks; UNAVAILABLE_STORAGE when it has lost snapshots; CONFLICT_LOCKED, USAGE_*, UNAVAILABLE_*, FATAL_*
  */
 export async function backUp(options: BackupOptions): Promise<BackupResult> {
   const { data, database, isFinal = false } = options;
@@ -102,26 +82,20 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   await using liveLog = await openStoredLog(data, database);
   using cleanup = new DisposableStack();
   if (isFinal) cleanup.defer(acquireFolderLock(data, "The notary is running. Stop it before the final backup."));
-  let isStopped = false;
-  if (options.provesStop === true && database === undefined && !isFinal)
-    try {
-      cleanup.defer(acquireFolderLock(data, "The notary is running."));
-      isStopped = true;
-    } catch (error) {
-      if (!isAttestryError(error) || error.code !== "CONFLICT_LOCKED") throw error;
-    }
   const scratch = join(options.scratch ?? data, "backup.tmp");
   makeFolder(scratch, 0o700);
   cleanup.defer(acquireFolderLock(scratch, `Another backup is using ${scratch}. Wait until it finishes.`));
   const copyPath = join(scratch, "copy");
   cleanup.defer(() => rmSync(copyPath, { recursive: true, force: true }));
 
+  await checkKnownSnapshots(options);
   const repository = await openRepository(options, "write");
   // harmless: optional; the backup of a full or read-only disk is complete without this note
   await rememberShares(data, [options.location, options.keysLocation ?? options.location]).catch(() => {});
   const snapshotNumbers = await listSnapshotNumbers(repository);
   const previous = await readNewestSnapshot(repository, snapshotNumbers);
-  if (previous !== undefined) await checkLogExtendsBackup(liveLog, previous, options);
+  if (previous !== undefined)
+    await checkLogExtendsBackup(liveLog, await findLongestState(repository, previous), options);
   const writer = await createBackupWriter(repository, options.reread ?? false);
   const { time, records, problems: damaged } = await copyWithObjects(options, copyPath, writer);
   // A retired folder's marker file is normally backed up too. If an earlier final backup wrote the marker and that
@@ -145,6 +119,8 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
     rootHash: encodeHex(log.head.rootHash),
     lastCheckpoint: new TextDecoder().decode(lastHead.note),
     isFinal,
+    isFollowed:
+      !isFinal && database === undefined && (options.isFollowed ?? options.provesStop ?? previous?.isFollowed) === true,
     records,
     files,
     erased: listErasures(copyPath),
@@ -154,10 +130,15 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   if (isFinal && readRetirementReason(data) === undefined)
     await retireFolder(data, `${movedMessage} on ${time.slice(0, 10)}.`);
   await writeSnapshot(repository, snapshot);
+  // harmless: optional; the backup of a full or read-only disk is complete without this note
+  await rememberSnapshot(options, snapshot.number).catch(() => {});
+  // harmless: optional; the new snapshot has voided the proof, and the retired folder need not reach the backup to start
+  if (isFinal) await withdrawCleanStop(data, options).catch(() => {});
   const keptErasedCount = await writer.removeObjects(new Set(listErasedObjects(copyPath).map(storageIdOf)));
   const keptSnapshotCount = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
+  if (problems.length === 0) await pruneIncrements(repository);
   if (problems.length === 0) await saveBackupTime(data, time);
-  if (isStopped && problems.length === 0) await writeCleanStop(repository, options, stateIdOf(repository, snapshot));
+  if (options.provesStop === true && snapshot.isFollowed && problems.length === 0) await proveStop(options);
   const { bytesWritten, repairedCount } = writer.stats;
   return {
     snapshot,
@@ -166,6 +147,14 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
     isProtected: repository.isProtected,
     keptByStorage: { erased: keptErasedCount, snapshots: keptSnapshotCount },
   };
+}
+
+/** The snapshot did not keep the notary from starting, so an increment adds whatever has changed since. */
+async function proveStop(options: BackupOptions): Promise<void> {
+  using lock = tryFolderLock(options.data);
+  if (lock === undefined) return;
+  using writer = openIncrementWriter(options);
+  await writer.finish();
 }
 
 async function checkOptions({
@@ -185,25 +174,6 @@ async function checkOptions({
   const keys = await listKeyFiles(dataFolder(data).keys);
   const key = keys.find(({ path, encrypted }) => encrypted && basename(path).startsWith("log-"));
   if (key !== undefined) await createFileSigner(key.path, { passphrase });
-}
-
-async function checkLogExtendsBackup(
-  log: StoredLog,
-  { origin, treeSize, rootHash, lastCheckpoint }: Snapshot,
-  { data, location }: BackupOptions,
-): Promise<void> {
-  if (origin !== log.store.origin) {
-    const message = `${location} has the backup of the log ${origin}. Use a separate location for ${log.store.origin}.`;
-    throw new AttestryError("CONFLICT_EXISTS", message);
-  }
-  if (await log.hasHead({ size: treeSize, rootHash: decodeHex(rootHash) })) return;
-  // The notary learns from this file that it is behind. Anybody could have made a backup, so the log must have signed it.
-  const checkpoint = await log.verifier
-    .readOwnCheckpoint(encodeUtf8(lastCheckpoint))
-    .catch(fallbackIf(isAttestryError, undefined));
-  if (checkpoint !== undefined) await replacePrivateFile(dataFolder(data).missingCheckpoint, lastCheckpoint);
-  const message = `${location} has ${treeSize} entries of this log, and this notary lacks some of them: it is an older copy, or a fork. The backup was not changed. See docs/restore.md.`;
-  throw new AttestryError("VERIFY_CONSISTENCY", message);
 }
 
 interface CopyResult extends Pick<Snapshot, "time" | "records"> {

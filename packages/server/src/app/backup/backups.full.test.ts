@@ -56,6 +56,9 @@ test("a notary backs itself up when it is due, says when that fails, keeps the n
   const isLossTold = () => smtp.received.some(({ body }) => /no earlier snapshot/.test(body));
   assert.equal(isLossTold(), false);
   rmSync(location, { recursive: true });
+  assert.match((await ended(access.startBackup())).failure?.message ?? "", /has lost snapshots/);
+  await smtp.mailTo("duty@example.gov", /has lost\s+snapshots/);
+  rmSync(join(data, "backup.known"));
   await ended(access.startBackup());
   await waitUntil(async () => isLossTold());
   await waitUntil(async () => readBackupState(data).trial === undefined); // it was of the backup that is gone

@@ -13,8 +13,10 @@ import {
 import { readLastBackupTime } from "../../platform/folder/last-backup.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { lowerPriority } from "../../platform/system/priority.ts";
-import type { BackupOptions } from "./backup.ts";
+import type { BackupOptions } from "./backup-options.ts";
 import { checkOutsideDataFolder } from "./check-location.ts";
+import { type IncrementState, maxLagSeconds, scheduleIncrements } from "./increments/increment-schedule.ts";
+import type { IncrementAnswer } from "./increments/process.ts";
 import type { BackupTask, BackupTaskResult } from "./process.ts";
 
 export interface BackupPlan
@@ -23,6 +25,8 @@ export interface BackupPlan
   readonly intervalSeconds?: number | undefined;
   /** Seconds after the notary's start before an overdue backup is made. Default 60. */
   readonly firstDelaySeconds?: number;
+  /** Seconds from one increment to the next. They are written with embedded storage and `intervalSeconds`. Default 15. */
+  readonly incrementSeconds?: number;
 }
 
 /** Times are RFC 3339. */
@@ -44,8 +48,12 @@ export interface Backups {
    * @throws CONFLICT_EXISTS when no location is set
    */
   start(job: BackupTask["job"]): BackupsState;
+  /** How far behind the backup is; undefined where no increments are written, or before the first one. */
+  incrementState(): IncrementState | undefined;
   /** Ends the running job, which is harmless. */
   close(): Promise<void>;
+  /** Call it after the notary has closed: backs up the last changes, and leaves the proof of a clean stop. */
+  finish(): Promise<void>;
 }
 
 export interface BackupDeps {
@@ -84,6 +92,10 @@ export function createBackups({
   /** A failure that could not be saved because the disk is full. */
   let unsavedFailure: BackupState["failure"];
 
+  const isFollowed = plan?.intervalSeconds !== undefined && notaryOptions.database === undefined;
+  let endedJobCount = 0;
+  let nextRequestAt = 0;
+
   function nextBackupTime(): number | undefined {
     if (plan?.intervalSeconds === undefined || !shouldRunBackups()) return undefined;
     const lastBackupTime = readLastBackupTime(data) ?? 0;
@@ -99,9 +111,11 @@ export function createBackups({
       const reread = Math.floor((lastBackupTime ?? now()) / weekSeconds) !== Math.floor(now() / weekSeconds);
       const { problem, isFirstSnapshot } = await runInChildProcess({
         job,
-        options: { ...plan, ...notaryOptions, reread },
+        options: { ...plan, ...notaryOptions, reread, isFollowed },
       });
       if (!signal.aborted) await saveResult(job, problem).finally(() => queuedJobs.delete(job));
+      endedJobCount += 1;
+      if (job === "backup") increments?.run();
       if (isFirstSnapshot && lastBackupTime !== undefined) {
         await reportEmptyLocation(plan.location, lastBackupTime);
         await saveRestoreTrialResult(data, undefined); // it was a trial of the earlier backup
@@ -109,7 +123,7 @@ export function createBackups({
     }
   }
 
-  /** An emptied location is filled again, and its check stays green. But the older snapshots may be lost. */
+  /** A location that this folder has no record of is filled. But if it was meant to be the old one, snapshots are lost. */
   async function reportEmptyLocation(location: string, lastBackupTime: number): Promise<void> {
     const lastTime = notices.formatTime(toIsoTime(lastBackupTime));
     const [place] = location.split("?"); // an address's query may be a secret
@@ -163,6 +177,33 @@ export function createBackups({
     Math.min(60, Math.max(1, (nextBackupTime() ?? Number.POSITIVE_INFINITY) - now())) * 1000;
   const schedule = plan && runEvery("backing up", msUntilDue, runQueuedJobs, { logger });
 
+  const increments =
+    plan && isFollowed
+      ? scheduleIncrements({
+          options: { ...plan, ...notaryOptions },
+          intervalSeconds: plan.incrementSeconds,
+          shouldRun: shouldRunBackups,
+          hasBackup: () => readLastBackupTime(data) !== undefined,
+          onAttempt() {
+            const jobCountBefore = endedJobCount;
+            return (answer) => handleIncrement(answer, endedJobCount === jobCountBefore && !queuedJobs.has("backup"));
+          },
+          logger,
+        })
+      : undefined;
+
+  /** Increments need a snapshot. If they keep failing, a snapshot may succeed, or else its failure raises the alarm. */
+  async function handleIncrement(answer: IncrementAnswer, mayRequestSnapshot: boolean): Promise<void> {
+    const hasFailed = "failure" in answer;
+    if (hasFailed) await onFailure();
+    else if (!answer.needsSnapshot) nextRequestAt = 0;
+    const needsSnapshot = hasFailed ? (increments?.state()?.lagSeconds ?? 0) > maxLagSeconds : answer.needsSnapshot;
+    if (!needsSnapshot || !mayRequestSnapshot || now() < nextRequestAt) return;
+    nextRequestAt = now() + retryDelaySeconds;
+    queuedJobs.add("backup");
+    void schedule?.run();
+  }
+
   function state(): BackupsState {
     const [running] = queuedJobs;
     const lastBackupTime = readLastBackupTime(data);
@@ -179,6 +220,8 @@ export function createBackups({
 
   return {
     state,
+    incrementState: () => increments?.state(),
+    finish: async () => increments?.finish(),
     failureMessage: () => plan && state().failure?.message,
     start(job) {
       if (schedule === undefined)

@@ -30,7 +30,7 @@ export function checkOutsideDataFolder(location: string, dataPath: string): void
 }
 
 /** The folders of a backup (docs/format/backup.md). */
-const backupFolders = ["chunks/", "keys/", "objects/", "snapshots/"];
+const backupFolders = ["chunks/", "increments/", "keys/", "objects/", "snapshots/", "stops/"];
 
 /** Compares addresses only, and sends no request. @throws USAGE */
 export function checkOutsideObjectStore(location: string, objects: ObjectsConfig | undefined, env: Environment): void {
@@ -47,7 +47,7 @@ export function checkOutsideObjectStore(location: string, objects: ObjectsConfig
 }
 
 /** The address prefix of the vault's objects; undefined where the settings have no address to compare. */
-function objectsPrefixOf(objects: ObjectsConfig): string | undefined {
+export function objectsPrefixOf(objects: ObjectsConfig): string | undefined {
   if (objects.kind === "s3") return toS3Prefix(objects.url, objects.endpoint);
   if (objects.kind !== "azure-blob" || !("endpoint" in objects)) return undefined;
   return `${toBlobPrefix(objects.endpoint)}${objects.container}/`;

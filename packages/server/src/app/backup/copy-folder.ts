@@ -15,7 +15,7 @@ import { exportTables } from "./database/copy-tables.ts";
 import { replacedFiles } from "./database/table-mappings.ts";
 
 /** Files that must agree with the databases. Others, such as log files, may be a moment older. */
-const isSetting = (path: string): boolean => /^(keys\/.*|notary\.mark|(vault|audit)\.json)$/.test(path);
+export const isSetting = (path: string): boolean => /^(keys\/.*|notary\.mark|(vault|audit)\.json)$/.test(path);
 
 /** How long the copy is retried, in milliseconds. */
 const timeoutMs = 60_000;
@@ -105,7 +105,7 @@ function openReader(path: string, target: string, resources: DisposableStack): S
   }
 }
 
-function fileFingerprintOf(path: string): string {
+export function fileFingerprintOf(path: string): string {
   const stats = statSync(path, { throwIfNoEntry: false, bigint: true });
   return `${path} ${stats?.ino} ${stats?.mtimeNs} ${stats?.size}`;
 }
@@ -131,6 +131,6 @@ function checkSpace(data: string, paths: readonly string[], scratch: string): vo
   throw new AttestryError("UNAVAILABLE_STORAGE", message);
 }
 
-function keptChangingError(): AttestryError {
+export function keptChangingError(): AttestryError {
   return new AttestryError("UNAVAILABLE_TIMEOUT", "The data folder kept changing for a minute. Try again.");
 }

@@ -1,5 +1,6 @@
 /** `@attestry/server/backup`: backups, restores and moves of a notary. */
-export { type BackupOptions, type BackupResult, backUp } from "./backup.ts";
+export { type BackupResult, backUp } from "./backup.ts";
+export type { BackupOptions } from "./backup-options.ts";
 export type { BackupStore, BlobLocation } from "./repository/backup-store.ts";
 export type { BackupLocation } from "./repository/repository.ts";
 export type { Snapshot } from "./repository/snapshot.ts";

@@ -3,8 +3,9 @@
  * database's file would release the notary's locks on it.
  */
 
-import { describeRootOwned } from "@attestry/files/internal/owner";
-import { type BackupOptions, backUp } from "./backup.ts";
+import { backUp } from "./backup.ts";
+import type { BackupOptions } from "./backup-options.ts";
+import { describeFailure } from "./describe-failure.ts";
 import { tryRestore } from "./trial-restore.ts";
 
 export interface BackupTask {
@@ -27,12 +28,6 @@ async function runTask({ job, options }: BackupTask): Promise<BackupTaskResult> 
     problem: problem && `The snapshot was written, but the notary's data is damaged. ${problem}`,
     isFirstSnapshot: snapshot.number === 1,
   };
-}
-
-function describeFailure({ message }: Error, { data, location, keysLocation, scratch }: BackupOptions): string {
-  const folders = [data, location, keysLocation, scratch].flatMap((folder) => folder ?? []);
-  const isDenied = /permission|EACCES|unable to open|cannot be opened|read-?only/i.test(message);
-  return [message, isDenied && describeRootOwned(data, folders)].filter(Boolean).join(" ");
 }
 
 process.once("disconnect", () => process.exit(1)); // the notary has ended

@@ -4,7 +4,6 @@ import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { makeFolder, syncFolderSync } from "@attestry/files";
-import { readVaultConfig, removeObjectStore } from "../../features/vault/vault-config.ts";
 import { checkOrigin } from "../../log/head-signer.ts";
 import { openHighWaterMark } from "../../log/store/high-water.ts";
 import { createDataFolder, dataFolder } from "../../platform/folder/data-folder.ts";
@@ -19,6 +18,12 @@ import { type LaterErasure, readUnconfirmedRestores } from "../../platform/folde
 import { loadSettings } from "../../platform/settings/settings-file.ts";
 import { replacePrivateFile } from "../../platform/system/private-file.ts";
 import { restoreFiles } from "./backup-files.ts";
+import {
+  chooseObjectStore,
+  type ObjectStoreChoice,
+  type RecordsPlace,
+  readNewObjectStore,
+} from "./choose-object-store.ts";
 import { claimCleanStop } from "./clean-stop.ts";
 import { importTables, prepareDatabase } from "./database/copy-tables.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
@@ -26,18 +31,16 @@ import { reapplyKeyErasures, reapplyValueErasures } from "./erasures.ts";
 import { findMissingEntries, type HeadSources, type MissingEntries } from "./find-missing-entries.ts";
 import { acquireFolderLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
+import { applyIncrements } from "./increments/apply-increments.ts";
+import { chooseSnapshot } from "./increments/read-backup.ts";
+import { readLastIncrement } from "./repository/increment.ts";
 import { type BackupLocation, type BackupRepository, noBackupError, openRepository } from "./repository/repository.ts";
-import {
-  listSnapshotNumbers,
-  readNewestSnapshot,
-  readSnapshot,
-  type Snapshot,
-  stateIdOf,
-} from "./repository/snapshot.ts";
+import { listSnapshotNumbers, readSnapshot, type Snapshot } from "./repository/snapshot.ts";
 import { requireConfirmation } from "./require-confirmation.ts";
 import { openStoredLog } from "./stored-log.ts";
 import { beginSuccessor, type Successor } from "./successor.ts";
 import {
+  countCompleteObjects,
   dropUploads,
   listCompleteObjects,
   listErasedObjects,
@@ -46,17 +49,15 @@ import {
   storageIdOf,
 } from "./vault-objects.ts";
 
-export interface RestoreOptions extends BackupLocation, HeadSources {
+export interface RestoreOptions extends BackupLocation, HeadSources, ObjectStoreChoice {
   /** A new or empty folder, or that of an unfinished restore. */
   readonly data: string;
   /** An empty database. Default: files in the data folder. */
   readonly database?: string | undefined;
-  /** The number of the snapshot to restore. Default: the newest. */
+  /** The number of a snapshot to restore as it was made. Default: the newest, with its increments. */
   readonly snapshot?: number | undefined;
   /** The origin (name) of the successor log, if the restored copy is to become one. */
   readonly successor?: string | undefined;
-  /** Keeps the object store that `vault.json` names, and writes nothing to it. */
-  readonly keepObjectStore?: boolean | undefined;
   /**
    * Leaves the restore unfinished once files and vault objects are copied. The next restore into this folder reuses the
    * objects, and so has less to do.
@@ -80,6 +81,7 @@ export interface RestoreResult {
   readonly problems: readonly string[];
   /** Whether `vault.json` named an object store, and no longer does. */
   readonly hasLeftObjectStore: boolean;
+  readonly recordsPlace: RecordsPlace;
   /** False if the backup has no passphrase, so that anybody could have made it. */
   readonly isProtected: boolean;
   /** This member and the following ones are undefined after a run with `prepare`. */
@@ -93,12 +95,23 @@ export interface RestoreResult {
   readonly needsConfirmation?: boolean;
 }
 
+export interface ListedSnapshot extends Snapshot {
+  /** The state after its last increment, if it has any. */
+  readonly changesUntil?: Pick<Snapshot, "time" | "treeSize">;
+}
+
 /** Yields a backup's snapshots, oldest first. For a damaged snapshot it yields only the number. @throws as `restore` */
-export async function* readSnapshots(options: BackupLocation): AsyncGenerator<Snapshot | number> {
+export async function* readSnapshots(options: BackupLocation): AsyncGenerator<ListedSnapshot | number> {
   const repository = await openRepository(options, "read");
   const numbers = await listSnapshotNumbers(repository);
   if (numbers.length === 0) throw noBackupError(options.location);
-  for (const number of numbers.reverse()) yield (await readSnapshot(repository, number)) ?? number;
+  for (const number of numbers.reverse()) {
+    const snapshot = await readSnapshot(repository, number);
+    const last = snapshot?.isFollowed ? await readLastIncrement(repository, number) : undefined;
+    yield snapshot === undefined
+      ? number
+      : { ...snapshot, ...(last && { changesUntil: { time: last.time, treeSize: last.treeSize } }) };
+  }
 }
 
 /**
@@ -113,18 +126,23 @@ export function restore(options: RestoreOptions): Promise<RestoreResult> {
 async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const { data, database, successor: origin, passphrase } = options;
   if (origin !== undefined) checkOrigin(origin);
+  const newObjectStore = readNewObjectStore(options);
   const repository = await openRepository(options, "read");
   checkProtected(repository, options);
-  const { snapshot, newestSnapshot, unreadableSnapshots } = await chooseSnapshot(repository, options);
+  const choice = await chooseSnapshot(repository, options);
+  const { newestSnapshot, newestStateId, unreadableSnapshots } = choice;
   using cleanup = new DisposableStack();
   acquireRestoreFolder(data, cleanup);
   if (database !== undefined) await prepareDatabase(data, database);
-  await restoreFiles(repository, snapshot, data);
+  await restoreFiles(repository, choice.snapshot, data);
+  await applyIncrements(repository, choice, data);
+  const records = choice.increments.length === 0 ? choice.snapshot.records : countCompleteObjects(data);
+  const snapshot = { ...choice.snapshot, records };
   const retirementReason = readRetirementReason(data);
   rmSync(join(data, retiredFileName), { force: true });
   await markAsRestored(data, snapshot.treeSize);
   dropUploads(data);
-  const hasLeftObjectStore = await detachObjectStore(options);
+  const objectStore = await chooseObjectStore(options, newObjectStore);
   // The copy must not start on the database of the notary that was backed up.
   const settings = loadSettings(data);
   if (settings?.listNames().includes("database")) await settings.applyChanges([["database"], undefined]);
@@ -132,15 +150,13 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   erased.push(...reapplyValueErasures(data, newestSnapshot.erased, snapshot.treeSize));
   problems.push(...snapshot.problems, ...unreadableSnapshots);
   const { isProtected } = repository;
-  const result = { snapshot, erasuresUntil: newestSnapshot.time, erased, problems, hasLeftObjectStore, isProtected };
+  const result = { snapshot, erasuresUntil: newestSnapshot.time, erased, problems, ...objectStore, isProtected };
   if (options.prepare === true) return result;
 
   const missing = await compareWithSources(newestSnapshot, options);
-  const mayBeWhole = snapshot.number === newestSnapshot.number && problems.length === 0 && !missing.missingHead;
+  const mayBeWhole = newestStateId !== undefined && problems.length === 0 && !missing.missingHead;
   const stoppedAt =
-    mayBeWhole && !options.isTrial
-      ? await claimCleanStop(repository, options, stateIdOf(repository, snapshot))
-      : undefined;
+    mayBeWhole && !options.isTrial ? await claimCleanStop(repository, options, newestStateId) : undefined;
   const successor =
     origin === undefined ? undefined : await beginSuccessor(data, origin, missing.missingHead, passphrase);
   const reasonToRetire =
@@ -165,33 +181,6 @@ function checkProtected({ isProtected }: BackupRepository, options: RestoreOptio
   throw new AttestryError("USAGE_PASSPHRASE", message);
 }
 
-interface SnapshotChoice {
-  readonly snapshot: Snapshot;
-  /** The newest snapshot that can be read. */
-  readonly newestSnapshot: Snapshot;
-  /** A sentence for each newer snapshot that cannot be read. */
-  readonly unreadableSnapshots: readonly string[];
-}
-
-async function chooseSnapshot(repository: BackupRepository, options: RestoreOptions): Promise<SnapshotChoice> {
-  const numbers = await listSnapshotNumbers(repository);
-  const newestSnapshot = await readNewestSnapshot(repository, numbers);
-  if (newestSnapshot === undefined) throw noBackupError(options.location);
-  const number = options.snapshot ?? numbers[0] ?? 0;
-  if (!numbers.includes(number))
-    throw new AttestryError("USAGE", `The backup has no snapshot ${number}. --list shows the available snapshots.`);
-  const snapshot = await readSnapshot(repository, number);
-  if (snapshot === undefined)
-    throw new AttestryError(
-      "FATAL_CORRUPT",
-      `Snapshot ${number} is damaged. Restore another: --snapshot ${newestSnapshot.number}.`,
-    );
-  const unreadableSnapshots = numbers
-    .filter((snapshotNumber) => snapshotNumber > newestSnapshot.number)
-    .map((snapshotNumber) => `Snapshot ${snapshotNumber} is damaged: its entries and erasures are unknown.`);
-  return { snapshot, newestSnapshot, unreadableSnapshots };
-}
-
 /** Marks the folder as unfinished. Of an earlier attempt, only the vault objects are kept. */
 function acquireRestoreFolder(data: string, cleanup: DisposableStack): void {
   createDataFolder(data);
@@ -206,20 +195,6 @@ function acquireRestoreFolder(data: string, cleanup: DisposableStack): void {
   cleanup.defer(acquireFolderLock(join(data, restoringFolderName), `Another restore is writing to ${data}.`));
   for (const name of names)
     if (name !== restoringFolderName && name !== "objects") rmSync(join(data, name), { recursive: true });
-}
-
-/**
- * Removes the object store from the restored `vault.json`, unless it is to be kept. A notary deletes objects that its
- * catalogue lacks, so a copy must not share a store with a notary that still runs.
- */
-async function detachObjectStore({ data, keepObjectStore }: RestoreOptions): Promise<boolean> {
-  const { vaultConfig } = dataFolder(data);
-  const hasObjectStore = readVaultConfig(vaultConfig).objects !== undefined;
-  if (keepObjectStore === true && !hasObjectStore)
-    throw new AttestryError("USAGE", "The backup's vault.json names no object store. Leave out --keep-object-store.");
-  if (keepObjectStore === true || !hasObjectStore) return false;
-  await removeObjectStore(vaultConfig);
-  return true;
 }
 
 async function restoreObjects(

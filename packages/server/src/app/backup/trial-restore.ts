@@ -5,7 +5,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
 import { type BackupState, saveRestoreTrialResult } from "../../platform/folder/backup-state.ts";
 import { auditData } from "../audit/audit-data.ts";
-import type { BackupOptions } from "./backup.ts";
+import type { BackupOptions } from "./backup-options.ts";
 import { chunkBytes } from "./backup-files.ts";
 import { acquireFolderLock } from "./folder-lock.ts";
 import { checkSharesMounted } from "./missing-share.ts";

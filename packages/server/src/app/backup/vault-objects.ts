@@ -32,12 +32,16 @@ export interface VaultObjectRow {
 export const storageIdOf = ({ id, place }: VaultObjectRow): string => place ?? id;
 
 /** Selects the uploads that already have a custody event. Each becomes an object when the notary starts. */
-const committedCondition = "id IN (SELECT object_id FROM vault_custody)";
+export const committedCondition = "id IN (SELECT object_id FROM vault_custody)";
 
 /** The vault objects in a copied data folder that have content. */
 export function* listCompleteObjects(folder: string): Generator<VaultObjectRow> {
   yield* readRows<VaultObjectRow>(folder, "vault.db", "vault_object", "state = 'whole'");
   yield* readRows<VaultObjectRow>(folder, "vault.db", "vault_upload", committedCondition);
+}
+
+export function countCompleteObjects(folder: string): number {
+  return listCompleteObjects(folder).reduce((count) => count + 1, 0);
 }
 
 export function listErasedObjects(folder: string): VaultObjectRow[] {

@@ -18,6 +18,7 @@ import { loadSettings } from "../../platform/settings/settings-file.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { findSealProblem, readAgency } from "../agency.ts";
 import { readAuditReport } from "../audit/audit-report.ts";
+import { type IncrementState, maxLagSeconds } from "../backup/increments/increment-schedule.ts";
 import { checkDelivery } from "./check-delivery.ts";
 import { checkExpiry, daySeconds, earliestExpiryOf } from "./expiry.ts";
 import type { Checks, Finding } from "./finding.ts";
@@ -29,6 +30,7 @@ export interface FolderSubject {
   /** What a running notary knows better than its folder: a full disk saves no failure. */
   readonly running?: {
     readonly backupState: BackupState;
+    readonly incrementState?: IncrementState | undefined;
     readonly deliveryRecord: DeliveryRecord;
     readonly backupIntervalSeconds: number | undefined;
     readonly auditIntervalSeconds: number | undefined;
@@ -112,13 +114,20 @@ export const folderChecks: Checks<FolderSubject> = {
       return { code: "backup-failed", time: failure.time, problem: failure.message };
     if (lastBackupTime === undefined) return { code: "backup-missing" };
     const time = toIsoTime(lastBackupTime);
+    const maxAgeSeconds = Math.max(daySeconds, running?.backupIntervalSeconds ?? 0) + 7200;
+    const isOld = now - lastBackupTime > maxAgeSeconds;
+    if (running?.incrementState !== undefined) {
+      const { lagSeconds: count, problem } = running.incrementState;
+      const facts = { count, time: toIsoTime(now - count) };
+      if (count > maxLagSeconds) return { code: "backup-lagging", ...facts, ...(problem && { problem }) };
+      return isOld ? { code: "backup-old", time } : { code: "backup-recent", ...facts };
+    }
     // These files cannot be recreated, so any change to them calls for a new backup.
     const changedFiles = fs
       .globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder })
       .filter((path) => Math.floor(fs.statSync(join(folder, path)).mtimeMs / 1000) > lastBackupTime);
     if (changedFiles.length > 0) return { code: "backup-behind", time, names: changedFiles };
-    const maxAgeSeconds = Math.max(daySeconds, running?.backupIntervalSeconds ?? 0) + 7200;
-    return { code: now - lastBackupTime > maxAgeSeconds ? "backup-old" : "backup-recent", time };
+    return { code: isOld ? "backup-old" : "backup-recent", time };
   },
 
   restore({ folder: { folder }, now }) {

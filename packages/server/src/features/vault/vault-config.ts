@@ -5,6 +5,7 @@
  */
 
 import { dirname } from "node:path";
+import { AttestryError } from "@attestry/core";
 import {
   exactObject,
   fileErrorFactory,
@@ -142,11 +143,23 @@ export async function writeRecordClass(path: string, name: string, retention: Re
   await changeJson(path, { recordClasses: { ...recordClasses, [name]: days } });
 }
 
-/** Makes the vault keep its content in the data folder or the database again. @throws as `writeRecordClass` */
-export async function removeObjectStore(path: string): Promise<void> {
+/** Reads a file that has only the value of `objects`. @throws USAGE_FILE when it cannot be read, USAGE when it is not valid */
+export function readObjectsFile(path: string): ObjectsConfig {
+  const text = readJsonText(path);
+  if (text === undefined)
+    throw new AttestryError(
+      "USAGE_FILE",
+      `${path} does not exist. Name a JSON file that describes the store (docs/move.md).`,
+    );
+  return parseSettings(text, objectsSchema, fileErrorFactory("USAGE", path, "See docs/move.md."));
+}
+
+/** @param objects undefined makes the vault keep its content in the data folder or the database @throws as `writeRecordClass` */
+export async function setObjectStore(path: string, objects: ObjectsConfig | undefined): Promise<void> {
   const settings = loadSettings(dirname(path));
-  if (settings?.listNames("vault").includes("objects")) await settings.applyChanges([["vault", "objects"], undefined]);
-  else await changeJson(path, { objects: undefined });
+  const isInSettings = settings?.listNames("vault").includes("objects") === true;
+  if (isInSettings) await settings?.applyChanges([["vault", "objects"], undefined]);
+  if (!isInSettings || objects !== undefined) await changeJson(path, { objects });
 }
 
 async function changeJson(path: string, members: object): Promise<void> {

@@ -6,7 +6,7 @@ import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { readNoticeConfig } from "../../access/notices/notice-config.ts";
 import { readSignInConfig } from "../../access/sign-in-config.ts";
 import { readAgency } from "../../app/agency.ts";
-import { readVaultConfig, removeObjectStore, writeRecordClass } from "../../features/vault/vault-config.ts";
+import { readVaultConfig, setObjectStore, writeRecordClass } from "../../features/vault/vault-config.ts";
 import { type DataFolder, dataFolder } from "../folder/data-folder.ts";
 import { loadSettings } from "./settings-file.ts";
 import { settingsByName } from "./settings-schema.ts";
@@ -131,7 +131,7 @@ vault:
   await assert.rejects(readNoticeConfig(notices), /line 2: .*notices\.json also has "mail"/);
 
   await writeRecordClass(vaultConfig, "mail", 86_400);
-  await removeObjectStore(vaultConfig);
+  await setObjectStore(vaultConfig, undefined);
   const { recordClasses, objects } = readVaultConfig(vaultConfig);
   const kept = ["deeds", "video", "mail"].map((name) => recordClasses.get(name));
   assert.deepEqual([...kept, objects, existsSync(vaultConfig)], ["forever", 90.5 * 86_400, 86_400, undefined, false]);

@@ -1,5 +1,7 @@
 /** Adds missing files to a backup, and removes the files that no snapshot needs. */
 import { discardCiphertext } from "../../../features/vault/objects/object-store.ts";
+import { forEachConcurrently } from "../for-each-concurrently.ts";
+import { readLastIncrement } from "./increment.ts";
 import type { BackupRepository } from "./repository.ts";
 import { listSnapshotNumbers, readSnapshot, snapshotName } from "./snapshot.ts";
 
@@ -70,8 +72,9 @@ export async function createBackupWriter(repository: BackupRepository, reread: b
       const storageIdOfName = (name: string): string => segmentPattern.exec(name)?.[1] ?? "";
       return new Set((await removeAll((name) => storageIds.has(storageIdOfName(name)))).map(storageIdOfName)).size;
     },
-    async prune(keepCount) {
+    async prune(wantedCount) {
       const numbers = await listSnapshotNumbers(repository);
+      const keepCount = wantedCount === 1 && (await isOvertaken(repository, numbers)) ? 2 : wantedCount;
       const retained: number[] = [];
       for (const number of numbers.slice(keepCount))
         if (!(await discardCiphertext(repository, snapshotName(number)))) retained.push(number);
@@ -83,4 +86,32 @@ export async function createBackupWriter(repository: BackupRepository, reread: b
       return retained.length;
     },
   };
+}
+
+/** Whether increments were added to the snapshot before the newest, with entries that the newest lacks. */
+async function isOvertaken(
+  repository: BackupRepository,
+  [newest = 0, earlier = 0]: readonly number[],
+): Promise<boolean> {
+  const { treeSize = 0 } = (await readLastIncrement(repository, earlier)) ?? {};
+  return treeSize > ((await readSnapshot(repository, newest))?.treeSize ?? 0);
+}
+
+/**
+ * Removes the increments of all but the two newest snapshots, since no restore takes them. Those of the second newest
+ * stand in if the newest is damaged.
+ */
+export async function pruneIncrements(repository: BackupRepository): Promise<void> {
+  const names = (await Promise.all(["increments", "keys/increments"].map(repository.list))).flat();
+  const numbers = await listSnapshotNumbers(repository);
+  const snapshotOf = (name: string): number => Number(/^(?:keys\/)?increments\/(\d{8})\//.exec(name)?.[1]);
+  const oldNames = names.filter((name) => snapshotOf(name) < (numbers[0] ?? 0) && snapshotOf(name) !== numbers[1]);
+  // Locks end in the order of writing, so after one retained file the thousands of later ones are not tried.
+  let isRetained = false;
+  await forEachConcurrently(
+    oldNames.sort((a, b) => snapshotOf(a) - snapshotOf(b)),
+    async (name) => {
+      if (!isRetained && !(await discardCiphertext(repository, name))) isRetained = true;
+    },
+  );
 }

@@ -3,7 +3,7 @@
  * needed.
  */
 
-import { mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, rmdir } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { syncFolderSync } from "@attestry/files";
@@ -61,6 +61,10 @@ function createFolderStore(root: string): BackupStore {
       const files = (entries ?? []).filter((entry) => entry.isFile());
       return files.map(({ parentPath, name }) => relative(root, join(parentPath, name)).replaceAll(sep, "/"));
     },
-    remove: (name) => rm(join(root, name), { force: true }).catch(throwStorageError),
+    async remove(name) {
+      await rm(join(root, name), { force: true }).catch(throwStorageError);
+      // harmless: optional; each snapshot has a folder of increments, which goes with its last file
+      if (/^(keys\/)?increments\//.test(name)) await rmdir(dirname(join(root, name))).catch(() => {});
+    },
   };
 }

@@ -23,6 +23,8 @@ export interface Snapshot {
   readonly lastCheckpoint: string;
   /** Whether this is the final backup of a retired notary. */
   readonly isFinal: boolean;
+  /** Whether increments may follow it. */
+  readonly isFollowed?: boolean;
   /** The number of vault objects whose content is in the backup. */
   readonly records: number;
   /** Each file's path below the data folder (separated by "/"), and the names of its chunks, in order. */
@@ -43,7 +45,14 @@ export interface Erasures {
 const textSchema = v.string();
 const countSchema = wholeNumber(0);
 /** A relative path that cannot leave the folder that it is joined to. */
-const relativePathSchema = v.pipe(textSchema, v.regex(/^(?!(?:.*[/\\])?\.\.(?:[/\\]|$))[^/\\]/s));
+export const relativePathSchema: Schema<string> = v.pipe(
+  textSchema,
+  v.regex(/^(?!(?:.*[/\\])?\.\.(?:[/\\]|$))[^/\\]/s),
+);
+export const erasuresSchema: Schema<Erasures> = v.object({
+  objects: v.array(textSchema),
+  values: v.array(v.object({ entry: countSchema, body: textSchema })),
+});
 const snapshotSchema: Schema<Snapshot> = v.object({
   format: v.literal(1),
   number: countSchema,
@@ -54,14 +63,19 @@ const snapshotSchema: Schema<Snapshot> = v.object({
   rootHash: textSchema,
   lastCheckpoint: textSchema,
   isFinal: v.boolean(),
+  isFollowed: v.exactOptional(v.boolean()),
   records: countSchema,
   files: v.array(v.object({ path: relativePathSchema, chunks: v.array(relativePathSchema) })),
-  erased: v.object({
-    objects: v.array(textSchema),
-    values: v.array(v.object({ entry: countSchema, body: textSchema })),
-  }),
+  erased: erasuresSchema,
   problems: v.array(textSchema),
 });
+
+/**
+ * Versions before 0.5.0 do not know increments, and would take the snapshot for the newest state. They show a snapshot's
+ * problems, so this sentence is stored among them.
+ */
+const incrementsWarning =
+  "The backup may have changes after this snapshot, which only Attestry 0.5.0 or later can restore. Use that version.";
 
 export const snapshotName = (number: number): string => `snapshots/${String(number).padStart(8, "0")}`;
 
@@ -71,13 +85,14 @@ export function stateIdOf(repository: BackupRepository, { number, time, rootHash
 }
 
 /** The snapshots' numbers, newest first. */
-export async function listSnapshotNumbers(repository: BackupRepository): Promise<number[]> {
+export async function listSnapshotNumbers(repository: Pick<BackupRepository, "list">): Promise<number[]> {
   const numbers = (await repository.list("snapshots")).flatMap((name) => /^snapshots\/(\d{8})$/.exec(name)?.[1] ?? []);
   return numbers.map(Number).sort((a, b) => b - a);
 }
 
 export function writeSnapshot(repository: BackupRepository, snapshot: Snapshot): Promise<void> {
-  return repository.write(snapshotName(snapshot.number), encodeUtf8(JSON.stringify(snapshot)));
+  const problems = snapshot.isFollowed ? [...snapshot.problems, incrementsWarning] : snapshot.problems;
+  return repository.write(snapshotName(snapshot.number), encodeUtf8(JSON.stringify({ ...snapshot, problems })));
 }
 
 /** Undefined if the snapshot is missing or damaged. @throws FATAL_VERSION */
@@ -85,7 +100,8 @@ export async function readSnapshot(repository: BackupRepository, number: number)
   const bytes = await repository.read(snapshotName(number));
   if (bytes === undefined) return undefined;
   const snapshot = tryParseJson(bytes, snapshotSchema);
-  if (snapshot !== undefined) return snapshot;
+  if (snapshot !== undefined)
+    return { ...snapshot, problems: snapshot.problems.filter((problem) => problem !== incrementsWarning) };
   const message = `Snapshot ${number} has a format that this version does not support. Use the version that made it.`;
   throw new AttestryError("FATAL_VERSION", message);
 }

@@ -10,7 +10,7 @@ export type StorageCode =
   | `settings-${"valid" | "invalid" | "seal"}`
   | `disk-${"free" | "low" | "full" | "shared" | "held"}`
   | "rotation-due"
-  | `backup-${"recent" | "missing" | "old" | "behind" | "failed"}`
+  | `backup-${"recent" | "missing" | "old" | "behind" | "lagging" | "failed"}`
   | `restore-${"tried" | "untried" | "old" | "failed"}`
   | `audit-${"passed" | "missing" | "old" | "failed" | "stopped"}`
   | `objects-${"listed" | "unavailable"}`
@@ -82,10 +82,21 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
     `${about} is larger than 200 MB.`,
     "Rotate it (docs/security-log.md).",
   ]),
-  "backup-recent": pass(({ time }) => `The last backup is from ${time}.`),
+  "backup-recent": pass(({ time, count }) =>
+    count === undefined
+      ? `The last backup is from ${time}.`
+      : `The backup has everything until ${time}, ${count} seconds ago.`,
+  ),
+  "backup-lagging": warn("the backup is behind", ({ time, count, problem }) => [
+    `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "Writing them takes long."}`,
+    "Check the backup's storage, and the connection to it. The notary keeps trying, and catches up by itself (docs/restore.md).",
+  ]),
   "backup-missing": warn(
     "there is no backup",
-    () => ["No backup of this folder is known.", `${backupsAdvice} The first backup begins a minute after the start.`],
+    () => [
+      "No backup of this folder is known.",
+      `${backupsAdvice} The first backup begins within a minute of the start.`,
+    ],
     afterNextJob,
   ),
   "backup-old": warn("the last backup is old", ({ time }) => [`The last backup is from ${time}.`, backupsAdvice], {

@@ -1,0 +1,21 @@
+/** What to back up, and where to: for snapshots, increments and trials. */
+import type { BackupLocation } from "./repository/repository.ts";
+
+export interface BackupOptions extends BackupLocation {
+  readonly data: string;
+  readonly database?: string | undefined;
+  /** A folder with room for a copy of the databases. Default: the data folder. */
+  readonly scratch?: string | undefined;
+  /** How many snapshots to keep. Default: all. */
+  readonly keep?: number | undefined;
+  /** Rereads the files that earlier backups wrote, and replaces damaged ones. */
+  readonly reread?: boolean | undefined;
+  /** Marks the last backup of a stopped notary, which must never register from this folder again. */
+  readonly isFinal?: boolean | undefined;
+  /** Whether the notary adds increments to the snapshots in this location. Default: as for the last snapshot. */
+  readonly isFollowed?: boolean | undefined;
+  /** If the notary is stopped and its storage is embedded, also leaves the proof of a clean stop in the backup. */
+  readonly provesStop?: boolean | undefined;
+  /** Called after each vault object. */
+  readonly onRecord?: (() => void) | undefined;
+}

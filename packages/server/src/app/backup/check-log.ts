@@ -1,0 +1,27 @@
+/** Keeps another log, an older copy or a fork from writing to a backup. */
+import { AttestryError, decodeHex, encodeUtf8, isAttestryError } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
+import { dataFolder } from "../../platform/folder/data-folder.ts";
+import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import type { Snapshot } from "./repository/snapshot.ts";
+import type { StoredLog } from "./stored-log.ts";
+
+/** @throws CONFLICT_EXISTS, VERIFY_CONSISTENCY */
+export async function checkLogExtendsBackup(
+  log: StoredLog,
+  { origin, treeSize, rootHash, lastCheckpoint }: Snapshot,
+  { data, location }: { readonly data: string; readonly location: string },
+): Promise<void> {
+  if (origin !== log.store.origin) {
+    const message = `${location} has the backup of the log ${origin}. Use a separate location for ${log.store.origin}.`;
+    throw new AttestryError("CONFLICT_EXISTS", message);
+  }
+  if (await log.hasHead({ size: treeSize, rootHash: decodeHex(rootHash) })) return;
+  // The notary learns from this file that it is behind. Anybody could have made a backup, so the log must have signed it.
+  const checkpoint = await log.verifier
+    .readOwnCheckpoint(encodeUtf8(lastCheckpoint))
+    .catch(fallbackIf(isAttestryError, undefined));
+  if (checkpoint !== undefined) await replacePrivateFile(dataFolder(data).missingCheckpoint, lastCheckpoint);
+  const message = `${location} has ${treeSize} entries of this log, and this notary lacks some of them: it is an older copy, or a fork. The backup was not changed. See docs/restore.md.`;
+  throw new AttestryError("VERIFY_CONSISTENCY", message);
+}

@@ -1,0 +1,152 @@
+/** Chooses the snapshot and the increments that a restore takes, and says what it cannot read. */
+import { AttestryError } from "@attestry/core";
+import { forEachConcurrently } from "../for-each-concurrently.ts";
+import {
+  type Increment,
+  incrementIdOf,
+  listIncrementNumbers,
+  readIncrement,
+  readLastIncrement,
+} from "../repository/increment.ts";
+import { type BackupRepository, noBackupError } from "../repository/repository.ts";
+import {
+  listSnapshotNumbers,
+  readNewestSnapshot,
+  readSnapshot,
+  type Snapshot,
+  stateIdOf,
+} from "../repository/snapshot.ts";
+
+export interface SnapshotChoice {
+  /** The snapshot to restore. Its time, its log and its erasures are those after `increments`. */
+  readonly snapshot: Snapshot;
+  /** To be applied to the snapshot's files, in this order. */
+  readonly increments: readonly Increment[];
+  /** Identifies the chosen state; undefined if the backup has a later one. */
+  readonly newestStateId: string | undefined;
+  /** The most that the backup knows of the log, with all erasures that it knows. */
+  readonly newestSnapshot: Snapshot;
+  /** A sentence for each newer snapshot or increment that cannot be read. */
+  readonly unreadableSnapshots: readonly string[];
+}
+
+/** A snapshot with its increments. */
+interface History {
+  readonly snapshot: Snapshot;
+  /** The increment with the number N is at index N - 1; undefined if it is missing or damaged. */
+  readonly increments: readonly (Increment | undefined)[];
+}
+
+/**
+ * By default, the newest state. A snapshot that is named is taken as it was made, without increments, unless all later
+ * snapshots are damaged.
+ * @throws USAGE, USAGE_FILE, FATAL_CORRUPT, FATAL_VERSION
+ */
+export async function chooseSnapshot(
+  repository: BackupRepository,
+  options: { readonly location: string; readonly snapshot?: number | undefined },
+): Promise<SnapshotChoice> {
+  const numbers = await listSnapshotNumbers(repository);
+  const newest = await readNewestSnapshot(repository, numbers);
+  if (newest === undefined) throw noBackupError(options.location);
+  const number = options.snapshot ?? numbers[0] ?? 0;
+  if (!numbers.includes(number))
+    throw new AttestryError("USAGE", `The backup has no snapshot ${number}. --list shows the available snapshots.`);
+  const named = await readSnapshot(repository, number);
+  if (named === undefined)
+    throw new AttestryError(
+      "FATAL_CORRUPT",
+      `Snapshot ${number} is damaged. Restore another: --snapshot ${newest.number}.`,
+    );
+  const unreadableSnapshots = numbers
+    .filter((snapshotNumber) => snapshotNumber > newest.number)
+    .map((snapshotNumber) => `Snapshot ${snapshotNumber} is damaged: its entries and erasures are unknown.`);
+  const nextNumber = (numbers[0] ?? 0) + 1;
+  if ((await listIncrementNumbers(repository, nextNumber)).length > 0)
+    unreadableSnapshots.push(`Snapshot ${nextNumber} is missing: its entries and erasures are unknown.`);
+
+  const history = await readHistory(repository, await findLongestSnapshot(repository, newest));
+  const newestSnapshot = advance(
+    history.snapshot,
+    history.increments.filter((increment) => increment !== undefined),
+  );
+  const isExact = options.snapshot !== undefined && (number !== newest.number || number === numbers[0]);
+  if (isExact) {
+    const isNewest = number === history.snapshot.number && history.increments.length === 0;
+    const newestStateId = isNewest ? stateIdOf(repository, named) : undefined;
+    return { snapshot: named, increments: [], newestStateId, newestSnapshot, unreadableSnapshots };
+  }
+  const { increments, stateId, nextIndex } = await findUsableIncrements(repository, history);
+  const snapshot = advance(history.snapshot, increments);
+  const isWhole = nextIndex === history.increments.length;
+  if (!isWhole)
+    unreadableSnapshots.push(
+      `Increment ${nextIndex + 1} of ${history.increments.length} after snapshot ${snapshot.number} is missing or damaged, so the changes after ${snapshot.time} are not restored. Another copy of the backup may have them.`,
+    );
+  return { snapshot, increments, newestStateId: isWhole ? stateId : undefined, newestSnapshot, unreadableSnapshots };
+}
+
+/** The snapshot with the log of its last increment, or that of the snapshot before if its increments reach further. */
+export async function findLongestState(repository: BackupRepository, newest: Snapshot): Promise<Snapshot> {
+  const snapshot = await findLongestSnapshot(repository, newest);
+  const last = await readLastIncrement(repository, snapshot.number);
+  return advance(snapshot, last === undefined ? [] : [last]);
+}
+
+/** While a snapshot is being written, increments still follow the one before. For a moment they are the newer state. */
+async function findLongestSnapshot(repository: BackupRepository, newest: Snapshot): Promise<Snapshot> {
+  const { treeSize } = (await readLastIncrement(repository, newest.number)) ?? newest;
+  const earlierIncrement = await readLastIncrement(repository, newest.number - 1);
+  if (earlierIncrement === undefined || earlierIncrement.treeSize <= treeSize) return newest;
+  const earlier = await readSnapshot(repository, newest.number - 1);
+  return earlier?.origin === newest.origin ? earlier : newest;
+}
+
+async function readHistory(repository: BackupRepository, snapshot: Snapshot): Promise<History> {
+  const numbers = await listIncrementNumbers(repository, snapshot.number);
+  const increments = new Array<Increment | undefined>(numbers.at(-1) ?? 0);
+  await forEachConcurrently(numbers, async (number) => {
+    increments[number - 1] = await readIncrement(repository, snapshot.number, number);
+  });
+  return { snapshot, increments };
+}
+
+/**
+ * The run of whole increments that reaches furthest. A run begins with an increment that builds on the snapshot itself,
+ * which makes all earlier ones needless.
+ */
+async function findUsableIncrements(
+  repository: BackupRepository,
+  { snapshot, increments }: History,
+): Promise<{ readonly increments: Increment[]; readonly stateId: string; readonly nextIndex: number }> {
+  const snapshotId = stateIdOf(repository, snapshot);
+  for (let start = increments.length - 1; start >= 0; start--) {
+    const run: Increment[] = [];
+    let stateId = snapshotId;
+    for (let next = increments[start]; next?.baseId === stateId; next = increments[start + run.length]) {
+      if (!(await hasAllParts(repository, next))) break;
+      run.push(next);
+      stateId = incrementIdOf(repository, next);
+    }
+    if (run.length > 0) return { increments: run, stateId, nextIndex: start + run.length };
+  }
+  return { increments: [], stateId: snapshotId, nextIndex: 0 };
+}
+
+async function hasAllParts(repository: BackupRepository, { parts }: Increment): Promise<boolean> {
+  let isWhole = true;
+  await forEachConcurrently(parts, async (name) => {
+    if ((await repository.read(name)) === undefined) isWhole = false;
+  });
+  return isWhole;
+}
+
+function advance(snapshot: Snapshot, increments: readonly Increment[]): Snapshot {
+  const last = increments.at(-1);
+  if (last === undefined) return snapshot;
+  const { time, treeSize, rootHash, lastCheckpoint } = last;
+  const erasures = [snapshot, ...increments].map(({ erased }) => erased);
+  const values = new Map(erasures.flatMap((erased) => erased.values).map((value) => [value.entry, value]));
+  const erased = { objects: [...new Set(erasures.flatMap(({ objects }) => objects))], values: [...values.values()] };
+  return { ...snapshot, time, treeSize, rootHash, lastCheckpoint, erased };
+}

@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
+import { readDeliveryRecord } from "../../access/notices/delivery-record.ts";
+import { dataFolder } from "../../platform/folder/data-folder.ts";
+import { saveBackupTime } from "../../platform/folder/last-backup.ts";
+import type { IncrementState } from "../backup/increments/increment-schedule.ts";
+import { runChecks } from "./finding.ts";
+import { folderChecks } from "./folder-checks.ts";
+
+test("the check shows how far behind the backup is, and warns after a minute", async (t) => {
+  const folder = dataFolder(temporaryFolder(t));
+  await saveBackupTime(folder.folder, "2026-03-02T10:00:00Z");
+  async function check(incrementState: IncrementState) {
+    const running = {
+      backupState: {},
+      incrementState,
+      deliveryRecord: readDeliveryRecord(folder),
+      backupIntervalSeconds: 3600,
+      auditIntervalSeconds: undefined,
+    };
+    const subject = { folder, now: Date.parse("2026-03-02T10:30:00Z") / 1000, running };
+    const [item] = await runChecks({ backup: folderChecks.backup ?? assert.fail() }, subject);
+    return item;
+  }
+  assert.partialDeepStrictEqual(await check({ lagSeconds: 60 }), {
+    code: "backup-recent",
+    result: "pass",
+    time: "2026-03-02T10:29:00.000Z",
+  });
+  const lagging = await check({ lagSeconds: 61, problem: "The disk is full." });
+  assert.partialDeepStrictEqual(lagging, { code: "backup-lagging", time: "2026-03-02T10:28:59.000Z" });
+  assert.notEqual(lagging?.result, "pass");
+  assert.match(JSON.stringify(lagging), /61 seconds ago.*The disk is full/);
+});
