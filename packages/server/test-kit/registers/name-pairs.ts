@@ -44,6 +44,16 @@ export const namePairs: Readonly<Record<NameMatch | "none", readonly Pair[]>> = 
     Leilani Kaahumanu | KAʻAHUMANU, LEILANI
     Pat OʼBrien | O'BRIEN, PAT`),
   spelling: pairsOf(`
+    Independa Savings Bank | INDEPENDA SAVS BANK
+    Independa Svgs Bank | INDEPENDA SAVS BANK
+    Independa Savs Bank | INDEPENDA SAVINGS BANK
+    Lark Federal Savings and Loan Association | LARK FED SAV & LN ASSN
+    First National Bank of Lark | FIRST NATL BK OF LARK
+    Lark Mortgage Services Inc | LARK MTGE SVCS
+    Lark Federal Credit Union | LARK FCU
+    Lark Employees Credit Union | LARK EMPLOYEES CU
+    Acme Development Corp | ACME DEV CORP
+    Acme Property Management | ACME PPTY MGMT LLC
     Acme Holdings Inc | ACME HOLDINGS LLC
     Acme Holdings Limited Liability Company | ACME HOLDINGS
     Acme Holdings, L.P. | ACME HOLDINGS LIMITED PARTNERSHIP
@@ -66,6 +76,15 @@ export const namePairs: Readonly<Record<NameMatch | "none", readonly Pair[]>> = 
     Lot 2 Blk 7 | LOT 2, BLOCK 7
     Block 7 Lot 2 | LOT 02 BLK 07`),
   initials: pairsOf(`
+    Delores M Vardella | VARDELLA, DELORES EX
+    Delores M Vardella | VARDELLA DELORES EX
+    Delores M Vardella | VARDELLA, DELORES EXCTRX
+    Delores M Vardella | VARDELLA, DELORES CNSRVTR
+    Fay L Zombardi | ZOMBARDI, FAY(TRSTEE)
+    Fay L Zombardi | ZOMBARDI, FAY TRSTEE
+    Fay L Zombardi | ZOMBARDI, FAY (SURVIVING SISTER)
+    Fay L Zombardi | ZOMBARDI (BUYER), FAY
+    Dana M Ex | EX, DANA
     Jane Alexandra Doe | DOE, JANE A
     Jane Alexandra Doe | DOE JANE A
     Jane Alexandra Doe | JANE A. DOE
@@ -159,6 +178,17 @@ export const namePairs: Readonly<Record<NameMatch | "none", readonly Pair[]>> = 
     Jan Doe | DOE, JANET
     Acme Hold | ACME HOLDINGS LLC`),
   none: pairsOf(`
+    Delores M Vardella | VARDELLA, DELORES B EX
+    Fay L Zombardi | ZOMBARDI, FAY B (TRSTEE)
+    Fay L Zombardi | FAY EX
+    John B Doe | DOE, JOHN ART
+    John B Doe | DOE, JOHN ERNST
+    Patel Development | PATEL, DEV
+    Khan American | KHAN, AMER
+    Cole National | COLE, NAT
+    Ana Cooperative | COOP, ANA
+    Lee Authority | AUTH, LEE
+    Ana Savings | SAV, ANA
     Donald | MCDONALD, RONAN
     Jane Doe | DOUGLAS, JANE
     Jane Doe | DOE, JOHN

@@ -26,11 +26,28 @@ const possibleCapacities = setOf(
   "grantor grantee settlor trustor borrower owner manager managing member partner president by for fbo to re dba etal",
   "single married unmarried widow widower divorced man woman his her their hw wf joint jt jtwros jtrs tenant tenants",
   "tic community separate tod pod formerly also now with nee esq general independent individual nextfriend ira rothira",
+  "ex exs exor exors execs execx executors coexecutor coex admrs adms admrx adx gdns trsts trtee trustes",
+  "ind indiv indv persrep perrep decedent wid hus husb sgl unm mrd etcon jtten tbe wros lifeest benef",
 );
+
+/** An index contracts these in countless ways: TRSTEE, TRSTE, EXCTRX, CNSRVTR. */
+const contractedCapacities =
+  "cotrustees trustees executors executrix administrators administratrix guardians conservators custodians representatives successors beneficiary deceased".split(
+    " ",
+  );
+
+/** A contraction keeps the first letter, and some later consonants in their order. "ART" is too short to be told from a name. */
+function isContractedCapacity({ start, end, text }: WordRun): boolean {
+  if (end - start > 1 || !/^([b-df-hj-np-tv-xz]{3,12}|[aeiou][b-df-hj-np-tv-xz]{3,12})(ees?|e)?$/.test(text))
+    return false;
+  const pattern = new RegExp(`^${[...text].join(".*")}`);
+  return contractedCapacities.some((capacity) => pattern.test(capacity));
+}
 
 export const isCapacity = ({ start, end, text }: WordRun): boolean =>
   capacities.has(text) && (end - start === 1 || text.length >= minPhraseLetters);
 
 export const introducesPartner = ({ text }: WordRun): boolean => partnerWords.has(text);
 
-export const mayBeCapacity = (run: WordRun): boolean => possibleCapacities.has(run.text) || introducesPartner(run);
+export const mayBeCapacity = (run: WordRun): boolean =>
+  possibleCapacities.has(run.text) || introducesPartner(run) || isContractedCapacity(run);

@@ -80,9 +80,18 @@ export function parseName(text: string): Name {
   return {
     ...{ allWords, allRuns, words, runs, isCompany, mayLackEnding, personsWithEnding },
     persons: [...(mayLackEnding ? [] : readPersons(persons)), ...personsWithEnding],
-    guessedPersons: mayLackEnding ? guessPersons(allWords, allRuns, stretches) : guessPersons(words, runs, stretches),
+    guessedPersons: [
+      ...(mayLackEnding ? guessPersons(allWords, allRuns, stretches) : guessPersons(words, runs, stretches)),
+      ...readPersonsBesideRemarks(text),
+    ],
     isOnePerson: persons.length === 1 && !words.some(isNumber) && words.length - (persons[0]?.length ?? 0) < 5,
   };
+}
+
+/** What stands in parentheses is a capacity or a remark, whatever its words: "DOE, JANE (SURVIVING SISTER)". */
+function readPersonsBesideRemarks(text: string): readonly PersonName[] {
+  const withoutRemarks = text.replaceAll(/\([^)]*\)?/g, " ");
+  return withoutRemarks === text ? [] : parseName(withoutRemarks).persons;
 }
 
 /** Undefined if the stored name is not one that the typed name asks for. */

@@ -9,7 +9,7 @@ const companyEndings: ReadonlySet<string> = new Set(
     "professionallimitedliabilitycompany pc professionalcorporation pa professionalassociation",
     "lp llp lllp rllp partnership generalpartnership limitedpartnership ltdpartnership limitedliabilitypartnership",
     "limitedliabilitylimitedpartnership registeredlimitedliabilitypartnership",
-    "na nationalassociation natlassn association assn fsb federalsavingsbank",
+    "na nationalassociation natlassn association assn assoc fsb federalsavingsbank",
   ].flatMap((line) => line.split(" ")),
 );
 const generations: ReadonlySet<string> = new Set(["jr", "sr", "ii", "iii", "iv"]);

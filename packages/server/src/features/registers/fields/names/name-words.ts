@@ -3,12 +3,15 @@
  * as in the filing offices' search logic (1 Texas Administrative Code § 95.503; 18 NCAC 05B .0503).
  */
 import { foldVowels, toPlainLetters } from "./plain-letters.ts";
+import { findFullForms } from "./trade-abbreviations.ts";
 
 export interface NameWord {
   /** In lower case, without accents. */
   readonly text: string;
   /** What parts it from the word before. `mark` is punctuation without a space, such as a hyphen. */
   readonly separator: "space" | "mark" | "comma" | "and";
+  /** The word that it abbreviates in the name of an organization. */
+  readonly fullForm?: string;
 }
 
 /** Neighboring words, which somebody may write as one. */
@@ -63,7 +66,8 @@ export function splitName(name: string): NameWord[] {
     if (!isAnd) words.push({ text, separator: followsAnd ? "and" : separatorOf(gap) });
     followsAnd = isAnd;
   }
-  return words;
+  const fullForms = findFullForms(words.map(({ text }) => text));
+  return words.map((word, index) => (fullForms[index] === undefined ? word : { ...word, fullForm: fullForms[index] }));
 }
 
 function separatorOf(gap: string): NameWord["separator"] {
@@ -82,7 +86,7 @@ export function foldWords(words: readonly Pick<NameWord, "text">[]): string {
 /** The ways to write these words as one. */
 export function spellingsOf(words: readonly NameWord[]): string[] {
   const text = joinWords(words);
-  const abbreviated = words.map((word) => ({ text: abbreviations.get(word.text) ?? word.text }));
+  const abbreviated = words.map((word) => ({ text: word.fullForm ?? abbreviations.get(word.text) ?? word.text }));
   const withAnd = words.flatMap((word, index) =>
     index > 0 && word.separator === "and" ? [{ text: "and" }, word] : word,
   );
