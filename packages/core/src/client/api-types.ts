@@ -1323,6 +1323,44 @@ export interface PaperStep {
   readonly incomplete?: boolean;
 }
 
+/** What a recorder's index has on a record's land. An empty list proves nothing */
+export interface ParcelIndex {
+  readonly register: string;
+  readonly title: {
+    readonly en: string;
+    readonly es: string;
+  };
+  readonly instruments: readonly ParcelInstrument[];
+  /** A restore has lost some of its instruments */
+  readonly hasLostNumbers?: boolean;
+  /** The index is not public, so its instruments are left out */
+  readonly isClosed?: boolean;
+  /** The notary is still indexing, so records may be missing. Ask again shortly */
+  readonly incomplete?: boolean;
+}
+
+/** A public instrument that names a parcel */
+export interface ParcelInstrument {
+  readonly number: string;
+  /** The parcel's number as the index has it */
+  readonly parcel: string;
+  readonly kind?: string;
+  readonly kindLabel?: {
+    readonly en: string;
+    readonly es: string;
+  };
+  /** The day of recording */
+  readonly day?: string;
+  readonly standing: "recorded" | "released" | "void" | "unknown";
+  /** The number of the release, or of the court's order */
+  readonly endedBy?: string;
+  readonly lastChange?: {
+    readonly entryIndex: number;
+    /** ISO 8601 */
+    readonly at: string;
+  };
+}
+
 /** A user who is signed in at the portal */
 export interface PortalSession {
   /** Identifies the session; not a credential */
@@ -1402,6 +1440,12 @@ export interface RecordStanding {
   readonly record: string;
   readonly ended?: RecordEnding;
   readonly disputed?: RecordEnding;
+  /** For land: the last change among the instruments that name it. Earlier extracts are replaced */
+  readonly instrumentsChanged?: {
+    readonly entryIndex: number;
+    /** ISO 8601 */
+    readonly at: string;
+  };
   /** It is not in force yet */
   readonly isPending?: boolean;
   /** It is not public, so it may have ended in a way that this does not tell */

@@ -23,16 +23,22 @@ export async function readDayBook(client: RegisterClient, register: string, quer
   return { ...firstPage, lines, ...(incomplete && { incomplete }) };
 }
 
+/** An amount is our own digits. Escaped like text, a negative one would be left out of a spreadsheet's sum. */
+type Cell = string | number | undefined | { readonly digits: string };
+
+const encodeTableCell = (cell: Cell): string =>
+  typeof cell === "object" ? cell.digits : encodeCell(String(cell ?? ""));
+
 /** With a byte order mark, so that spreadsheets detect UTF-8. */
-function encodeTable(rows: readonly (readonly (string | number | undefined)[])[]): string {
-  return `\ufeff${rows.map((row) => `${row.map((cell) => encodeCell(String(cell ?? ""))).join(",")}\r\n`).join("")}`;
+function encodeTable(rows: readonly (readonly Cell[])[]): string {
+  return `\ufeff${rows.map((row) => `${row.map(encodeTableCell).join(",")}\r\n`).join("")}`;
 }
 
 type RowChange = Partial<Omit<StepChange, "verb">> & { readonly verb?: string };
 
 /** One row for each change and each line of a bill, so that names and amounts have columns. A step without any has one row too. */
 export function formatDayBookTable({ lines, timeZone }: DayBook): string {
-  const rows = lines.flatMap(({ day, registeredAt, application, record, name, kind, changes, bill }) => {
+  const rows = lines.flatMap(({ day, registeredAt, application, record, name, kind, changes, bill, previousBill }) => {
     const stepCells = [
       day,
       formatLocalTime(Date.parse(registeredAt) / 1000, timeZone).slice(11),
@@ -45,7 +51,12 @@ export function formatDayBookTable({ lines, timeZone }: DayBook): string {
       ...{ verb: "fee", role: label.en, amount, currency: bill?.currency ?? "" },
       ...(exemption && { text: `${exemption.label.en}: ${exemption.reason}` }),
     }));
-    const rowChanges: readonly RowChange[] = changes.length === 0 ? [{}] : [...changes, ...fees];
+    // A correction takes back the earlier bill, so that the column of amounts adds up.
+    const reversals = (previousBill?.lines ?? []).map(({ label, amount }) => ({
+      ...{ verb: "fee", role: label.en, amount: -amount, currency: previousBill?.currency ?? "" },
+      text: "Charged before the correction",
+    }));
+    const rowChanges: readonly RowChange[] = changes.length === 0 ? [{}] : [...changes, ...reversals, ...fees];
     // A spreadsheet would read "1/2" as a date.
     return rowChanges.map((change) => [
       ...stepCells,
@@ -65,8 +76,10 @@ export function formatDayBookTable({ lines, timeZone }: DayBook): string {
   ]);
 }
 
-function formatAmount({ amount, currency }: RowChange): string | undefined {
-  return amount === undefined ? undefined : writeMoney({ amount, currency }).split(" ")[0];
+function formatAmount({ amount, currency }: RowChange): Cell {
+  if (amount === undefined) return undefined;
+  const [digits] = writeMoney({ amount: Math.abs(amount), currency }).split(" ");
+  return { digits: `${amount < 0 ? "-" : ""}${digits}` };
 }
 
 export function formatCountsTable({ counts }: StepCounts): string {

@@ -15,6 +15,7 @@ import type {
   LinkingRecord,
   LostNumbers,
   NameList,
+  ParcelIndex,
   SearchFilter,
   StepCounts,
   StepCountsQuery,
@@ -45,6 +46,8 @@ export interface CaseworkClient {
   lostNumbers(register: string): Promise<readonly LostNumbers[]>;
   /** The names before and after this one in the alphabet, as far as the caller may see them. */
   browseNames(register: string, from: string): Promise<NameList>;
+  /** The public instruments that name a record's land, from each recorder's index of the notary. */
+  parcelInstruments(register: string, number: string): Promise<{ readonly indexes: readonly ParcelIndex[] }>;
   /** The records of any register that link to this one. */
   linkedFrom(
     register: string,
@@ -94,6 +97,8 @@ export function createCaseworkClient(send: Send): CaseworkClient {
     lostNumbers: (register) => getList(send, registerPath(register, "lost-numbers"), "lost"),
     browseNames: (register, from) =>
       getJson(send, registerPath(register, `names?${toSearchParams({ from })}`), ["before", "after"]),
+    parcelInstruments: (register, number) =>
+      getJson(send, registerPath(register, `records/${encodeURIComponent(number)}/instruments`), ["indexes"]),
     linkedFrom: (register, number) =>
       getJson(send, registerPath(register, `records/${encodeURIComponent(number)}/links`), ["linkedFrom"]),
     dayBook: (register, query = {}) =>

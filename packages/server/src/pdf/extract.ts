@@ -1,5 +1,5 @@
 /** The pages of an extract from a register: the record's content, its history, and how to verify it. */
-import type { ApplicationSummary, RegisterRecord, StepChange } from "@attestry/core/client";
+import type { ApplicationSummary, ParcelIndex, RegisterRecord, StepChange } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { formatDay, formatExactArea, formatTime } from "@attestry/core/internal/format";
 import { readOutline } from "@attestry/core/internal/outline";
@@ -19,6 +19,7 @@ import { formatIfDate, type TimeStyle } from "./localization.ts";
 import { createPaper } from "./paper.ts";
 import type { Letterhead, PaperNotice } from "./paper-heading.ts";
 import type { LabeledRow, PaperSection } from "./paper-sections.ts";
+import { parcelIndexMessages, parcelIndexSection } from "./parcel-index-section.ts";
 import { certificationOf } from "./profile-certification.ts";
 import { type RecoveryRemark, recoveryNoticesOf } from "./recovery-notice.ts";
 import { voidNoticesOf } from "./void-notice.ts";
@@ -32,6 +33,8 @@ export interface ExtractOptions extends TimeStyle {
   readonly force: LegalForce;
   /** Applications on the record; undefined if they are not public. */
   readonly pending: readonly Pick<ApplicationSummary, "application" | "name" | "lodgedAt">[] | undefined;
+  /** For land, what the office's recorder has on it. */
+  readonly parcelIndexes?: readonly ParcelIndex[] | undefined;
   readonly recoveries?: readonly RecoveryRemark[] | undefined;
   /** The log's origin. */
   readonly origin: string;
@@ -152,7 +155,7 @@ const toLabeledRow = (label: string, value: string, note?: string): LabeledRow =
 
 /** The record's parts in the profile's order. A part that the profile leaves out is printed unless it is empty. */
 function recordSections(options: ExtractOptions, text: ExtractFormatters): PaperSection[] {
-  const { record, profile, language } = options;
+  const { record, profile, language, parcelIndexes = [] } = options;
   const { messages, labelFor } = text;
   const formatValue = (name: string, value: string): string =>
     formatIfDate(value, options) ?? choiceLabel(profile, name, value, language);
@@ -171,12 +174,21 @@ function recordSections(options: ExtractOptions, text: ExtractFormatters): Paper
   const parcel = readOutline(geometry);
   const parts = new Map<string, Omit<PaperSection, "heading">>([
     ["holders", orNone(holderRows(record, text), messages.holders.none)],
-    ["entries", orNone(entryRows(record, text), messages.entries.none)],
+    [
+      "entries",
+      orNone(
+        entryRows(record, text),
+        parcelIndexes.length > 0 ? parcelIndexMessages[language].noEntries : messages.entries.none,
+      ),
+    ],
     ["parcels", { rows: parcels, parcel, remark: geometry && !parcel ? messages.parcels.notDrawn : undefined }],
     ["fields", { rows: fields }],
   ]);
   return [...new Set([...listedParts, ...parts.keys()])]
-    .map((part) => ({ heading: labelFor("parts", part), ...parts.get(part) }))
+    .flatMap((part): PaperSection[] => [
+      { heading: labelFor("parts", part), ...parts.get(part) },
+      ...(part === "entries" ? parcelIndexes.map((index) => parcelIndexSection(index, options)) : []),
+    ])
     .filter((section) => section.rows?.length || section.parcel || section.remark);
 }
 

@@ -78,7 +78,8 @@ async function findAnswer(
   if (contact !== "reached") return undefined;
   try {
     const paper = recordOfPaper(report);
-    if (paper !== undefined) return await connection.findRecordStanding?.(paper.register, paper.record);
+    if (paper !== undefined)
+      return withLaterInstruments(await connection.findRecordStanding?.(paper.register, paper.record), report);
     if (scanDigest === undefined || verdict !== "verified" || report.issuedBy?.capacity === "copy") return undefined;
     return await findScanStanding(scanDigest, connection);
   } catch (error) {
@@ -88,11 +89,22 @@ async function findAnswer(
   }
 }
 
+/** An extract of land lists the instruments that name it, so a later one replaces it, although its record is unchanged. */
+function withLaterInstruments(
+  answer: RecordAnswer | undefined,
+  { statement, entry, record }: Report,
+): RecordAnswer | undefined {
+  const change = answer?.instrumentsChanged;
+  const isExtract = record !== undefined && statement?.contentType === "application/pdf";
+  const isOutdated = change !== undefined && isExtract && (entry?.index ?? -1) < change.entryIndex;
+  return isOutdated ? { ended: { reason: "replaced", at: change.at }, ...answer } : answer;
+}
+
 /** A document with a seal or a proof of its own may have been recorded too, and then struck or released. */
 async function findScanStanding(digest: Uint8Array, connection: Registers): Promise<RecordAnswer | undefined> {
   if (connection.findPaper === undefined || (await connection.hasCounter?.()) === false) return undefined;
   const { steps, incomplete, behind } = await connection.findPaper(digest);
-  const recordings = steps.filter(({ name }) => name === "record" || name === "rescan");
+  const recordings = steps.filter(({ name, salt }) => name === "record" || salt !== undefined);
   if (recordings.length > 0) return recordStandingOfSteps(recordings);
   return incomplete || behind !== undefined ? { incomplete: true } : undefined;
 }

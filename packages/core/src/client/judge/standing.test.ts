@@ -66,6 +66,8 @@ test("a document has ended only if the whole effect of every step has", () => {
 test("an address without facts is in force only if its record is shown to be", () => {
   assert.deepEqual(standingOfVersion("current", {}), { state: "in_force" });
   assert.deepEqual(standingOfVersion("current", { isClosed: true }), { state: "unknown", cause: "register" });
+  const instrumentsChanged = { entryIndex: 7, at: "2026-06-01T00:00:00Z" };
+  assert.deepEqual(standingOfVersion("current", { instrumentsChanged }), { state: "unknown", cause: "register" });
   assert.deepEqual(standingOfVersion("unknown", {}), { state: "unknown", cause: "register" });
   assert.deepEqual(standingOfVersion("outdated", {}), { state: "ended", reason: "replaced" });
 });

@@ -55,7 +55,8 @@ export function worstStanding(standings: readonly Standing[]): Standing {
 /** The standing of a record's extracts of one version, by the notary's word alone. It is for an address without facts. */
 export function standingOfVersion(version: VersionStatus["standing"], answer: RecordAnswer | undefined): Standing {
   if (version === "outdated") return worstStanding([...standingsOfRecord(answer), ended({ reason: "replaced" })]);
-  const isKnown = version === "current" && answer !== undefined && !answer.isClosed;
+  // Extracts of one version of land may list different instruments, and an address does not say which extract it is of.
+  const isKnown = version === "current" && answer !== undefined && !answer.isClosed && !answer.instrumentsChanged;
   return worstStanding([...standingsOfRecord(answer), isKnown ? { state: "in_force" } : unknownStanding("register")]);
 }
 

@@ -28,10 +28,10 @@ export function describeClaims(summary: string, result: JudgeResult): string {
 }
 
 export function describeSteps(steps: readonly PaperStep[]): string {
-  const sentences = steps.map(({ register, record, name, day, ended }, index) => {
+  const sentences = steps.map(({ register, record, name, day, salt, ended }, index) => {
     const sentence = `${index === 0 ? "Registered" : "Also registered"} on ${register} ${record}, on ${day}, with the step "${name}".`;
     // A counter's steps say nothing by their names, so the standing tells of a release or a court's order.
-    if (ended === undefined || name === "record" || name === "rescan") return sentence;
+    if (ended === undefined || name === "record" || salt !== undefined) return sentence;
     return `${sentence} The step "${ended.name}" of ${ended.day} has ended ${ended.isPartly ? "part of " : ""}its effect.`;
   });
   return sentences.join(" ");

@@ -43,7 +43,7 @@ export const words = {
     entries: "Persons and notices",
     parcels: "Parcels",
     fields: "Particulars",
-    none: "There are none.",
+    none: "None is entered in this register.",
     /** As the paper says it. */
     wholeShare: "In full",
     notKept: "Not kept",

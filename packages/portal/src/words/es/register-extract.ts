@@ -43,7 +43,7 @@ export const words: typeof en = {
     entries: "Personas y anotaciones",
     parcels: "Parcelas",
     fields: "Datos",
-    none: "No hay ninguna.",
+    none: "No consta ninguna en este registro.",
     wholeShare: "En su totalidad",
     notKept: "No conservado",
     more: (left, all) =>

@@ -56,6 +56,7 @@ import { findStepsByDocument } from "./views/find-document-steps.ts";
 import { findNeighbours } from "./views/find-neighbours.ts";
 import { listApplications, listNews } from "./views/list-queries.ts";
 import { createOwnRecordService } from "./views/own-records.ts";
+import { listParcelIndexes, showParcelInstruments } from "./views/parcel-instruments.ts";
 import { showRecordStanding } from "./views/record-standing-view.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./views/register-view.ts";
 import { findLinkingRecords, searchRegister } from "./views/search-register.ts";
@@ -182,6 +183,8 @@ export function createRegisters(
       viewOf(register, viewer).seesInAllRecords(["record"]) ? listLostNumbers(context, register) : [],
     countSteps: async (register, query, viewer) => countSteps(context, viewOf(register, viewer), query),
     findStepsByDocument: (hash, viewerOfRegister) => findStepsByDocument(context, hash, viewerOfRegister),
+    listParcelInstruments: async (register, number, viewer) =>
+      showParcelInstruments(withCachedSecrets(context), viewOf(register, viewer), number),
     showStanding: (register, number, viewer, readScanHash) =>
       showRecordStanding(context, viewOf(register, viewer), number, readScanHash),
     findRecordNumbers: async (register, criterion, viewer) =>
@@ -284,7 +287,9 @@ export function createRegisters(
       );
     },
     issueExtract: async (register, number, options, viewer) =>
-      issueDocument(register, number, viewer, () => issueExtract(context, register, number, { ...options, notary })),
+      issueDocument(register, number, viewer, () =>
+        issueExtract(context, register, number, { ...options, notary }, listParcelIndexes),
+      ),
     issueCredential: async (register, number, options, viewer) =>
       issueDocument(register, number, viewer, () =>
         issueRecordCredential(context, register, number, { ...options, notary }),

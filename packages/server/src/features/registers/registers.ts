@@ -16,6 +16,7 @@ import type {
   MappedRecord,
   NameList,
   NameListQuery,
+  ParcelIndex,
   RecordStanding,
   RegisterNews,
   RegisterProfile,
@@ -115,6 +116,12 @@ export interface Registers extends OwnRecordService {
   countSteps(register: string, query: StepCountsQuery, viewer: Viewer): Promise<Shown<StepCounts>>;
   /** @param hash SHA-256 of a document */
   findStepsByDocument(hash: string, viewerOfRegister: ViewerOfRegister): Promise<DocumentSteps>;
+  /** The public instruments that name a record's land. @throws NOT_FOUND */
+  listParcelInstruments(
+    register: string,
+    number: string,
+    viewer: Viewer,
+  ): Promise<Shown<{ readonly indexes: readonly ParcelIndex[] }>>;
   /** What has become of a record, for those who check its papers. */
   showStanding(
     register: string,

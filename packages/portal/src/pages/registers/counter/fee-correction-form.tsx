@@ -30,6 +30,8 @@ export function FeeCorrectionForm({
   const { recorded, "counter-bill": billJson } = fieldValues;
   if (recorded === undefined || billJson === undefined) return null;
   const charged = parseBill(billJson);
+  // A document that was recorded again after a restore has an empty bill.
+  if (charged.lines.length === 0 && "paidEarlier" in JSON.parse(billJson)) return null;
   const instrument = {
     day: recorded.slice(0, 10),
     pages: Number(fieldValues["pages"] ?? 0),

@@ -219,10 +219,17 @@ function repeatsColumn({ name }: DayBookLine, field: string): boolean {
   return field === "recorded" || (name === "record" && ["kind", "fee", "copy"].includes(field));
 }
 
-/** The public gets the total, and staff each line too. */
-function FeeCell({ line: { changes, bill } }: { readonly line: DayBookLine }): VNode {
+/** The public gets the total, and staff each line too. A correction has its difference, so that the column adds up. */
+function FeeCell({ line: { changes, bill, previousFee } }: { readonly line: DayBookLine }): VNode {
   const { language } = useShell();
   const total = parseMoney(changes.find(({ verb, role }) => verb === "set" && role === "fee")?.text ?? "");
+  const previous = parseMoney(previousFee ?? "");
+  if (typeof total === "object" && typeof previous === "object")
+    return (
+      <td>
+        <strong>{formatAmount({ ...total, amount: total.amount - previous.amount }, language)}</strong>
+      </td>
+    );
   return (
     <td>
       {typeof total === "object" && <strong>{formatAmount(total, language)}</strong>}

@@ -20,6 +20,7 @@ import type { words as en } from "../../../words/en/register-extract.ts";
 import { LostNumbersPart } from "../counter/counter-part.tsx";
 import { Notice } from "../notice.tsx";
 import { fetchRules, isLostNumberError, registers } from "../register-client.ts";
+import { ParcelInstruments } from "../parcel-instruments.tsx";
 import { readRoute, recordHref } from "../register-hrefs.ts";
 import { StandingNotice } from "../standing-notice.tsx";
 import { formatTerm, registerTitleOf } from "../terms.ts";
@@ -142,6 +143,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
         />
       )}
       {paperResult?.paper && doubt === undefined && <ExtractFacts words={words} facts={paperResult.paper} />}
+      {pageData?.record && doubt === undefined && <ParcelInstruments register={register} number={number} />}
       {pageData && (
         <>
           <h2>{paperResult === undefined ? words.paper.heading : words.paper.fileHeading}</h2>

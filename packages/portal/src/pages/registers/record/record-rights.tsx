@@ -4,6 +4,7 @@ import { isByName, type RecordState, type Rules } from "@attestry/core/register"
 import type { VNode } from "preact";
 import { findReplaceableParties } from "../apply/step-forms.ts";
 import type { DisplayContext, RegisterWords } from "../display-context.ts";
+import { ParcelInstruments } from "../parcel-instruments.tsx";
 import { EntryList, HolderList } from "../record-state.tsx";
 import { applyHref, identificationHref } from "../register-hrefs.ts";
 import { SharePanel } from "../share-panel.tsx";
@@ -29,6 +30,7 @@ export function RecordRights({ words, terms, people, record, rules, state, isSta
   const ownersHeading = isClosed ? labels.lastOwners : labels.owners;
   const heading = isLand ? ownersHeading : labels.holders;
   const hasCharges = Object.values(rules?.entries ?? {}).some(({ ranked }) => ranked);
+  const noCharges = hasCharges && state.entries.length === 0 ? labels.noCharges : undefined;
   return (
     <section>
       {hasHolders && <h2>{heading}</h2>}
@@ -59,7 +61,11 @@ export function RecordRights({ words, terms, people, record, rules, state, isSta
         texts={new Map(record.entries.map(({ id, text }) => [id, text]))}
       />
       {/* That a title is clear is what a buyer came to learn. */}
-      {hasCharges && state.entries.length === 0 && <p>{labels.noCharges}</p>}
+      {isLand ? (
+        <ParcelInstruments register={register} number={number} noCharges={noCharges} />
+      ) : (
+        noCharges && <p>{noCharges}</p>
+      )}
     </section>
   );
 }

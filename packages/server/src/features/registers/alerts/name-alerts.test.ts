@@ -56,6 +56,22 @@ test("whatever a search finds for a person's whole name, an alert for that name 
   assert.deepEqual(alerts.sort(), found.sort(), `seed ${seed}`);
 });
 
+test("a new scan alerts those who follow one of the instrument's names", async (t) => {
+  const { counter, registers, letters, record } = await openOffice(t);
+  const number = await record(line("ZOMBARDI, FAY(TRSTEE)"));
+  const follower = { address: "fay@example.org", language: "en", name: "Fay L Zombardi" } as const;
+  await registers.mailAlerts.request(register, follower, anonymousViewer);
+  await registers.mailAlerts.confirm(/#confirm=([\w:-]+)/.exec(JSON.stringify(letters.at(-1)))?.[1] ?? "");
+  const { scan } = await counter.uploadScan(clerk, testPdf("Another page"));
+  await counter.rescan(clerk, number, { version: 1, note: "Folded", scan });
+  const [, alert] = await eventually(
+    () => letters,
+    ({ length }) => length > 1,
+    30_000,
+  );
+  assert.match(JSON.stringify(alert), new RegExp(number));
+});
+
 test("a recorder's index", async (t) => {
   const { registers, record, search } = await openOffice(t);
   const beginning = await record(line("DOERING, JANET"));

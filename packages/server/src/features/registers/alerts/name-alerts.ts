@@ -4,11 +4,11 @@
  * each mail.
  */
 import { createHash } from "node:crypto";
-import { rescanStepName } from "@attestry/core/internal/register";
 import { isGranted, partiesIn } from "@attestry/core/register";
 import { compareNames, parseName } from "../fields/names/compare-names.ts";
 import { wordsOf } from "../fields/search-words.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
+import { setsScan } from "../records/scan-hashes.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";
@@ -56,7 +56,6 @@ export async function isRecordedUnderName(
   const visibleRecord = stored && isGranted(view.grants, "names") ? await view.showRecord(stored) : undefined;
   const addedParties = new Set(partiesIn(step.change));
   const followedName = parseName(name);
-  const entries =
-    visibleRecord?.entries.filter(({ party = "" }) => step.name === rescanStepName || addedParties.has(party)) ?? [];
+  const entries = visibleRecord?.entries.filter(({ party = "" }) => setsScan(step) || addedParties.has(party)) ?? [];
   return entries.some((entry) => compareNames(followedName, parseName(entry.name ?? "")) !== undefined);
 }

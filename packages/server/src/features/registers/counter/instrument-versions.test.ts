@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import type { NewInstrument, Rescan } from "@attestry/core/client";
+import { formatDayBookTable } from "@attestry/core/internal/day-book";
 import { recordSubject } from "@attestry/core/register";
 import { noPdfText, paper, secretArea, textOf } from "../../../../test-kit/registers/counter.ts";
 import { clerk, openCounter } from "../../../../test-kit/registers/open-counter.ts";
@@ -104,6 +105,8 @@ test("versions of an instrument", { skip: noPdfText }, async (t) => {
     assert.match(receipt, /To be refunded +\$1,800\.00/);
     const lastLine = async (viewer = registrarViewer) =>
       (await registers.readDayBook(register, {}, viewer)).lines.at(-1);
+    const table = formatDayBookTable(await registers.readDayBook(register, {}, registrarViewer));
+    assert.match(table, /Transfer tax,.*,-2000\.00,/);
     assert.equal((await lastLine())?.bill?.total, 21_000);
     assert.equal((await lastLine())?.previousBill?.total, 201_000);
     assert.equal((await lastLine(anonymousViewer))?.previousBill, undefined);

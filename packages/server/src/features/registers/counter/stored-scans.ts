@@ -1,10 +1,11 @@
 /** A counter's scan as the vault's readers meet it: which instrument it is, and what its pages show. */
 
 import { AttestryError } from "@attestry/core";
-import { choiceLabel, hasCounter, isInRange, rescanStepName } from "@attestry/core/internal/register";
+import { choiceLabel, hasCounter, isInRange } from "@attestry/core/internal/register";
 import type { Actor, VaultObject } from "../../vault/vault.ts";
 import { type DocumentVault, readMimeWrapped } from "../applications/application-documents.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
+import { setsScan } from "../records/scan-hashes.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 import { createRegisterView } from "../views/register-view.ts";
@@ -99,7 +100,7 @@ export function createStoredScans(
         const steps = await reader.readSteps(register, number);
         const isArranged =
           record?.fields.some(({ name }) => name === "counter-pages") ||
-          steps.some(({ parsedStep }) => parsedStep.name === rescanStepName);
+          steps.slice(1).some(({ parsedStep }) => setsScan(parsedStep));
         const title = kind === undefined ? number : `${choiceLabel(profile, "kind", kind, language)} ${number}`;
         return { register, number, title, ...(pages !== undefined && !isArranged && { pages: Number(pages) }) };
       }

@@ -5,6 +5,7 @@ import { searchableFieldsOf } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { isGranted, partiesOf, type RecordState, type RegisterParty, recordsOf } from "@attestry/core/register";
 import { isSameNumber } from "../fields/names/identifiers.ts";
+import { matchParcel, shortParcelNumbersOf } from "../fields/names/parcel-numbers.ts";
 import { numberWordsOf, searchableFields } from "../fields/search-words.ts";
 import { exactRange, indexKeyOf } from "../store/index/index-keys.ts";
 import type { KeyCondition, SegmentFindOptions } from "../store/index/segment-list.ts";
@@ -60,7 +61,9 @@ export async function searchByNumber(
   search: RecordSearch,
   maxCandidates: number,
 ): Promise<SearchHit[]> {
-  const keys = numberWordsOf(search.text).map((word) => exactRange(indexKeyOf(search.register, "number", word)));
+  const keys = [search.text, ...shortParcelNumbersOf(search.text)]
+    .flatMap(numberWordsOf)
+    .map((word) => exactRange(indexKeyOf(search.register, "number", word)));
   const numbers = new Set<string>();
   for await (const batch of findCandidates(context, [keys])) {
     for (const number of batch) numbers.add(number);
@@ -147,8 +150,9 @@ async function matchRecord(
     text === ""
       ? { matching: searchedMentions.filter(() => role !== undefined), matchedBy: undefined }
       : matchTexts(searchedMentions);
-  const isNumber = ({ number }: { readonly number: string }): boolean => isSameNumber(number, text);
-  const hasNumber = isNumber(record) || (isGranted(grants, "parcels") && record.parcels.some(isNumber));
+  const hasNumber =
+    isSameNumber(record.number, text) ||
+    (isGranted(grants, "parcels") && record.parcels.some(({ number }) => matchParcel(number, text) !== undefined));
   const isFound =
     matching.length > 0 ||
     (role === undefined && (isKnownMatch || text === "" || hasNumber || matchedBy !== undefined));

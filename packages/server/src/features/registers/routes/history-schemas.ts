@@ -118,6 +118,39 @@ export const nameListSchema: TSchema = defineResource("NameList", "The names aro
   behind: behindSchema,
 });
 
+const bilingualSchema = Type.Object({ en: Type.String(), es: Type.String() });
+const indexChangeSchema = Type.Object({ entryIndex: uintSchema, at: timeSchema });
+
+export const parcelInstrumentsResponse: TSchema = Type.Object({
+  indexes: Type.Array(
+    defineResource("ParcelIndex", "What a recorder's index has on a record's land. An empty list proves nothing", {
+      register: Type.String(),
+      title: bilingualSchema,
+      instruments: Type.Array(
+        defineResource("ParcelInstrument", "A public instrument that names a parcel", {
+          number: Type.String(),
+          parcel: Type.String({ description: "The parcel's number as the index has it" }),
+          kind: Type.Optional(Type.String()),
+          kindLabel: Type.Optional(bilingualSchema),
+          day: optionalText("The day of recording"),
+          standing: Type.Union([
+            Type.Literal("recorded"),
+            Type.Literal("released"),
+            Type.Literal("void"),
+            Type.Literal("unknown"),
+          ]),
+          endedBy: optionalText("The number of the release, or of the court's order"),
+          lastChange: Type.Optional(indexChangeSchema),
+        }),
+      ),
+      hasLostNumbers: optionalFlag("A restore has lost some of its instruments"),
+      isClosed: optionalFlag("The index is not public, so its instruments are left out"),
+      incomplete: incompleteSchema,
+    }),
+  ),
+  behind: behindSchema,
+});
+
 export const linksResponse: TSchema = Type.Object({
   linkedFrom: Type.Array(
     defineResource("LinkingRecord", "A record that links to another", {
@@ -224,6 +257,10 @@ export const recordStandingSchema: TSchema = defineResource("RecordStanding", "W
   record: Type.String(),
   ended: Type.Optional(endingSchema),
   disputed: Type.Optional(endingSchema),
+  instrumentsChanged: Type.Optional({
+    ...indexChangeSchema,
+    description: "For land: the last change among the instruments that name it. Earlier extracts are replaced",
+  }),
   isPending: optionalFlag("It is not in force yet"),
   isClosed: optionalFlag("It is not public, so it may have ended in a way that this does not tell"),
   incomplete: incompleteSchema,

@@ -66,6 +66,22 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
       registers.browseNames(request.params.register, request.query, await viewerOf(registers, request)),
   });
 
+  app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/instruments", {
+    config: { limit: commonLimits.general },
+    schema: {
+      summary: "The recorded instruments that name a record's land",
+      description: "From each recorder's index of this notary, as far as the public may see them.",
+      params: recordParams,
+      response: { 200: schemas.parcelInstrumentsResponse },
+    },
+    handler: async (request) =>
+      registers.listParcelInstruments(
+        request.params.register,
+        request.params.number,
+        await viewerOf(registers, request),
+      ),
+  });
+
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/links", {
     config: { limit: commonLimits.general },
     schema: {

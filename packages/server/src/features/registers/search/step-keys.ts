@@ -6,6 +6,7 @@ import { isByName, isDay, type RecordState, recordsOf } from "@attestry/core/reg
 import { type IsAwaited, yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { parseName } from "../fields/names/compare-names.ts";
 import { nameKeysOf } from "../fields/names/name-keys.ts";
+import { shortParcelNumbersOf } from "../fields/names/parcel-numbers.ts";
 import { isLocationField } from "../fields/place-fields.ts";
 import { splitFieldValue } from "../fields/protected-field.ts";
 import { numberWordsOf, searchableWordsOf } from "../fields/search-words.ts";
@@ -126,7 +127,10 @@ function* keysOfRecord(
   textOf: TextOf,
 ): Generator<string> {
   yield indexKeyOf(register, "state", record.state);
-  for (const { number } of [record, ...record.parcels])
+  for (const number of [
+    record.number,
+    ...record.parcels.flatMap(({ number }) => [number, ...shortParcelNumbersOf(number)]),
+  ])
     for (const word of numberWordsOf(number)) yield indexKeyOf(register, "number", word);
   for (const { party } of record.entries) if (party && !isByName(party)) yield indexKeyOf(register, "key", party);
   for (const { source, role, hashes } of mentions) {

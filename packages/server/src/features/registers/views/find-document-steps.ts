@@ -1,7 +1,7 @@
 /** Finds the registered steps that a document supports. A hidden step is treated as if it did not exist. */
 import { encodeBase64Url } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
-import { endReasonOfStep, forceOf, hasCounterSteps, rescanStepName } from "@attestry/core/internal/register";
+import { endReasonOfStep, forceOf, hasCounterSteps } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   type Grants,
@@ -17,12 +17,12 @@ import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
 import { fieldsSetBy } from "../records/earlier-fields.ts";
 import { findDispute } from "../records/find-dispute.ts";
 import { findStepEnding } from "../records/find-step-ending.ts";
-import { computeScanHashes, maySeeScanHash, type ScanHashes } from "../records/scan-hashes.ts";
+import { computeScanHashes, maySeeScanHash, type ScanHashes, setsScan } from "../records/scan-hashes.ts";
 import { documentKey, exactRange } from "../store/index/index-keys.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import { findInstrumentEnding } from "./record-standing-view.ts";
+import { findInstrumentEnding } from "./instrument-ending.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./register-view.ts";
 
 /** One deed may be for several titles, and the file of an import supports thousands of steps. */
@@ -95,7 +95,7 @@ async function describeStep(
     const isScan = scan !== undefined && step.parsedStep.instruments.includes(scan.saltedHash);
     if (
       isScan
-        ? !(await maySeeScan(context, { record, history, index, grants }))
+        ? !(await maySeeScan(context, { record, history, index, grants }, scan))
         : !step.parsedStep.instruments.includes(hash)
     )
       return undefined;
@@ -113,7 +113,7 @@ async function describeStep(
       context,
       view,
       { record, history, index, grants },
-      isScan && hash,
+      isScan && { hash, saltedHash: scan.saltedHash },
     );
     return {
       register,
@@ -137,20 +137,23 @@ interface StepInRecord {
 }
 
 /** The position of the first later step that gave the instrument another file, or -1 if it has this step's file now. */
-function findReplacingScan({ history, index }: StepInRecord): number {
-  const [scanHash = ""] = history[index]?.parsedStep.instruments ?? [];
+function findReplacingScan({ history, index }: StepInRecord, saltedHash: Hash): number {
   const isOtherScan = ({ parsedStep }: HistoryStep): boolean =>
-    parsedStep.name === rescanStepName && !parsedStep.instruments.includes(scanHash);
-  const lastScan = history.findLast(({ parsedStep }) => parsedStep.name === rescanStepName);
+    setsScan(parsedStep) && !parsedStep.instruments.includes(saltedHash);
+  const lastScan = history.findLast(({ parsedStep }) => setsScan(parsedStep));
   if (lastScan === undefined || !isOtherScan(lastScan)) return -1;
   return history.findIndex((step, position) => position > index && isOtherScan(step));
 }
 
 /** A replaced scan keeps its hidden parts, although the new scan may have none. */
-async function maySeeScan(context: ReadContext, stepInRecord: StepInRecord): Promise<boolean> {
+async function maySeeScan(
+  context: ReadContext,
+  stepInRecord: StepInRecord,
+  { saltedHash }: ScanHashes,
+): Promise<boolean> {
   const { record, history, grants } = stepInRecord;
   if (!(await maySeeScanHash(context, record, grants))) return false;
-  const position = findReplacingScan(stepInRecord);
+  const position = findReplacingScan(stepInRecord, saltedHash);
   return (
     position < 0 || maySeeScanHash(context, { ...record, fields: fieldsSetBy(history.slice(0, position)) }, grants)
   );
@@ -163,12 +166,12 @@ interface StepOutcome extends Pick<PaperStep, "disputed" | "incomplete"> {
   };
 }
 
-/** What has become of the step's effect. @param scanHash set if the document is the counter's scan */
+/** What has become of the step's effect. @param scan set if the document is the counter's scan */
 async function describeOutcome(
   context: ReadContext,
   view: RegisterView,
   { record, history, index, grants }: StepInRecord,
-  scanHash: Hash | false,
+  scan: { readonly hash: Hash; readonly saltedHash: Hash } | false,
 ): Promise<StepOutcome> {
   const { rules } = view;
   if (hasCounterSteps(rules)) {
@@ -177,9 +180,9 @@ async function describeOutcome(
     if (ending?.step !== undefined)
       return { ending: { step: ending.step, details: { reason: ending.reason, instrument: ending.instrument } } };
     const replacingStep =
-      scanHash === false ? undefined : history[findReplacingScan({ record, history, index, grants })];
+      scan === false ? undefined : history[findReplacingScan({ record, history, index, grants }, scan.saltedHash)];
     if (replacingStep !== undefined) return { ending: { step: replacingStep, details: { reason: "replaced" } } };
-    const dispute = scanHash === false ? {} : await findDispute(context, scanHash);
+    const dispute = scan === false ? {} : await findDispute(context, scan.hash);
     return { ...dispute, ...((!isComplete || ending !== undefined) && { incomplete: true }) };
   }
   const ending = findStepEnding(rules, record, history, index);

@@ -8,13 +8,12 @@ import { extractKind } from "@attestry/core/map";
 import { type Grants, type Hash, isGranted, type RecordState, recordSubject } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { findDispute } from "../records/find-dispute.ts";
-import { findReleases } from "../records/find-release.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
 import { hasExpired, lastDayOf } from "../records/record-expiry.ts";
 import { maySeeScanHash } from "../records/scan-hashes.ts";
-import { findVoidingStep, readVoidingOrder } from "../records/voiding-order.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
+import { findInstrumentEnding } from "./instrument-ending.ts";
+import { findLastChange, listParcelIndexes } from "./parcel-instruments.ts";
 import type { RegisterView, Shown } from "./register-view.ts";
 
 type Answer = Omit<RecordStanding, "record">;
@@ -78,7 +77,12 @@ async function describeVisible(
   }
   const isConfirmed = isConfirmedByLedger((await compareWithLedger(context, record))?.state);
   const doubt = !isConfirmed && ({ incomplete: true } as const);
-  if (!hasCounterSteps(rules)) return { ...doubt };
+  if (!hasCounterSteps(rules)) {
+    const indexes = isGranted(grants, "parcels") ? await listParcelIndexes(context, record) : [];
+    const instrumentsChanged = findLastChange(indexes);
+    const isIncomplete = indexes.some(({ incomplete }) => incomplete);
+    return { ...doubt, ...(instrumentsChanged && { instrumentsChanged }), ...(isIncomplete && { incomplete: true }) };
+  }
   if (!isGranted(grants, "links")) return { isClosed: true, ...doubt };
   const history = await readHistory();
   const { ending, isComplete } = await findInstrumentEnding(context, view, record, history, grants);
@@ -90,36 +94,4 @@ async function describeVisible(
   const hiddenSince = (await maySeeScanHash(context, record, grants)) ? undefined : (history[0]?.entry ?? 0);
   const dispute = scanHash === undefined ? {} : await findDispute(context, scanHash, hiddenSince);
   return { ...dispute, ...doubt, ...(!isComplete && { incomplete: true }) };
-}
-
-export interface InstrumentEnding {
-  readonly reason: "void" | "released";
-  /** The number of the court's order, or of the release. */
-  readonly instrument: string;
-  /** Undefined if the viewer may not see it. */
-  readonly step: HistoryStep | undefined;
-}
-
-/** Whether a court has struck an instrument, or a release is recorded. The viewer must be granted its links. */
-export async function findInstrumentEnding(
-  context: ReadContext,
-  view: RegisterView,
-  record: RecordState,
-  history: readonly HistoryStep[],
-  grants: Grants,
-): Promise<{ readonly ending?: InstrumentEnding; readonly isComplete: boolean }> {
-  const ifShown = (step: HistoryStep | undefined, stepGrants: Grants): HistoryStep | undefined =>
-    step && isGranted(stepGrants, "step", step.parsedStep.name) ? step : undefined;
-  const order = await readVoidingOrder(context, record);
-  if (order !== undefined) {
-    const step = ifShown(await findVoidingStep(context, record, history), grants);
-    return { ending: { reason: "void", instrument: order, step }, isComplete: true };
-  }
-  // An answer that depended on a hidden release would reveal it.
-  if (!view.seesInAllRecords(["record", "links"])) return { isComplete: false };
-  const { releases, isComplete } = await findReleases(context, record);
-  const [release] = releases;
-  if (release === undefined) return { isComplete };
-  const [step] = await context.reader.readSteps(release.register, release.number);
-  return { ending: { reason: "released", instrument: release.number, step: ifShown(step, view.grants) }, isComplete };
 }

@@ -2,9 +2,11 @@
 
 import { AttestryError, tidyText } from "@attestry/core";
 import type { FoundRecord, LinkingRecord, SearchFilter } from "@attestry/core/client";
-import { normalizeRecordNumber } from "@attestry/core/internal/register";
+import { hasCounterSteps, normalizeRecordNumber } from "@attestry/core/internal/register";
 import { isDay, isGranted, type RecordState } from "@attestry/core/register";
-import type { Viewer } from "../records/audience/viewer.ts";
+import { matchParcel } from "../fields/names/parcel-numbers.ts";
+import { isLocationField } from "../fields/place-fields.ts";
+import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
 import { seesAllRecords, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { rankOf } from "../records/match-texts.ts";
 import { kindField } from "../records/mentions.ts";
@@ -21,12 +23,15 @@ import { searchRecords } from "../records/search-records.ts";
 import { exactRange, linkKey } from "../store/index/index-keys.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import { findNamingInstruments, isLandRegister, type Land, parcelNumbersOf } from "./naming-instruments.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./register-view.ts";
 
 /** The records that a search returns unless more are asked for. */
 const defaultLimit = 50;
 /** How many more records it checks at most. */
 const maxExtraCandidates = 1000;
+/** The most records of land whose instruments one search finds. */
+const maxLandRecords = 10;
 /** The most records that are listed as linking to one. */
 const maxLinkingRecords = 1000;
 
@@ -99,6 +104,7 @@ export async function searchRegister(
     await addHits(await searchByNumber(context, query, limit));
   const hits = await matchRecords(context, exactMatches, query, true);
   await addHits(hits);
+  if (usesIndex && hasCounterSteps(rules) && /\d/.test(text)) await addHits(await searchByLand(context, view, query));
   const isNumberMatch =
     hits.some(({ record }) => results.has(record.number)) && exactMatches.length <= limit && /^\S*\d\S*$/.test(text);
   if (!usesIndex || isNumberMatch || results.size > limit) return buildResult();
@@ -108,6 +114,33 @@ export async function searchRegister(
     await addHits(batch.value);
     if (results.size > limit) return buildResult();
   }
+}
+
+/** The land with that public address or parcel's number. An owner's name leads to none: it may be shielded at the counter. */
+async function findLand(context: ReadContext, text: string): Promise<Land[]> {
+  const lands: Land[] = [];
+  for (const register of context.ruleBook.registers) {
+    if (!(await isLandRegister(context, register))) continue;
+    const view = createRegisterView(context, register, anonymousViewer);
+    if (!view.seesInAllRecords(["record", "parcels"])) continue;
+    for (const found of (await searchRegister(context, view, text, { most: maxLandRecords })).records) {
+      const parcels = parcelNumbersOf(found);
+      const hasAddress = found.matches?.some(({ role }) => isLocationField(role));
+      const named = hasAddress ? parcels : parcels.filter((parcel) => matchParcel(parcel, text) !== undefined);
+      if (named.length > 0) lands.push({ register, parcels: named });
+    }
+  }
+  return lands;
+}
+
+/** The instruments that name the parcel at an address, or a parcel whose number is written in another way. */
+async function searchByLand(context: ReadContext, view: RegisterView, query: RecordSearch): Promise<SearchHit[]> {
+  const lands = await findLand(context, query.text);
+  const hits: SearchHit[] = [];
+  for (const land of lands.length > 0 ? lands : [{ parcels: [query.text] }])
+    for (const { record, line } of (await findNamingInstruments(context, view, land)).instruments)
+      hits.push(...(await matchRecords(context, [record], { ...query, text: line })));
+  return hits;
 }
 
 export interface LinkingRecords {

@@ -3,6 +3,7 @@
  * the record's full history, and sealed. Once the record changes, the log marks the extract as superseded.
  */
 
+import { isDeepStrictEqual } from "node:util";
 import {
   AttestryError,
   decodeHex,
@@ -15,7 +16,7 @@ import {
   sha256,
   withTreeEvidence,
 } from "@attestry/core";
-import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
+import type { ExtractStatus, ParcelIndex, RegisterRecord } from "@attestry/core/client";
 import { expiredState, legalForceOf } from "@attestry/core/internal/register";
 import { extractKind } from "@attestry/core/map";
 import {
@@ -81,6 +82,7 @@ interface RenderedExtract {
 const maxSteps = 500;
 
 /**
+ * @param listParcelIndexes gives what the public sees of the instruments that name a record's land
  * @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history too long for a proof file, and the errors of
  *   `RegisterContext.transact`
  */
@@ -89,10 +91,12 @@ export async function issueExtract(
   register: string,
   number: string,
   options: IssueExtractOptions,
+  listParcelIndexes: (context: ReadContext, record: RegisterRecord) => Promise<ParcelIndex[]>,
 ): Promise<IssuedExtract> {
   for (;;) {
     const record = await (options.describeRecord?.() ?? describeWholeRecord(context, register, number));
-    const rendered = await renderExtract(context, record, options);
+    const parcelIndexes = await listParcelIndexes(context, record);
+    const rendered = await renderExtract(context, record, parcelIndexes, options);
     const issued = await context.transact(async (tx) => {
       const storedRecord = await tx.reader.readRecord(register, number);
       if (storedRecord === undefined) throw recordNotFoundError(register, number);
@@ -101,7 +105,11 @@ export async function issueExtract(
         ? registerExtract(tx, storedRecord, rendered, options)
         : undefined;
     });
-    if (issued !== undefined) return issued; // otherwise the record changed while the PDF was rendered
+    // The record may have changed while the PDF was rendered, or an instrument may have been recorded on its land.
+    if (issued === undefined) continue;
+    const instrumentsOf = (indexes: readonly ParcelIndex[]) => indexes.map(({ instruments }) => instruments);
+    if (isDeepStrictEqual(instrumentsOf(await listParcelIndexes(context, record)), instrumentsOf(parcelIndexes)))
+      return issued;
   }
 }
 
@@ -149,6 +157,7 @@ export async function findExtractOfVersion(
 async function renderExtract(
   context: ReadContext,
   record: RegisterRecord,
+  parcelIndexes: readonly ParcelIndex[],
   { notary, language, baseUrl }: IssueExtractOptions,
 ): Promise<RenderedExtract> {
   const { reader, ruleBook, profiles, issuer, now } = context;
@@ -173,6 +182,7 @@ async function renderExtract(
     title,
     force: legalForceOf(currentRules, record.state),
     pending,
+    parcelIndexes,
     recoveries: await findRecoveryRemarks(context, record),
     origin: notary.origin,
     language,

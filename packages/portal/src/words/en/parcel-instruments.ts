@@ -1,0 +1,16 @@
+/** English words for the recorded documents that name a parcel. */
+export const words = {
+  noEntries:
+    "No mortgage, restriction or notice is entered in this register. They may also be among the recorded documents below.",
+  heading: "Recorded documents that name this parcel",
+  indexedAs: (parcel: string): string => `Indexed under ${parcel}`,
+  released: "Released by",
+  void: "Void by the court order",
+  unknown: "Whether it still holds could not be checked.",
+  nothingFound: "A search of the index by this parcel’s number found no public document.",
+  limits:
+    "This is not a title search. It leaves out documents that are withheld from the public, or indexed only under a name or another number.",
+  incomplete: "The index could not be searched in full, so documents may be missing here. Try again later.",
+  lost: "The office lost some entries of this index, so a document may be missing here. Ask the office.",
+  closed: "This page leaves these documents out, since their index is not public. Ask the office for a search.",
+};

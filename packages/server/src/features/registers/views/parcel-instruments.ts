@@ -1,0 +1,129 @@
+/**
+ * What the office's recorder has on a record's land, for its page, its extract and that extract's standing. An extract is
+ * passed on, so everybody gets what the public may see, and the list names no person.
+ */
+import type { ParcelIndex, ParcelInstrument } from "@attestry/core/client";
+import {
+  choiceLabel,
+  feeCorrectionStepName,
+  forceOf,
+  localize,
+  type Profile,
+  rescanStepName,
+} from "@attestry/core/internal/register";
+import { isGranted, type RecordState } from "@attestry/core/register";
+import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { anonymousViewer } from "../records/audience/viewer.ts";
+import { listLostNumbers } from "../records/lost-numbers.ts";
+import { dayField, kindField } from "../records/mentions.ts";
+import { decryptMentions } from "../records/record-history.ts";
+import { readProfile } from "../store/state/profile-store.ts";
+import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
+import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import { findInstrumentEnding } from "./instrument-ending.ts";
+import {
+  findNamingInstruments,
+  isLandRegister,
+  listInstrumentRegisters,
+  type NamingInstrument,
+  parcelNumbersOf,
+  seesIndexLines,
+} from "./naming-instruments.ts";
+import { createRegisterView, type RegisterView, type Shown } from "./register-view.ts";
+
+/** These steps change nothing that the list says. */
+const neutralSteps: readonly string[] = ["shield", rescanStepName, feeCorrectionStepName];
+
+const inBothLanguages = (textIn: (language: string) => string) => ({ en: textIn("en"), es: textIn("es") });
+
+async function describeInstrument(
+  context: ReadContext,
+  view: RegisterView,
+  profile: Profile,
+  { record, grants, line }: NamingInstrument,
+): Promise<ParcelInstrument> {
+  const history = await context.reader.readSteps(record.register, record.number);
+  const mentions = await decryptMentions(context, record, [], grants, new Set([kindField, dayField]));
+  const textOf = (field: string) => mentions.find(({ source, role }) => source === "field" && role === field)?.text;
+  const [kind, day] = [textOf(kindField), textOf(dayField)?.slice(0, 10)];
+  const { ending, isComplete } = isGranted(grants, "links")
+    ? await findInstrumentEnding(context, view, record, history, grants)
+    : { isComplete: false };
+  const steps = history.filter(
+    ({ parsedStep: { name } }) => isGranted(grants, "step", name) && !neutralSteps.includes(name),
+  );
+  const lastStep = [...steps, ...(ending?.step ? [ending.step] : [])].toSorted((a, b) => a.entry - b.entry).at(-1);
+  return {
+    number: record.number,
+    parcel: line,
+    ...(kind && { kind, kindLabel: inBothLanguages((language) => choiceLabel(profile, kindField, kind, language)) }),
+    ...(day && { day }),
+    standing: ending?.reason ?? (isComplete && forceOf(view.rules, record.state) === "full" ? "recorded" : "unknown"),
+    ...(ending && { endedBy: ending.instrument }),
+    ...(lastStep && { lastChange: { entryIndex: lastStep.entry, at: toIsoTime(lastStep.registeredStep.entered) } }),
+  };
+}
+
+/**
+ * One list for each recorder's index of the office, the oldest instrument first. There is none for a record that is not of
+ * land. The caller's viewer must be granted the record's parcels.
+ */
+export async function listParcelIndexes(
+  context: ReadContext,
+  record: Pick<RecordState, "register" | "number" | "parcels">,
+): Promise<ParcelIndex[]> {
+  const { searchIndex } = context;
+  const registers = listInstrumentRegisters(context);
+  if (registers.length === 0 || !(await isLandRegister(context, record.register))) return [];
+  const isIndexWhole = (await searchIndex.catchUp()) && (await searchIndex.checkComplete().catch(skipMismatch(false)));
+  return Array.fromAsync(registers, async (register): Promise<ParcelIndex> => {
+    const view = createRegisterView(context, register, anonymousViewer);
+    const profile = await readProfile(context, register);
+    const title = inBothLanguages((language) => localize(profile.title, language) ?? view.rules.title);
+    if (!seesIndexLines(view)) return { register, title, instruments: [], isClosed: true };
+    const found = await findNamingInstruments(context, view, {
+      register: record.register,
+      parcels: parcelNumbersOf(record),
+    });
+    const described = await Array.fromAsync(found.instruments, (instrument) =>
+      describeInstrument(context, view, profile, instrument).catch(skipMismatch(undefined)),
+    );
+    const instruments = described
+      .filter((instrument) => instrument !== undefined)
+      .sort((a, b) => (a.day ?? "").localeCompare(b.day ?? "") || a.number.localeCompare(b.number));
+    const isComplete = isIndexWhole && found.isComplete && instruments.length === described.length;
+    const hasLostNumbers = (await listLostNumbers(context, register)).length > 0;
+    return {
+      register,
+      title,
+      instruments,
+      ...(hasLostNumbers && { hasLostNumbers }),
+      ...(!isComplete && { incomplete: true }),
+    };
+  });
+}
+
+/** The newest step that changed what the lists say. An extract from before it is out of date. */
+export function findLastChange(indexes: readonly ParcelIndex[]): ParcelInstrument["lastChange"] {
+  return indexes
+    .flatMap(({ instruments }) => instruments.flatMap(({ lastChange }) => lastChange ?? []))
+    .sort((a, b) => a.entryIndex - b.entryIndex)
+    .at(-1);
+}
+
+/** @throws NOT_FOUND, also for a hidden record */
+export async function showParcelInstruments(
+  context: ReadContext,
+  view: RegisterView,
+  number: string,
+): Promise<Shown<{ readonly indexes: readonly ParcelIndex[] }>> {
+  const record = await view.readRecord(number);
+  const answer =
+    record &&
+    (await view.describeRecords([record], async ([grants = []]) => {
+      if (!isGranted(grants, "record")) return undefined;
+      return { indexes: isGranted(grants, "parcels") ? await listParcelIndexes(context, record) : [] };
+    }));
+  if (answer === undefined) throw recordNotFoundError(view.rules.register, number);
+  return answer;
+}
