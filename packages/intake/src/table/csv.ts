@@ -25,7 +25,9 @@ export function readCsvLines(text: string, separator: string): Row[] {
       [offset, row] = [end + 1, row + 1];
       continue;
     }
-    const { cells, nextOffset } = readQuotedLine(normalized, separator, offset, row);
+    const quotedLine = readQuotedLine(normalized, separator, offset);
+    if (quotedLine === undefined) throw badFileError(["open-quote", row]);
+    const { cells, nextOffset } = quotedLine;
     lines.push({ row, cells });
     row += normalized.slice(offset, nextOffset).split("\n").length - 1;
     offset = nextOffset;
@@ -33,34 +35,45 @@ export function readCsvLines(text: string, separator: string): Row[] {
   return lines;
 }
 
-/** Reads a line whose cells may be quoted and contain line breaks. `nextOffset`: where the following line begins. */
+/** The cells of one row. Undefined if a quoted cell does not end, or if it spans lines and ends in the middle of a cell. */
+export function readCsvCells(text: string, separator: string): string[] | undefined {
+  const line = readQuotedLine(text, separator, 0);
+  return line?.hasStrayQuote && text.includes("\n") ? undefined : line?.cells;
+}
+
+/**
+ * Reads a line whose cells may be quoted and contain line breaks; undefined if a quoted cell does not end.
+ * `nextOffset`: where the following line begins. `hasStrayQuote`: a cell goes on after its closing quotation mark.
+ */
 function readQuotedLine(
   text: string,
   separator: string,
   start: number,
-  row: number,
-): { cells: string[]; nextOffset: number } {
+): { cells: string[]; nextOffset: number; hasStrayQuote: boolean } | undefined {
   const cells: string[] = [];
+  let hasStrayQuote = false;
   for (let offset = start; ; offset += separator.length) {
     let cell = "";
     if (text[offset] === '"') {
-      const end = findClosingQuote(text, offset, row);
+      const end = findClosingQuote(text, offset);
+      if (end < 0) return undefined;
       cell = text.slice(offset + 1, end).replaceAll('""', '"');
       offset = end + 1;
+      hasStrayQuote ||= offset < text.length && !text.startsWith(separator, offset);
     }
     const lineEnd = indexOrEnd(text, "\n", offset);
     const cellEnd = Math.min(indexOrEnd(text, separator, offset), lineEnd);
     cells.push(cell + text.slice(offset, cellEnd));
-    if (cellEnd === lineEnd) return { cells, nextOffset: lineEnd + 1 };
+    if (cellEnd === lineEnd) return { cells, nextOffset: lineEnd + 1, hasStrayQuote };
     offset = cellEnd;
   }
 }
 
-function findClosingQuote(text: string, start: number, row: number): number {
+/** Returns -1 if there is none. */
+function findClosingQuote(text: string, start: number): number {
   for (let offset = start + 1; ; offset += 2) {
     offset = text.indexOf('"', offset);
-    if (offset < 0) throw badFileError(["open-quote", row]);
-    if (text[offset + 1] !== '"') return offset;
+    if (offset < 0 || text[offset + 1] !== '"') return offset;
   }
 }
 

@@ -1,0 +1,178 @@
+/** What one row of an export says of a record, and how the rows of a record are joined. */
+import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
+import { parseShare, type Share } from "../register/share.ts";
+import { isReason } from "../words/reason.ts";
+import type { FeedTable } from "./feed-mapping.ts";
+import { BadCellError, createValueReader, type FeedValue, type TableColumns } from "./feed-value.ts";
+import type { StreamedRow } from "./stream-rows.ts";
+
+export const badRowCodes = [
+  "width",
+  "quote",
+  "encoding",
+  "date",
+  "code",
+  "damaged",
+  "share",
+  "no_number",
+  "no_document",
+  "twice",
+] as const;
+
+/** A row that keeps its record from being taken. It holds no cell's text but the number. */
+export interface BadRow {
+  readonly code: (typeof badRowCodes)[number];
+  /** The table's position in the mapping. */
+  readonly table: number;
+  readonly row: number;
+  readonly column?: string | undefined;
+  /** The record's number, if that can be read. */
+  readonly number?: string | undefined;
+}
+
+export interface ExportedRecord {
+  readonly record: OldRecord;
+  /** Its first row in the first table. */
+  readonly row: number;
+  readonly isCorrection: boolean;
+  readonly isDeleted: boolean;
+  /** The names of its files, which may have a `*`. */
+  readonly filePatterns: readonly string[];
+}
+
+/** It is plain JSON. */
+export interface RowPart {
+  table: number;
+  row: number;
+  fault?: Pick<BadRow, "code" | "column">;
+  number?: string;
+  state?: string;
+  isCorrection?: true;
+  isDeleted?: true;
+  fields?: Record<string, string>;
+  entries?: OldEntry[];
+  holders?: { name: string; share?: Share }[];
+  parcels?: string[];
+  refers?: string[];
+  files?: string[];
+}
+
+/** Returns a function that reads a row. Its id is empty if it cannot be read. @throws as `createValueReader` */
+export function createPartReader(
+  mapping: FeedTable,
+  table: number,
+  columns: TableColumns & { readonly width: number },
+): (row: StreamedRow) => { readonly id: string; readonly part: RowPart } {
+  const text = (value: FeedValue | undefined) => createValueReader(value, columns);
+  const key = (value: FeedValue | undefined) => createValueReader(value, columns, true);
+  const readId = key(mapping.id ?? mapping.number);
+  const readNumber = key(mapping.number);
+  const readState = text(mapping.state);
+  const readCorrection = text(mapping.correction);
+  const readDeleted = text(mapping.deleted);
+  const fields = Object.entries(mapping.fields ?? {}).map(([name, value]) => ({ name, read: text(value) }));
+  const entries = mapping.entries?.map(({ kind, name }) => ({ readKind: text(kind), readName: text(name) }));
+  const holders = mapping.holders?.map(({ name, share }) => ({ readName: text(name), readShare: text(share) }));
+  const lists = (["parcels", "refers", "files"] as const).flatMap((list) =>
+    mapping[list] === undefined ? [] : { list, readers: mapping[list].map(key) },
+  );
+
+  function readValues(cells: readonly string[], part: RowPart): void {
+    if (readDeleted(cells) !== "") {
+      part.isDeleted = true;
+      return;
+    }
+    if (readCorrection(cells) !== "") part.isCorrection = true;
+    if (mapping.state !== undefined) part.state = readState(cells);
+    if (fields.length > 0) part.fields = Object.fromEntries(fields.map(({ name, read }) => [name, read(cells)]));
+    for (const { list, readers } of lists) part[list] = readers.flatMap((read) => read(cells) || []);
+    if (entries !== undefined)
+      part.entries = entries.flatMap(({ readKind, readName }) => {
+        const name = readName(cells);
+        return name === "" ? [] : { kind: readKind(cells), name };
+      });
+    if (holders !== undefined)
+      part.holders = holders.flatMap(({ readName, readShare }) => {
+        const name = readName(cells);
+        if (name === "") return [];
+        if (readShare(cells) === "") return { name };
+        const share = parseShare(readShare(cells));
+        if (!isReason(share)) return { name, share };
+        part.fault = { code: "share" };
+        return [];
+      });
+  }
+
+  return ({ row, cells, fault }) => {
+    const part: RowPart = { table, row };
+    if (fault !== undefined || cells.length !== columns.width) part.fault = { code: fault ?? "width" };
+    let id = "";
+    try {
+      id = readId(cells);
+      if (table === 0) part.number = readNumber(cells);
+      if (id === "" || part.number === "") part.fault ??= { code: "no_number" };
+      if (part.fault === undefined) readValues(cells, part);
+    } catch (error) {
+      if (!(error instanceof BadCellError)) throw error;
+      part.fault ??= { code: error.fault, column: error.column };
+    }
+    return { id, part };
+  };
+}
+
+function withoutRepeats<T>(items: T[], keyOf: (item: T) => string): T[] {
+  return items.length < 2 ? items : [...new Map(items.map((item) => [keyOf(item), item])).values()];
+}
+
+/** Further tables may have several rows with a value for one field, such as the lines of a legal description. */
+function joinFields(parts: readonly RowPart[]): Record<string, string> {
+  const fields: Record<string, string> = {};
+  for (const part of parts)
+    for (const [name, value] of Object.entries(part.fields ?? {})) {
+      const earlier = Object.hasOwn(fields, name) ? (fields[name] as string) : "";
+      if (value !== "" && earlier !== value) fields[name] = earlier === "" ? value : `${earlier}; ${value}`;
+    }
+  return fields;
+}
+
+const summarize = ({ number, state, isDeleted, fields }: RowPart): string =>
+  JSON.stringify([number, state, isDeleted, fields]);
+
+/**
+ * One bad row refuses the whole record, since a record without one of its names would look complete.
+ * @param parts the rows that share an id, in the order of the tables and their rows
+ */
+export function joinParts(parts: readonly RowPart[]): ExportedRecord | BadRow {
+  const first = parts[0] as RowPart;
+  const number = first.number || undefined;
+  const toBadRow = ({ table, row }: RowPart, fault: NonNullable<RowPart["fault"]>): BadRow => ({
+    ...fault,
+    table,
+    row,
+    number,
+  });
+  const badPart = parts.find(({ fault }) => fault !== undefined);
+  if (badPart?.fault !== undefined) return toBadRow(badPart, badPart.fault);
+  if (number === undefined) return toBadRow(first, { code: "no_document" });
+  const twin = parts.find((part) => part !== first && part.table === 0 && summarize(part) !== summarize(first));
+  if (twin !== undefined) return toBadRow(twin, { code: "twice" });
+  const listOf = (list: "parcels" | "refers" | "files"): string[] =>
+    withoutRepeats(parts.flatMap((part) => part[list] ?? []), String);
+  const holders = withoutRepeats(parts.flatMap((part) => part.holders ?? []), ({ name }) => name);
+  const entries = withoutRepeats(parts.flatMap((part) => part.entries ?? []), ({ kind, name }) => `${kind}\n${name}`);
+  return {
+    record: {
+      number,
+      ...(first.state && { state: first.state }),
+      holders: holders.map(({ name, share }): OldHolder => ({ name, share: share ?? [1, holders.length] })),
+      parcels: listOf("parcels").map((parcel) => ({ number: parcel })),
+      entries,
+      fields: joinFields(parts),
+      refers: listOf("refers"),
+    },
+    row: first.row,
+    isCorrection: parts.some(({ isCorrection }) => isCorrection),
+    isDeleted: parts.some(({ table, isDeleted }) => isDeleted && table === 0),
+    filePatterns: listOf("files"),
+  };
+}
