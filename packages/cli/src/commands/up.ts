@@ -60,6 +60,7 @@ interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOption
   readonly publicUrl?: string;
   readonly trustProxy?: string;
   readonly alertsWithin?: string;
+  readonly feeds?: string;
   readonly auditEvery: string;
   readonly clockIsRight?: boolean;
   readonly serveOnly?: boolean;
@@ -169,6 +170,7 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
     ...(options.alertsWithin === undefined
       ? {}
       : { alertNetworks: parseNetworks(options.alertsWithin, "--alerts-within") }),
+    feedsFolder: options.feeds,
     networks: createNetworkPlanner(options.network),
     ...parseAuditSchedule(options.auditEvery),
     ...(options.clockIsRight === true && { clockIsRight: true }),

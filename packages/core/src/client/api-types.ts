@@ -375,7 +375,7 @@ export interface Case {
 export interface CheckItem {
   /** The check's name, as in `attestry doctor` and the metrics */
   readonly check: string;
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "feed-working" | "feed-unapproved" | "feed-overdue" | "feed-unreadable" | "feed-alarm" | "feed-differs" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -761,6 +761,152 @@ export interface FeeCorrection {
   }[];
   /** Nothing is recorded if the fees come to another total */
   readonly expectedTotal?: number;
+}
+
+/** A difference that a person must accept or reject */
+export interface FeedAlarm {
+  /** An id of 32 hexadecimal digits */
+  readonly id: string;
+  readonly kind: "changed" | "file" | "vanished";
+  readonly state: "open" | "accepted" | "rejected";
+  /** The night that raised it */
+  readonly night: string;
+  /** ISO 8601 */
+  readonly raisedAt: string;
+  /** The start of the last night that had this difference */
+  readonly lastSeenAt?: string;
+  /** Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each */
+  readonly count?: number;
+  /** Absent if the caller may not know it */
+  readonly number?: string;
+  /** With values, if the caller may see them */
+  readonly differences: readonly FeedDifference[];
+  readonly obstacle?: FeedObstacle;
+  readonly decided?: {
+    readonly who: string;
+    readonly reason: string;
+    /** ISO 8601 */
+    readonly time: string;
+  };
+}
+
+/** What has become of an export's records */
+export interface FeedCounts {
+  readonly added: number;
+  readonly corrected: number;
+  readonly unchanged: number;
+  readonly refused: number;
+  /** Differences that wait for a person */
+  readonly alarming: number;
+  /** Differences that a person has rejected before */
+  readonly rejected: number;
+  /** Rows of an older export that later versions have replaced */
+  readonly outdated: number;
+}
+
+/** One way in which an export differs from a record */
+export interface FeedDifference {
+  /** `record`: its values differ, and cannot be compared one by one */
+  readonly part: "field" | "entry" | "holder" | "parcel" | "reference" | "state" | "file" | "record";
+  /** The field, or the kind of entry */
+  readonly name?: string;
+  readonly before?: string;
+  readonly after?: string;
+}
+
+/** A record of a night that was not just unchanged */
+export interface FeedLine {
+  readonly outcome: "added" | "corrected" | "refused" | "alarming" | "rejected" | "outdated";
+  /** Absent if the row has none, or the caller may not know it */
+  readonly number?: string;
+  /** The parts that differ, such as `field kind` */
+  readonly changed?: readonly string[];
+  readonly refusal?: FeedRefusal;
+  /** An id of 32 hexadecimal digits */
+  readonly alarm?: string;
+}
+
+/** One export, and what has become of it */
+export interface FeedNight {
+  /** An id of 32 hexadecimal digits */
+  readonly id: string;
+  /** The name of the export's folder */
+  readonly name: string;
+  /** `older`: a later export was taken before, so this one changes no record */
+  readonly state: "running" | "taken" | "older" | "unreadable";
+  /** When its tables were written. ISO 8601 */
+  readonly exportedAt: string;
+  /** ISO 8601 */
+  readonly startedAt: string;
+  /** ISO 8601 */
+  readonly endedAt?: string;
+  readonly counts: FeedCounts;
+  readonly missingColumn?: {
+    readonly file: string;
+    readonly column: string;
+  };
+}
+
+/** A night with its lists */
+export interface FeedNightReport {
+  readonly night: FeedNight;
+  /** The first 1,000 of each outcome. Absent while it runs, or if they are lost */
+  readonly lines?: readonly FeedLine[];
+}
+
+/** Why an alarm cannot be accepted now */
+export interface FeedObstacle {
+  /** Somebody has `signed` a step since; values were `erased` or shielded; an application is `pending`; the `rules` do not allow the change; the feed has changed the record since (`outdated`); the alarm's details are `lost` */
+  readonly code: "signed" | "erased" | "pending" | "rules" | "outdated" | "lost";
+}
+
+/** Why a row was not taken. It quotes no value */
+export interface FeedRefusal {
+  readonly code: "width" | "quote" | "encoding" | "date" | "code" | "damaged" | "share" | "no_number" | "no_document" | "twice" | "file_missing" | "file_unreadable" | "value" | "state" | "not_own" | "rules";
+  /** The table's position in the mapping, from 0 */
+  readonly table?: number;
+  /** The line in that table, from 1 */
+  readonly row?: number;
+  readonly column?: string;
+  readonly field?: string;
+  /** What the register's rules say, in English */
+  readonly detail?: string;
+}
+
+/** Where a feed's exports come from, and how they are read */
+export interface FeedSettings {
+  /** Where its records go */
+  readonly target: "register";
+  /** The name of a folder in the notary's folder for feeds: letters, digits, hyphens and underscores */
+  readonly folder?: string;
+  /** The id of the token that may send exports */
+  readonly sender?: string;
+  /** After how many hours an export is missing. Default 36 */
+  readonly overdueHours?: number;
+  /** The tables and their columns (docs/format/feed.md) */
+  readonly mapping: unknown;
+}
+
+/** A feed */
+export interface FeedState {
+  readonly name: string;
+  readonly settings?: FeedSettings;
+  /** Settings that are not approved yet. Until then, `settings` apply, if there are any */
+  readonly proposed?: {
+    readonly settings: FeedSettings;
+    /** The change of the register's rules; absent if it has lapsed */
+    readonly proposal?: string;
+  };
+  readonly lastNight?: FeedNight;
+  /** If an export is missing: when the last one was written */
+  readonly overdueSince?: string;
+  readonly openAlarms: number;
+  /** An export that is not complete, as this notary has last seen it */
+  readonly waiting?: {
+    readonly name: string;
+    readonly code: "no_folder" | "no_table" | "no_done_file" | "changing";
+    readonly file?: string;
+  };
 }
 
 /** A record that a search found */

@@ -21,6 +21,7 @@ export {
 } from "./counter-fields.ts";
 export { describeVoid } from "./describe-void.ts";
 export { readHistory } from "./extract-history.ts";
+export { type FeedStepKind, feedStepKindOf, feedStepNameOf, isImportStepName, removedState } from "./feed-steps.ts";
 export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
 export { needsNewVerifier } from "./needs-new-verifier.ts";
 export {
@@ -62,5 +63,6 @@ export { normalizeRecordNumber } from "./record-numbers.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
 export { renameRules } from "./rename-rules.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
+export { compareFractions, type Fraction, subtractFractions, toFraction, toShare } from "./share.ts";
 export { findSoleHolderWarning, isRequiredForAmendment } from "./sole-holders.ts";
 export { endReasonOfStep } from "./step-end-reasons.ts";

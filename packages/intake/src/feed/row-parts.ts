@@ -157,9 +157,18 @@ export function joinParts(parts: readonly RowPart[]): ExportedRecord | BadRow {
   const twin = parts.find((part) => part !== first && part.table === 0 && summarize(part) !== summarize(first));
   if (twin !== undefined) return toBadRow(twin, { code: "twice" });
   const listOf = (list: "parcels" | "refers" | "files"): string[] =>
-    withoutRepeats(parts.flatMap((part) => part[list] ?? []), String);
-  const holders = withoutRepeats(parts.flatMap((part) => part.holders ?? []), ({ name }) => name);
-  const entries = withoutRepeats(parts.flatMap((part) => part.entries ?? []), ({ kind, name }) => `${kind}\n${name}`);
+    withoutRepeats(
+      parts.flatMap((part) => part[list] ?? []),
+      String,
+    );
+  const holders = withoutRepeats(
+    parts.flatMap((part) => part.holders ?? []),
+    ({ name }) => name,
+  );
+  const entries = withoutRepeats(
+    parts.flatMap((part) => part.entries ?? []),
+    ({ kind, name }) => `${kind}\n${name}`,
+  );
   return {
     record: {
       number,

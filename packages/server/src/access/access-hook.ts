@@ -40,8 +40,9 @@ export function addAccessHook(app: FastifyInstance, identify: IdentifyRequest): 
     if (permission === undefined && (hasOwnTokens || !hasCredentials(request))) return done();
     identify(request)
       .then((principal) => {
-        request.principal =
-          principal && withRegisterRoles(principal, (request.params as { register?: string }).register);
+        // A register's feed has the register's name.
+        const { feed, register = feed } = request.params as { register?: string; feed?: string };
+        request.principal = principal && withRegisterRoles(principal, register);
         if (permission !== undefined) checkPermission(request, permission);
       })
       .catch((error: unknown) => {

@@ -89,6 +89,10 @@ export interface AccessTables {
     cosigned_at: number;
     seal: string | null;
   };
+  feeds: { name: string; definitions: string };
+  feed_nights: { id: string; feed: string; summary: string };
+  feed_alarms: { id: string; feed: string; summary: string };
+  feed_details: { id: string; content: string; seal: string | null };
   actions: { sequence: Generated<number>; event: Uint8Array; entry_index: number | null };
   invitations: { key: string; name: string; by: string; kind: string; expires_at: number; seal: string | null };
 }
@@ -284,6 +288,13 @@ async function addNumberGaps({ createTable }: Migrator): Promise<void> {
   await createTable("number_gaps", { columns: { register: "name", content: "long" }, key: ["register"] });
 }
 
+async function addFeeds({ createTable }: Migrator): Promise<void> {
+  await createTable("feeds", { columns: { name: "name", definitions: "long" }, key: ["name"] });
+  for (const table of ["feed_nights", "feed_alarms"])
+    await createTable(table, { columns: { id: "id", feed: "name", summary: "long" }, key: ["id"] });
+  await createTable("feed_details", { columns: { id: "id", content: "long", "seal?": "text" }, key: ["id"] });
+}
+
 const updateAndDelete = ["UPDATE", "DELETE"] as const;
 
 export const accessSchema: DatabaseSchema<AccessTables> = {
@@ -307,6 +318,10 @@ export const accessSchema: DatabaseSchema<AccessTables> = {
     request_keys: { allowedChanges: ["DELETE"], sharedName: "access_request_key", isOptional: true },
     pairings: { allowedChanges: ["UPDATE"], sharedName: "access_pairing", isOptional: true },
     witnessed_logs: { allowedChanges: updateAndDelete, sharedName: "access_witnessed_log", isOptional: true },
+    feeds: { allowedChanges: ["UPDATE"], sharedName: "access_feed", isOptional: true },
+    feed_nights: { allowedChanges: ["UPDATE"], sharedName: "access_feed_night", isOptional: true },
+    feed_alarms: { allowedChanges: ["UPDATE"], sharedName: "access_feed_alarm", isOptional: true },
+    feed_details: { allowedChanges: updateAndDelete, sharedName: "access_feed_detail", isOptional: true },
   },
   migrations: [
     { up: createTables },
@@ -321,5 +336,6 @@ export const accessSchema: DatabaseSchema<AccessTables> = {
     { up: ({ widenColumn }) => widenColumn("webhooks", "url"), isOptionalForReaders: true },
     { up: addPairings, isOptionalForReaders: true },
     { up: addNumberGaps, isOptionalForReaders: true },
+    { up: addFeeds, isOptionalForReaders: true },
   ],
 };

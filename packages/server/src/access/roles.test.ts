@@ -27,6 +27,8 @@ const expected: Readonly<Record<Permission, string>> = {
   "guard:read": "nnnyyynn",
   "guard:acknowledge": "nnnnnynn",
   "entry:notarize": "nnnnnnny",
+  "feed:read": "nnyyyynn",
+  "feed:decide": "nnynnynn",
 };
 
 test("each role has exactly the permissions of the table", () => {

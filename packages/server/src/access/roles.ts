@@ -46,6 +46,8 @@ export const permissions = [
   "guard:read",
   "guard:acknowledge",
   "entry:notarize",
+  "feed:read",
+  "feed:decide",
 ] as const;
 export type Permission = (typeof permissions)[number];
 
@@ -65,6 +67,8 @@ const permissionsByRole: Readonly<Record<Role, ReadonlySet<Permission>>> = {
     "object:erase",
     "class:read",
     "custody:read",
+    "feed:read",
+    "feed:decide",
   ]),
   administrator: new Set([
     "class:read",
@@ -77,6 +81,7 @@ const permissionsByRole: Readonly<Record<Role, ReadonlySet<Permission>>> = {
     "register:configure",
     "device:read",
     "guard:read",
+    "feed:read",
   ]),
   auditor: new Set([
     "class:read",
@@ -86,8 +91,17 @@ const permissionsByRole: Readonly<Record<Role, ReadonlySet<Permission>>> = {
     "register:read",
     "device:read",
     "guard:read",
+    "feed:read",
   ]),
-  registrar: new Set(["register:read", "register:decide", "register:configure", "guard:read", "guard:acknowledge"]),
+  registrar: new Set([
+    "register:read",
+    "register:decide",
+    "register:configure",
+    "guard:read",
+    "guard:acknowledge",
+    "feed:read",
+    "feed:decide",
+  ]),
   device: new Set(["object:store", "class:read", "device:report"]),
   issuer: new Set(["entry:notarize"]),
 };

@@ -2,6 +2,8 @@
 import type { DisclosureRouteContext } from "../features/evidence/disclosure/routes/send-archive.ts";
 import { evidenceFeature } from "../features/evidence/evidence-feature.ts";
 import type { Feature } from "../features/feature.ts";
+import { feedsFeature } from "../features/feeds/feeds-feature.ts";
+import type { FeedRouteContext } from "../features/feeds/routes/feed-routes.ts";
 import type { GuardRouteContext } from "../features/guards/guard-routes.ts";
 import { guardsFeature } from "../features/guards/guards-feature.ts";
 import { pairingFeature } from "../features/pairing/pairing-feature.ts";
@@ -21,6 +23,7 @@ export interface FeatureRouteContext
     DisclosureRouteContext,
     RegisterRouteContext,
     GuardRouteContext,
+    FeedRouteContext,
     WalletRouteContext,
     PairingRouteContext,
     ProgramRouteContext {}
@@ -34,4 +37,5 @@ export const allFeatures: readonly Feature<FeatureRouteContext>[] = [
   registersFeature,
   evidenceFeature,
   pairingFeature,
+  feedsFeature,
 ];

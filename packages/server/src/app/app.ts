@@ -8,6 +8,7 @@ import type { Notices } from "../access/notices/notices.ts";
 import { createSecretMatcher } from "../access/secrets.ts";
 import { slowFailedSignIns } from "../access/slow-failed-sign-ins.ts";
 import type { DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
+import type { Feeds } from "../features/feeds/feeds.ts";
 import type { Guards } from "../features/guards/guards.ts";
 import type { Pairings } from "../features/pairing/pairings.ts";
 import type { Programs } from "../features/programs/programs.ts";
@@ -97,6 +98,8 @@ export interface AppOptions extends AppSettings {
   readonly alarms?: Alarms;
   /** The guards that report to this notary; without it their routes do not exist. */
   readonly guards?: Guards;
+  /** The feeds from offices' own systems; without it their routes do not exist. */
+  readonly feeds?: Feeds | undefined;
   /** The offices that this one is paired with; without it the notary is no witness. */
   readonly pairings?: Pairings;
   /** The programs that the notary signs for; without it their routes do not exist. */

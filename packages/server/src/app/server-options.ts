@@ -46,6 +46,8 @@ export interface ServerOptions
   readonly acceptLockOut?: boolean | undefined;
   /** Private networks that the registers may send alerts to, besides the internet: IP addresses or CIDR ranges. */
   readonly alertNetworks?: readonly string[];
+  /** The folder in which each feed may have a folder for its exports. Without it, exports must be sent. */
+  readonly feedsFolder?: string | undefined;
   /** Limits on the data that strangers may store in the registers; default: docs/limits.md. */
   readonly strangerLimits?: StrangerLimits;
   /**

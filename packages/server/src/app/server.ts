@@ -125,6 +125,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     void timeStamps.start();
     await upgrade?.();
     await Promise.all([access.start(), serveOnly || programs.start(), serveOnly || features.disclosing.start()]);
+    if (!serveOnly) features.feeds?.start();
   };
   // Ledger drivers load slowly, so this is normally deferred until the server can answer its first request.
   if (access.hasPendingRevocations || upgrade !== undefined) await startWork();

@@ -3,6 +3,7 @@ import type { RegisterParty } from "@attestry/core/register";
 import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "../access/published-trust.ts";
 import { describeStatus } from "../notary/routes/status-routes.ts";
 import type { SecurityLog } from "../platform/http/security-log.ts";
+import { feedChecks } from "./checks/feed-checks.ts";
 import { type CheckItem, runChecks } from "./checks/finding.ts";
 import { folderChecks } from "./checks/folder-checks.ts";
 import { type OfficeSubject, officeChecks } from "./checks/office-checks.ts";
@@ -19,7 +20,9 @@ import type { ServerOptions } from "./server-options.ts";
 import type { BaseServices } from "./start-base-services.ts";
 import type { Features } from "./start-features.ts";
 
-export interface CheckDeps extends BaseServices, Pick<Features, "access" | "guards" | "pairings" | "registers"> {
+export interface CheckDeps
+  extends BaseServices,
+    Pick<Features, "access" | "guards" | "feeds" | "pairings" | "registers"> {
   readonly securityLog: SecurityLog;
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   readonly servedTls: ServedTls;
@@ -63,6 +66,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       ...(await runChecks(folderChecks, { folder, now, running })),
       ...(await runChecks(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
       ...(await runChecks(partnerChecks, { listPairings: deps.pairings.list, now })),
+      ...(await runChecks(feedChecks, deps.feeds)),
       ...processItems,
       ...(await runChecks(tokenChecks, deps.access)),
       ...(await runChecks(officeChecks, { ...describeOffice(options, deps, now), processItems })),

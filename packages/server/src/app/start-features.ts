@@ -4,6 +4,7 @@ import { isAttestryError, keyThumbprint } from "@attestry/core";
 import type { Logger } from "pino";
 import { type AccessControl, loadAccessControl } from "../access/access-control.ts";
 import { createDisclosureService, type DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
+import { createFeeds } from "../features/feeds/feeds.ts";
 import { loadGuards } from "../features/guards/guards.ts";
 import { loadPairings } from "../features/pairing/pairings.ts";
 import { createPrograms } from "../features/programs/programs.ts";
@@ -31,7 +32,7 @@ import { registersUpgrade } from "./upgrade/registers/index.ts";
 
 /** What the routes get of each feature. */
 export interface Features
-  extends Required<Pick<AppOptions, "guards" | "pairings" | "vault" | "registers" | "wallets">> {
+  extends Required<Pick<AppOptions, "guards" | "feeds" | "pairings" | "vault" | "registers" | "wallets">> {
   readonly access: AccessControl;
   readonly disclosing: DisclosureService;
   readonly programs: ReturnType<typeof createPrograms>;
@@ -179,8 +180,23 @@ export async function startFeatures(
       issuerName: agency?.name ?? notary.origin,
       now,
     });
+  const feeds =
+    registers &&
+    createFeeds({
+      folder: options.feedsFolder,
+      cacheFolder: folder.feedCache,
+      notary,
+      access,
+      notices,
+      registers,
+      vault,
+      now,
+      logger,
+    });
+  if (feeds !== undefined) cleanup.defer(feeds.close);
   return {
     access,
+    feeds,
     guards,
     pairings,
     programs,

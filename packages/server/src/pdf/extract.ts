@@ -6,6 +6,7 @@ import { readOutline } from "@attestry/core/internal/outline";
 import {
   choiceLabel,
   findVoidingOrder,
+  isImportStepName,
   type LegalForce,
   localize,
   type Profile,
@@ -140,7 +141,7 @@ function buildNotices(
   if (pending.length > 0)
     boxes.push({ tone: "warn", heading: messages.pending.heading, text: messages.pending.warning(pending.length) });
   const [firstStep] = record.steps;
-  if (firstStep?.name === "take-over") {
+  if (firstStep !== undefined && isImportStepName(firstStep.name)) {
     const { heading, text } = messages.notExamined;
     boxes.push({ tone: "warn", heading, text: text(formatDate(firstStep.registeredAt)) });
   }

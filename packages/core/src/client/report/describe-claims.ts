@@ -1,4 +1,5 @@
 /** Describes what a credential or the proof of a row says, and the registered steps that a paper belongs to. */
+import { feedStepKindOf } from "../../register/feed-steps.ts";
 import type { PaperStep } from "../api-types.ts";
 import type { JudgeResult } from "../judge/judge-types.ts";
 
@@ -29,7 +30,10 @@ export function describeClaims(summary: string, result: JudgeResult): string {
 
 export function describeSteps(steps: readonly PaperStep[]): string {
   const sentences = steps.map(({ register, record, name, day, salt, ended }, index) => {
-    const sentence = `${index === 0 ? "Registered" : "Also registered"} on ${register} ${record}, on ${day}, with the step "${name}".`;
+    const sentence =
+      feedStepKindOf(name) === undefined
+        ? `${index === 0 ? "Registered" : "Also registered"} on ${register} ${record}, on ${day}, with the step "${name}".`
+        : `It came from the office's own system on ${day}, for ${register} ${record}.`;
     // A counter's steps say nothing by their names, so the standing tells of a release or a court's order.
     if (ended === undefined || name === "record" || salt !== undefined) return sentence;
     return `${sentence} The step "${ended.name}" of ${ended.day} has ended ${ended.isPartly ? "part of " : ""}its effect.`;

@@ -1,5 +1,6 @@
 /** A profile's words for the names in a rule file. A name that it leaves out is shown in a readable form. */
 import { isFieldOf } from "../certificate-rules.ts";
+import { feedStepKindOf, feedStepNameOf } from "../feed-steps.ts";
 import { allows, type Rules } from "../register-rules.ts";
 import type { LocalizedText, Profile } from "./register-profile.ts";
 
@@ -15,6 +16,17 @@ const commonLabels: Readonly<Record<string, LocalizedText>> = {
   "states undisclosed": { en: "Not disclosed", es: "No se muestra" },
   "steps change": { en: "Change", es: "Cambio" },
   "steps take-over": { en: "Import from an older register", es: "Traslado de un registro anterior" },
+  "states removed": { en: "Removed from the office’s system", es: "Retirado del sistema de la oficina" },
+  "steps feed-entry": { en: "Received from the office’s system", es: "Recibido del sistema de la oficina" },
+  "steps feed-correction": { en: "Correction from the office’s system", es: "Corrección del sistema de la oficina" },
+  "steps feed-change": {
+    en: "Change in the office’s system, accepted after review",
+    es: "Cambio en el sistema de la oficina, aceptado tras revisión",
+  },
+  "steps feed-removal": {
+    en: "Removal from the office’s system, accepted after review",
+    es: "Retiro del sistema de la oficina, aceptado tras revisión",
+  },
   "offices keeper": { en: "The register’s keeper", es: "Quien lleva el registro" },
 };
 
@@ -36,9 +48,9 @@ export function humanizeName(name: string): string {
 }
 
 export function profileLabelOf(profile: Profile | undefined, group: TermGroup, name: string, language: string): string {
-  return (
-    localize(getOwn(profile?.[group], name)?.label ?? commonLabels[`${group} ${name}`], language) ?? humanizeName(name)
-  );
+  const feedKind = group === "steps" ? feedStepKindOf(name) : undefined;
+  const commonLabel = commonLabels[`${group} ${feedKind === undefined ? name : feedStepNameOf(feedKind)}`];
+  return localize(getOwn(profile?.[group], name)?.label ?? commonLabel, language) ?? humanizeName(name);
 }
 
 export function profileHintOf(

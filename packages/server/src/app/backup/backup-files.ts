@@ -31,6 +31,7 @@ const excludedPaths = new Set([
   "map.db",
   "digests.cache",
   "search.cache",
+  "feeds.cache",
   "working.cache",
   "told.json",
   "deliveries.json",

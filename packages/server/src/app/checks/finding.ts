@@ -2,17 +2,19 @@
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import type { CheckResult, CodeDefinition, Facts } from "./codes/code-definition.ts";
 import { type ExpiryCode, expiryCodes } from "./codes/expiry-codes.ts";
+import { type FeedCode, feedCodes } from "./codes/feed-codes.ts";
 import { type OfficeCode, officeCodes } from "./codes/office-codes.ts";
 import { type PartnerCode, partnerCodes } from "./codes/partner-codes.ts";
 import { type ServiceCode, serviceCodes } from "./codes/service-codes.ts";
 import { type StorageCode, storageCodes } from "./codes/storage-codes.ts";
 
-export type FindingCode = ExpiryCode | OfficeCode | PartnerCode | ServiceCode | StorageCode;
+export type FindingCode = ExpiryCode | FeedCode | OfficeCode | PartnerCode | ServiceCode | StorageCode;
 
 export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
   ...officeCodes,
   ...serviceCodes,
   ...partnerCodes,
+  ...feedCodes,
   ...storageCodes,
   ...expiryCodes,
 };

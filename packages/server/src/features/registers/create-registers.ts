@@ -70,7 +70,14 @@ export function createRegisters(
   { follow, unfollow }: WebhookAlerts,
 ): Omit<
   Registers,
-  "close" | "setListenUrl" | "connectLedger" | "mailAlerts" | "createCounter" | "revokeExpired" | "numberGaps"
+  | "close"
+  | "setListenUrl"
+  | "connectLedger"
+  | "mailAlerts"
+  | "createCounter"
+  | "revokeExpired"
+  | "numberGaps"
+  | "keeper"
 > {
   const { reader, ruleBook } = context;
   const viewOf = (register: string, viewer: Viewer): RegisterView => createRegisterView(context, register, viewer);

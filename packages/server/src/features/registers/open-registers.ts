@@ -16,6 +16,7 @@ import { createFollowedNames } from "./alerts/followed-names.ts";
 import { createMailAlerts } from "./alerts/mail-alerts.ts";
 import { advanceInIsolation, reevaluatePending, reevaluateWaiting } from "./applications/advance-application.ts";
 import { createCounter } from "./counter/counter.ts";
+import type { RecordChanges } from "./counter/scan-memory.ts";
 import { createRegisters } from "./create-registers.ts";
 import { createRegisterLedgers } from "./ledger/register-ledgers.ts";
 import { createNumberGaps } from "./numbers/number-gaps.ts";
@@ -251,15 +252,16 @@ export async function openRegisters({
       listPublicNumberRegisters().includes(name.register) ? findRecordStaleReason(context, name) : undefined,
   });
   const ownedResources = resources.move();
+  const recordChanges: RecordChanges = {
+    subscribe: (listener) => recordListeners.push(listener),
+    isShared: store.isShared,
+  };
   return {
     ...createRegisters(context, notary, alerts),
     mailAlerts,
     numberGaps,
-    createCounter: (vault) =>
-      createCounter(context, notary, vault, {
-        subscribe: (listener) => recordListeners.push(listener),
-        isShared: store.isShared,
-      }),
+    createCounter: (vault) => createCounter(context, notary, vault, recordChanges),
+    keeper: { context, recordChanges },
     revokeExpired,
     connectLedger: (registers, host) =>
       connectLedger({ context, logParty: partyOf(notary.signForLedger.publicKey), logger }, registers, host),

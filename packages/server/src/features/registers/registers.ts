@@ -44,6 +44,7 @@ import type { NewOrder } from "./applications/orders/court-orders.ts";
 import type { Casework } from "./casework.ts";
 import type { Counter } from "./counter/counter.ts";
 import type { TermsEditor } from "./counter/counter-terms.ts";
+import type { RecordChanges } from "./counter/scan-memory.ts";
 import type { ExportOptions } from "./import/export-records.ts";
 import type { ImportOptions, ImportResult } from "./import/import-records.ts";
 import type { NumberGaps } from "./numbers/number-gaps.ts";
@@ -53,6 +54,7 @@ import type { IssueCredentialOptions, IssuedCredential } from "./records/extract
 import type { IssuedExtract, IssueExtractOptions } from "./records/extracts/issue-extract.ts";
 import type { AcceptedStatement } from "./rules/recovery/accept-statement.ts";
 import type { RecoveryRecorder } from "./rules/recovery/office-recovery.ts";
+import type { RegisterContext } from "./store/state/register-context.ts";
 import type { StrangerLimits } from "./store/state/stranger-quota.ts";
 import type { DocumentSteps } from "./views/find-document-steps.ts";
 import type { ApplicationPage, ApplicationQuery, NewsQuery } from "./views/list-queries.ts";
@@ -143,6 +145,8 @@ export interface Registers extends OwnRecordService {
   listLostNumbers(register: string, viewer: Viewer): Promise<LostNumbers[]>;
   /** @param vault where scans are stored */
   createCounter(vault: DocumentVault): Counter;
+  /** For a feature that takes steps as the registers' keeper. What it shows must pass through a `RegisterView`. */
+  readonly keeper: { readonly context: RegisterContext; readonly recordChanges: RecordChanges };
 
   /**
    * @param shouldAssignNumbers whether the office numbers the records that the draft calls `new`

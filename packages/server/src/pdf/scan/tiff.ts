@@ -1,7 +1,7 @@
 /** Turns a TIFF 6.0 into a PDF, with one page for each of its pictures. What is damaged or not understood is refused. */
 import { isAttestryError } from "@attestry/core";
 import { createPdfFromImages, type PicturePage } from "./picture-pdf.ts";
-import { createScanError, maxPagePixels } from "./scan-error.ts";
+import { createScanError, maxPagePixels, maxScanPages } from "./scan-error.ts";
 import { parseTiffDirectories, type TiffDirectory } from "./tiff-directories.ts";
 import { type TiffPage, type TiffStrip, toPdfImages } from "./tiff-images.ts";
 
@@ -27,29 +27,43 @@ export interface ScanReadOptions {
 }
 
 /** @throws MALFORMED_REQUEST */
-export async function convertTiffToPdf(tiff: Uint8Array, options: ScanReadOptions = {}): Promise<ParsedScan> {
-  const file = new Uint8Array(tiff);
+export function convertTiffToPdf(tiff: Uint8Array, options: ScanReadOptions = {}): Promise<ParsedScan> {
+  return convertTiffsToPdf([tiff], options);
+}
+
+/** The files' pages follow each other. @throws MALFORMED_REQUEST */
+export async function convertTiffsToPdf(
+  files: readonly Uint8Array[],
+  options: ScanReadOptions = {},
+): Promise<ParsedScan> {
   try {
-    const directories = parseTiffDirectories(file);
-    const pages = directories.filter((directory) => (directory.value("subfile", 0) & 1) === 0); // not thumbnails
-    if (pages.length === 0) throw createScanError("damaged");
-    const strips = directories
-      .flatMap((directory) => listStripBytes(file, directory))
-      .sort((a, b) => a.byteOffset - b.byteOffset);
-    const hasSeparatePages = strips.every(
-      ({ byteOffset, length }, n) => byteOffset + length <= (strips[n + 1]?.byteOffset ?? file.length),
-    );
-    const trim = createStripTrimmer(strips);
-    const allowsMissingRows = options.isRecorded === true;
-    const pictures = pages
-      .values()
-      .map((directory) =>
-        toPicturePage({ file, directory, allowsMissingRows, ...layOutStrips(file, directory, trim) }),
-      );
-    return { pdf: await createPdfFromImages(pictures), pages: pages.length, hasSeparatePages };
+    const tiffs = files.map((file) => openTiff(new Uint8Array(file), options));
+    const pages = tiffs.reduce((sum, { pageCount }) => sum + pageCount, 0);
+    if (pages > maxScanPages) throw createScanError("too_large");
+    const pdf = await createPdfFromImages(tiffs.values().flatMap(({ pictures }) => pictures));
+    return { pdf, pages, hasSeparatePages: tiffs.every(({ hasSeparatePages }) => hasSeparatePages) };
   } catch (error) {
     throw isAttestryError(error) ? error : createScanError("damaged", error);
   }
+}
+
+/** Each page is decoded only when it is asked for. */
+function openTiff(file: Uint8Array, options: ScanReadOptions) {
+  const directories = parseTiffDirectories(file);
+  const pages = directories.filter((directory) => (directory.value("subfile", 0) & 1) === 0); // not thumbnails
+  if (pages.length === 0) throw createScanError("damaged");
+  const strips = directories
+    .flatMap((directory) => listStripBytes(file, directory))
+    .sort((a, b) => a.byteOffset - b.byteOffset);
+  const hasSeparatePages = strips.every(
+    ({ byteOffset, length }, n) => byteOffset + length <= (strips[n + 1]?.byteOffset ?? file.length),
+  );
+  const trim = createStripTrimmer(strips);
+  const allowsMissingRows = options.isRecorded === true;
+  const pictures = pages
+    .values()
+    .map((directory) => toPicturePage({ file, directory, allowsMissingRows, ...layOutStrips(file, directory, trim) }));
+  return { pageCount: pages.length, hasSeparatePages, pictures };
 }
 
 const isTiled = (directory: TiffDirectory): boolean => directory.values("tileOffsets").length > 0;

@@ -23,6 +23,8 @@ const relativePaths = {
   digests: "digests.cache",
   /** The folder of the registers' search index: a cache too, and encrypted. */
   searchIndex: "search.cache",
+  /** For each feed, the fingerprints of the rows that its last export had: a cache. */
+  feedCache: "feeds.cache",
   /** Credentials, sessions, administrative actions. */
   access: "access.db",
   /** How users sign in at the portal; written by the operator. */

@@ -184,6 +184,12 @@ const clientSettings: SettingGroup = {
       example: "/var/log/attestry/security.log",
       path: "whole",
     },
+    feeds: {
+      flags: "--feeds <folder>",
+      description: "where offices' systems put their nightly exports, with a folder for each feed",
+      example: "/srv/exports",
+      path: "whole",
+    },
     alertsWithin: {
       flags: "--alerts-within <addresses>",
       description:

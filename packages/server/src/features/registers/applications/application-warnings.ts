@@ -1,6 +1,7 @@
 /** Warnings to check before approving an application. They are advisory: people decide. */
 
 import type { ApplicationWarning } from "@attestry/core/client";
+import { isImportStepName } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   charges,
@@ -19,7 +20,6 @@ import {
   isPersonalField,
   toComparedValues,
 } from "../fields/duplicate-fields.ts";
-import { importStepName } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 
@@ -107,7 +107,7 @@ async function findLateWarnings({
     applicationRef,
   );
   const [firstStep] = record === undefined ? [] : await reader.readSteps(step.register, step.record);
-  if (firstStep?.parsedStep.name === importStepName) return []; // an import does not say when something was reported
+  if (isImportStepName(firstStep?.parsedStep.name ?? "")) return []; // an import does not say when something was reported
   const reportedAt = Date.parse(formatLocalDay((firstStep?.parsedStep ?? step).at.time, timeZone));
   return [...new Map(dates.map(({ name, digest }) => [name, digest]))].flatMap(([name, digest]) => {
     const maxDays = rules.fields[name]?.late ?? 0;

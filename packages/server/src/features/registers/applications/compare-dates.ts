@@ -1,16 +1,17 @@
 /** Finds the comparisons of dates that a step or an imported record breaks. */
+
 import { AttestryError } from "@attestry/core";
 import {
   type Comparison,
   isComparisonMet,
   isDateOperand,
+  isImportStepName,
   type LocalizedText,
   localize,
   stateOfOperand,
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, isDay, type RecordState, type Rules, type Step, valuesIn } from "@attestry/core/register";
-import { importStepName } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { templateComparisonsFor } from "../store/state/templates.ts";
 
@@ -105,7 +106,7 @@ async function readOperands(
   for (const { name, time } of [...entries, { name: step.name, time: context.now() }]) {
     const state = rules.steps[name]?.to;
     // An import does not say when the record entered its state.
-    if (state !== undefined && name !== importStepName) values.set(`state ${state}`, time);
+    if (state !== undefined && !isImportStepName(name)) values.set(`state ${state}`, time);
   }
   return values;
 }

@@ -1,7 +1,7 @@
 /** The stamp on each page of an instrument, as the profile words it. */
 import type { InstrumentVersion } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatDay, formatTime, localeOf } from "@attestry/core/internal/format";
+import { formatDay, formatIsoDate, formatTime, localeOf } from "@attestry/core/internal/format";
 import { choiceLabel, formatStampLines, type StampLayout } from "@attestry/core/internal/register";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { zoneNameAt } from "@attestry/core/internal/time-zone";
@@ -56,6 +56,11 @@ export function describeStamp(input: PaperInput, pages: number, extraLines: read
     tryParseJson(fieldValues["counter-bill"], markSchema) === undefined
       ? { time: formatTimeAsFirstReleased, money: formatMoney }
       : { time: formatTime, money: formatAmount };
+  // An office's own system may give only the day.
+  const formatRecorded = (text: string): string =>
+    /^.{10}T/.test(text)
+      ? formats.time(Date.parse(text) / 1000, timeStyleOf(input))
+      : (formatIsoDate(text, timeStyleOf(input)) ?? text);
   const publicValues = Object.entries(fieldValues).filter(([field]) =>
     isGranted(rules.visibility.public, "field", field),
   );
@@ -65,7 +70,7 @@ export function describeStamp(input: PaperInput, pages: number, extraLines: read
     ),
     agency: notary.agency?.name ?? notary.origin,
     number,
-    time: recorded && formats.time(Date.parse(recorded) / 1000, timeStyleOf(input)),
+    time: recorded && formatRecorded(recorded),
     pages: String(pages),
     fee: fee && formats.money(fee, language),
   };

@@ -14,6 +14,8 @@ type TypedIndex = Partial<Pick<NewInstrument, "lines" | "values" | "protectedFie
 export interface ProtectedNames {
   /** @throws MALFORMED_REQUEST with the fault `protected_name`, and the `names` and the instruments' `numbers` */
   checkNoneExposed(register: string, typed: TypedIndex): Promise<void>;
+  /** Returns a test of whether a text is like what is protected now. It is for many texts, where nobody can be asked. */
+  createMatcher(register: string): Promise<(text: string) => boolean>;
 }
 
 interface Protection {
@@ -65,6 +67,13 @@ export function createProtectedNames(context: ReadContext): ProtectedNames {
   }
 
   return {
+    async createMatcher(register) {
+      const names = (await listProtections(register)).flatMap((protection) => protection.names);
+      return (text) => {
+        const typed = names.length === 0 ? undefined : parseName(text);
+        return typed !== undefined && names.some((name) => mayExpose(typed, name));
+      };
+    },
     async checkNoneExposed(register, typed) {
       const texts = publicTextsOf(register, typed);
       if (texts.length === 0) return;

@@ -5,10 +5,17 @@ import { type CopyCertificate, certifyCopy } from "../../../pdf/pades/certified-
 import { type Endorsement, stampEndorsement } from "../../../pdf/pades/endorsement.ts";
 import { createPaper } from "../../../pdf/paper.ts";
 import { arrangePages } from "../../../pdf/scan/arrange-pages.ts";
+import { isPageBundle, unbundlePages } from "../../../pdf/scan/page-bundle.ts";
 import { countPages, redrawPage, renderPagePng } from "../../../pdf/scan/render-pages.ts";
 import { replacePages } from "../../../pdf/scan/replace-pages.ts";
 import { createScanError } from "../../../pdf/scan/scan-error.ts";
-import { convertTiffToPdf, isTiff, type ParsedScan, type ScanReadOptions } from "../../../pdf/scan/tiff.ts";
+import {
+  convertTiffsToPdf,
+  convertTiffToPdf,
+  isTiff,
+  type ParsedScan,
+  type ScanReadOptions,
+} from "../../../pdf/scan/tiff.ts";
 
 export interface PdfJobs {
   /** The scan as a PDF. */
@@ -25,6 +32,7 @@ export interface PdfJobs {
 const jobs: PdfJobs = {
   async read(file, options) {
     if (isTiff(file)) return convertTiffToPdf(file, options);
+    if (isPageBundle(file)) return convertTiffsToPdf(unbundlePages(file), options);
     if (!Buffer.from(file.subarray(0, 1024)).includes("%PDF-")) throw createScanError("not_scan");
     return { pdf: file, pages: await countPages(file), hasSeparatePages: false };
   },

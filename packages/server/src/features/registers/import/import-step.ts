@@ -44,6 +44,9 @@ export interface ImportRefusal {
   readonly problem?: string;
 }
 
+/** Names another step than the import's, and its documents. That step decides the record's state. */
+export type StepHeader = Pick<Step, "name" | "instruments">;
+
 interface ImportStepDeps {
   readonly rules: Rules;
   readonly evaluator: Evaluator;
@@ -58,83 +61,35 @@ interface ImportStepDeps {
 export function createImportStepBuilder(
   { notaryParty, now, timeZone }: ReadContext,
   { rules, evaluator, secrets, sourceFileHash, comparisons, lastApplicationNumber }: ImportStepDeps,
-): (record: OldRecord, encryptValue: EncryptValue) => Promise<ImportedStep | ImportRefusal> {
+): (record: OldRecord, encryptValue: EncryptValue, header?: StepHeader) => Promise<ImportedStep | ImportRefusal> {
   const { register } = rules;
   const initialState = rules.steps[importStepName]?.to;
   const encryptedNamesByKey = new Map<RegisterParty, EncryptedSecret>();
-  return async (
-    { number, state = initialState, holders, parcels, entries = [], fields = {}, refers: referencedRecords = [] },
-    encryptValue,
-  ) => {
-    if (state !== initialState)
+  return async (record, encryptValue, header) => {
+    const { number, state = initialState, parcels } = record;
+    if (header === undefined && state !== initialState)
       return { reason: "STATE", why: `it is ${state}; only records that are ${initialState} are imported` };
-    const fault = findStorageFault(
-      [number],
-      Object.entries(fields).map(([field, value]) => ({ field, value })),
-      parcels,
-    );
-    if (fault !== undefined) return { reason: "CHANGE", why: fault };
-    const fieldFault = findImportedFault(rules, fields, now(), timeZone);
-    if (fieldFault !== undefined) return { reason: "CHANGE", ...fieldFault };
-    // Nobody examines an imported record, so there is nobody to ask.
-    const dates = new Map(Object.entries(fields).map(([field, value]) => [field, value.trim()]));
-    const refusal = comparisons.find((one) => one.otherwise === "refuse" && isBroken(one, dates, timeZone));
-    if (refusal !== undefined) return { reason: "CHANGE", why: refusal.text.en.replace(/\.$/, "") };
+    const fault = findRecordFault({ now, timeZone }, rules, comparisons, record);
+    if (fault !== undefined) return fault;
     const encryptedValues: EncryptedSecret[] = [];
-    const change: Change[] = [];
-    const addValue = (field: string, value: string): Hash => {
+    const opening = draftOpening(record, (field, value) => {
       const { digest, secret } = encryptValue(field, value);
       encryptedValues.push(secret);
       return digest;
-    };
-    const namesByKey = new Map<RegisterParty, string>();
-    /**
-     * A holder with a key is identified by the key, and their name is stored for it. Others get a hash of their name.
-     */
-    const partyOf = ({ name, key }: Pick<OldHolder, "name" | "key">): RegisterParty | undefined => {
-      if (key === undefined) return name === undefined ? undefined : addValue(partyField, name);
-      if (name !== undefined && !namesByKey.has(key)) {
-        namesByKey.set(key, tidyText(name));
-        const field = nameFieldOf(key);
-        change.push({ verb: "set", field, digest: addValue(field, name) });
-      }
-      return key;
-    };
-    const holderList = holders.map(({ share, joint, ...person }): Holder | undefined => {
-      const party = partyOf(person);
-      return party === undefined ? undefined : { party, share, ...(joint === undefined ? {} : { joint }) };
     });
-    if (holderList.includes(undefined))
-      return { reason: "PARTY", why: "one of its holders has neither a name nor a key" };
-    for (const { kind, amount, currency, until, text, ...person } of entries) {
-      const party = partyOf(person);
-      const endTime = until === undefined ? undefined : parseEndTime(until);
-      if (Number.isNaN(endTime))
-        return { reason: "CHANGE", why: `the ${kind} ends on "${until}", which is not a date like 2030-12-31` };
-      const digest = text === undefined ? undefined : addValue("name", text); // the same field that the command line uses
-      change.push({
-        verb: "add",
-        kind,
-        ...(party === undefined ? {} : { party }),
-        ...(amount === undefined ? {} : { amount }),
-        ...(currency === undefined ? {} : { currency }),
-        ...(endTime === undefined ? {} : { until: endTime }),
-        ...(digest === undefined ? {} : { digest }),
-      });
-    }
-    for (const [field, value] of Object.entries(fields))
-      change.push({ verb: "set", field, digest: addValue(field, value) });
-    for (const record of referencedRecords) change.push({ verb: "link", kind: referenceLinkKind, record });
+    if ("why" in opening) return opening;
+    const { change, namesByKey } = opening;
     const step: Step = {
       register,
       rules: rules.hash,
       record: number,
       version: 0,
       name: importStepName,
-      change: [{ verb: "open", holders: holderList as Holder[], ...(parcels && { parcels }) }, ...change],
+      change,
       instruments: sourceFileHash === undefined ? [] : [sourceFileHash],
       applicant: notaryParty,
       at: { number: lastApplicationNumber + 1, time: now() },
+      ...header,
     };
     try {
       const bytes = encodeStep(step);
@@ -156,5 +111,82 @@ export function createImportStepBuilder(
       if (isAttestryError(error) && error.code === "MALFORMED_STEP") return { reason: error.code, why: error.message };
       throw error;
     }
+  };
+}
+
+/** Why a record's number or values cannot be taken; undefined if they can. */
+export function findRecordFault(
+  { now, timeZone }: Pick<ReadContext, "now" | "timeZone">,
+  rules: Rules,
+  comparisons: readonly Comparison[],
+  { number, parcels, fields = {} }: OldRecord,
+): ImportRefusal | undefined {
+  const fault = findStorageFault(
+    [number],
+    Object.entries(fields).map(([field, value]) => ({ field, value })),
+    parcels,
+  );
+  if (fault !== undefined) return { reason: "CHANGE", why: fault };
+  const fieldFault = findImportedFault(rules, fields, now(), timeZone);
+  if (fieldFault !== undefined) return { reason: "CHANGE", ...fieldFault };
+  // Nobody examines an imported record, so there is nobody to ask.
+  const dates = new Map(Object.entries(fields).map(([field, value]) => [field, value.trim()]));
+  const refusal = comparisons.find((one) => one.otherwise === "refuse" && isBroken(one, dates, timeZone));
+  if (refusal !== undefined) return { reason: "CHANGE", why: refusal.text.en.replace(/\.$/, "") };
+  return undefined;
+}
+
+interface Opening {
+  readonly change: readonly Change[];
+  readonly namesByKey: ReadonlyMap<RegisterParty, string>;
+}
+
+/** The change that opens a record. @param addValue makes the salted hash of a value, and keeps the value */
+export function draftOpening(
+  { holders, parcels, entries = [], fields = {}, refers: referencedRecords = [] }: OldRecord,
+  addValue: (field: string, value: string) => Hash,
+): Opening | ImportRefusal {
+  const change: Change[] = [];
+  const namesByKey = new Map<RegisterParty, string>();
+  /**
+   * A holder with a key is identified by the key, and their name is stored for it. Others get a hash of their name.
+   */
+  const partyOf = ({ name, key }: Pick<OldHolder, "name" | "key">): RegisterParty | undefined => {
+    if (key === undefined) return name === undefined ? undefined : addValue(partyField, name);
+    if (name !== undefined && !namesByKey.has(key)) {
+      namesByKey.set(key, tidyText(name));
+      const field = nameFieldOf(key);
+      change.push({ verb: "set", field, digest: addValue(field, name) });
+    }
+    return key;
+  };
+  const holderList = holders.map(({ share, joint, ...person }): Holder | undefined => {
+    const party = partyOf(person);
+    return party === undefined ? undefined : { party, share, ...(joint === undefined ? {} : { joint }) };
+  });
+  if (holderList.includes(undefined))
+    return { reason: "PARTY", why: "one of its holders has neither a name nor a key" };
+  for (const { kind, amount, currency, until, text, ...person } of entries) {
+    const party = partyOf(person);
+    const endTime = until === undefined ? undefined : parseEndTime(until);
+    if (Number.isNaN(endTime))
+      return { reason: "CHANGE", why: `the ${kind} ends on "${until}", which is not a date like 2030-12-31` };
+    const digest = text === undefined ? undefined : addValue("name", text); // the same field that the command line uses
+    change.push({
+      verb: "add",
+      kind,
+      ...(party === undefined ? {} : { party }),
+      ...(amount === undefined ? {} : { amount }),
+      ...(currency === undefined ? {} : { currency }),
+      ...(endTime === undefined ? {} : { until: endTime }),
+      ...(digest === undefined ? {} : { digest }),
+    });
+  }
+  for (const [field, value] of Object.entries(fields))
+    change.push({ verb: "set", field, digest: addValue(field, value) });
+  for (const record of referencedRecords) change.push({ verb: "link", kind: referenceLinkKind, record });
+  return {
+    change: [{ verb: "open", holders: holderList as Holder[], ...(parcels && { parcels }) }, ...change],
+    namesByKey,
   };
 }

@@ -5,7 +5,7 @@
 
 import { AttestryError, encodeHex } from "@attestry/core";
 import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
-import { isTypedField } from "@attestry/core/internal/register";
+import { isImportStepName, isTypedField } from "@attestry/core/internal/register";
 import {
   encodeErasure,
   type Hash,
@@ -20,7 +20,7 @@ import {
 import { requireComplete } from "../../../log/map/incomplete.ts";
 import { parseProtectedNames, protectedField, toProtectedName } from "../fields/protected-field.ts";
 import type { CheckedSecrets } from "../store/state/checked-secrets.ts";
-import { importedHashesOf, importStepName } from "../store/state/imported-step.ts";
+import { importedHashesOf } from "../store/state/imported-step.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
 
 /** @param logAction called first; the erasure happens only after it resolves */
@@ -85,7 +85,7 @@ async function findDigestsToErase(
   const changes = steps.flatMap(({ parsedStep }) => parsedStep.change);
   const allHashes = [...hashesIn(changes)];
   const importedHashes = steps.flatMap(({ parsedStep }) =>
-    parsedStep.name === importStepName ? importedHashesOf(parsedStep.change) : [],
+    isImportStepName(parsedStep.name) ? importedHashesOf(parsedStep.change) : [],
   );
   const records = await reader.readRecords(register, [number]);
   const lostHashes = await secrets.findLostValues(allHashes, records, importedHashes);

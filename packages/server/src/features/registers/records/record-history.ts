@@ -1,7 +1,7 @@
 /** The names and values of a record's history, as far as they are granted. */
 
 import type { StepChange } from "@attestry/core/client";
-import { counterDataFields } from "@attestry/core/internal/register";
+import { counterDataFields, isImportStepName } from "@attestry/core/internal/register";
 import {
   type Change,
   type Grants,
@@ -18,7 +18,7 @@ import { isFieldGranted, isOutlineField } from "../fields/place-fields.ts";
 import { splitFieldValue } from "../fields/protected-field.ts";
 import { holdsName } from "../fields/search-words.ts";
 import type { ValueOpening } from "../store/secrets/secrets.ts";
-import { importedHashesOf, importStepName } from "../store/state/imported-step.ts";
+import { importedHashesOf } from "../store/state/imported-step.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { changesOn, createNameHashLookup, holderRole, listMentions, type Mention, textField } from "./mentions.ts";
@@ -55,7 +55,7 @@ async function decryptHistoryValues(
   for (const { number, parsedStep } of absentHashes.size === 0 ? [] : history) {
     const suppliedHashes = importedHashesOf(parsedStep.change).filter((hash) => absentHashes.has(hash));
     if (suppliedHashes.length === 0) continue;
-    if (parsedStep.name !== importStepName)
+    if (!isImportStepName(parsedStep.name))
       await secrets?.decryptAll(suppliedHashes, { register: record.register, number });
     else
       await secrets?.decryptAll(suppliedHashes, undefined, [

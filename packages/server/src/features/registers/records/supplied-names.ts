@@ -3,8 +3,9 @@
  * a step, so a name counts only if it was given for this record or a predecessor: imported, sent with an application,
  * or that of a key which has signed one of the steps.
  */
+import { isImportStepName } from "@attestry/core/internal/register";
 import { partyOf, type RecordState, type RegisterParty } from "@attestry/core/register";
-import { importedHashesOf, importStepName } from "../store/state/imported-step.ts";
+import { importedHashesOf } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { decryptRecordTexts } from "./record-texts.ts";
 import { readRelatedSteps } from "./related-steps.ts";
@@ -22,7 +23,7 @@ export async function decryptSuppliedNames(
   const steps = await readRelatedSteps(reader, record);
   const hashes = await Promise.all(
     steps.map(async ({ number, parsedStep, registeredStep }) => {
-      if (parsedStep.name === importStepName) return importedHashesOf(parsedStep.change);
+      if (isImportStepName(parsedStep.name)) return importedHashesOf(parsedStep.change);
       const { supplied = [] } = (await reader.readApplication(record.register, number)) ?? {};
       return [...supplied, ...registeredStep.approvals.map(({ key }) => partyOf(key))];
     }),

@@ -19,6 +19,11 @@ export function accountViewerOf(request: FastifyRequest, register?: string): Vie
     requestPrincipal && register !== undefined && register !== urlRegister
       ? principalInOtherRegister(requestPrincipal, urlRegister, register)
       : requestPrincipal;
+  return accountViewerFor(principal);
+}
+
+/** @param principal with the roles that count in the register */
+export function accountViewerFor(principal: Principal | undefined): Viewer {
   if (principal === undefined || !can(principal, "register:read")) return anonymousViewer;
   const isOfficer = can(principal, "register:decide");
   const isAuditor = !isOfficer || principal.roles.has("auditor");

@@ -5,7 +5,7 @@
 
 import { AttestryError } from "@attestry/core";
 import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
-import { feeCorrectionStepName, hasCounterSteps, parseBill } from "@attestry/core/internal/register";
+import { feeCorrectionStepName, hasCounterSteps, isImportStepName, parseBill } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay, startOfDay } from "@attestry/core/internal/time-zone";
 import { type Grants, isGranted, type Part, type RecordState, type Rules } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
@@ -16,7 +16,6 @@ import { kindField } from "../records/mentions.ts";
 import { describeChanges } from "../records/record-history.ts";
 import { parseTimeKey, timeRange } from "../store/index/index-keys.ts";
 import type { KeyRange } from "../store/index/segment-list.ts";
-import { importStepName } from "../store/state/imported-step.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RegisterView, Shown } from "./register-view.ts";
@@ -43,7 +42,7 @@ function withoutImports({ searchIndex }: ReadContext, range: KeyRange): KeyRange
   const ranges: [string, string][] = [];
   let openRange: [string, string] | undefined;
   for (const key of [...searchIndex.count(range).keys()].sort()) {
-    if (parseTimeKey(key).name === importStepName) openRange = undefined;
+    if (isImportStepName(parseTimeKey(key).name)) openRange = undefined;
     else if (openRange !== undefined) openRange[1] = key;
     else {
       openRange = [key, key];
@@ -163,7 +162,7 @@ export function countSteps(
     let imported = 0;
     for (const [key, count] of context.searchIndex.count(range)) {
       const { time, name, kind: indexedKind } = parseTimeKey(key);
-      if (name === importStepName && hasCounterSteps(view.rules)) {
+      if (isImportStepName(name) && hasCounterSteps(view.rules)) {
         imported += count;
         continue;
       }

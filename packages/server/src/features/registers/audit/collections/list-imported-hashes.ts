@@ -3,9 +3,11 @@
  * it supplies every value that its step names. So the step shows which values must exist, even those that a later step
  * has replaced in the record.
  */
+
 import { isAttestryError } from "@attestry/core";
+import { isImportStepName } from "@attestry/core/internal/register";
 import { type Hash, type RecordState, stepContentType } from "@attestry/core/register";
-import { importedHashesOf, importStepName } from "../../store/state/imported-step.ts";
+import { importedHashesOf } from "../../store/state/imported-step.ts";
 import { isLogged, parseHistoryStep } from "../../store/state/prove-history.ts";
 import { readSteps } from "../../store/tables/step-queries.ts";
 import type { RegisterInspector } from "./register-inspector.ts";
@@ -23,7 +25,7 @@ export async function listImportedHashes(
   try {
     const { name, record, change, at } = parseHistoryStep(row).parsedStep;
     if (
-      name !== importStepName ||
+      !isImportStepName(name) ||
       record !== number ||
       (await inspector.readApplication(register, at.number)) !== undefined
     )

@@ -6,7 +6,7 @@
 import { AttestryError, defaultSubject, sealPdf, sha256 } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { authorSubjects } from "@attestry/core/internal/proofs";
-import { legalForceOf } from "@attestry/core/internal/register";
+import { isImportStepName, legalForceOf } from "@attestry/core/internal/register";
 import {
   type CertificateRule,
   partiesOf,
@@ -73,7 +73,7 @@ export async function findCertifications(
     ({ parsedStep }) => legalForceOf(rules, rules.steps[parsedStep.name]?.to ?? "") === "full",
   );
   const { parsedStep, registeredStep } = registration ?? steps[0] ?? step;
-  const registeredAt = parsedStep.name === "take-over" ? undefined : registeredStep.entered;
+  const registeredAt = isImportStepName(parsedStep.name) ? undefined : registeredStep.entered;
   return kinds.flatMap(([kind, rule]) => {
     const requiresStep = rule.steps.length > 0;
     if (requiresStep && (official === undefined || !rule.steps.includes(step.parsedStep.name))) return [];

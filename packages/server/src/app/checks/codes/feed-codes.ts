@@ -1,0 +1,33 @@
+/** The codes of the check of feeds. */
+import type { FeedCondition } from "../../../features/feeds/describe-feed.ts";
+import { type CodeDefinition, fail, pass, toDo, warn } from "./code-definition.ts";
+
+export type FeedCode = `feed-${FeedCondition}`;
+
+export const feedCodes: Readonly<Record<FeedCode, CodeDefinition>> = {
+  "feed-working": pass(({ about }) => `The feed ${about} is up to date.`),
+  "feed-unapproved": toDo(({ about }) => [
+    `The feed ${about} takes nothing, since it is not approved.`,
+    "The register's officers approve it as a change of the rules. If that has lapsed, save the feed again.",
+  ]),
+  "feed-overdue": warn("a nightly export is missing", ({ about, time }) => [
+    `The feed ${about} has had no new export since ${time}.`,
+    "Check that the office's system still writes its export, and that it arrives whole.",
+  ]),
+  "feed-unreadable": warn("a nightly export cannot be read", ({ about }) => [
+    `The last export of the feed ${about} does not fit its mapping, so nothing of it was taken.`,
+    "The feed's page names the column. Correct the export, or the mapping.",
+  ]),
+  "feed-alarm": fail(
+    "a feed has raised an alarm",
+    ({ about, count }) => [
+      `The feed ${about} has alarms that nobody has decided: ${count}.`,
+      "An officer accepts or rejects each on the feed's page.",
+    ],
+    { hasOwnNotice: true },
+  ),
+  "feed-differs": warn("an export still has a rejected change", ({ about, count }) => [
+    `The last export of the feed ${about} still has changes that an officer has rejected: ${count}.`,
+    "Put the records right in the office's own system.",
+  ]),
+};

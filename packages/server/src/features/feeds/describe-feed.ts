@@ -1,0 +1,82 @@
+/** A feed's state, for its page and for the checks. It names no record. */
+import type { FeedNight, FeedSettings, FeedState } from "@attestry/core/client";
+import { defaultOverdueHours, type FeedDefinition } from "./model/feed-definition.ts";
+import type { FeedTarget } from "./model/feed-target.ts";
+import type { FeedStore, StoredFeed, StoredNight } from "./store/feed-store.ts";
+
+export type FeedCondition = "working" | "unapproved" | "overdue" | "unreadable" | "alarm" | "differs";
+
+export const toSettings = ({ name: _name, hash: _hash, ...settings }: FeedDefinition): FeedSettings => settings;
+
+export function toNight(night: StoredNight): FeedNight {
+  const { id, name, state, exportedAt, startedAt, endedAt, counts, missingColumn } = night;
+  return {
+    id,
+    name,
+    state,
+    exportedAt,
+    startedAt,
+    counts,
+    ...(endedAt && { endedAt }),
+    ...(missingColumn && { missingColumn }),
+  };
+}
+
+export async function findApproved(
+  { definitions }: StoredFeed,
+  target: FeedTarget,
+): Promise<FeedDefinition | undefined> {
+  for (const definition of definitions.toReversed())
+    if ((await target.readApproval(definition)).isApproved) return definition;
+  return undefined;
+}
+
+/** @param now whole seconds of Unix time */
+export async function describeFeed(
+  feed: StoredFeed,
+  target: FeedTarget,
+  store: FeedStore,
+  now: number,
+): Promise<FeedState> {
+  const { name, definitions, proposedAt } = feed;
+  const approved = await findApproved(feed, target);
+  const proposed = definitions.at(-1) === approved ? undefined : definitions.at(-1);
+  const proposal = proposed && (await target.readApproval(proposed)).proposal;
+  const nights = await store.listNights(name);
+  const lastNight = nights.at(-1);
+  // An export that repeats an earlier one, as an empty one does, still shows that the office's system runs.
+  const times = nights.flatMap(({ state, exportedAt }) => (state === "taken" || state === "older" ? exportedAt : []));
+  const since = times.sort().at(-1) ?? proposedAt;
+  const isOverdue =
+    approved !== undefined && now - Date.parse(since) / 1000 > (approved.overdueHours ?? defaultOverdueHours) * 3600;
+  return {
+    name,
+    ...(approved && { settings: toSettings(approved) }),
+    ...(proposed && { proposed: { settings: toSettings(proposed), ...(proposal && { proposal }) } }),
+    ...(lastNight && { lastNight }),
+    ...(isOverdue && { overdueSince: since }),
+    openAlarms: (await store.listAlarms(name)).filter(({ state }) => state === "open").length,
+  };
+}
+
+interface ConditionFacts {
+  readonly condition: FeedCondition;
+  readonly count?: number;
+  readonly time?: string;
+}
+
+/** Empty for a feed that is stopped, and has no open alarm. */
+export function listConditions({
+  settings,
+  proposed,
+  lastNight,
+  overdueSince,
+  openAlarms,
+}: FeedState): ConditionFacts[] {
+  const conditions: ConditionFacts[] = openAlarms > 0 ? [{ condition: "alarm", count: openAlarms }] : [];
+  if (settings === undefined) return proposed === undefined ? conditions : [...conditions, { condition: "unapproved" }];
+  if (overdueSince !== undefined) conditions.push({ condition: "overdue", time: overdueSince });
+  if (lastNight?.state === "unreadable") conditions.push({ condition: "unreadable" });
+  if (lastNight?.counts.rejected) conditions.push({ condition: "differs", count: lastNight.counts.rejected });
+  return conditions.length > 0 ? conditions : [{ condition: "working" }];
+}

@@ -1,0 +1,106 @@
+/** Shows a feed's alarms to whoever may see their records, and carries out a person's decision. */
+import { AttestryError, checkCustodyText } from "@attestry/core";
+import type { FeedAlarm, FeedObstacle } from "@attestry/core/client";
+import type { Principal } from "../../access/roles.ts";
+import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { type Comparison, type FeedTarget, isWithheld } from "./model/feed-target.ts";
+import type { AlarmDetails, FeedStore, StoredAlarm } from "./store/feed-store.ts";
+
+export interface Decision {
+  readonly state: "accepted" | "rejected";
+  readonly reason: string;
+}
+
+export interface AlarmContext {
+  readonly feed: string;
+  readonly target: FeedTarget;
+  readonly store: FeedStore;
+}
+
+interface ReviewedAlarm {
+  readonly details: AlarmDetails | undefined;
+  /** With the record as it is now. */
+  readonly comparison?: Comparison | undefined;
+  readonly obstacle?: FeedObstacle["code"] | undefined;
+}
+
+const obstacleMessages: Readonly<Record<FeedObstacle["code"], string>> = {
+  signed:
+    "Somebody has signed a change of this record, so the feed no longer changes it. Use the register's own steps.",
+  erased:
+    "Values of this record were erased or shielded, so the feed no longer changes it. Use the register's own steps.",
+  pending: "An application on this record is pending. Decide that first.",
+  rules: "The register cannot take this change. Correct the office's own system, and reject the alarm.",
+  outdated: "The feed has changed this record since. Reject the alarm, or wait for the next export.",
+  lost: "The alarm's details are lost. Reject it, or wait for the next export.",
+};
+
+/** Compares an alarm's item with its record again. An item that must no longer be kept is deleted. */
+export async function reviewAlarm({ target, store }: AlarmContext, alarm: StoredAlarm): Promise<ReviewedAlarm> {
+  const details = await store.readAlarmDetails(alarm.id);
+  if (alarm.state === "accepted" || alarm.count !== undefined) return { details };
+  if (details?.item === undefined) return { details, obstacle: details?.obstacle?.code ?? "lost" };
+  const [comparison] = await target.compare([details.item]);
+  if (comparison?.kind === "same") return { details, comparison };
+  if (comparison?.kind !== "different") return { details, obstacle: "outdated" };
+  const { obstacle, version, refusal } = comparison;
+  if (obstacle !== undefined && isWithheld(comparison)) {
+    const remainder = { ...details, item: undefined, obstacle: { code: obstacle } };
+    await store.putAlarmDetails(alarm.id, remainder);
+    return { details: remainder, obstacle };
+  }
+  if (version !== details.version) return { details, comparison, obstacle: "outdated" };
+  return { details, comparison, obstacle: obstacle ?? (refusal && "rules") };
+}
+
+export async function showAlarm(context: AlarmContext, principal: Principal, alarm: StoredAlarm): Promise<FeedAlarm> {
+  const { difference: _difference, raisedSize: _raisedSize, decidedSize: _decidedSize, ...facts } = alarm;
+  const { details, comparison, obstacle } = await reviewAlarm(context, alarm);
+  const { number, lastSeenAt, differences = [] } = details ?? {};
+  const [insight] = number === undefined ? [] : await context.target.readInsights(principal, [number]);
+  const shown = { ...facts, ...(lastSeenAt && { lastSeenAt }), ...(obstacle && { obstacle: { code: obstacle } }) };
+  if (number === undefined || insight === "none") return { ...shown, differences: [] };
+  const hasValues = insight === "values" && comparison?.kind === "different";
+  return { ...shown, number, differences: hasValues ? comparison.differences : differences };
+}
+
+/**
+ * The record changes first. If the notary stops before the decision is logged, the alarm is still open, and accepting it
+ * again changes nothing more.
+ * @param isApproved whether the feed may change records now
+ * @throws POLICY_FORBIDDEN, MALFORMED_REQUEST; CONFLICT_EXISTS with the `obstacle`, or if it is decided already
+ */
+export async function decideAlarm(
+  context: AlarmContext & { readonly isApproved: boolean; readonly now: () => number },
+  principal: Principal,
+  alarm: StoredAlarm,
+  { state, reason }: Decision,
+): Promise<StoredAlarm> {
+  const { feed, target, store } = context;
+  checkCustodyText(reason, "reason");
+  const { details, comparison, obstacle } = await reviewAlarm(context, alarm);
+  const [insight = "values"] =
+    details?.number === undefined ? [] : await target.readInsights(principal, [details.number]);
+  // Somebody must be able to end the alarm of a record that is sealed from all staff.
+  if (!target.mayDecide(principal) || (state === "accepted" && insight !== "values"))
+    throw new AttestryError("POLICY_FORBIDDEN", "Only an officer who may see the whole record decides this alarm.");
+  if (alarm.state === "accepted" || alarm.state === state)
+    throw new AttestryError("CONFLICT_EXISTS", `${alarm.decided?.who} has already ${alarm.state} this alarm.`);
+  if (state === "accepted" && obstacle !== undefined)
+    throw new AttestryError("CONFLICT_EXISTS", obstacleMessages[obstacle], { data: { obstacle } });
+  if (state === "accepted" && details?.item !== undefined && comparison?.kind === "different") {
+    if (!context.isApproved)
+      throw new AttestryError("POLICY_FORBIDDEN", `The feed ${feed} is stopped, or not approved.`);
+    const refusal = await target.change({ item: details.item, version: comparison.version, acceptedBy: principal });
+    if (refusal !== undefined)
+      throw new AttestryError("CONFLICT_EXISTS", `${obstacleMessages.rules} ${refusal.detail ?? ""}`.trim(), {
+        data: { obstacle: "rules" },
+      });
+  }
+  const decided = { who: principal.name, reason, time: toIsoTime(context.now()) };
+  const result = { ...alarm, state, decided, decidedSize: store.readLogSize() };
+  await store.putAlarm(feed, result, principal);
+  if (state === "accepted" && details !== undefined)
+    await store.putAlarmDetails(alarm.id, { ...details, item: undefined });
+  return result;
+}

@@ -1,0 +1,271 @@
+/** Feeds: the notary follows an office's own system by its nightly exports (docs/feeds.md). */
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import type { FeedAlarm, FeedNight, FeedNightReport, FeedSettings, FeedState } from "@attestry/core/client";
+import { runEvery, type Schedule } from "@attestry/core/internal/every";
+import { createKeyedLock } from "@attestry/core/lock";
+import type { Logger } from "pino";
+import type { AccessControl } from "../../access/access-control.ts";
+import type { Notices } from "../../access/notices/notices.ts";
+import type { Principal } from "../../access/roles.ts";
+import type { Notary } from "../../notary/notary.ts";
+import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { withTimeout } from "../../platform/system/with-timeout.ts";
+import type { Registers } from "../registers/registers.ts";
+import type { Vault } from "../vault/vault.ts";
+import { describeFeed, findApproved, toNight, toSettings } from "./describe-feed.ts";
+import { type Decision, decideAlarm, reviewAlarm, showAlarm } from "./feed-alarms.ts";
+import { type FeedDefinition, parseFeedDefinition } from "./model/feed-definition.ts";
+import type { FeedTarget } from "./model/feed-target.ts";
+import { type NightDeps, planNight, takeNight } from "./night/take-night.ts";
+import { createRegisterTargets } from "./register/register-target.ts";
+import type { ExportSource } from "./sources/export-source.ts";
+import type { Waiting } from "./sources/find-exports.ts";
+import { createFeedStore, type StoredFeed } from "./store/feed-store.ts";
+import { takeFolder } from "./take-folder.ts";
+
+export type { Decision };
+
+/** Methods that name a feed throw NOT_FOUND. Lists are newest first, and `before` is the id at which the last page ended. */
+export interface Feeds {
+  readonly hasFolder: boolean;
+  list(): Promise<FeedState[]>;
+  read(name: string): Promise<FeedState>;
+  /** @throws MALFORMED_REQUEST, NOT_FOUND */
+  propose(principal: Principal, name: string, settings: FeedSettings): Promise<FeedState>;
+  stop(principal: Principal, name: string): Promise<FeedState>;
+  listNights(name: string, before?: string): Promise<FeedNight[]>;
+  readNight(principal: Principal, name: string, id: string): Promise<FeedNightReport>;
+  listAlarms(
+    principal: Principal,
+    name: string,
+    query: { state?: FeedAlarm["state"]; before?: string },
+  ): Promise<FeedAlarm[]>;
+  /** @throws as `decideAlarm` */
+  decide(principal: Principal, name: string, id: string, decision: Decision): Promise<FeedAlarm>;
+  /** Takes the exports in its folder, without waiting for them to rest. @throws POLICY_FORBIDDEN unless it is approved */
+  takeNow(name: string): Promise<FeedState>;
+  /** @throws POLICY_FORBIDDEN unless the principal is the approved sender */
+  readAsSender(principal: Principal, name: string): Promise<FeedSettings>;
+  /** @param isPlan take nothing @throws as `readAsSender`; USAGE_FILE if the export is not complete */
+  takeSent(
+    principal: Principal,
+    name: string,
+    source: ExportSource,
+    isPlan: boolean,
+  ): Promise<{ night: FeedNight } | { neededFiles: string[] }>;
+  /** Looks into the folders from now on. */
+  start(): void;
+  /** Takes what is due now, as is done each minute. Never rejects. */
+  runDue(): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface FeedsDeps {
+  /** The folder that holds the feeds' folders. Only the operator chooses it. */
+  readonly folder: string | undefined;
+  readonly cacheFolder: string;
+  readonly notary: Pick<Notary, "peers" | "status" | "closure">;
+  readonly access: Pick<AccessControl, "actions" | "sources">;
+  readonly notices: Pick<Notices, "send" | "formatTime">;
+  readonly registers: Registers;
+  readonly vault: Vault;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  readonly logger: Pick<Logger, "warn">;
+}
+
+const feedDuty = "feeds";
+const lookIntervalMs = 60_000;
+/** Shielding a name is no administrative action, so the alarms are also reviewed this often. */
+const reviewIntervalMs = 3_600_000;
+/** Less than a client's time limit. */
+const answerTimeoutMs = 20_000;
+const listLength = 100;
+
+const alarmWords = { changed: "changed without a mark", file: "with another file", vanished: "vanished" } as const;
+
+function pageOf<T extends { readonly id: string }>(oldestFirst: readonly T[], before: string | undefined): T[] {
+  const end = before === undefined ? oldestFirst.length : oldestFirst.findIndex(({ id }) => id === before);
+  return oldestFirst.slice(0, Math.max(end, 0)).slice(-listLength).reverse();
+}
+
+function findOrThrow<T>(items: readonly T[], isWanted: (item: T) => boolean, description: string): T {
+  const item = items.find(isWanted);
+  if (item === undefined) throw new AttestryError("NOT_FOUND", `There is no ${description}.`);
+  return item;
+}
+
+export function createFeeds(deps: FeedsDeps): Feeds {
+  const { notary, notices, registers, now, logger } = deps;
+  const store = createFeedStore({
+    access: deps.access,
+    deriveSecret: async (purpose) => (await registers.keeper.context.loadSecrets()).messageIdOf(purpose),
+    readLogSize: () => notary.status.head.size,
+  });
+  const registerTargets = createRegisterTargets(registers, deps.vault);
+  const targets: Readonly<Record<FeedDefinition["target"], (name: string) => FeedTarget>> = {
+    register: registerTargets.open,
+  };
+  const targetOf = ({ target, name }: Pick<StoredFeed, "target" | "name">): FeedTarget => targets[target](name);
+  const nightLock = createKeyedLock();
+  const decisionLock = createKeyedLock();
+  const running = new Set<Promise<unknown>>();
+  const stopping = new AbortController();
+  const waitingByFeed = new Map<string, Waiting | undefined>();
+  const schedules: Schedule[] = [];
+
+  const readFeed = async (name: string): Promise<StoredFeed> =>
+    findOrThrow(await store.listFeeds(), (feed) => feed.name === name, `feed "${name}"`);
+
+  async function describe(feed: StoredFeed): Promise<FeedState> {
+    const waiting = waitingByFeed.get(feed.name);
+    return { ...(await describeFeed(feed, targetOf(feed), store, now())), ...(waiting && { waiting }) };
+  }
+
+  /** Runs `work` after the feed's earlier nights, with the definition that is approved by then. */
+  function withNight<T>(name: string, work: (nightDeps: Omit<NightDeps, "source">) => Promise<T>): Promise<T> {
+    const result = nightLock.run([name], async () => {
+      stopping.signal.throwIfAborted();
+      const feed = await readFeed(name);
+      const target = targetOf(feed);
+      const definition = await findApproved(feed, target);
+      if (definition === undefined)
+        throw new AttestryError("POLICY_FORBIDDEN", `The feed ${name} is stopped, or not approved yet.`);
+      const notify: NightDeps["notify"] = (kind, count) =>
+        notices.send({
+          subject: "Attestry: a feed has raised an alarm",
+          line: `${notices.formatTime(toIsoTime(now()))} Feed ${name}, records ${alarmWords[kind]}: ${count}`,
+          advice:
+            "The earlier versions stay on show. An officer accepts or rejects each difference on the feed's page.",
+        });
+      const cachePath = join(deps.cacheFolder, `${name}.rows`);
+      return work({ definition, target, store, cachePath, signal: stopping.signal, now, notify });
+    });
+    running.add(result);
+    return result.finally(() => running.delete(result));
+  }
+
+  const look = (name: string, isComplete: boolean): Promise<unknown> =>
+    withNight(name, async (nightDeps) => waitingByFeed.set(name, await takeFolder(nightDeps, deps.folder, isComplete)));
+
+  function warn(feed: string, err: unknown): void {
+    if (!stopping.signal.aborted) logger.warn({ err, feed }, "an export was not taken, and is tried again");
+  }
+
+  async function runDue(): Promise<void> {
+    if (deps.folder === undefined || notary.peers?.hasDuty(feedDuty) === false) return;
+    if ((await notary.closure.check()) !== undefined) return;
+    for (const feed of await store.listFeeds())
+      if ((await findApproved(feed, targetOf(feed))) !== undefined)
+        await look(feed.name, false).catch((error: unknown) => warn(feed.name, error));
+  }
+
+  async function reviewAll(): Promise<void> {
+    for (const feed of await store.listFeeds())
+      for (const alarm of await store.listAlarms(feed.name))
+        if (alarm.state !== "accepted") await reviewAlarm({ feed: feed.name, target: targetOf(feed), store }, alarm);
+  }
+
+  function checkSender({ kind, id }: Principal, name: string, definition: FeedDefinition | undefined): FeedDefinition {
+    if (kind === "token" && definition?.sender === id) return definition;
+    throw new AttestryError("POLICY_FORBIDDEN", `This token is not the approved sender of a feed "${name}".`);
+  }
+
+  return {
+    hasFolder: deps.folder !== undefined,
+    list: async () => Promise.all((await store.listFeeds()).map(describe)),
+    read: async (name) => describe(await readFeed(name)),
+    async propose(principal, name, settings) {
+      const definition = parseFeedDefinition(name, settings);
+      const earlier = (await store.listFeeds()).find((feed) => feed.name === name);
+      if (definition.folder === undefined && definition.sender === undefined)
+        throw new AttestryError("MALFORMED_REQUEST", "A feed needs a folder, or a token that sends its exports.");
+      if (earlier !== undefined && earlier.target !== definition.target)
+        throw new AttestryError("CONFLICT_EXISTS", `The feed "${name}" has another target. Choose another name.`);
+      const target = targetOf(definition);
+      const approved = earlier && (await findApproved(earlier, target));
+      const definitions =
+        approved === undefined || approved.hash === definition.hash ? [definition] : [approved, definition];
+      const feed = { name, target: definition.target, definitions, proposedAt: toIsoTime(now()) };
+      await target.propose(definition, () => store.putFeed(principal, feed));
+      return describe(feed);
+    },
+    async stop(principal, name) {
+      const feed = { ...(await readFeed(name)), definitions: [] };
+      await store.putFeed(principal, feed);
+      waitingByFeed.delete(name);
+      return describe(feed);
+    },
+    listNights: async (name, before) => pageOf(await store.listNights((await readFeed(name)).name), before),
+    async readNight(principal, name, id) {
+      const target = targetOf(await readFeed(name));
+      const night = findOrThrow(await store.listNights(name), (candidate) => candidate.id === id, "such night");
+      const lines = await store.readLines(id);
+      if (lines === undefined) return { night };
+      const numbers = [...new Set(lines.flatMap(({ number }) => number ?? []))];
+      const insights = await target.readInsights(principal, numbers);
+      const hidden = new Set(numbers.filter((_, index) => insights[index] === "none"));
+      const show = (line: (typeof lines)[number]) => {
+        const { number = "", changed: _changed, refusal, ...rest } = line;
+        const { detail: _detail, ...place } = refusal ?? { code: "rules" as const };
+        return hidden.has(number) ? { ...rest, ...(refusal && { refusal: place }) } : line;
+      };
+      return { night, lines: lines.map(show) };
+    },
+    async listAlarms(principal, name, { state, before }) {
+      const context = { feed: name, target: targetOf(await readFeed(name)), store };
+      const alarms = (await store.listAlarms(name)).filter(
+        (alarm) => alarm.id === before || alarm.state === (state ?? alarm.state),
+      );
+      return Array.fromAsync(pageOf(alarms, before), (alarm) => showAlarm(context, principal, alarm));
+    },
+    decide: (principal, name, id, decision) =>
+      decisionLock.run([name], async () => {
+        const feed = await readFeed(name);
+        const target = targetOf(feed);
+        const context = {
+          feed: name,
+          target,
+          store,
+          now,
+          isApproved: (await findApproved(feed, target)) !== undefined,
+        };
+        const alarm = findOrThrow(await store.listAlarms(name), (candidate) => candidate.id === id, "such alarm");
+        return showAlarm(context, principal, await decideAlarm(context, principal, alarm, decision));
+      }),
+    async takeNow(name) {
+      const looking = look(name, true);
+      await withTimeout(answerTimeoutMs, looking, () => void looking.catch((error: unknown) => warn(name, error)));
+      return describe(await readFeed(name));
+    },
+    async readAsSender(principal, name) {
+      const feed = (await store.listFeeds()).find((candidate) => candidate.name === name);
+      return toSettings(checkSender(principal, name, feed && (await findApproved(feed, targetOf(feed)))));
+    },
+    takeSent: (principal, name, source, isPlan) =>
+      withNight(name, async (nightDeps) => {
+        checkSender(principal, name, nightDeps.definition);
+        const result = await (isPlan ? planNight : takeNight)({ ...nightDeps, source });
+        if (Array.isArray(result)) return { neededFiles: result };
+        if (!("code" in result)) return { night: toNight(result) };
+        const message = `The export is not complete: it lacks ${result.file ?? "the content of a table"}. Nothing was taken.`;
+        throw new AttestryError("USAGE_FILE", message);
+      }),
+    start() {
+      if (stopping.signal.aborted) return;
+      if (deps.folder !== undefined) notary.peers?.offerDuty(feedDuty);
+      const looks = runEvery("looking for exports", lookIntervalMs, runDue, { logger });
+      const reviews = runEvery("reviewing feeds' alarms", reviewIntervalMs, reviewAll, { logger });
+      deps.access.actions.onRecorded(({ action }) => action === "values-erased" && reviews.wake(5000));
+      looks.wake(2000);
+      schedules.push(looks, reviews);
+    },
+    runDue,
+    async close() {
+      stopping.abort(new AttestryError("UNAVAILABLE_SERVER", "The notary is stopping. Send the export again."));
+      await Promise.allSettled([...running, ...schedules.map((schedule) => schedule.stop())]);
+      await registerTargets.close();
+    },
+  };
+}

@@ -1,0 +1,172 @@
+/** The second part of a night: adds the new records, and sorts the differences into corrections and alarms. */
+import type { FeedAlarm, FeedDifference } from "@attestry/core/client";
+import type { Comparison, ItemToWrite } from "../model/feed-target.ts";
+import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
+import {
+  type Candidate,
+  createRemoval,
+  listChangedParts,
+  type NightContext,
+  refuse,
+  storeFiles,
+} from "./night-context.ts";
+
+export type Different = Extract<Comparison, { kind: "different" }>;
+
+export interface ComparedCandidate extends Candidate {
+  readonly comparison: Different;
+}
+
+export interface NightRun {
+  readonly night: StoredNight;
+  /** A later export was taken before. */
+  readonly isOlder: boolean;
+  readonly isBacklog: boolean;
+  /** The alarms that are open or rejected, by their differences. */
+  readonly knownAlarms: ReadonlyMap<string, StoredAlarm>;
+  /** Called for a difference that has an alarm already. */
+  onKnownAlarm(alarm: StoredAlarm, candidate: ComparedCandidate): Promise<void>;
+}
+
+export const pageSize = 1000;
+const maxStoringFiles = 64;
+const maxStoringBytes = 64 * 1024 * 1024;
+
+export const hasFileDifference = (differences: readonly FeedDifference[]): boolean =>
+  differences.some(({ part }) => part === "file");
+
+export function alarmKindOf({ item, comparison }: ComparedCandidate): FeedAlarm["kind"] {
+  if (item.isRemoved) return "vanished";
+  return hasFileDifference(comparison.differences) ? "file" : "changed";
+}
+
+/** An export may leave out a file that has not changed, so only a changed one is part of the difference. */
+export const differenceOf = ({ item, fingerprint, comparison }: ComparedCandidate): string =>
+  hasFileDifference(comparison.differences) ? fingerprint : item.fingerprint;
+
+/** A mark in the export excuses changed values only. It cannot undo a later version, or end an alarm. */
+export function mayPassAsCorrection(candidate: ComparedCandidate, isOlder: boolean, alarm?: StoredAlarm): boolean {
+  const { isCorrection = false, comparison } = candidate;
+  const isPlain = alarmKindOf(candidate) === "changed" && comparison.obstacle === undefined;
+  const isReturn = comparison.differences.some(({ part }) => part === "record");
+  return isCorrection && isPlain && !isReturn && !isOlder && !comparison.isEarlierVersion && alarm === undefined;
+}
+
+/** Groups whose files are stored together. */
+function* groupForStoring(candidates: readonly Candidate[]): Generator<Candidate[]> {
+  let group: Candidate[] = [];
+  let bytes = 0;
+  for (const candidate of candidates) {
+    group.push(candidate);
+    for (const { size } of candidate.item.files) bytes += size;
+    if (group.length < maxStoringFiles && bytes < maxStoringBytes) continue;
+    yield group;
+    group = [];
+    bytes = 0;
+  }
+  yield group;
+}
+
+async function addRecords(context: NightContext, candidates: readonly Candidate[], isBacklog: boolean): Promise<void> {
+  const { target, scratch, tally, signal } = context;
+  const ready: (Candidate & { readonly item: ItemToWrite })[] = [];
+  for (const group of groupForStoring(candidates)) {
+    signal.throwIfAborted();
+    // All are awaited, so that none still runs when the night has ended with another's error.
+    const results = await Promise.allSettled(group.map(({ item }) => storeFiles(context, item)));
+    for (const [index, result] of results.entries()) {
+      const candidate = group[index] as Candidate;
+      if (result.status === "rejected") throw result.reason;
+      if (typeof result.value === "object") refuse(context, candidate, result.value);
+      else ready.push({ ...candidate, item: { ...candidate.item, storedFiles: result.value } });
+    }
+  }
+  if (ready.length === 0) return;
+  const refusals = await target.add(
+    ready.map(({ item }) => item),
+    isBacklog,
+  );
+  for (const [index, candidate] of ready.entries()) {
+    const refusal = refusals[index];
+    const { number } = candidate.item.record;
+    if (refusal !== undefined) refuse(context, candidate, refusal);
+    else {
+      scratch.follow(number, candidate.fingerprint);
+      tally.add({ outcome: "added", number });
+    }
+  }
+}
+
+async function sortDifference(context: NightContext, run: NightRun, candidate: ComparedCandidate): Promise<void> {
+  const { scratch, tally } = context;
+  const { item, comparison } = candidate;
+  const { number } = item.record;
+  const alarm = run.knownAlarms.get(differenceOf(candidate));
+  if (run.isOlder && comparison.isEarlierVersion) return tally.add({ outcome: "outdated", number });
+  scratch.follow(number, "");
+  if (mayPassAsCorrection(candidate, run.isOlder, alarm)) scratch.push("corrections", candidate);
+  else if (alarm !== undefined) await run.onKnownAlarm(alarm, candidate);
+  else scratch.push(alarmKindOf(candidate), candidate);
+}
+
+async function applyPage(context: NightContext, run: NightRun, page: readonly Candidate[]): Promise<void> {
+  const { definition, target, scratch, tally } = context;
+  const { single = [], twice = [] } = Object.groupBy(page, ({ item }) =>
+    scratch.isRepeated(item.record.number) ? "twice" : "single",
+  );
+  for (const candidate of twice) refuse(context, candidate, { code: "twice" });
+  const comparisons = await target.compare(single.map(({ item }) => item));
+  const absent: Candidate[] = [];
+  for (const [index, candidate] of single.entries()) {
+    const comparison = comparisons[index] as Comparison;
+    const { number } = candidate.item.record;
+    if (comparison.kind === "different") await sortDifference(context, run, { ...candidate, comparison });
+    else if (comparison.kind === "refused") refuse(context, candidate, comparison.refusal);
+    else if (comparison.kind === "same") {
+      const { isFollowed, written } = comparison;
+      if (isFollowed) scratch.follow(number, candidate.fingerprint);
+      else scratch.unfollow(number);
+      if (written !== undefined && written.entryIndex >= run.night.startSize)
+        tally.add({ outcome: written.as, number });
+      else tally.counts.unchanged += 1;
+    } else if (candidate.item.isRemoved) tally.counts.unchanged += 1;
+    else if (candidate.lacksFile && !definition.mapping.isFileOptional)
+      refuse(context, candidate, { code: "file_missing" });
+    else absent.push(candidate);
+  }
+  await addRecords(context, absent, run.isBacklog);
+}
+
+/** Leaves the scratch's lists of corrections and of each kind of alarm. Vanished records are not compared yet. */
+export async function applyExport(context: NightContext, run: NightRun): Promise<void> {
+  const { definition, scratch, signal } = context;
+  if (definition.mapping.scope === "full" && !run.isOlder)
+    for (const number of scratch.listUnseen()) {
+      const removal = createRemoval(context, number);
+      scratch.push(run.knownAlarms.has(removal.fingerprint) ? "candidates" : "vanished", removal);
+    }
+  for (const page of scratch.readPages<Candidate>("candidates", pageSize)) {
+    signal.throwIfAborted();
+    await applyPage(context, run, page);
+  }
+}
+
+export async function applyCorrections(context: NightContext): Promise<void> {
+  const { target, scratch, tally, signal } = context;
+  for (const page of scratch.readPages<ComparedCandidate>("corrections", pageSize))
+    for (const candidate of page) {
+      signal.throwIfAborted();
+      const { item, comparison } = candidate;
+      const refusal = comparison.refusal ?? (await target.change({ item, version: comparison.version }));
+      if (refusal !== undefined) {
+        refuse(context, candidate, refusal);
+        continue;
+      }
+      scratch.follow(item.record.number, candidate.fingerprint);
+      tally.add({
+        outcome: "corrected",
+        number: item.record.number,
+        changed: listChangedParts(comparison.differences),
+      });
+    }
+}

@@ -1,0 +1,48 @@
+/**
+ * The records that a feed follows, each with the fingerprint of its last row, so that an unchanged row needs no look at
+ * its record. The file counts only if the last night has logged its hash. Otherwise every row is compared again.
+ */
+import { createHash } from "node:crypto";
+import { createReadStream, createWriteStream, existsSync } from "node:fs";
+import { dirname } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { makeFolder } from "@attestry/files";
+import { streamRows } from "@attestry/intake/feed";
+import type { NightScratch } from "./night-scratch.ts";
+
+const linesPerWrite = 1000;
+
+/** Returns whether it counts. */
+export async function loadCache(path: string, loggedHash: string | undefined, scratch: NightScratch): Promise<boolean> {
+  if (loggedHash === undefined || !existsSync(path)) return false;
+  const hasher = createHash("sha256");
+  const chunks = createReadStream(path)
+    .on("data", (chunk) => hasher.update(chunk))
+    .pause();
+  for await (const rows of streamRows(chunks, { separator: "\t", hasQuotes: false }))
+    for (const { cells } of rows) scratch.follow(cells[0] ?? "", cells[1] ?? "");
+  if (hasher.digest("hex") === loggedHash) return true;
+  scratch.unfollowAll();
+  return false;
+}
+
+/** Returns its hash. A file that a crash has cut short has another hash, so it needs no care. */
+export async function saveCache(path: string, scratch: NightScratch): Promise<string> {
+  const hasher = createHash("sha256");
+  function* encode(): Generator<string> {
+    const followed = scratch.listFollowed()[Symbol.iterator]();
+    for (let isDone = false; !isDone; ) {
+      let text = "";
+      for (let count = 0; count < linesPerWrite && !isDone; count++) {
+        const next = followed.next();
+        if (next.done) isDone = true;
+        else text += `${next.value[0]}\t${next.value[1]}\n`;
+      }
+      hasher.update(text);
+      yield text;
+    }
+  }
+  makeFolder(dirname(path), 0o700);
+  await pipeline(encode(), createWriteStream(path, { mode: 0o600 }));
+  return hasher.digest("hex");
+}

@@ -1,0 +1,83 @@
+/** What the parts of a night share. */
+import { createHash } from "node:crypto";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { FeedDifference, FeedRefusal } from "@attestry/core/client";
+import type { FeedDefinition } from "../model/feed-definition.ts";
+import type { ExportFile, FeedItem, FeedTarget } from "../model/feed-target.ts";
+import type { ExportSource } from "../sources/export-source.ts";
+import type { FeedStore } from "../store/feed-store.ts";
+import type { NightScratch } from "./night-scratch.ts";
+import type { NightTally } from "./night-tally.ts";
+
+export interface NightContext {
+  readonly definition: FeedDefinition;
+  readonly target: FeedTarget;
+  readonly source: ExportSource;
+  readonly store: FeedStore;
+  readonly scratch: NightScratch;
+  readonly tally: NightTally;
+  /** From `FeedStore.loadHasher`. */
+  readonly hashText: (text: string) => string;
+  /** Aborts when the notary stops. */
+  readonly signal: AbortSignal;
+}
+
+/** A record of the export that may need a change. It is plain JSON. */
+export interface Candidate {
+  readonly item: FeedItem;
+  /** Of the item with its files. */
+  readonly fingerprint: string;
+  /** In the first table; undefined if the record has vanished. */
+  readonly row?: number | undefined;
+  readonly isCorrection?: boolean;
+  /** The export lacks a file that the row names. */
+  readonly lacksFile?: boolean;
+}
+
+export function createRemoval({ hashText }: NightContext, number: string, row?: number): Candidate {
+  const fingerprint = hashText(JSON.stringify(["removed", number]));
+  return { item: { record: { number, holders: [] }, files: [], isRemoved: true, fingerprint }, fingerprint, row };
+}
+
+export function refuse({ tally }: NightContext, { item, row }: Candidate, refusal: FeedRefusal): void {
+  const place = row === undefined ? {} : { table: 0, row };
+  tally.add({ outcome: "refused", number: item.record.number, refusal: { ...refusal, ...place } });
+}
+
+export const withoutValues = (differences: readonly FeedDifference[]): FeedDifference[] => [
+  ...new Map(differences.map(({ part, name }) => [`${part} ${name}`, { part, ...(name && { name }) }])).values(),
+];
+
+export const listChangedParts = (differences: readonly FeedDifference[]): string[] =>
+  withoutValues(differences).map(({ part, name }) => (name === undefined ? part : `${part} ${name}`));
+
+/** Reads a file again, which may have been swapped since it was hashed. @throws USAGE_FILE */
+export async function* readChecked(
+  source: ExportSource,
+  { path, size, sha256 }: ExportFile,
+): AsyncGenerator<Uint8Array> {
+  const hasher = createHash("sha256");
+  let length = 0;
+  for await (const chunk of source.read(path)) {
+    length += chunk.length;
+    if (length > size) break;
+    hasher.update(chunk);
+    yield chunk;
+  }
+  if (length !== size || hasher.digest("hex") !== sha256)
+    throw new AttestryError("USAGE_FILE", `${path} has changed while it was read.`);
+}
+
+/** As `FeedTarget.storeFiles`; undefined if the item has none. */
+export async function storeFiles(
+  { target, source }: NightContext,
+  item: FeedItem,
+): Promise<string | FeedRefusal | undefined> {
+  if (item.files.length === 0) return undefined;
+  try {
+    return await target.storeFiles(item, (file) => readChecked(source, file));
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "USAGE_FILE") return { code: "file_unreadable" };
+    throw error;
+  }
+}

@@ -1,0 +1,117 @@
+/** What a night must remember of each record, on a disk, so that memory stays flat. */
+import { createFileMatcher, type RowSpool, sortNaturally, toComparablePath } from "@attestry/intake/feed";
+import { openScratchDatabase } from "../sources/scratch-database.ts";
+
+/** Lists of JSON values, by name. */
+type ListName = "candidates" | "corrections" | "changed" | "file" | "vanished";
+
+export interface NightScratch extends Disposable {
+  readonly spool: RowSpool;
+  addFile(path: string): void;
+  /** The export's files that a table names, in the order of their pages. */
+  findFiles(pattern: string): string[];
+  /**
+   * Notes that the feed follows a record.
+   * @param fingerprint of a row, with its files, that needs no change; empty if none is known
+   */
+  follow(number: string, fingerprint: string): void;
+  unfollow(number: string): void;
+  unfollowAll(): void;
+  /** Undefined unless the record is followed. */
+  readFingerprint(number: string): string | undefined;
+  /** By number. */
+  listFollowed(): Iterable<readonly [number: string, fingerprint: string]>;
+  /** Notes that the export has a record. Returns false if that was noted before; the number then `isRepeated`. */
+  markSeen(number: string): boolean;
+  isRepeated(number: string): boolean;
+  /** The followed records that the export lacks. */
+  listUnseen(): Iterable<string>;
+  push(list: ListName, value: unknown): void;
+  countOf(list: ListName): number;
+  readPages<T>(list: ListName, pageSize: number): Iterable<T[]>;
+}
+
+export function openNightScratch(): NightScratch {
+  const database = openScratchDatabase(`
+    create table files (comparable text primary key, path text) without rowid;
+    create table parts (id text, content text);
+    create table followed (number text primary key, fingerprint text) without rowid;
+    create table seen (number text primary key) without rowid;
+    create table repeated (number text primary key) without rowid;
+    create table lists (name text, position integer, content text, primary key (name, position))`);
+  function prepare(sql: string) {
+    const statement = database.prepare(sql);
+    statement.setReturnArrays(true);
+    return {
+      run: (...values: (string | number)[]) => Number(statement.run(...values).changes),
+      get: (...values: string[]) => (statement.get(...values) as unknown as string[] | undefined)?.[0],
+      list: (...values: (string | number)[]) =>
+        statement.iterate(...values) as unknown as IteratorObject<[string, string]>,
+    };
+  }
+  const addFile = prepare("insert or ignore into files values (?, ?)");
+  const findFile = prepare("select path from files where comparable = ?");
+  const findFiles = prepare("select path from files where comparable between ? and ?");
+  const addPart = prepare("insert into parts values (?, ?)");
+  const listParts = prepare("select id, content from parts order by id, rowid");
+  const follow = prepare("insert or replace into followed values (?, ?)");
+  const unfollow = prepare("delete from followed where number = ?");
+  const readFingerprint = prepare("select fingerprint from followed where number = ?");
+  const listFollowed = prepare("select number, fingerprint from followed order by number");
+  const markSeen = prepare("insert or ignore into seen values (?)");
+  const markRepeated = prepare("insert or ignore into repeated values (?)");
+  const findRepeated = prepare("select number from repeated where number = ?");
+  const listUnseen = prepare("select number from followed where number not in seen");
+  const push = prepare("insert into lists values (?, ?, ?)");
+  const readPage = prepare("select content from lists where name = ? and position >= ? order by position limit ?");
+  const counts = new Map<ListName, number>();
+  const countOf = (list: ListName): number => counts.get(list) ?? 0;
+
+  return {
+    spool: {
+      add: (id, text) => void addPart.run(id, text),
+      *listGroups() {
+        let group: string[] = [];
+        let groupId: string | undefined;
+        for (const [id, text] of listParts.list()) {
+          if (id !== groupId && group.length > 0) {
+            yield group;
+            group = [];
+          }
+          groupId = id;
+          group.push(text);
+        }
+        if (group.length > 0) yield group;
+      },
+    },
+    addFile: (path) => void addFile.run(toComparablePath(path), path),
+    findFiles(pattern) {
+      const [start = "", ...rest] = toComparablePath(pattern).split("*");
+      if (rest.length === 0) return [findFile.get(start) ?? []].flat();
+      const paths = Array.from(findFiles.list(start, `${start}\u{10ffff}`), ([path]) => path);
+      return sortNaturally(paths.filter(createFileMatcher(pattern)));
+    },
+    follow: (number, fingerprint) => void follow.run(number, fingerprint),
+    unfollow: (number) => void unfollow.run(number),
+    unfollowAll: () => database.exec("delete from followed"),
+    readFingerprint: readFingerprint.get,
+    listFollowed: listFollowed.list,
+    markSeen(number) {
+      if (markSeen.run(number) > 0) return true;
+      markRepeated.run(number);
+      return false;
+    },
+    isRepeated: (number) => findRepeated.get(number) !== undefined,
+    listUnseen: () => listUnseen.list().map(([number]) => number),
+    push(list, value) {
+      push.run(list, countOf(list), JSON.stringify(value));
+      counts.set(list, countOf(list) + 1);
+    },
+    countOf,
+    *readPages(list, pageSize) {
+      for (let start = 0; start < countOf(list); start += pageSize)
+        yield Array.from(readPage.list(list, start, pageSize), ([content]) => JSON.parse(content));
+    },
+    [Symbol.dispose]: () => database.close(),
+  };
+}

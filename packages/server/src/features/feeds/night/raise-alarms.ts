@@ -1,0 +1,133 @@
+/** The last part of a night: raises an alarm for each new difference, or one for all if there are too many to be true. */
+import { createHash } from "node:crypto";
+import type { FeedAlarm } from "@attestry/core/client";
+import { isWithheld } from "../model/feed-target.ts";
+import type { AlarmDetails, StoredAlarm, StoredNight } from "../store/feed-store.ts";
+import { type ComparedCandidate, differenceOf, hasFileDifference, pageSize } from "./apply-export.ts";
+import { type Candidate, listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
+
+type AlarmKind = FeedAlarm["kind"];
+
+/** More differences of one kind than this point to a damaged export, and would hide the one that matters. */
+export function isTooMany(count: number, followedCount: number): boolean {
+  return count > 200 || (count > 20 && count > followedCount / 10);
+}
+
+export interface AlarmRaiser {
+  /** Notes that a difference has returned. */
+  repeat(alarm: StoredAlarm, candidate: ComparedCandidate): Promise<void>;
+  /** Raises the alarms for the scratch's list of that kind. */
+  raiseAll(kind: AlarmKind): Promise<void>;
+}
+
+export interface AlarmDeps {
+  readonly night: StoredNight;
+  /** All of the feed's, oldest first. */
+  readonly alarms: readonly StoredAlarm[];
+  /** The size of the log when the last night before this one began. */
+  readonly previousStartSize: number;
+  readonly followedCount: number;
+  /** Tells the people on duty. It is called first, so that a crash repeats a notice instead of losing it. */
+  notify(kind: AlarmKind, count: number): Promise<void>;
+}
+
+export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): AlarmRaiser {
+  const { definition, target, store, scratch, tally, hashText, signal } = context;
+  const { night, alarms } = deps;
+
+  async function describe({ item, comparison }: ComparedCandidate): Promise<AlarmDetails> {
+    const { version, differences, obstacle } = comparison;
+    const facts = {
+      number: item.record.number,
+      differences: withoutValues(differences),
+      lastSeenAt: night.startedAt,
+      version,
+    };
+    if (obstacle !== undefined && isWithheld(comparison)) return { ...facts, obstacle: { code: obstacle } };
+    const storedFiles = hasFileDifference(differences) ? await storeFiles(context, item) : undefined;
+    // A file that was swapped for something unreadable is an alarm too.
+    if (typeof storedFiles === "object") return { ...facts, obstacle: { code: "rules" } };
+    return { ...facts, item: { ...item, storedFiles } };
+  }
+
+  function addLine({ id, state }: StoredAlarm, { item, comparison }: Candidate & Partial<ComparedCandidate>): void {
+    const changed = comparison && { changed: listChangedParts(comparison.differences) };
+    tally.add({
+      outcome: state === "rejected" ? "rejected" : "alarming",
+      number: item.record.number,
+      alarm: id,
+      ...changed,
+    });
+  }
+
+  async function raise(
+    kind: AlarmKind,
+    difference: string,
+    details: AlarmDetails,
+    count?: number,
+  ): Promise<StoredAlarm> {
+    const id = hashText(`alarm ${night.id} ${difference}`).slice(0, 32);
+    const facts = { id, kind, night: night.id, raisedAt: night.startedAt, difference, raisedSize: store.readLogSize() };
+    const alarm: StoredAlarm = { ...facts, state: "open", ...(count !== undefined && { count }) };
+    await store.putAlarmDetails(id, details);
+    await store.putAlarm(definition.name, alarm);
+    return alarm;
+  }
+
+  async function raiseOneForAll(kind: AlarmKind): Promise<void> {
+    const hasher = createHash("sha256");
+    for (const page of scratch.readPages<Candidate>(kind, pageSize))
+      for (const { fingerprint } of page) hasher.update(fingerprint);
+    const difference = hashText(hasher.digest("hex"));
+    const details = { differences: [], lastSeenAt: night.startedAt };
+    let alarm = alarms.findLast((known) => known.difference === difference && known.state !== "accepted");
+    if (alarm === undefined) await deps.notify(kind, scratch.countOf(kind));
+    else await store.putAlarmDetails(alarm.id, details);
+    alarm ??= await raise(kind, difference, details, scratch.countOf(kind));
+    for (const page of scratch.readPages<Candidate>(kind, pageSize))
+      for (const candidate of page) addLine(alarm, candidate);
+  }
+
+  async function raiseEach(kind: AlarmKind): Promise<void> {
+    let hasNotified = false;
+    for (const page of scratch.readPages<Candidate>(kind, pageSize)) {
+      const comparisons = await target.compare(page.map(({ item }) => item));
+      for (const [index, uncompared] of page.entries()) {
+        signal.throwIfAborted();
+        const comparison = comparisons[index];
+        if (comparison?.kind !== "different") {
+          if (kind === "vanished") scratch.unfollow(uncompared.item.record.number);
+          continue;
+        }
+        if (!hasNotified) await deps.notify(kind, scratch.countOf(kind));
+        hasNotified = true;
+        const candidate = { ...uncompared, comparison };
+        addLine(await raise(kind, differenceOf(candidate), await describe(candidate)), candidate);
+      }
+    }
+  }
+
+  return {
+    async repeat(alarm, candidate) {
+      const details = await store.readAlarmDetails(alarm.id);
+      const isCurrent = details?.item !== undefined && !isWithheld(candidate.comparison);
+      const { version } = candidate.comparison;
+      await store.putAlarmDetails(
+        alarm.id,
+        isCurrent && details.version === version
+          ? { ...details, lastSeenAt: night.startedAt }
+          : await describe(candidate),
+      );
+      addLine(alarm, candidate);
+    },
+    raiseAll(kind) {
+      const isAskedFor = alarms.some(
+        ({ count, state, decidedSize = 0, ...alarm }) =>
+          count !== undefined && alarm.kind === kind && state === "accepted" && decidedSize > deps.previousStartSize,
+      );
+      return isTooMany(scratch.countOf(kind), deps.followedCount) && !isAskedFor
+        ? raiseOneForAll(kind)
+        : raiseEach(kind);
+    },
+  };
+}

@@ -1,0 +1,129 @@
+/** The first part of a night: reads and hashes the whole export, and sets aside what may need a change. It changes nothing. */
+import { createHash } from "node:crypto";
+import { AttestryError } from "@attestry/core";
+import type { OldRecord } from "@attestry/core/client";
+import { type ExportedRecord, findTableFiles, readExport } from "@attestry/intake/feed";
+import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import type { ExportFile } from "../model/feed-target.ts";
+import type { SourceFile } from "../sources/export-source.ts";
+import { filterMappedFiles, findMissingFile, type Waiting } from "../sources/find-exports.ts";
+import { type Candidate, createRemoval, type NightContext, readChecked, refuse } from "./night-context.ts";
+
+export interface Survey {
+  /** A keyed hash of the tables, and of the files that they name. */
+  readonly digest: string;
+  /** When the newest table was written, in milliseconds of Unix time. */
+  readonly exportedAtMs: number;
+  /** When any of its files last changed, in the same unit. */
+  readonly changedAtMs: number;
+  /** Set if a table does not fit the mapping. Nothing was set aside then. */
+  readonly missingColumn?: { readonly file: string; readonly column: string };
+}
+
+/** How many files or records pass between two looks at the clock. */
+const yieldInterval = 64;
+
+/** The order of rows does not count. */
+function encodeRecord({
+  number,
+  state,
+  holders,
+  parcels = [],
+  entries = [],
+  fields = {},
+  refers = [],
+}: OldRecord): string {
+  const lists = [
+    holders.map(({ name, share }) => `${share.join("/")}\t${name}`),
+    parcels.map((parcel) => parcel.number),
+    entries.map(({ kind, name }) => `${kind}\t${name}`),
+    Object.entries(fields).map(([name, value]) => `${name}\t${value}`),
+    [...refers],
+  ];
+  return JSON.stringify([number, state, ...lists.map((list) => list.sort())]);
+}
+
+export async function surveyExport(context: NightContext): Promise<Survey | Waiting> {
+  const { definition, source, scratch, tally, hashText, signal } = context;
+  const { mapping } = definition;
+  const mappedFields = mapping.tables.flatMap(({ fields = {} }) => Object.keys(fields));
+  const digest = createHash("sha256");
+  let changedAtMs = 0;
+  let count = 0;
+
+  async function describe(path: string): Promise<SourceFile | undefined> {
+    const file = await source.describe(path);
+    changedAtMs = Math.max(changedAtMs, file?.changedAtMs ?? 0);
+    digest.update(file?.sha256 ?? "");
+    return file;
+  }
+
+  /** Undefined if one of its files cannot be read. */
+  async function toCandidate({
+    record,
+    row,
+    isCorrection,
+    filePatterns,
+  }: ExportedRecord): Promise<Candidate | undefined> {
+    const paths = filePatterns.map(scratch.findFiles);
+    const files: ExportFile[] = [];
+    for (const path of paths.flat()) {
+      const file = await describe(path);
+      if (file === undefined) return undefined;
+      files.push({ path, size: file.size, sha256: file.sha256 });
+    }
+    const emptyFields = mappedFields.filter((field) => record.fields?.[field] === undefined);
+    const item = { record, emptyFields, files, isRemoved: false, fingerprint: hashText(encodeRecord(record)) };
+    const fingerprint = hashText(item.fingerprint + files.map(({ sha256 }) => sha256).join()).slice(0, 32);
+    return { item, fingerprint, row, isCorrection, lacksFile: paths.some(({ length }) => length === 0) };
+  }
+
+  const mappedPaths: string[] = [];
+  const listing = Iterator.from(source.listFiles());
+  for (let paths: string[] = [""]; paths.length > 0; await yieldToRequests()) {
+    paths = Array.from({ length: 1000 }, () => listing.next().value ?? []).flat();
+    for (const path of paths) scratch.addFile(path);
+    mappedPaths.push(...filterMappedFiles(mapping, paths));
+  }
+  const waiting = findMissingFile(mapping, source.name, mappedPaths);
+  if (waiting !== undefined) return waiting;
+  const tableFiles = findTableFiles(mapping, mappedPaths);
+  const tables = new Map<string, SourceFile>();
+  for (const path of tableFiles.flat()) {
+    const table = await describe(path);
+    if (table === undefined) return { name: source.name, code: "no_table", file: path };
+    tables.set(path, table);
+  }
+  const exportedAtMs = Math.max(...tables.values().map(({ modifiedAtMs }) => modifiedAtMs));
+  const read = (path: string) => readChecked(source, tables.get(path) as SourceFile);
+  const finish = (): Survey => ({ digest: hashText(digest.digest("hex")), exportedAtMs, changedAtMs });
+  try {
+    for await (const result of readExport(mapping, { files: tableFiles, read }, scratch.spool)) {
+      if (++count % yieldInterval === 0) await yieldToRequests();
+      signal.throwIfAborted();
+      if ("code" in result) {
+        const { number, column, ...refusal } = result;
+        if (number !== undefined) scratch.markSeen(number);
+        tally.add({
+          outcome: "refused",
+          ...(number && { number }),
+          refusal: { ...refusal, ...(column && { column }) },
+        });
+        continue;
+      }
+      const { number } = result.record;
+      const isFirst = scratch.markSeen(number);
+      const candidate = result.isDeleted ? createRemoval(context, number, result.row) : await toCandidate(result);
+      if (candidate === undefined)
+        refuse(context, createRemoval(context, number, result.row), { code: "file_unreadable" });
+      else if (isFirst && scratch.readFingerprint(number) === candidate.fingerprint) tally.counts.unchanged += 1;
+      else scratch.push("candidates", candidate);
+    }
+  } catch (error) {
+    if (!(error instanceof AttestryError) || error.code !== "USAGE_FILE") throw error;
+    const { file, column } = error.data ?? {};
+    if (typeof file !== "string" || typeof column !== "string") return { name: source.name, code: "changing" };
+    return { ...finish(), missingColumn: { file, column } };
+  }
+  return finish();
+}

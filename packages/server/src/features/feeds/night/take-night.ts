@@ -1,0 +1,153 @@
+/**
+ * Takes one export. Its start is logged before any record changes, and its end after the last. A night that was cut off
+ * runs again under the same id, and finds that what it had written needs no change.
+ */
+import type { FeedAlarm } from "@attestry/core/client";
+import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import type { Waiting } from "../sources/find-exports.ts";
+import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
+import { applyCorrections, applyExport, pageSize } from "./apply-export.ts";
+import { loadCache, saveCache } from "./fingerprint-cache.ts";
+import type { Candidate, NightContext } from "./night-context.ts";
+import { openNightScratch } from "./night-scratch.ts";
+import { createNightTally } from "./night-tally.ts";
+import { createAlarmRaiser, isTooMany } from "./raise-alarms.ts";
+import { type Survey, surveyExport } from "./survey-export.ts";
+
+export interface NightDeps extends Omit<NightContext, "scratch" | "tally" | "hashText"> {
+  readonly cachePath: string;
+  /** Of an export in a folder. */
+  readonly signature?: string | undefined;
+  /** The export waits if a file has changed after this time, in milliseconds of Unix time. */
+  readonly quietSinceMs?: number | undefined;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  notify(kind: FeedAlarm["kind"], count: number): Promise<void>;
+}
+
+/** So many new records are an office's past, even after its first night. */
+const minBacklog = 20_000;
+
+interface FeedPast {
+  readonly nights: readonly StoredNight[];
+  readonly alarms: readonly StoredAlarm[];
+}
+
+/** Notes the records that the feed follows. Returns how many there are. */
+async function loadFollowed(
+  { target, store, scratch }: NightContext,
+  cachePath: string,
+  past: FeedPast,
+): Promise<number> {
+  const last = past.nights.findLast(({ state }) => state !== "unreadable");
+  // A night that was cut off has no cache, and may have written records that the cache before it lacks.
+  let isCached = await loadCache(cachePath, last?.cache, scratch);
+  for (const { id, state, count, decidedSize = 0 } of isCached ? past.alarms : []) {
+    if (state !== "accepted" || count !== undefined || decidedSize <= (last?.startSize ?? 0)) continue;
+    const number = (await store.readAlarmDetails(id))?.number;
+    if (number === undefined) isCached = false;
+    else scratch.follow(number, "");
+  }
+  if (!isCached) for await (const number of target.listNumbers()) scratch.follow(number, "");
+  return Iterator.from(scratch.listFollowed()).reduce((count) => count + 1, 0);
+}
+
+async function startSurvey(deps: NightDeps, context: NightContext) {
+  const { store, definition } = deps;
+  const past = { nights: await store.listNights(definition.name), alarms: await store.listAlarms(definition.name) };
+  const followedCount = await loadFollowed(context, deps.cachePath, past);
+  return { past, followedCount, survey: await surveyExport(context) };
+}
+
+/** The paths of the files whose content a night may need. It changes nothing. */
+export async function planNight(deps: NightDeps): Promise<string[] | Waiting> {
+  using scratch = openNightScratch();
+  const { survey } = await startSurvey(deps, {
+    ...deps,
+    scratch,
+    tally: createNightTally(),
+    hashText: await deps.store.loadHasher(),
+  });
+  if ("code" in survey) return survey;
+  const paths: string[] = [];
+  for (const page of scratch.readPages<Candidate>("candidates", pageSize)) {
+    const items = page.flatMap(({ item }) => (item.files.length > 0 ? item : []));
+    for (const [index, { kind }] of (await deps.target.compare(items)).entries())
+      if (kind === "absent" || kind === "different") paths.push(...(items[index]?.files ?? []).map(({ path }) => path));
+  }
+  return paths;
+}
+
+/** An export is older if it was written before the last one, or if it repeats one that came before the last. */
+export function isOlderExport(exportedAt: string, digest: string, earlierNights: readonly StoredNight[]): boolean {
+  const taken = earlierNights.filter(({ state }) => state === "taken");
+  const last = taken.at(-1);
+  if (last === undefined || last.digest === digest) return false;
+  return exportedAt < last.exportedAt || taken.some((night) => night.digest === digest);
+}
+
+function describeNight(deps: NightDeps, { hashText }: NightContext, survey: Survey, past: FeedPast): StoredNight {
+  const { definition, source, store, signature, now } = deps;
+  const { digest, exportedAtMs } = survey;
+  const id = hashText(JSON.stringify(["night", definition.hash, source.name, signature, exportedAtMs, digest])).slice(
+    0,
+    32,
+  );
+  return (
+    past.nights.find((night) => night.id === id) ?? {
+      id,
+      name: source.name,
+      state: "running",
+      // A date in the future must not make every later export look older.
+      exportedAt: toIsoTime(Math.min(Math.floor(exportedAtMs / 1000), now())),
+      startedAt: toIsoTime(now()),
+      counts: createNightTally().counts,
+      startSize: store.readLogSize(),
+      definition: definition.hash,
+      signature,
+      digest,
+    }
+  );
+}
+
+export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting> {
+  const { definition, store, now } = deps;
+  using scratch = openNightScratch();
+  const tally = createNightTally();
+  const context: NightContext = { ...deps, scratch, tally, hashText: await store.loadHasher() };
+  const { past, followedCount, survey } = await startSurvey(deps, context);
+  if ("code" in survey) return survey;
+  if (survey.changedAtMs > (deps.quietSinceMs ?? Number.POSITIVE_INFINITY))
+    return { name: deps.source.name, code: "changing" };
+  const night = describeNight(deps, context, survey, past);
+  if (night.state !== "running") return night;
+
+  async function end(result: Partial<StoredNight>): Promise<StoredNight> {
+    const ended = { ...night, endedAt: toIsoTime(now()), ...result };
+    await store.putNight(definition.name, ended, result.missingColumn === undefined ? tally.lines : []);
+    return ended;
+  }
+
+  if (survey.missingColumn !== undefined) return end({ state: "unreadable", missingColumn: survey.missingColumn });
+  if (!past.nights.includes(night)) await store.putNight(definition.name, night);
+  const lastTaken = past.nights.findLast(({ state }) => state === "taken");
+  const isOlder = isOlderExport(night.exportedAt, survey.digest, past.nights);
+  const isBacklog = lastTaken === undefined || scratch.countOf("candidates") >= minBacklog;
+  const knownAlarms = new Map(
+    past.alarms.flatMap((alarm) => (alarm.state === "accepted" ? [] : [[alarm.difference, alarm]])),
+  );
+  const previousStartSize = lastTaken?.startSize ?? 0;
+  const raiser = createAlarmRaiser(context, { ...deps, night, alarms: past.alarms, previousStartSize, followedCount });
+  await applyExport(context, { night, isOlder, isBacklog, knownAlarms, onKnownAlarm: raiser.repeat });
+  // A table of names that is cut short changes marked rows too. So among too many changes, a mark excuses nothing.
+  if (isTooMany(scratch.countOf("changed"), followedCount))
+    for (const page of scratch.readPages("corrections", pageSize))
+      for (const candidate of page) scratch.push("changed", candidate);
+  else await applyCorrections(context);
+  for (const kind of ["file", "changed", "vanished"] as const) await raiser.raiseAll(kind);
+  return end({
+    state: isOlder ? "older" : "taken",
+    counts: tally.counts,
+    cache: await saveCache(deps.cachePath, scratch),
+  });
+}

@@ -1,0 +1,148 @@
+/** Compares an export's item with a register's record, and drafts the change that makes the record like it. */
+import type { FeedDifference, OldRecord } from "@attestry/core/client";
+import type { ChangeDraft } from "@attestry/core/internal/draft";
+import {
+  compareFractions,
+  type Fraction,
+  parseWrongReferences,
+  referenceLinkKind,
+  subtractFractions,
+  toFraction,
+  toShare,
+} from "@attestry/core/internal/register";
+import { type Change, type Holding, partyField, type RecordState } from "@attestry/core/register";
+import { parseProtectedNames, toProtectedName } from "../../registers/fields/protected-field.ts";
+import type { RecordNames } from "../../registers/records/describe-record.ts";
+
+/** A field cannot be taken out of a record, so one that has become empty gets a dash. */
+export const blankValue = "—";
+
+export interface RecordDelta {
+  /** The values that are new or changed, and the entries and references that are new. */
+  readonly additions: Required<Pick<OldRecord, "fields" | "entries" | "refers">>;
+  readonly endedEntryIds: readonly string[];
+  readonly endedReferences: readonly string[];
+  readonly differences: readonly FeedDifference[];
+}
+
+export interface StoredRecord {
+  readonly record: RecordState;
+  readonly names: RecordNames;
+  /** By field. An erased one is undefined. */
+  readonly values: Readonly<Record<string, string | undefined>>;
+}
+
+export function readStoredRecord(record: RecordState, names: RecordNames): StoredRecord {
+  return {
+    record,
+    names,
+    values: Object.fromEntries(record.fields.map(({ name, digest }) => [name, names.readValue(digest)])),
+  };
+}
+
+function compareLists(
+  part: FeedDifference["part"],
+  before: readonly string[],
+  after: readonly string[],
+  name?: string,
+): FeedDifference[] {
+  const lost = before.filter((text) => !after.includes(text));
+  const gained = after.filter((text) => !before.includes(text));
+  return Array.from({ length: Math.max(lost.length, gained.length) }, (_, index) => ({
+    part,
+    ...(name && { name }),
+    ...(lost[index] && { before: lost[index] }),
+    ...(gained[index] && { after: gained[index] }),
+  }));
+}
+
+/**
+ * What is protected in the record is not compared.
+ * @param mappedFields the fields that the feed fills in; others stay as they are
+ */
+export function compareRecord(
+  { record, names, values }: StoredRecord,
+  row: OldRecord,
+  mappedFields: readonly string[],
+): RecordDelta {
+  const protectedTexts = parseProtectedNames(values["protected"]);
+  const isOpen = (text = ""): boolean => !protectedTexts.includes(toProtectedName(text));
+  const differences: FeedDifference[] = [];
+  const fields: Record<string, string> = {};
+  for (const name of new Set([...mappedFields, ...Object.keys(row.fields ?? {})])) {
+    const before = values[name] === blankValue ? undefined : values[name];
+    const after = row.fields?.[name];
+    if (before === after || (before === undefined && !isOpen(after))) continue;
+    fields[name] = after ?? blankValue;
+    differences.push({ part: "field", name, ...(before && { before }), ...(after && { after }) });
+  }
+  const oldEntries = record.entries.flatMap(({ id, kind, party }) =>
+    party === undefined ? [] : { id, kind, name: names.nameOf(party) },
+  );
+  const newEntries = (row.entries ?? []).filter(
+    ({ kind, name }) => isOpen(name) || oldEntries.some((old) => old.kind === kind && old.name === name),
+  );
+  const isAmong =
+    (entries: readonly { kind: string; name?: string | undefined }[]) => (entry: (typeof entries)[number]) =>
+      entries.some(({ kind, name }) => kind === entry.kind && name === entry.name);
+  for (const kind of new Set([...oldEntries, ...newEntries].map((entry) => entry.kind))) {
+    const namesOf = (entries: readonly { kind: string; name?: string | undefined }[]): string[] =>
+      entries.flatMap((entry) => (entry.kind === kind && entry.name) || []);
+    differences.push(...compareLists("entry", namesOf(oldEntries), namesOf(newEntries), kind));
+  }
+  const wrongReferences = parseWrongReferences(values["counter-wrong"]);
+  const oldReferences = record.links.flatMap(({ kind, record: number = "" }) =>
+    kind === referenceLinkKind && !wrongReferences.includes(number) ? number : [],
+  );
+  const { refers = [], parcels = [] } = row;
+  differences.push(
+    ...compareLists("reference", oldReferences, refers),
+    ...compareLists(
+      "parcel",
+      record.parcels.map(({ number }) => number),
+      parcels.map(({ number }) => number),
+    ),
+    ...compareLists(
+      "holder",
+      record.holders.map(({ party, share }) => `${names.nameOf(party)}, ${share.join("/")}`),
+      row.holders.map(({ name, share }) => `${name}, ${share.join("/")}`),
+    ),
+  );
+  return {
+    additions: {
+      fields,
+      entries: newEntries.filter((entry) => !isAmong(oldEntries)(entry)),
+      refers: refers.filter((number) => !oldReferences.includes(number)),
+    },
+    endedEntryIds: oldEntries.flatMap((entry) => (isAmong(newEntries)(entry) ? [] : entry.id)),
+    endedReferences: oldReferences.filter((number) => !refers.includes(number)),
+    differences,
+  };
+}
+
+const zero: Fraction = [0n, 1n];
+
+/** The moves that give each of the row's holders their share. If the shares do not add up to one, there are none. */
+export function draftMoves({ record, names }: StoredRecord, row: OldRecord, draft: ChangeDraft): Change[] | undefined {
+  const wanted = new Map(row.holders.map(({ name = "", share }) => [name, toFraction(share)]));
+  const givers: { holding: Holding; share: Fraction }[] = [];
+  const takers: typeof givers = [];
+  for (const { party, share } of record.holders) {
+    const name = names.nameOf(party) ?? "";
+    const surplus = subtractFractions(toFraction(share), wanted.get(name) ?? zero);
+    wanted.delete(name);
+    if (surplus[0] > 0n) givers.push({ holding: { party }, share: surplus });
+    if (surplus[0] < 0n) takers.push({ holding: { party }, share: subtractFractions(zero, surplus) });
+  }
+  for (const [name, share] of wanted) takers.push({ holding: { party: draft.hashValue(partyField, name) }, share });
+  const moves: Change[] = [];
+  for (const giver of givers)
+    for (const taker of takers) {
+      const share = compareFractions(giver.share, taker.share) < 0 ? giver.share : taker.share;
+      if (share[0] === 0n) continue;
+      moves.push({ verb: "move", from: giver.holding, to: taker.holding, share: toShare(share) });
+      giver.share = subtractFractions(giver.share, share);
+      taker.share = subtractFractions(taker.share, share);
+    }
+  return [...givers, ...takers].every(({ share }) => share[0] === 0n) ? moves : undefined;
+}

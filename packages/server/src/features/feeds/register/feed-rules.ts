@@ -1,0 +1,137 @@
+/**
+ * A register's officers approve a feed as a change of its rules. That adds the feed's steps, whose `ground` has the hash
+ * of the feed's definition. So any change of the definition needs their approval again (docs/format/feed.md).
+ */
+import { AttestryError } from "@attestry/core";
+import {
+  counterFields,
+  type FeedStepKind,
+  feedStepKindOf,
+  feedStepNameOf,
+  hasCounterSteps,
+  legalForceOf,
+  removedState,
+} from "@attestry/core/internal/register";
+import { isNameField, parseRules, type Rules } from "@attestry/core/register";
+import { type FeedMapping, type FeedValue, listMappedStates } from "@attestry/intake/feed";
+import { importStepName } from "../../registers/store/state/imported-step.ts";
+import type { FeedDefinition } from "../model/feed-definition.ts";
+
+const groundOf = ({ hash }: FeedDefinition): string => `feed ${hash}`;
+
+export const approvesFeed = ({ steps }: Rules, definition: FeedDefinition): boolean =>
+  steps[feedStepNameOf("entry")]?.ground === groundOf(definition);
+
+/** The state of a record whose row names none. */
+export const defaultStateOf = ({ steps }: Rules): string =>
+  steps[feedStepNameOf("entry")]?.to ?? steps[importStepName]?.to ?? "";
+
+const unfitError = (problem: string): AttestryError =>
+  new AttestryError("MALFORMED_REQUEST", `The mapping does not fit the register: ${problem}.`);
+
+/** The texts that a value can be, if the mapping says so. */
+function listConstants(value: FeedValue): string[] {
+  if (typeof value === "string") return value.includes("{") ? [] : [value];
+  return [...Object.values(value.codes ?? {}), value.otherwise ?? ""].filter((text) => text !== "");
+}
+
+/** @throws MALFORMED_REQUEST */
+function checkMapping(rules: Rules, mapping: FeedMapping): void {
+  if (rules.steps[importStepName] === undefined) throw unfitError("it imports no records");
+  const fields = mapping.tables.flatMap((table) => Object.keys(table.fields ?? {}));
+  const isOwn = (field: string): boolean =>
+    isNameField(field) && field !== "name"
+      ? true
+      : hasCounterSteps(rules) && field !== "recorded" && counterFields.includes(field);
+  const ownField = fields.find(isOwn);
+  if (ownField !== undefined) throw unfitError(`the notary fills in "${ownField}" itself`);
+  if (hasCounterSteps(rules) && "kind" in rules.fields && !fields.includes("kind"))
+    throw unfitError('it needs the field "kind", which decides what is public');
+  const kinds = mapping.tables.flatMap(({ entries = [] }) => entries.flatMap(({ kind }) => listConstants(kind)));
+  const unknownKind = kinds.find((kind) => !(kind in rules.entries));
+  if (unknownKind !== undefined)
+    throw unfitError(`"${unknownKind}" is no kind of entry; there are ${Object.keys(rules.entries).join(", ")}`);
+  const unknownState = listMappedStates(mapping).find(
+    (state) => !rules.states.includes(state) || state === removedState,
+  );
+  if (unknownState !== undefined)
+    throw unfitError(`"${unknownState}" is no state; there are ${rules.states.join(", ")}`);
+}
+
+/** A feed moves a record between two states only where a step of the register does. */
+function createSteps(rules: Rules, definition: FeedDefinition): Record<string, object> {
+  const defaultState = rules.steps[importStepName]?.to ?? "";
+  const states = [...new Set([defaultState, ...listMappedStates(definition.mapping)])];
+  const ownSteps = Object.entries(rules.steps).flatMap(([name, step]) => (feedStepKindOf(name) ? [] : step));
+  const change = ["set", "add", "end", "link", ...(rules.held.length > 0 ? ["move"] : [])];
+  const steps: Record<string, object> = {};
+  function addStep(
+    kind: FeedStepKind,
+    suffix: string | undefined,
+    rule: { from: string[]; to?: string; change: string[] },
+  ): void {
+    if (rule.from.length > 0)
+      steps[feedStepNameOf(kind, suffix)] = { ...rule, needs: ["keeper"], ground: groundOf(definition) };
+  }
+  addStep("correction", undefined, { from: states, change });
+  addStep("change", undefined, { from: states, change });
+  const fullStates = states.filter((state) => legalForceOf(rules, state) === "full");
+  addStep("removal", undefined, { from: fullStates, to: removedState, change: [] });
+  for (const to of states) {
+    const from = states.filter(
+      (state) => state !== to && ownSteps.some((step) => step.to === to && step.from.includes(state)),
+    );
+    addStep("entry", to === defaultState ? undefined : to, {
+      from: ["none"],
+      to,
+      change: ["open", "set", "add", "link"],
+    });
+    addStep("correction", to, { from, to, change });
+    addStep("change", to, { from: fullStates.includes(to) ? [...from, removedState] : from, to, change });
+  }
+  return steps;
+}
+
+interface RuleFileJson {
+  states: string[];
+  revoked?: string[];
+  steps: Record<string, object>;
+  visibility?: unknown;
+}
+
+/** Whoever sees that a record was imported sees the feed's steps too. */
+function grantFeedSteps(grants: unknown, names: readonly string[]): unknown {
+  if (Array.isArray(grants))
+    return grants.includes(`step ${importStepName}`)
+      ? [...new Set([...grants, ...names.map((name) => `step ${name}`)])]
+      : grants;
+  if (typeof grants !== "object" || grants === null) return grants;
+  return Object.fromEntries(
+    Object.entries(grants).map(([audience, value]) => [audience, grantFeedSteps(value, names)]),
+  );
+}
+
+/** The rule file with the steps of this feed. @throws MALFORMED_REQUEST, MALFORMED_RULES */
+export function withFeedSteps(text: string, definition: FeedDefinition): string {
+  const rules = parseRules(text);
+  checkMapping(rules, definition.mapping);
+  const file = JSON.parse(text) as RuleFileJson;
+  const steps = createSteps(rules, definition);
+  // The steps of an earlier definition stay, since records' histories name them.
+  Object.assign(file.steps, steps);
+  if (!file.states.includes(removedState)) {
+    // Where the rules do not say which states are valid, their last state has a meaning. A ledger counts positions.
+    const isLastFree = rules.valid.length > 0 || rules.held.length > 0 || rules.ledger !== undefined;
+    file.states.splice(isLastFree ? file.states.length : -1, 0, removedState);
+    file.revoked = [...rules.revoked, removedState];
+  }
+  if (file.visibility !== undefined) file.visibility = grantFeedSteps(file.visibility, Object.keys(steps));
+  const nextText = `${JSON.stringify(file, undefined, 2)}\n`;
+  const nextRules = parseRules(nextText);
+  const alteredState = rules.states.find((state) => legalForceOf(rules, state) !== legalForceOf(nextRules, state));
+  if (alteredState !== undefined)
+    throw unfitError(
+      `a feed would change what "${alteredState}" means; first list the states in force under "valid" in the rules`,
+    );
+  return nextText;
+}

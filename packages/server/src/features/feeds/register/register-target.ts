@@ -1,0 +1,95 @@
+/** A register as a feed's target. */
+import { hasCounterSteps, removedState } from "@attestry/core/internal/register";
+import { isGranted, parseRules } from "@attestry/core/register";
+import { can, type Principal } from "../../../access/roles.ts";
+import type { DocumentVault } from "../../registers/applications/application-documents.ts";
+import { createProtectedNames } from "../../registers/counter/protected-names.ts";
+import type { Viewer } from "../../registers/records/audience/viewer.ts";
+import type { Registers } from "../../registers/registers.ts";
+import { accountViewerFor } from "../../registers/routes/request-viewer.ts";
+import { createRegisterView } from "../../registers/views/register-view.ts";
+import type { FeedTarget, Insight, ItemToWrite } from "../model/feed-target.ts";
+import { approvesFeed, withFeedSteps } from "./feed-rules.ts";
+import { isOwnRecord, reviewItems } from "./review-items.ts";
+import { createFileStore, parseStoredFiles } from "./stored-files.ts";
+import { addBacklog, addRecord, changeRecord, type Writer } from "./write-records.ts";
+
+export interface RegisterTargets {
+  open(register: string): FeedTarget;
+  close(): Promise<void>;
+}
+
+const scanPageSize = 500;
+
+export function createRegisterTargets(registers: Registers, vault: DocumentVault): RegisterTargets {
+  const { context } = registers.keeper;
+  const files = createFileStore(registers.keeper, vault);
+  const protectedNames = createProtectedNames(context);
+
+  function open(register: string): FeedTarget {
+    const currentRules = () => context.ruleBook.current(register).rules;
+
+    async function createWriter(): Promise<Writer> {
+      const rules = currentRules();
+      if (!hasCounterSteps(rules)) return { context, register, policy: undefined };
+      const profile = await context.profiles.readParsed(register);
+      return {
+        context,
+        register,
+        policy: { rules, profile, isProtected: await protectedNames.createMatcher(register) },
+      };
+    }
+
+    async function readInsights(viewer: Viewer, numbers: readonly string[]): Promise<Insight[]> {
+      // Those who set a feed up read no records.
+      if (viewer.roles.length === 0) return numbers.map(() => "none");
+      const view = createRegisterView(context, register, viewer);
+      const records = await context.reader.readRecords(register, numbers);
+      const shown = await view.describeRecords(records, async (grantsByRecord) => ({ grantsByRecord }));
+      const grantsByNumber = new Map(records.map(({ number }, index) => [number, shown?.grantsByRecord[index] ?? []]));
+      return numbers.map((number) => {
+        const grants = grantsByNumber.get(number) ?? view.grants;
+        if (isGranted(grants, "field") && isGranted(grants, "names")) return "values";
+        return isGranted(grants, "record") ? "number" : "none";
+      });
+    }
+
+    return {
+      async propose(definition, announce) {
+        const text = withFeedSteps(context.ruleBook.current(register).text, definition);
+        if (approvesFeed(currentRules(), definition)) await announce();
+        else await registers.proposeRules(register, text, announce);
+      },
+      async readApproval(definition) {
+        if (!context.ruleBook.registers.includes(register)) return { isApproved: false };
+        if (approvesFeed(currentRules(), definition)) return { isApproved: true };
+        const proposal = (await registers.listProposals(register)).findLast(({ text }) =>
+          approvesFeed(parseRules(text), definition),
+        );
+        return { isApproved: false, ...(proposal && { proposal: proposal.id }) };
+      },
+      async *listNumbers() {
+        for (let after: string | undefined = ""; after !== undefined; ) {
+          const page = await context.reader.scanRecords(register, after, scanPageSize);
+          for (const { number, state } of page.records)
+            if (state !== removedState && isOwnRecord(await context.reader.readSteps(register, number))) yield number;
+          after = page.nextCursor;
+        }
+      },
+      compare: async (items) => (await reviewItems(context, currentRules(), items)).map(({ comparison }) => comparison),
+      storeFiles: (item, read) => files.store(currentRules(), item, read),
+      async add(items, isBacklog) {
+        const writer = await createWriter();
+        const isPlain = (item: ItemToWrite): boolean => isBacklog && parseStoredFiles(item).documents === undefined;
+        const backlog = items.filter(isPlain);
+        const backlogRefusals = backlog.length === 0 ? [] : await addBacklog(writer, backlog);
+        return Array.fromAsync(items, (item) => (isPlain(item) ? backlogRefusals.shift() : addRecord(writer, item)));
+      },
+      change: async (change) => changeRecord(await createWriter(), change),
+      readInsights: (principal, numbers) => readInsights(accountViewerFor(principal), numbers),
+      mayDecide: (principal: Principal) => can(principal, "register:decide"),
+    };
+  }
+
+  return { open, close: files.close };
+}

@@ -1,0 +1,163 @@
+/** Decides, from a record and its history, whether it is a feed's own, and how an export's item differs from it. */
+import type { FeedDifference, FeedObstacle, FeedRefusal } from "@attestry/core/client";
+import { feedStepKindOf, feedStepNameOf, hasCounterSteps, removedState } from "@attestry/core/internal/register";
+import { partyOf, type RecordState, type Rules, withoutExpiredEntries } from "@attestry/core/register";
+import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { readComparisons } from "../../registers/applications/compare-dates.ts";
+import { findRecordFault, type ImportRefusal } from "../../registers/import/import-step.ts";
+import { decryptNames } from "../../registers/records/describe-record.ts";
+import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
+import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import type { Comparison, FeedItem } from "../model/feed-target.ts";
+import { compareRecord, type RecordDelta, readStoredRecord, type StoredRecord } from "./compare-record.ts";
+import { defaultStateOf } from "./feed-rules.ts";
+import { listFileHashes } from "./stored-files.ts";
+
+export interface Review {
+  readonly comparison: Comparison;
+  /** Set if the record differs. */
+  readonly basis?: { readonly stored: StoredRecord; readonly delta: RecordDelta | undefined };
+}
+
+export function toRefusal({ reason, field, why }: ImportRefusal): FeedRefusal {
+  if (reason === "STATE") return { code: "state" };
+  return field === undefined ? { code: "rules", detail: why } : { code: "value", field, detail: why };
+}
+
+export const isOwnRecord = ([first]: readonly HistoryStep[]): boolean =>
+  feedStepKindOf(first?.parsedStep.name ?? "") === "entry";
+
+/** The name of the step that gives a record the item's state. The rules may lack it. */
+export function stepNameFor(
+  rules: Rules,
+  item: FeedItem,
+  kind: "entry" | "correction" | "change",
+  state?: string,
+): string {
+  if (item.isRemoved) return feedStepNameOf("removal");
+  const wanted = item.record.state ?? (state === undefined || state === removedState ? defaultStateOf(rules) : state);
+  return feedStepNameOf(kind, wanted === (state ?? defaultStateOf(rules)) ? undefined : wanted);
+}
+
+/** Whether anybody but the notary has signed a step that changed the record. Asking for a certificate changes nothing. */
+function isSignedByParty(context: ReadContext, rules: Rules, history: readonly HistoryStep[]): boolean {
+  return history.some(({ parsedStep, registeredStep }) => {
+    const keepers = context.ruleBook.history(rules.register).flatMap((file) => file.rules.officials["keeper"] ?? []);
+    const changesRecord = parsedStep.change.length > 0 || rules.steps[parsedStep.name]?.to !== undefined;
+    const isOrdered = registeredStep.orders.length > 0;
+    return changesRecord && (isOrdered || registeredStep.approvals.some(({ key }) => !keepers.includes(partyOf(key))));
+  });
+}
+
+/** A feed's step names its row's fingerprint first, and then any files that it brings. */
+function readFeedHistory(history: readonly HistoryStep[]) {
+  const steps = history.filter(({ parsedStep }) => feedStepKindOf(parsedStep.name) !== undefined);
+  const rows = steps.map(({ parsedStep }) => parsedStep.instruments[0]);
+  const fileLists = steps.flatMap(({ parsedStep }) => parsedStep.instruments.slice(1).join() || []);
+  return { lastStep: steps.at(-1) as HistoryStep, rows, fileLists };
+}
+
+async function reviewOwn(
+  context: ReadContext,
+  rules: Rules,
+  {
+    stored,
+    history,
+    mappedFields,
+  }: { stored: StoredRecord; history: readonly HistoryStep[]; mappedFields: readonly string[] },
+  item: FeedItem,
+): Promise<Review> {
+  const { reader } = context;
+  const { register, number, state } = stored.record;
+  const { lastStep, rows, fileLists } = readFeedHistory(history);
+  const files = (await listFileHashes(context, rules, item.files)).join();
+  const hasOtherFiles = files !== "" && files !== fileLists.at(-1);
+  const hasOtherRow = item.fingerprint !== rows.at(-1);
+  const isRemoved = state === removedState;
+  const writtenAs = ({ entry: "added", correction: "corrected" } as const)[
+    feedStepKindOf(lastStep.parsedStep.name) as "entry"
+  ];
+  const written = writtenAs && { entryIndex: lastStep.entry, as: writtenAs };
+  const same: Review = { comparison: { kind: "same", isFollowed: !isRemoved && !item.isRemoved, written } };
+  if (item.isRemoved ? isRemoved : !hasOtherRow && !hasOtherFiles) return same;
+  const isErased = (await reader.listErasures(register, number)).length > 0;
+  // A record that was erased on an order is expected to vanish from the office's system too.
+  if (item.isRemoved && isErased && Object.values(stored.values).every((value) => value === undefined))
+    return { comparison: { kind: "same", isFollowed: false } };
+  let obstacle: FeedObstacle["code"] | undefined = isErased && !item.isRemoved ? "erased" : undefined;
+  if (isSignedByParty(context, rules, history)) obstacle ??= "signed";
+  const delta = hasOtherRow && !item.isRemoved ? compareRecord(stored, item.record, mappedFields) : undefined;
+  const differences: FeedDifference[] = [...(delta?.differences ?? [])];
+  if (item.record.state !== undefined && item.record.state !== state && hasOtherRow && !isRemoved)
+    differences.push({ part: "state", before: state, after: item.record.state });
+  // Which parts differ could tell what was erased or sealed.
+  if (obstacle !== undefined && differences.length > 0) differences.splice(0, differences.length, { part: "record" });
+  if (item.isRemoved || isRemoved) differences.push({ part: "record" });
+  if (hasOtherFiles) differences.push({ part: "file" });
+  if (differences.length === 0) return same;
+  const rule = rules.steps[stepNameFor(rules, item, "change", state)];
+  const endsReference = !hasCounterSteps(rules) && (delta?.endedReferences.length ?? 0) > 0;
+  if (!rule?.from.includes(state) || endsReference || differences.some(({ part }) => part === "parcel"))
+    obstacle ??= "rules";
+  if ((await reader.listWaiting(register, [number])).length > 0) obstacle ??= "pending";
+  const isEarlierVersion = rows.includes(item.fingerprint) && (files === "" || fileLists.includes(files));
+  const version = String(lastStep.entry);
+  return {
+    comparison: { kind: "different", version, differences, obstacle, isEarlierVersion },
+    basis: { stored, delta },
+  };
+}
+
+/** One review for each item. */
+export async function reviewItems(
+  context: ReadContext,
+  rules: Rules,
+  items: readonly FeedItem[],
+  isLocked = false,
+): Promise<Review[]> {
+  const { reader } = context;
+  const found = await reader.readRecords(
+    rules.register,
+    items.map(({ record }) => record.number),
+  );
+  const records = new Map<string, RecordState>(
+    found.map((record) => [record.number, withoutExpiredEntries(record, context.now())]),
+  );
+  const namesOf = await decryptNames(await context.loadSecrets(), found);
+  const comparisons = await readComparisons(context, rules);
+
+  async function review(item: FeedItem): Promise<Review> {
+    const record = records.get(item.record.number);
+    const findFault = (): FeedRefusal | undefined => {
+      const fault = item.isRemoved ? undefined : findRecordFault(context, rules, comparisons, item.record);
+      return fault && toRefusal(fault);
+    };
+    if (record === undefined) {
+      const refusal = stepNameFor(rules, item, "entry") in rules.steps ? findFault() : ({ code: "state" } as const);
+      return { comparison: refusal === undefined ? { kind: "absent" } : { kind: "refused", refusal } };
+    }
+    const stored = readStoredRecord(record, namesOf(record));
+    const history = await reader.readSteps(rules.register, record.number);
+    if (!isOwnRecord(history)) {
+      const isSame =
+        !item.isRemoved && item.files.length === 0 && compareRecord(stored, item.record, []).differences.length === 0;
+      return {
+        comparison: isSame ? { kind: "same", isFollowed: false } : { kind: "refused", refusal: { code: "not_own" } },
+      };
+    }
+    const { comparison, basis } = await reviewOwn(
+      context,
+      rules,
+      { stored, history, mappedFields: item.emptyFields ?? [] },
+      item,
+    );
+    return basis === undefined
+      ? { comparison }
+      : { comparison: { ...comparison, refusal: findFault() } as Comparison, basis };
+  }
+
+  return Array.fromAsync(items, async (item) => {
+    await yieldToRequests(() => isLocked);
+    return review(item);
+  });
+}

@@ -1,0 +1,123 @@
+/** Stores a feed's files for a register: as a counter's scan, or else as documents of the record's step. */
+import { concatBytes, encodeUtf8, isAttestryError } from "@attestry/core";
+import type { FeedRefusal } from "@attestry/core/client";
+import { hasCounterSteps } from "@attestry/core/internal/register";
+import type { Hash, Rules } from "@attestry/core/register";
+import { bundlePages } from "../../../pdf/scan/page-bundle.ts";
+import { type DocumentVault, storeMimeWrapped } from "../../registers/applications/application-documents.ts";
+import { createPdfWorker } from "../../registers/counter/pdf-worker.ts";
+import { createScanMemory, type ScanMemory } from "../../registers/counter/scan-memory.ts";
+import { createScanStore, type ScanStore } from "../../registers/counter/scan-store.ts";
+import { computeScanHashes } from "../../registers/records/scan-hashes.ts";
+import type { Registers } from "../../registers/registers.ts";
+import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import type { ExportFile, FeedItem, FeedTarget, ItemToWrite } from "../model/feed-target.ts";
+import { feedPrincipal } from "../store/feed-store.ts";
+
+export interface StoredScan {
+  readonly id: Hash;
+  readonly pages: number;
+}
+
+interface StoredFiles {
+  readonly scan?: StoredScan;
+  readonly documents?: readonly { readonly hash: Hash; readonly size: number; readonly object: string }[];
+}
+
+export const parseStoredFiles = ({ storedFiles = "{}" }: ItemToWrite): StoredFiles => JSON.parse(storedFiles);
+
+/** A step names 256 documents at most, and the first is its row. */
+const maxNamedFiles = 255;
+/** An application has 64 notes at most. */
+const maxDocuments = 60;
+const maxBytes = 128 * 1024 * 1024;
+
+/**
+ * The hashes by which a step names these files, so that each of them verifies. At a counter they are salted. The last
+ * stands for all files that a step has no room for.
+ */
+export async function listFileHashes(
+  context: ReadContext,
+  rules: Rules,
+  files: readonly ExportFile[],
+): Promise<Hash[]> {
+  const hashes = files.map(({ sha256 }) => sha256);
+  if (!hasCounterSteps(rules)) return hashes;
+  if (hashes.length > maxNamedFiles) hashes.push(hashes.splice(maxNamedFiles - 1).join(""));
+  const { messageIdOf } = await context.loadSecrets();
+  return Promise.all(
+    hashes.map(async (hash) =>
+      hash.length > 64
+        ? messageIdOf(`pages ${hash}`)
+        : (await computeScanHashes(context, rules.register, hash)).saltedHash,
+    ),
+  );
+}
+
+export interface FileStore {
+  store(rules: Rules, item: FeedItem, read: Parameters<FeedTarget["storeFiles"]>[1]): Promise<string | FeedRefusal>;
+  close(): Promise<void>;
+}
+
+export function createFileStore({ context, recordChanges }: Registers["keeper"], vault: DocumentVault): FileStore {
+  // A thread of its own, so that no clerk waits for a night's scans.
+  const worker = createPdfWorker(Number.POSITIVE_INFINITY);
+  let opened: { readonly memory: ScanMemory; readonly scans: ScanStore } | undefined;
+  /** Two records of a night may have the same file, which must be stored once. */
+  const underWay = new Map<string, Promise<StoredFiles>>();
+
+  async function storeScan(register: string, pages: readonly Uint8Array[]): Promise<StoredFiles> {
+    const memory = opened?.memory ?? createScanMemory(vault, recordChanges);
+    opened ??= { memory, scans: createScanStore(context, vault, worker, memory) };
+    const file = pages.length === 1 ? (pages[0] as Uint8Array) : bundlePages(pages);
+    const scan = await opened.scans.store(register, file, feedPrincipal.name);
+    return { scan: { id: scan.id, pages: scan.pages } };
+  }
+
+  async function storeDocument(
+    register: string,
+    number: string,
+    { sha256: hash, size, path }: ExportFile,
+    content: Uint8Array,
+  ) {
+    const id = (await context.loadSecrets()).messageIdOf(`feed ${register} ${number} ${hash}`);
+    const head = `Message-ID: <${id.slice(0, 32)}@attestry.invalid>\r\nMIME-Version: 1.0\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: binary\r\n\r\n`;
+    const object = await storeMimeWrapped(context, vault, {
+      message: concatBytes(encodeUtf8(head), content),
+      name: path.replace(/^.*\//, ""),
+      claims: { contentType: "application/vnd.attestry.register-document", subject: `document ${id.slice(32)}` },
+      actor: { who: feedPrincipal.name, purpose: `the feed of the register ${register}` },
+    });
+    return { hash, size, object };
+  }
+
+  return {
+    async store(rules, { record, files }, read) {
+      const { register } = rules;
+      const isScan = hasCounterSteps(rules);
+      if (files.reduce((sum, { size }) => sum + size, 0) > maxBytes || (!isScan && files.length > maxDocuments))
+        return { code: "file_unreadable", detail: "The files are too large, or too many." };
+      const readWhole = async (file: ExportFile): Promise<Uint8Array> =>
+        Buffer.concat(await Array.fromAsync(read(file)));
+      const storeAll = async (): Promise<StoredFiles> =>
+        isScan
+          ? storeScan(register, await Array.fromAsync(files, readWhole))
+          : {
+              documents: await Array.fromAsync(files, async (file) =>
+                storeDocument(register, record.number, file, await readWhole(file)),
+              ),
+            };
+      const key = JSON.stringify([register, isScan || record.number, files.map(({ sha256 }) => sha256)]);
+      const storing = underWay.get(key) ?? storeAll().finally(() => underWay.delete(key));
+      underWay.set(key, storing);
+      try {
+        return JSON.stringify(await storing);
+      } catch (error) {
+        if (isAttestryError(error) && ["MALFORMED_REQUEST", "POLICY_ERASED"].includes(error.code))
+          return { code: "file_unreadable", detail: error.message };
+        throw error;
+      }
+    },
+    close: async () => void (await Promise.all([worker.close(), opened?.memory.close()])),
+  };
+}

@@ -1,0 +1,212 @@
+/** Takes a feed's steps, as the register's keeper. Each is decided again under the registers' lock. */
+import { isAttestryError, tidyText } from "@attestry/core";
+import type { FeedRefusal, OldRecord } from "@attestry/core/client";
+import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
+import { hasCounterSteps, parseWrongReferences, referenceLinkKind } from "@attestry/core/internal/register";
+import { type Change, isGranted, partyField, type Rules, type Step } from "@attestry/core/register";
+import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { findFollowedNameTargets } from "../../registers/alerts/name-alerts.ts";
+import { applyAsNotary, endApplication } from "../../registers/applications/application-actions.ts";
+import { readComparisons } from "../../registers/applications/compare-dates.ts";
+import { createEvaluator } from "../../registers/applications/evaluator.ts";
+import { encryptAhead } from "../../registers/import/encrypt-ahead.ts";
+import {
+  createImportStepBuilder,
+  draftOpening,
+  type ImportedStep,
+  type StepHeader,
+} from "../../registers/import/import-step.ts";
+import { registerImportedSteps } from "../../registers/import/register-imported-steps.ts";
+import { toTableRecord } from "../../registers/import/table-record.ts";
+import type { ApplicationNote } from "../../registers/store/register-store.ts";
+import type { RegisterContext, WriteLock } from "../../registers/store/state/register-context.ts";
+import type { ItemToWrite, TargetChange } from "../model/feed-target.ts";
+import { draftMoves } from "./compare-record.ts";
+import { type CounterPolicy, isRestricted, withCounterValues } from "./counter-values.ts";
+import { reviewItems, stepNameFor, toRefusal } from "./review-items.ts";
+import { listFileHashes, parseStoredFiles } from "./stored-files.ts";
+
+export interface Writer {
+  readonly context: RegisterContext;
+  readonly register: string;
+  /** Undefined for a register without a counter. */
+  readonly policy: CounterPolicy | undefined;
+}
+
+/** A smaller backlog is encrypted on the main thread, since another would take longer to start than it saves. */
+const minRecordsForThread = 500;
+
+async function headerOf(tx: WriteLock, rules: Rules, item: ItemToWrite, name: string): Promise<StepHeader> {
+  const files = item.storedFiles === undefined ? [] : item.files;
+  return { name, instruments: [item.fingerprint, ...(await listFileHashes(tx, rules, files))] };
+}
+
+interface Application {
+  readonly step: Pick<Step, "record" | "version" | "name" | "instruments" | "change">;
+  readonly draft: ChangeDraft;
+  readonly item: ItemToWrite;
+  /** The names that it makes public, for those who follow them. */
+  readonly names: readonly string[];
+}
+
+/** An application is what tells subscribers of a step, and what holds its documents. */
+async function apply(
+  tx: WriteLock,
+  rules: Rules,
+  { step, draft, item, names }: Application,
+): Promise<FeedRefusal | undefined> {
+  const { register, hash } = rules;
+  const followed = isGranted(rules.visibility.public, "names")
+    ? await findFollowedNameTargets(tx, register, names)
+    : [];
+  const time = tx.now();
+  const notes: ApplicationNote[] = [
+    ...(parseStoredFiles(item).documents ?? []).map(
+      (document) => ({ kind: "document", ...document, by: [], time }) as const,
+    ),
+    ...(followed.length > 0 ? [{ kind: "names", followed, time } as const] : []),
+  ];
+  const wholeStep = { ...step, register, rules: hash, applicant: tx.notaryParty, at: { number: 1, time: 0 } };
+  try {
+    const { application } = await applyAsNotary(tx, wholeStep, draft.values, async (received) =>
+      notes.length === 0 ? received : { ...received, notes },
+    );
+    if (application.state === "registered" || application.state === "submitted") return undefined;
+    // It must not be registered later, when nobody compares it with the export.
+    if (application.state === "waiting") await endApplication(tx, application, "WITHDRAWN", application.message);
+    return { code: "rules", detail: application.message };
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "MALFORMED_STEP") return { code: "rules", detail: error.message };
+    throw error;
+  }
+}
+
+function listPublicNames(
+  policy: CounterPolicy | undefined,
+  { entries = [], fields }: Pick<OldRecord, "entries" | "fields">,
+  values = {},
+): string[] {
+  return policy === undefined || isRestricted(policy, { ...values, ...fields })
+    ? []
+    : entries.flatMap(({ name }) => name ?? []);
+}
+
+function toRecord({ policy }: Writer, item: ItemToWrite): OldRecord {
+  const { parcels = [], ...row } = item.record;
+  const record = parcels.length === 0 ? row : item.record;
+  return policy === undefined ? record : withCounterValues(policy, record, parseStoredFiles(item).scan);
+}
+
+/** Another notary may have added it a moment ago. */
+async function explainExisting(tx: WriteLock, rules: Rules, item: ItemToWrite): Promise<FeedRefusal | undefined> {
+  const [review] = await reviewItems(tx, rules, [item], true);
+  return review?.comparison.kind === "same" ? undefined : { code: "not_own" };
+}
+
+export function addRecord(writer: Writer, item: ItemToWrite): Promise<FeedRefusal | undefined> {
+  return writer.context.transact(async (tx) => {
+    const { rules } = await tx.beginRegister(writer.register);
+    const record = toRecord(writer, item);
+    if ((await tx.reader.readRecord(rules.register, record.number)) !== undefined)
+      return explainExisting(tx, rules, item);
+    const draft = createChangeDraft(tidyText);
+    const opening = draftOpening(record, draft.hashValue);
+    if ("why" in opening) return toRefusal(opening);
+    const header = await headerOf(tx, rules, item, stepNameFor(rules, item, "entry"));
+    const step = { ...header, record: record.number, version: 0, change: opening.change };
+    return apply(tx, rules, { step, draft, item, names: listPublicNames(writer.policy, record) });
+  });
+}
+
+/** Adds records as an import does: quickly, and without applications. */
+export async function addBacklog(writer: Writer, items: readonly ItemToWrite[]): Promise<(FeedRefusal | undefined)[]> {
+  const { context, register } = writer;
+  const records = items.map((item) => toRecord(writer, item));
+  const secrets = await context.loadSecrets();
+  const encryptorOf = await encryptAhead(secrets, records.length < minRecordsForThread ? [] : records);
+  using _postponed = context.searchIndex.postponeIndexing();
+  return await context.transact(async (tx) => {
+    const { rules } = await tx.beginRegister(register);
+    const evaluator = createEvaluator(tx, rules);
+    const buildStep = createImportStepBuilder(tx, {
+      rules,
+      evaluator,
+      secrets,
+      sourceFileHash: undefined,
+      comparisons: await readComparisons(tx, rules),
+      lastApplicationNumber: (await tx.nextApplicationNumber(register)) - 1,
+    });
+    const parcels = records.flatMap((record) => record.parcels ?? []).map(({ number }) => number);
+    await evaluator.prefetch(
+      records.map(({ number }) => number),
+      parcels,
+    );
+    const refusals: (FeedRefusal | undefined)[] = [];
+    async function* decideAll(): AsyncGenerator<ImportedStep[]> {
+      for (const [index, item] of items.entries()) {
+        await yieldToRequests();
+        const record = records[index] as OldRecord;
+        if ((await evaluator.readRecord(record.number)) !== undefined) {
+          refusals.push(await explainExisting(tx, rules, item));
+          continue;
+        }
+        const header = await headerOf(tx, rules, item, stepNameFor(rules, item, "entry"));
+        const result = await buildStep(record, encryptorOf(record), header);
+        refusals.push("why" in result ? toRefusal(result) : undefined);
+        if (!("why" in result)) yield [result];
+      }
+    }
+    await registerImportedSteps(tx, register, decideAll());
+    return refusals;
+  });
+}
+
+export function changeRecord(
+  { context, register, policy }: Writer,
+  { item, version, acceptedBy }: TargetChange,
+): Promise<FeedRefusal | undefined> {
+  return context.transact(async (tx) => {
+    const { rules } = await tx.beginRegister(register);
+    const [{ comparison, basis } = { comparison: undefined }] = await reviewItems(tx, rules, [item], true);
+    if (comparison?.kind === "same") return undefined;
+    if (
+      comparison?.kind !== "different" ||
+      basis === undefined ||
+      comparison.version !== version ||
+      comparison.obstacle !== undefined
+    )
+      return { code: "rules", detail: "The record has just changed." };
+    const { stored, delta } = basis;
+    const { record, values } = stored;
+    const plain = delta?.additions ?? { fields: {}, entries: [], refers: [] };
+    const additions =
+      policy === undefined ? plain : withCounterValues(policy, plain, parseStoredFiles(item).scan, values);
+    const wrongBefore = parseWrongReferences(values["counter-wrong"]);
+    const wrong = [
+      ...wrongBefore.filter((number) => !plain.refers.includes(number)),
+      ...(delta?.endedReferences ?? []),
+    ];
+    const wrongField = hasCounterSteps(rules) &&
+      wrong.join() !== wrongBefore.join() && { "counter-wrong": JSON.stringify(wrong) };
+    const draft = createChangeDraft(tidyText);
+    const moves = delta === undefined ? [] : draftMoves(stored, item.record, draft);
+    if (moves === undefined) return { code: "share" };
+    const isLinked = (number: string): boolean =>
+      record.links.some((link) => link.kind === referenceLinkKind && link.record === number);
+    const change: Change[] = [
+      ...moves,
+      ...(delta?.endedEntryIds ?? []).map((entry): Change => ({ verb: "end", entry })),
+      ...additions.entries.map(
+        ({ kind, name }): Change => ({ verb: "add", kind, ...(name && { party: draft.hashValue(partyField, name) }) }),
+      ),
+      ...plain.refers.flatMap((number) => (isLinked(number) ? [] : draft.addLink(referenceLinkKind, number, false))),
+      ...Object.entries({ ...additions.fields, ...wrongField }).map(([field, value]) => draft.setField(field, value)),
+    ];
+    // Those who follow a name are told of a new image too.
+    const oldEntries = item.storedFiles === undefined ? [] : (toTableRecord(record, stored.names).entries ?? []);
+    const entries = [...oldEntries, ...additions.entries];
+    const name = stepNameFor(rules, item, acceptedBy === undefined ? "correction" : "change", record.state);
+    const step = { ...(await headerOf(tx, rules, item, name)), record: record.number, version: record.version, change };
+    return apply(tx, rules, { step, draft, item, names: listPublicNames(policy, { ...additions, entries }, values) });
+  });
+}

@@ -1,0 +1,144 @@
+/** Feeds: setting one up, its nights, and its alarms. */
+import type { FeedAlarm, FeedSettings } from "@attestry/core/client";
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import { principalOf } from "../../../access/access-hook.ts";
+import type { Decision, Feeds } from "../feeds.ts";
+import {
+  alarmSchema,
+  feedItemParams,
+  feedParams,
+  feedSchema,
+  nightReportSchema,
+  nightSchema,
+  settingsSchema,
+  strict,
+} from "./feed-schemas.ts";
+
+export interface FeedRouteContext {
+  readonly feeds?: Feeds | undefined;
+}
+
+interface FeedParams {
+  readonly feed: string;
+}
+
+interface ItemParams extends FeedParams {
+  readonly id: string;
+}
+
+const reading = { permission: "feed:read" } as const;
+const settingUp = { permission: "register:appoint" } as const;
+const beforeSchema = Type.Optional(Type.String({ description: "The id of the last one of the page before" }));
+
+export async function feedRoutes(app: FastifyInstance, { feeds }: FeedRouteContext): Promise<void> {
+  if (feeds === undefined) return;
+  app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
+
+  app.get("/v1/feeds", {
+    config: reading,
+    schema: {
+      summary: "List the feeds",
+      response: {
+        200: Type.Object({
+          feeds: Type.Array(feedSchema),
+          hasFolder: Type.Boolean({ description: "Whether this notary has a folder for feeds" }),
+        }),
+      },
+    },
+    handler: async () => ({ feeds: await feeds.list(), hasFolder: feeds.hasFolder }),
+  });
+
+  app.get<{ Params: FeedParams }>("/v1/feeds/:feed", {
+    config: reading,
+    schema: { summary: "Get a feed", params: feedParams, response: { 200: feedSchema } },
+    handler: ({ params }) => feeds.read(params.feed),
+  });
+
+  app.put<{ Params: FeedParams; Body: FeedSettings }>("/v1/feeds/:feed", {
+    bodyLimit: 256 * 1024,
+    config: settingUp,
+    schema: {
+      summary: "Set up a feed, or change it",
+      description: "For a register, this proposes a change of its rules. The settings apply once that is approved.",
+      params: feedParams,
+      body: settingsSchema,
+      response: { 200: feedSchema },
+    },
+    handler: (request) => feeds.propose(principalOf(request), request.params.feed, request.body),
+  });
+
+  app.delete<{ Params: FeedParams }>("/v1/feeds/:feed", {
+    config: settingUp,
+    schema: {
+      summary: "Stop a feed",
+      description: "Its records, nights and alarms stay.",
+      params: feedParams,
+      response: { 200: feedSchema },
+    },
+    handler: (request) => feeds.stop(principalOf(request), request.params.feed),
+  });
+
+  app.get<{ Params: FeedParams; Querystring: { readonly before?: string } }>("/v1/feeds/:feed/nights", {
+    config: reading,
+    schema: {
+      summary: "List a feed's nights, newest first, 100 at a time",
+      params: feedParams,
+      querystring: Type.Object({ before: beforeSchema }, strict),
+      response: { 200: Type.Object({ nights: Type.Array(nightSchema) }) },
+    },
+    handler: async ({ params, query }) => ({ nights: await feeds.listNights(params.feed, query.before) }),
+  });
+
+  app.post<{ Params: FeedParams }>("/v1/feeds/:feed/nights", {
+    config: { ...settingUp, isLongWork: true },
+    schema: {
+      summary: "Take the exports in a feed's folder now",
+      description:
+        "The caller vouches that they have stopped changing. The answer comes after 20 seconds at most; the work goes on.",
+      params: feedParams,
+      response: { 200: feedSchema },
+    },
+    handler: ({ params }) => feeds.takeNow(params.feed),
+  });
+
+  app.get<{ Params: ItemParams }>("/v1/feeds/:feed/nights/:id", {
+    config: reading,
+    schema: { summary: "Get a night with its lists", params: feedItemParams, response: { 200: nightReportSchema } },
+    handler: (request) => feeds.readNight(principalOf(request), request.params.feed, request.params.id),
+  });
+
+  app.get<{ Params: FeedParams; Querystring: { readonly state?: FeedAlarm["state"]; readonly before?: string } }>(
+    "/v1/feeds/:feed/alarms",
+    {
+      config: reading,
+      schema: {
+        summary: "List a feed's alarms, newest first, 100 at a time",
+        params: feedParams,
+        querystring: Type.Object(
+          { state: Type.Optional(Type.Enum(["open", "accepted", "rejected"])), before: beforeSchema },
+          strict,
+        ),
+        response: { 200: Type.Object({ alarms: Type.Array(alarmSchema) }) },
+      },
+      handler: async (request) => ({
+        alarms: await feeds.listAlarms(principalOf(request), request.params.feed, request.query),
+      }),
+    },
+  );
+
+  app.post<{ Params: ItemParams; Body: Decision }>("/v1/feeds/:feed/alarms/:id/decision", {
+    config: { permission: "feed:decide" },
+    schema: {
+      summary: "Accept or reject an alarm, with a reason that is logged",
+      description: "Accepting it changes the record. One that was rejected can still be accepted.",
+      params: feedItemParams,
+      body: Type.Object(
+        { state: Type.Enum(["accepted", "rejected"]), reason: Type.String({ maxLength: 512 }) },
+        strict,
+      ),
+      response: { 200: alarmSchema },
+    },
+    handler: (request) => feeds.decide(principalOf(request), request.params.feed, request.params.id, request.body),
+  });
+}

@@ -1,0 +1,148 @@
+/** The schemas of the feeds' routes. */
+import { badRowCodes } from "@attestry/intake/feed";
+import { type TSchema, Type } from "typebox";
+import { defineResource } from "../../../platform/http/resource.ts";
+
+export const strict = { additionalProperties: false } as const;
+const countSchema = Type.Integer({ minimum: 0 });
+const count = (description: string): TSchema => ({ ...countSchema, description });
+const timeSchema = Type.String({ description: "ISO 8601" });
+const nameSchema = Type.String({
+  pattern: "^[a-z0-9]+([- ][a-z0-9]+)*$",
+  maxLength: 64,
+  description: "A feed's name: lower-case letters, digits, hyphens and single spaces. A register's feed has its name",
+});
+const idSchema = Type.String({ pattern: "^[0-9a-f]{32}$", description: "An id of 32 hexadecimal digits" });
+
+export const feedParams: TSchema = Type.Object({ feed: nameSchema }, strict);
+export const feedItemParams: TSchema = Type.Object({ feed: nameSchema, id: idSchema }, strict);
+
+export const settingsSchema: TSchema = defineResource(
+  "FeedSettings",
+  "Where a feed's exports come from, and how they are read",
+  {
+    target: Type.Enum(["register"], { description: "Where its records go" }),
+    folder: Type.Optional(
+      Type.String({
+        pattern: "^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$",
+        description: "The name of a folder in the notary's folder for feeds: letters, digits, hyphens and underscores",
+      }),
+    ),
+    sender: Type.Optional(Type.String({ maxLength: 64, description: "The id of the token that may send exports" })),
+    overdueHours: Type.Optional(
+      Type.Integer({ minimum: 1, maximum: 9000, description: "After how many hours an export is missing. Default 36" }),
+    ),
+    mapping: Type.Unknown({ description: "The tables and their columns (docs/format/feed.md)" }),
+  },
+  strict,
+);
+
+const refusalSchema = defineResource("FeedRefusal", "Why a row was not taken. It quotes no value", {
+  code: Type.Enum([...badRowCodes, "file_missing", "file_unreadable", "value", "state", "not_own", "rules"]),
+  table: Type.Optional(count("The table's position in the mapping, from 0")),
+  row: Type.Optional(count("The line in that table, from 1")),
+  column: Type.Optional(Type.String()),
+  field: Type.Optional(Type.String()),
+  detail: Type.Optional(Type.String({ description: "What the register's rules say, in English" })),
+});
+
+const countsSchema = defineResource("FeedCounts", "What has become of an export's records", {
+  added: countSchema,
+  corrected: countSchema,
+  unchanged: countSchema,
+  refused: countSchema,
+  alarming: count("Differences that wait for a person"),
+  rejected: count("Differences that a person has rejected before"),
+  outdated: count("Rows of an older export that later versions have replaced"),
+});
+
+export const nightSchema: TSchema = defineResource("FeedNight", "One export, and what has become of it", {
+  id: idSchema,
+  name: Type.String({ description: "The name of the export's folder" }),
+  state: Type.Enum(["running", "taken", "older", "unreadable"], {
+    description: "`older`: a later export was taken before, so this one changes no record",
+  }),
+  exportedAt: Type.String({ description: "When its tables were written. ISO 8601" }),
+  startedAt: timeSchema,
+  endedAt: Type.Optional(timeSchema),
+  counts: countsSchema,
+  missingColumn: Type.Optional(Type.Object({ file: Type.String(), column: Type.String() })),
+});
+
+const lineSchema = defineResource("FeedLine", "A record of a night that was not just unchanged", {
+  outcome: Type.Enum(["added", "corrected", "refused", "alarming", "rejected", "outdated"]),
+  number: Type.Optional(Type.String({ description: "Absent if the row has none, or the caller may not know it" })),
+  changed: Type.Optional(Type.Array(Type.String(), { description: "The parts that differ, such as `field kind`" })),
+  refusal: Type.Optional(refusalSchema),
+  alarm: Type.Optional(idSchema),
+});
+
+export const nightReportSchema: TSchema = defineResource("FeedNightReport", "A night with its lists", {
+  night: nightSchema,
+  lines: Type.Optional(
+    Type.Array(lineSchema, {
+      description: "The first 1,000 of each outcome. Absent while it runs, or if they are lost",
+    }),
+  ),
+});
+
+const differenceSchema = defineResource("FeedDifference", "One way in which an export differs from a record", {
+  part: Type.Enum(["field", "entry", "holder", "parcel", "reference", "state", "file", "record"], {
+    description: "`record`: its values differ, and cannot be compared one by one",
+  }),
+  name: Type.Optional(Type.String({ description: "The field, or the kind of entry" })),
+  before: Type.Optional(Type.String()),
+  after: Type.Optional(Type.String()),
+});
+
+const obstacleSchema = defineResource("FeedObstacle", "Why an alarm cannot be accepted now", {
+  code: Type.Enum(["signed", "erased", "pending", "rules", "outdated", "lost"], {
+    description:
+      "Somebody has `signed` a step since; values were `erased` or shielded; an application is `pending`; the `rules` do not allow the change; the feed has changed the record since (`outdated`); the alarm's details are `lost`",
+  }),
+});
+
+export const alarmSchema: TSchema = defineResource("FeedAlarm", "A difference that a person must accept or reject", {
+  id: idSchema,
+  kind: Type.Enum(["changed", "file", "vanished"]),
+  state: Type.Enum(["open", "accepted", "rejected"]),
+  night: { ...idSchema, description: "The night that raised it" },
+  raisedAt: timeSchema,
+  lastSeenAt: Type.Optional({ ...timeSchema, description: "The start of the last night that had this difference" }),
+  count: Type.Optional(
+    count("Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each"),
+  ),
+  number: Type.Optional(Type.String({ description: "Absent if the caller may not know it" })),
+  differences: Type.Array(differenceSchema, { description: "With values, if the caller may see them" }),
+  obstacle: Type.Optional(obstacleSchema),
+  decided: Type.Optional(Type.Object({ who: Type.String(), reason: Type.String(), time: timeSchema })),
+});
+
+export const feedSchema: TSchema = defineResource("FeedState", "A feed", {
+  name: Type.String(),
+  settings: Type.Optional(settingsSchema),
+  proposed: Type.Optional(
+    Type.Object(
+      {
+        settings: settingsSchema,
+        proposal: Type.Optional(
+          Type.String({ description: "The change of the register's rules; absent if it has lapsed" }),
+        ),
+      },
+      { description: "Settings that are not approved yet. Until then, `settings` apply, if there are any" },
+    ),
+  ),
+  lastNight: Type.Optional(nightSchema),
+  overdueSince: Type.Optional({ ...timeSchema, description: "If an export is missing: when the last one was written" }),
+  openAlarms: countSchema,
+  waiting: Type.Optional(
+    Type.Object(
+      {
+        name: Type.String(),
+        code: Type.Enum(["no_folder", "no_table", "no_done_file", "changing"]),
+        file: Type.Optional(Type.String()),
+      },
+      { description: "An export that is not complete, as this notary has last seen it" },
+    ),
+  ),
+});

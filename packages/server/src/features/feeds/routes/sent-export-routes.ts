@@ -1,0 +1,72 @@
+/** An export that a command sends from another machine (docs/format/feed.md). */
+import { PassThrough, type Readable } from "node:stream";
+import { isAttestryError } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import { principalOf } from "../../../access/access-hook.ts";
+import { streamBody } from "../../../platform/http/raw-body.ts";
+import { receiveExport } from "../sources/sent-export.ts";
+import type { FeedRouteContext } from "./feed-routes.ts";
+import { feedParams, settingsSchema, strict } from "./feed-schemas.ts";
+
+const exportType = "application/vnd.attestry.feed-export";
+const config = { permission: "object:store" } as const;
+/** Proxies close a connection that is silent for a minute. */
+const keepAliveMs = 10_000;
+
+interface SendRequest {
+  readonly Params: { readonly feed: string };
+  readonly Querystring: { readonly name: string; readonly plan?: boolean };
+  readonly Body: Readable;
+}
+
+export async function sentExportRoutes(app: FastifyInstance, { feeds }: FeedRouteContext): Promise<void> {
+  if (feeds === undefined) return;
+  app.removeAllContentTypeParsers();
+  app.addContentTypeParser(exportType, (_request, payload, done) => done(null, payload));
+  app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
+
+  app.get<Pick<SendRequest, "Params">>("/v1/feeds/:feed/settings", {
+    config,
+    schema: { summary: "Get a feed's settings, as its sender", params: feedParams, response: { 200: settingsSchema } },
+    handler: (request) => feeds.readAsSender(principalOf(request), request.params.feed),
+  });
+
+  app.post<SendRequest>("/v1/feeds/:feed/exports", {
+    config: { ...config, isLongWork: true, allowsSlowBody: true },
+    schema: {
+      summary: "Send an export, as a feed's sender",
+      description:
+        "The answer is JSON, after any number of line feeds. It has the `night`, or with `plan` the `neededFiles`, or an `error`.",
+      params: feedParams,
+      querystring: Type.Object(
+        {
+          name: Type.String({ minLength: 1, maxLength: 128, description: "The name of the export's folder" }),
+          plan: Type.Optional(Type.Boolean({ description: "Take nothing, and say which files' content is needed" })),
+        },
+        strict,
+      ),
+      consumes: [exportType],
+    },
+    async handler(request, reply) {
+      const { params, query } = request;
+      await feeds.readAsSender(principalOf(request), params.feed);
+      const source = await receiveExport(query.name, streamBody(request.body));
+      const answer = new PassThrough();
+      const timer = setInterval(() => answer.write("\n"), keepAliveMs);
+      void feeds
+        .takeSent(principalOf(request), params.feed, source, query.plan === true)
+        .catch((error: unknown) => {
+          if (isAttestryError(error)) return { error: { code: error.code, message: error.message } };
+          request.log.error({ err: error }, "an export was not taken");
+          return { error: { code: "UNAVAILABLE_SERVER", message: "The notary could not take the export." } };
+        })
+        .then((result) => {
+          clearInterval(timer);
+          source.close();
+          answer.end(JSON.stringify(result));
+        });
+      return reply.type("application/json").send(answer);
+    },
+  });
+}
