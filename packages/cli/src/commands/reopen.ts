@@ -63,8 +63,8 @@ async function reopen({ output }: CommandContext, options: Options): Promise<Exi
   const asksNumbers = review.closed === undefined ? options.lastNumber !== undefined : review.closed !== "behind";
   const lastNumbers = asksNumbers ? await client.lastNumbers() : [];
   output.printJson({ ...review, ...(lastNumbers.length > 0 && { lastNumbers }) });
-  for (const line of describeLastNumbers(lastNumbers)) output.line(sanitize(line));
   for (const line of describeReview(review)) output.line(sanitize(line));
+  for (const line of describeLastNumbers(lastNumbers)) output.line(sanitize(line));
   return review.closed === "behind" ? 3 : 0;
 }
 

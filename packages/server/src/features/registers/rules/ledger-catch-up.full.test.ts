@@ -45,9 +45,9 @@ test("a successor log never reports a former owner as the current one", { timeou
     const at = { url: server.url, token: server.token };
     return { server, client: { ...createRegisterClient(at), ...createRegisterDataClient(at) } };
   }
-  async function succeed(own: TestContext, snapshot: number): Promise<string> {
+  async function succeed(own: TestContext, snapshot: number, name = String(snapshot)): Promise<string> {
     const copy = temporaryFolder(own);
-    await restore({ location, data: copy, snapshot, successor: `log.example/${snapshot}` });
+    await restore({ location, data: copy, snapshot, successor: `log.example/${name}` });
     return copy;
   }
 
@@ -88,7 +88,7 @@ test("a successor log never reports a former owner as the current one", { timeou
   );
 
   await t.test("the sales are recovered although other steps were registered first", async (own) => {
-    const copy = await succeed(own, 2);
+    const copy = await succeed(own, 2, "late");
     const alone = await start(own, copy, { publicUrl });
     await confirmRestore(alone.server);
     await alone.client.importRecords("land", {
