@@ -2,6 +2,7 @@
 """A second verifier of Attestry's proofs, written from docs/format/ alone. It needs Python 3.9, and no network.
 
     python3 verify.py FILE --trust TRUST.json [--proof FILE.proof] [--now SECONDS] [--in-force] [--json]
+    python3 verify.py FOLDER --trust TRUST.json       (a folder that `attestry export` wrote)
 
 It covers plain proofs, witnesses, later statements, status, authority, copies, sealed PDFs, rows, ZIP archives, EVM
 anchors, and what is too new in these. Of anything else it says "cannot tell": search for CannotTell.
@@ -9,17 +10,19 @@ Exit codes: 0 verified, 3 incomplete, 1 any other verdict, 2 misuse. An archive 
 With --in-force, a verified file gets 1 if it has ended, and 3 if no recent status proof shows that it holds.
 
 Parts 1 to 3 are public standards and the reading of bytes. Parts 4 to 7 decide the verdict, in the order of
-docs/format/verification.md, and part 8 opens archives. Bytes that break a rule raise ValueError. No secret is handled, so
-timing does not matter.
+docs/format/verification.md, part 8 opens archives, and part 9 checks an exported folder.
+Bytes that break a rule raise ValueError. No secret is handled, so timing does not matter.
 """
 
 from __future__ import annotations
 
 import argparse
 import base64
+import functools
 import hashlib
 import json
 import math
+import os
 import re
 import struct
 import sys
@@ -133,6 +136,7 @@ SECP256K1 = Curve(
 )
 
 
+@functools.lru_cache(maxsize=256)  # the proofs of a folder share their checkpoints
 def ecdsa_holds(curve: Curve, key: bytes, digest: bytes, signature: bytes) -> bool:
     """SEC 1, 4.1.4. The key is x and y, the signature r and s, each as long as the digest."""
     size = len(digest)
@@ -155,6 +159,7 @@ def recover_address(digest: bytes, seal: bytes) -> bytes | None:
     return None if key is None else keccak(key[0].to_bytes(32, "big") + key[1].to_bytes(32, "big"))[12:]
 
 
+@functools.lru_cache(maxsize=256)  # the proofs of a folder share their checkpoints
 def ed25519_holds(key: bytes, message: bytes, signature: bytes) -> bool:
     """RFC 8032, 5.1.7."""
     p, order = 2**255 - 19, 2**252 + 27742317777372353535851937790883648493
@@ -202,6 +207,7 @@ def ntt(polynomial: list[int], inverse: bool = False) -> list[int]:
     return [x * 8347681 % Q for x in w] if inverse else w  # 8347681 is 1/256
 
 
+@functools.lru_cache(maxsize=256)  # the proofs of a folder share their checkpoints
 def ml_dsa_44_holds(key: bytes, message: bytes, signature: bytes) -> bool:
     """FIPS 204, algorithms 3 and 8, with an empty context."""
     gamma1, gamma2, beta, tau, omega = 2**17, (Q - 1) // 88, 78, 39, 80
@@ -1874,7 +1880,141 @@ def judge_archive(name: str, archive: bytes, trust: Trust, now: int) -> Report:
         return Report([NO_PROOF, Check("archive", "incomplete", f"it is refused, and was not looked into: {error}")])
 
 
-# ---- 9. The command ----
+# ---- 9. An exported folder (export.md) ----
+
+EXPORT_TYPE = "application/vnd.attestry.export+json"
+STEP_TYPE = "application/vnd.attestry.register-step+cbor"
+ERASURE_TYPE = "application/vnd.attestry.register-erasure+cbor"
+CUSTODY_TYPE = "application/vnd.attestry.custody+cbor"
+EXPORT_PATH = r"(tables|registers|vault)(/[A-Za-z0-9][A-Za-z0-9.-]*)+"
+
+
+def hash_piece(path: Path, start: int, size: int, head: bytes) -> bytes:
+    digest = hashlib.sha256(head)
+    with path.open("rb") as file:
+        file.seek(start)
+        while size > 0 and (chunk := file.read(min(size, 2**20))):
+            digest.update(chunk)
+            size -= len(chunk)
+    return digest.digest()
+
+
+def bytes_in(value: Any) -> Iterable[bytes]:
+    """Every byte string in a CBOR value."""
+    if isinstance(value, bytes):
+        yield value
+    for item in value.values() if isinstance(value, dict) else value if isinstance(value, list) else []:
+        yield from bytes_in(item)
+
+
+class ExportCheck:
+    """Gathers a failed check for each file that is not as the notary signed it, or whose own proofs do not hold."""
+
+    def __init__(self, folder: Path, trust: Trust, now: int) -> None:
+        self.folder, self.trust, self.now = folder, trust, now
+        self.failures: list[Check] = []
+
+    def fail(self, path: str, verdict: str, detail: str) -> None:
+        self.failures.append(Check("file", verdict, f"{path}: {detail}"))
+
+    def prove(self, path: str, what: str, proof: bytes, digest: bytes, content_type: str | None = None) -> None:
+        """An archive also keeps what was revoked or superseded, so neither counts as a failure."""
+        report = judge_proof(proof, digest, self.trust, self.now)
+        for c in report.checks:
+            if c.result in VERDICTS and c.result not in ("revoked", "superseded"):
+                return self.fail(path, c.result, f"{what}: {c.detail}")
+        require(report.proof and content_type in (None, report.proof.content_type), f"{what} has another's proof")
+
+    def prove_item(self, path: str, what: str, item: dict[str, Any], member: str, content_type: str) -> bytes:
+        data = read_base64(item[member])
+        self.prove(path, what, read_base64(item["proof"]), sha256(data), content_type)
+        return data
+
+    def check_record(self, path: str, file: dict[str, Any], is_complete: bool) -> None:
+        record, hashes = file["record"], set()
+        for item in file["versions"]:
+            data = self.prove_item(path, f"version {item['version']}", item, "step", STEP_TYPE)
+            step = read_cbor(read_cbor(data)["step"])
+            numbers = [step["record"], *(change.get("record") for change in step["change"])]
+            require(step["register"] == record["register"] and record["number"] in numbers, "a step is another record's")
+            hashes.update(bytes_in(step["change"]))
+        for item in file["erasures"]:
+            self.prove_item(path, "an erasure", item, "erasure", ERASURE_TYPE)
+        versions = [item["version"] for item in file["versions"]]
+        require(not is_complete or versions == list(range(1, record["version"] + 1)), "a version is missing")
+        for value in file["values"]:
+            salt, digest, is_party = bytes.fromhex(value["salt"]), bytes.fromhex(value["digest"]), value["field"] == "(party)"
+            computed = sha256(cbor([salt, "party" if is_party else value["field"], value["value"]]))
+            # The name of a party with a key has no salt. It rests on the summary alone.
+            require(not salt or digest == (bytes(4) + computed[:28] if is_party else computed), "a value was changed")
+            require(not is_complete or digest in hashes, "a value is in none of its steps")
+
+    def check_content(self, path: str, is_complete: bool) -> None:
+        """The proofs that a file holds. They show when each thing was first registered."""
+        if path.startswith("registers/") and path.endswith(".proof"):
+            rules = (self.folder / path.removesuffix(".proof")).read_bytes()
+            self.prove(path, "the rule file", (self.folder / path).read_bytes(), sha256(rules))
+        elif re.match("registers/[^/]+/records/", path):
+            self.check_record(path, read_json((self.folder / path).read_bytes()), is_complete)
+        elif path.startswith("vault/cases/") or path.endswith(".about.json"):
+            about = read_json((self.folder / path).read_bytes())
+            if "proof" in about:
+                self.prove(path, "the stored file", read_base64(about["proof"]), bytes.fromhex(about["hash"]))
+            for item in about["custody"]:
+                self.prove_item(path, "a custody event", item, "event", CUSTODY_TYPE)
+
+    def check_files(self, is_complete: bool) -> None:
+        sizes: dict[str, int] = {}
+        with (self.folder / "inventory.jsonl").open("rb") as lines:
+            for entry in map(read_json, lines):
+                path, start = entry["path"], sizes.get(entry["path"], 0)
+                require(re.fullmatch(EXPORT_PATH, path), "the inventory has a path outside the folder")
+                sizes[path] = start + entry["size"]
+                try:
+                    digest = hash_piece(self.folder / path, start, entry["size"], base64.b64decode(entry.get("head", "")))
+                    require(digest.hex() == entry["sha256"], "it was changed")
+                    self.check_content(path, is_complete)
+                except FileNotFoundError:
+                    self.fail(path, "altered", "it is missing")
+                except (ValueError, KeyError) as error:
+                    self.fail(path, "altered", str(error))
+        for name in ("tables", "registers", "vault"):
+            for parent, _, files in os.walk(self.folder / name):
+                for file in (Path(parent, name) for name in files):
+                    path = file.relative_to(self.folder).as_posix()
+                    if path not in sizes and (file.stat().st_size > 2**23 or not is_system_file(path, file.read_bytes())):
+                        self.fail(path, "altered", "it was added")
+                    elif path in sizes and file.stat().st_size > sizes[path]:
+                        self.fail(path, "altered", "something was added to it")
+
+
+def judge_export(folder: Path, trust: Trust, now: int) -> Report:
+    if not (folder / "export.json").exists():
+        return Report([Check("export", "not_found", "the folder has no export.json: it is no export, or an unfinished one")])
+    text = (folder / "export.json").read_bytes()
+    report = judge_bytes((folder / "export.json.proof").read_bytes(), text, trust, now)
+    if report.verdict not in ("verified", "incomplete") or report.proof is None:
+        return report
+    if report.proof.content_type != EXPORT_TYPE:  # only the notary may sign this type
+        return Report([Check("export", "untrusted", "export.json is not signed as the summary of an export")])
+    summary, chain = read_json(text), ""
+    if summary.get("format") != "attestry-export/1":
+        return Report([too_new("export", "export")])
+    with (folder / "inventory.jsonl").open("rb") as lines:
+        for line in lines:
+            chain = sha256(chain.encode() + b"\n" + line).hex()
+    report.checks.append(check("inventory", chain == summary["inventory"], "altered", "the notary signed the inventory"))
+    if chain == summary["inventory"]:
+        files = ExportCheck(folder, trust, now)
+        files.check_files(is_complete=summary["problems"] == 0)
+        counts = ", ".join(f"{name}: {summary[name]}" for name in ("records", "versions", "files", "cases"))
+        report.checks += files.failures or [Check("files", PASS, f"all are as of {summary['finishedAt']} ({counts})")]
+    claim = "the notary could export everything (see tables/problems.csv)"
+    report.checks.append(check("complete", summary["problems"] == 0, "incomplete", claim))
+    return report
+
+
+# ---- 10. The command ----
 
 
 def to_json(name: str, report: Report) -> dict[str, Any]:
@@ -1893,6 +2033,8 @@ def show(name: str, report: Report, as_json: bool) -> None:
         words = "This program cannot tell; use `attestry verify`"
     elif report.documents:
         words = "Each document in it has its own verdict. Nothing shows who sent them, or that they are all"
+    elif report.verdict == "altered" and any(c.name == "inventory" for c in report.checks):
+        words = "The folder is not as the notary exported it"
     elif report.verdict == "altered" and report.signer:
         words = f"The proof is of other content, which is this: {words}"
     lines = [f"{name}: {report.verdict}. {words}."]
@@ -1913,7 +2055,7 @@ def show(name: str, report: Report, as_json: bool) -> None:
 
 def main(arguments: list[str]) -> int:
     parser = argparse.ArgumentParser(description="Verifies a file against its Attestry proof, without a network.")
-    parser.add_argument("file", metavar="FILE", help="the document, a sealed PDF, the proof of a row, or a ZIP archive")
+    parser.add_argument("file", metavar="FILE", help="the document, a sealed PDF, the proof of a row, a ZIP archive, or an exported folder")
     parser.add_argument("--trust", required=True, help="the agency's trust file")
     parser.add_argument("--proof", help="the proof file; by default FILE.proof, if there is one")
     parser.add_argument("--now", metavar="SECONDS", type=int, default=int(time.time()), help="the time, since 1970")
@@ -1921,13 +2063,17 @@ def main(arguments: list[str]) -> int:
     parser.add_argument("--json", action="store_true", help="print the result for programs")
     options = parser.parse_args(arguments)
     try:
-        content, proof_file = Path(options.file).read_bytes(), Path(options.proof or options.file + ".proof")
+        is_folder, proof_file = Path(options.file).is_dir(), Path(options.proof or options.file + ".proof")
+        content = b"" if is_folder else Path(options.file).read_bytes()
         proof = proof_file.read_bytes() if options.proof or proof_file.exists() else None
         try:
             trust = Trust(Path(options.trust).read_bytes())
         except ValueError as error:
             parser.error(f"{options.trust} is no valid trust file: {ascii(str(error))[1:-1]}")
-        report = judge(options.file, content, proof, trust, options.now)
+        if is_folder:
+            report = judge_export(Path(options.file), trust, options.now)
+        else:
+            report = judge(options.file, content, proof, trust, options.now)
         for each in [report, *report.documents.values()]:
             each.standing = standing_of(each, trust, options.now)
     except OSError as error:

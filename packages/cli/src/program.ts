@@ -80,6 +80,7 @@ export const commands: readonly CommandEntry[] = [
   },
   { name: "guard", summary: "guard a database that you already have", load: () => import("./commands/guard.ts") },
   { name: "custody", summary: "show who did what to a record", load: () => import("./commands/custody.ts") },
+  { name: "export", summary: "write all data into an open folder", load: () => import("./commands/export.ts") },
   { name: "backup", summary: "back up a notary while it runs", load: () => import("./commands/backup.ts") },
   { name: "restore", summary: "restore or move a notary from its backup", load: () => import("./commands/restore.ts") },
   { name: "reopen", summary: "confirm who may use a restored notary", load: () => import("./commands/reopen.ts") },

@@ -64,6 +64,14 @@ export const vaultScenarios: Readonly<Record<string, Scenario>> = {
     };
   },
 
+  async export(office, id) {
+    await stored(office, id);
+    const isExport = async (): Promise<boolean> =>
+      (await office.get("/v1/entries?subject=export")).entries.length > before;
+    const before: number = (await office.get("/v1/entries?subject=export")).entries.length;
+    return { args: `${id}.export`, isDone: isExport };
+  },
+
   "vault set-class": async (office, id) => ({
     args: `${id} --keep 30`,
     isDone: async () => (await office.must("vault classes")).recordClasses.some(({ name }: Json) => name === id),

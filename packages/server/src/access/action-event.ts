@@ -51,6 +51,7 @@ export type ActionName =
   | "feed-alarm-decided"
   | "records-imported"
   | "records-exported"
+  | "folder-exported"
   | "values-erased"
   | "application-refused"
   | "casework-written-off"

@@ -1,6 +1,7 @@
 /** The routes and collections of every feature. `start-features.ts` starts the features themselves. */
 import type { DisclosureRouteContext } from "../features/evidence/disclosure/routes/send-archive.ts";
 import { evidenceFeature } from "../features/evidence/evidence-feature.ts";
+import { exportFeature } from "../features/export/export-routes.ts";
 import type { Feature } from "../features/feature.ts";
 import { feedsFeature } from "../features/feeds/feeds-feature.ts";
 import type { FeedRouteContext } from "../features/feeds/routes/feed-routes.ts";
@@ -38,4 +39,5 @@ export const allFeatures: readonly Feature<FeatureRouteContext>[] = [
   evidenceFeature,
   pairingFeature,
   feedsFeature,
+  exportFeature,
 ];

@@ -412,6 +412,7 @@ export const words = {
       "audit-started": "Audit begun",
       "audit-ended": "Audit ended",
       "records-imported": "Records imported into a register",
+      "folder-exported": "Export of all data begun",
       "records-exported": "Register exported",
       "values-erased": "Names or values of a register erased",
       "guard-added": "Guard’s first report",

@@ -415,6 +415,7 @@ export const words: typeof en = {
       "audit-started": "Auditoría iniciada",
       "audit-ended": "Auditoría terminada",
       "records-imported": "Inscripciones importadas a un registro",
+      "folder-exported": "Exportación de todos los datos iniciada",
       "records-exported": "Registro exportado",
       "values-erased": "Nombres o valores de un registro borrados",
       "guard-added": "Primer informe de un vigilante",

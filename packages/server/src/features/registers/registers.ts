@@ -41,6 +41,7 @@ import type { MailAlerts } from "./alerts/mail-alerts.ts";
 import type { DocumentVault } from "./applications/application-documents.ts";
 import type { dismissObjection, SignedResponse } from "./applications/application-responses.ts";
 import type { NewOrder } from "./applications/orders/court-orders.ts";
+import type { RegisterArchive } from "./views/register-archive.ts";
 import type { Casework } from "./casework.ts";
 import type { Counter } from "./counter/counter.ts";
 import type { TermsEditor } from "./counter/counter-terms.ts";
@@ -230,6 +231,7 @@ export interface Registers extends OwnRecordService {
     viewer: Viewer,
   ): Promise<Shown<IssuedCredential>>;
   exportRecords(register: string, viewer: Viewer, options?: ExportOptions): Promise<Shown<ExportPage>>;
+  readonly archive: RegisterArchive;
   importRecords(register: string, options: ImportOptions): Promise<ImportResult>;
   erase(register: string, number: string, request: EraseValuesRequest): Promise<ErasureAnswer>;
 

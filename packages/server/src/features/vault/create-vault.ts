@@ -15,6 +15,7 @@ import { createExhibitBinding } from "./exhibit-parts.ts";
 import { createExhibits } from "./exhibits.ts";
 import { createFeedVehicles } from "./feed-vehicles.ts";
 import { createHousekeeping } from "./housekeeping.ts";
+import { createObjectListing } from "./list-all-objects.ts";
 import { createKeyRotation } from "./key-rotation.ts";
 import { createLabelStore } from "./object-labels.ts";
 import { createObjectLookup } from "./object-lookup.ts";
@@ -119,6 +120,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     ...custodyActions,
     ...cases,
     ...disposal,
+    ...createObjectListing(deps),
     readExhibit: exhibits.readExhibit,
     listCaseExhibits: exhibits.listCaseExhibits,
     authorize: exhibits.authorize,

@@ -278,6 +278,15 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
    */
   authorize(principal: Principal, permission: Permission, ref: string): Promise<VaultObject>;
   find(query: VaultQuery): Promise<VaultObjectPage>;
+  /**
+   * A page of all objects that were stored before that entry of the log, newest first. `unreadableCount` counts those
+   * that the page lacks, because their rows are damaged or gone.
+   */
+  listAll(beforeIndex: number): Promise<VaultObjectPage & { readonly unreadableCount: number }>;
+  /** The events by which a case was made, closed and reopened. @param id the case's */
+  readCaseEvents(id: string): Promise<CustodyRecord[]>;
+  /** How many objects are erased, according to the rows. */
+  countErased(): Promise<number>;
   /** All custody events of the objects that have the id or hash, in the order of the log. */
   readCustodyEvents(ref: string): Promise<CustodyRecord[]>;
   /** The same, each with the cases that it may belong to. */

@@ -7,6 +7,7 @@ import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
 import type { Proved } from "../../../log/map/notary-state.ts";
 import { createCollectionStore } from "../../../log/state/collection-store.ts";
 import type { Tables } from "../../../platform/db/sql/schema-types.ts";
+import { countRows } from "../../../platform/db/sql/simple-queries.ts";
 import type { Catalogue, ObjectQuery, StoredObject } from "../catalogue/catalogue.ts";
 import { parseObjectRow, toObjectRow } from "../catalogue/catalogue-rows.ts";
 import type { CustodyRecord } from "../custody-record.ts";
@@ -37,6 +38,8 @@ export interface ObjectReader extends Pick<DerivedVaultState, "mayBePending"> {
   /** Undefined when there is none. An event counts once it is in the log, also if it is not in the row yet. */
   readObject(id: string): Promise<ProvedObject | undefined>;
   find(query: ObjectQuery): Promise<ProvedObjectPage>;
+  /** It counts rows, so it only suggests that something was erased. */
+  countErased(): Promise<number>;
   /** All events of the object, oldest first. */
   readEvents(object: ProvedObject): Promise<CustodyRecord[]>;
   /** Whether the ciphertext under that id belongs to an object that is not erased. */
@@ -76,6 +79,7 @@ export function createObjectReader({ catalogue, issuer }: ObjectReaderDeps): Obj
     histories,
     readObject,
     reportMismatch,
+    countErased: () => countRows(catalogue.tables, "vault_object", { state: "erased" }),
     mayBePending: async (event) => (await deriveVaultState(sources)).mayBePending(event),
 
     async find(query) {

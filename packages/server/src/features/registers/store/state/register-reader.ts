@@ -62,6 +62,8 @@ export interface RegisterReader extends RegisterSearches, SubscriptionReader {
   /** In log order; none for an unknown record. */
   readSteps(register: string, record: string): Promise<Proved<HistoryStep>[]>;
   listErasures(register: string, record: string): Promise<LoggedErasure[]>;
+  /** How many erasures all registers have had. It counts rows, so it only suggests that there was another. */
+  countErasures(): Promise<number>;
 
   readApplication(register: string, number: number): Promise<Proved<RegisterApplication> | undefined>;
   /** Whether an unsigned application has that number, even one that has expired. */
@@ -203,6 +205,7 @@ export function createReader(
       const record = await readOne("record", register, number);
       return record === undefined ? [] : proveSteps(prover, store, record);
     },
+    countErasures: () => countRows(store, "erasures"),
     listErasures: (register, record) => proveErasures(prover, store, register, record),
 
     readApplication,

@@ -1,0 +1,108 @@
+/** What an export asks of the notary. Requests are repeated while it is busy or cannot be reached for a moment. */
+import { AttestryError, isAttestryError, parseTrustFile, sha256, verify } from "@attestry/core";
+import { createNotaryClient, createVaultClient } from "@attestry/core/client";
+import { waitFor } from "@attestry/core/internal/every";
+import { createSend } from "@attestry/core/internal/http";
+import { tryParseJson, v } from "@attestry/core/internal/schema";
+import { retry } from "@attestry/core/retry";
+import { computeRetryDelayMs } from "../notarize/register-statements.ts";
+import { loadSigner, type ReadingOptions, signPass } from "../register/party-session.ts";
+import { readBearerToken } from "../settings/administrator-token.ts";
+import { serverUrl } from "../settings/cli-settings.ts";
+import type { Output } from "../terminal/output.ts";
+
+export interface ExportPart {
+  /** Its line in the inventory. */
+  readonly line: string;
+  /** In base64. */
+  readonly content?: string | undefined;
+  /** In place of `content`: the id of the stored file. */
+  readonly object?: string | undefined;
+}
+
+export interface ExportPage {
+  readonly parts: readonly ExportPart[];
+  readonly next?: string | undefined;
+  readonly summary?: { readonly text: string; readonly entryIndex: number } | undefined;
+}
+
+export interface ExportSource {
+  readonly origin: string;
+  readTrustFile(): Promise<Uint8Array>;
+  /** @throws CONFLICT_EXISTS if the export must begin again */
+  readPage(cursor: string | undefined, isResuming: boolean): Promise<ExportPage>;
+  /** Gives a stored file to `save`, and again if the connection breaks. @returns why it cannot be read, if so */
+  download(id: string, save: (content: AsyncIterable<Uint8Array>) => Promise<void>): Promise<string | undefined>;
+  /** The summary's proof. It waits a while for the witnesses that the trust file asks for. */
+  readProof(summary: NonNullable<ExportPage["summary"]>, trustFile: Uint8Array): Promise<Uint8Array>;
+}
+
+const pageSchema = v.object({
+  parts: v.array(v.object({ line: v.string(), content: v.optional(v.string()), object: v.optional(v.string()) })),
+  next: v.optional(v.string()),
+  summary: v.optional(v.object({ text: v.string(), entryIndex: v.number() })),
+});
+
+const retryDelaysSeconds = [0.25, 0.75, 2, 4];
+const pageTimeoutMs = 300_000;
+const witnessTimeoutMs = 30_000;
+
+function withRetries<T>(attempt: () => Promise<T>): Promise<T> {
+  return retry(attempt, (error, failures) => {
+    if (!isAttestryError(error) || !error.facts.retry || error.code === "UNAVAILABLE_MISMATCH") return undefined;
+    // A notary that asks for patience is not failing, so it gets more of it.
+    return computeRetryDelayMs(
+      error,
+      error.code === "PUSHBACK" && failures < 100 ? 1 : retryDelaysSeconds[failures - 1],
+    );
+  });
+}
+
+export async function connectExportSource(options: ReadingOptions, output: Output): Promise<ExportSource> {
+  const url = serverUrl(options.server);
+  const token = readBearerToken(options, "a token with the roles custodian and registrar");
+  const notary = createNotaryClient({ url });
+  const vault = createVaultClient({ url, token });
+  const send = createSend({ url, token, timeout: pageTimeoutMs });
+  const { origin } = await withRetries(() => notary.status());
+  const signer = options.key === undefined ? undefined : await loadSigner(options, output);
+  return {
+    origin,
+    readTrustFile: () => withRetries(() => send({ path: "/trust.json" })),
+    readPage: (cursor, isResuming) =>
+      withRetries(async () => {
+        const answer = await send({
+          path: "/v1/export",
+          method: "POST",
+          body: JSON.stringify({ cursor, isResuming }),
+          contentType: "application/json",
+          headers: signer === undefined ? {} : { "x-attestry-pass": await signPass(signer, origin) },
+          maxResponseBytes: 400 * 1024 * 1024,
+        });
+        const page = tryParseJson(answer, pageSchema);
+        if (page !== undefined && (page.next ?? page.summary) !== undefined) return page;
+        throw new AttestryError("UNAVAILABLE_SERVER", "The server's answer is not a notary's. Check the address.");
+      }),
+    async download(id, save) {
+      try {
+        await withRetries(async () => save(await vault.export(id, "export of all data")));
+        return undefined;
+      } catch (error) {
+        if (!isAttestryError(error) || /^(POLICY_(UNAUTHORISED|FORBIDDEN)|PUSHBACK)$/.test(error.code)) throw error;
+        // Damage in the middle of a file breaks the connection too. It is the file's fault if the notary is well.
+        await notary.checkReady();
+        return error.message;
+      }
+    },
+    async readProof({ text, entryIndex }, trustFile) {
+      const trust = parseTrustFile(Buffer.from(trustFile).toString());
+      let proof: Uint8Array = new Uint8Array();
+      const hasWitnesses = async (): Promise<boolean> => {
+        proof = await withRetries(() => notary.proofFile(entryIndex));
+        return (await verify({ proof, digest: sha256(Buffer.from(text)), trust })).verdict !== "incomplete";
+      };
+      await waitFor(hasWitnesses, witnessTimeoutMs, 1000);
+      return proof;
+    },
+  };
+}

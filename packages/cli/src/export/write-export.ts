@@ -1,0 +1,134 @@
+/** Writes an export into its folder, page by page. Until the last step the folder says that it is unfinished. */
+import { open } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { tryParseJson, v } from "@attestry/core/internal/schema";
+import { fileError } from "../file-errors.ts";
+import type { Progress } from "../terminal/progress.ts";
+import { type ExportFolder, type InventoryEntry, openExportFolder, parseInventoryEntry } from "./export-folder.ts";
+import type { ExportPage, ExportSource } from "./export-source.ts";
+import { type ExportStatus, renderReadme } from "./render-readme.ts";
+
+export interface ExportResult extends ExportStatus {
+  readonly removedCount: number;
+  readonly isResumed: boolean;
+}
+
+const summarySchema = v.object({
+  finishedAt: v.string(),
+  startedAt: v.string(),
+  records: v.number(),
+  versions: v.number(),
+  files: v.number(),
+  cases: v.number(),
+  problems: v.number(),
+});
+
+const maxListedProblems = 50;
+const downloadConcurrency = 4;
+
+/** @throws the notary's errors, USAGE_FILE, UNAVAILABLE_STORAGE; the same call then continues the export */
+export async function writeExport(root: string, source: ExportSource, progress: Progress): Promise<ExportResult> {
+  try {
+    using folder = openExportFolder(root, source.origin);
+    return await writePages(root, folder, source, progress);
+  } catch (cause) {
+    const error = fileError(cause, root, "written");
+    if (!error.facts.retry) throw error;
+    const message = `${error.message} The export is not complete. Run the same command again to continue it.`;
+    throw new AttestryError(error.code, message, { data: error.data, cause });
+  }
+}
+
+async function writePages(
+  root: string,
+  folder: ExportFolder,
+  source: ExportSource,
+  progress: Progress,
+): Promise<ExportResult> {
+  const cursor = await folder.findResumePoint();
+  const resumedPage =
+    cursor === undefined
+      ? undefined
+      : await source.readPage(cursor, true).catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined));
+  // An earlier export stays as it is until the notary has agreed to a new one.
+  let page = resumedPage ?? (await source.readPage(undefined, false));
+  const trustFile = await source.readTrustFile();
+  for (const name of ["README.html", "export.json", "export.json.proof"]) folder.setTopFile(name, undefined);
+  if (resumedPage === undefined) folder.restart();
+  folder.setTopFile("README.html", renderReadme(source.origin, undefined));
+  folder.setTopFile("trust.json", trustFile);
+
+  const failures: string[] = [];
+  let failureCount = 0;
+  for (;;) {
+    for (const failure of await writeParts(folder, source, page, progress))
+      if (failureCount++ < maxListedProblems) failures.push(failure);
+    if (page.summary !== undefined) break;
+    folder.commit(
+      page.parts.map(({ line }) => line),
+      page.next,
+    );
+    page = await source.readPage(page.next, false);
+  }
+  const summary = tryParseJson(page.summary.text, summarySchema);
+  if (summary === undefined) throw new AttestryError("MALFORMED_REQUEST", "The notary's summary cannot be read.");
+  const proof = await source.readProof(page.summary, trustFile);
+  const removedCount = folder.removeUnlisted();
+  folder.commit(
+    page.parts.map(({ line }) => line),
+    undefined,
+  );
+  const problems = [...(await readProblems(root)), ...failures];
+  const status = { summary, problems, problemCount: summary.problems + failureCount };
+  folder.setTopFile("export.json.proof", proof);
+  folder.setTopFile("export.json", page.summary.text);
+  folder.setTopFile("README.html", renderReadme(source.origin, status));
+  return { ...status, removedCount, isResumed: resumedPage !== undefined };
+}
+
+/** Returns a sentence for each stored file that could not be read. */
+async function writeParts(
+  folder: ExportFolder,
+  source: ExportSource,
+  { parts }: ExportPage,
+  progress: Progress,
+): Promise<string[]> {
+  const downloads: (readonly [InventoryEntry, id: string])[] = [];
+  for (const { line, content = "", object } of parts) {
+    const entry = parseInventoryEntry(line);
+    if (object !== undefined) downloads.push([entry, object]);
+    else {
+      folder.write(entry, Buffer.from(content, "base64"));
+      progress.addBytes(entry.size);
+      if (!entry.path.startsWith("tables/")) progress.addFiles(1);
+    }
+  }
+  const failures: string[] = [];
+  async function downloadRest(): Promise<void> {
+    for (let next = downloads.shift(); next !== undefined; next = downloads.shift()) {
+      const [entry, id] = next;
+      const save = (content: AsyncIterable<Uint8Array>): Promise<void> =>
+        folder.receive(entry, content, progress.addBytes);
+      const reason = (await folder.keepIfPresent(entry)) ? undefined : await source.download(id, save);
+      if (reason !== undefined) failures.push(`The stored file ${entry.path} could not be read. ${reason}`);
+      progress.addFiles(1);
+    }
+  }
+  // All downloads end before an error is passed on, since the folder is closed then.
+  const results = await Promise.allSettled(Array.from({ length: downloadConcurrency }, downloadRest));
+  for (const result of results) if (result.status === "rejected") throw result.reason;
+  return failures;
+}
+
+/** The messages of the first problems that the notary has reported. Each is the last cell of its row. */
+async function readProblems(root: string): Promise<string[]> {
+  const messages: string[] = [];
+  await using table = await open(join(root, "tables", "problems.csv"));
+  for await (const line of table.readLines()) {
+    const cell = line.replace(/^(?:(?:"(?:[^"]|"")*"|[^,"]*),){3}/, "");
+    if (messages.push(cell.replace(/^"(.*)"$/, "$1").replaceAll('""', '"')) > maxListedProblems) break;
+  }
+  return messages.slice(1);
+}

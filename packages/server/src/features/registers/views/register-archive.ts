@@ -1,0 +1,228 @@
+/**
+ * Whole records for the export of all data: every version with its signed step, the values behind its hashes, and its
+ * files. The register's view decides what the exporter gets, and what is marked as public.
+ */
+import type { RegisterRecord } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { parseWrongReferences } from "@attestry/core/internal/register";
+import { type Hash, hashesIn, isGranted, type RecordState, valuesIn } from "@attestry/core/register";
+import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { documentsOf } from "../applications/application-documents.ts";
+import { scanMessageType, scanSubjectOf } from "../counter/scan-store.ts";
+import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
+import { changesOn } from "../records/mentions.ts";
+import type { ValueOpening } from "../store/secrets/secrets.ts";
+import { readProfile } from "../store/state/profile-store.ts";
+import type { HistoryStep, LoggedErasure } from "../store/state/prove-history.ts";
+import type { RegisterContext } from "../store/state/register-context.ts";
+import { createRegisterView, type RegisterView } from "./register-view.ts";
+
+/** Why the public does not see all of a record. `register`: the rules close it, or a part of it, in every record. */
+export type ClosedReason = "register" | "sealed" | "withheld" | "shielded";
+
+export interface ArchivedRecord {
+  readonly record: RegisterRecord;
+  /** What anybody may see of it today. Undefined if the public may not know that it exists. */
+  readonly publicRecord: RegisterRecord | undefined;
+  readonly closed: readonly ClosedReason[];
+  readonly versions: readonly ArchivedVersion[];
+  readonly erasures: readonly LoggedErasure[];
+  /** The values behind its hashes, other than those that were erased. */
+  readonly openings: ReadonlyMap<Hash, ValueOpening>;
+  readonly attachments: readonly Attachment[];
+  /** The numbers of the links that were indexed in error. */
+  readonly wrongLinks: readonly string[];
+}
+
+interface ArchivedVersion {
+  readonly version: number;
+  readonly step: Uint8Array;
+  readonly entryIndex: number;
+  /** The values that the step set. */
+  readonly values: readonly { readonly field: string; readonly value: string | undefined }[];
+}
+
+export interface Attachment {
+  readonly version: number;
+  readonly kind: "scan" | "earlier-scan" | "document";
+  /** Names an object of the vault. Undefined if the log has no such scan. */
+  readonly ref: string | undefined;
+  /** Whether anybody may have the file exactly as it is stored. */
+  readonly isPublic: boolean;
+}
+
+/** `isPartial`: a seal hides some of the record from the exporter. `sealed`: it hides all. */
+export type ArchiveItem = { readonly number: string } & (
+  | { readonly state: "read"; readonly archived: ArchivedRecord; readonly isPartial: boolean }
+  | { readonly state: "sealed" | "damaged" }
+);
+
+export interface RegisterDescription {
+  readonly ruleFiles: readonly { readonly version: number; readonly text: string; readonly entryIndex: number }[];
+  readonly profile: object | undefined;
+  /** How many records the log has, and the database lacks. */
+  readonly missingCount: number;
+}
+
+/** The methods that take a viewer throw POLICY_FORBIDDEN unless that viewer may read whole records. */
+export interface RegisterArchive {
+  describe(register: string, viewer: Viewer): Promise<RegisterDescription>;
+  /** The records after that number, in order. */
+  readRecords(register: string, viewer: Viewer, after: string): AsyncIterable<ArchiveItem>;
+  /** How many erasures all registers have had, according to the rows. */
+  countErasures(): Promise<number>;
+}
+
+const chunkSize = 50;
+const scanField = "counter-scan";
+const isDamage = hasCode("UNAVAILABLE_MISMATCH", "FATAL_CORRUPT");
+
+export function createRegisterArchive(context: RegisterContext): RegisterArchive {
+  const { reader, ruleBook } = context;
+  return {
+    countErasures: reader.countErasures,
+    describe: (register, viewer) =>
+      createRegisterView(context, register, viewer).readWholeRecords(async () => ({
+        ruleFiles: ruleBook
+          .history(register)
+          .flatMap(({ rules, text, entryIndex }) =>
+            entryIndex === undefined ? [] : { version: rules.version, text, entryIndex },
+          ),
+        profile: await readProfile(context, register),
+        missingCount: await reader.countMissingRecords(register),
+      })),
+    async *readRecords(register, viewer, after) {
+      for (let cursor: string | undefined = after; cursor !== undefined; ) {
+        const requestContext = context.startRequest();
+        const view = createRegisterView(requestContext, register, viewer);
+        const start: string = cursor;
+        const page = await view.readWholeRecords(() => requestContext.reader.scanRecords(register, start, chunkSize));
+        for (const number of page.damagedNumbers) yield { number, state: "damaged" };
+        for (const record of page.records) {
+          await yieldToRequests();
+          const damaged: ArchiveItem = { number: record.number, state: "damaged" };
+          yield await readItem(requestContext, view, record).catch(fallbackIf(isDamage, damaged));
+        }
+        cursor = page.nextCursor;
+      }
+    },
+  };
+}
+
+async function readItem(context: RegisterContext, view: RegisterView, state: RecordState): Promise<ArchiveItem> {
+  const { register, number } = state;
+  const publicView = createRegisterView(context, register, anonymousViewer);
+  const record = await view.showRecord(state);
+  const seesValues = await view.describeRecords([state], async ([grants = []]) =>
+    isGranted(grants, "field") && isGranted(grants, "names") ? {} : undefined,
+  );
+  if (record === undefined || seesValues === undefined) return { number, state: "sealed" };
+  const publicRecord = await publicView.showRecord(state);
+  const history = await context.reader.readSteps(register, number);
+  const shownSteps = history.flatMap((step, index) =>
+    record.steps.some(({ entryIndex, name }) => entryIndex === step.entry && name === step.parsedStep.name)
+      ? { ...step, version: index + 1, changes: changesOn(number, step.parsedStep).map(([, change]) => change) }
+      : [],
+  );
+  const hashes = new Set([
+    ...hashesIn(shownSteps.flatMap(({ changes }) => changes)),
+    ...record.fields.flatMap(({ digest, value }) => (value === undefined ? [] : digest)),
+  ]);
+  const findOpening = await (await context.loadSecrets()).decryptAll(hashes, undefined, [state]);
+  const openings = new Map<Hash, ValueOpening>();
+  for (const hash of hashes) {
+    const opening = findOpening(hash);
+    if (opening !== undefined) openings.set(hash, opening);
+  }
+  const versions = shownSteps.map(({ version, step, entry, changes }) => ({
+    version,
+    step,
+    entryIndex: entry,
+    values: valuesIn(changes.filter(({ verb }) => verb === "set" || verb === "open")).map(({ name, digest }) => ({
+      field: name,
+      value: openings.get(digest)?.value,
+    })),
+  }));
+  const publicGrants = await publicView.describeRecords([state], async ([grants = []]) => grants);
+  const seesAsUsual = publicView.grants.every((grant) => publicGrants?.includes(grant));
+  const isScanPublic =
+    seesAsUsual &&
+    readField(publicRecord, "copy") === "whole" &&
+    !record.fields.some(({ name }) => name === "counter-pages");
+  const archived = {
+    record,
+    publicRecord,
+    closed: listClosedReasons(record, publicRecord, publicView, seesAsUsual),
+    versions,
+    erasures: await context.reader.listErasures(register, number),
+    openings,
+    attachments: [
+      ...(await listScans(context, record, versions, isScanPublic)),
+      ...(await listDocuments(context, register, shownSteps)),
+    ],
+    wrongLinks: parseWrongReferences(readField(record, "counter-wrong")),
+  };
+  return { number, state: "read", archived, isPartial: shownSteps.length < state.version };
+}
+
+function readField(record: RegisterRecord | undefined, field: string): string | undefined {
+  return record?.fields.find(({ name }) => name === field)?.value;
+}
+
+/** @param seesAsUsual whether the public has all its usual grants on this record */
+function listClosedReasons(
+  record: RegisterRecord,
+  publicRecord: RegisterRecord | undefined,
+  { grants }: RegisterView,
+  seesAsUsual: boolean,
+): ClosedReason[] {
+  const hasScan = record.fields.some(({ name }) => name === scanField);
+  const copy = readField(record, "copy");
+  const isImageWithheld = hasScan && copy !== "whole" && copy !== "redacted";
+  const isRecordHidden = isGranted(grants, "record") && (publicRecord?.steps.length ?? 0) === 0;
+  const applies: Record<ClosedReason, boolean> = {
+    register: !isGranted(grants, "record") || !isGranted(grants, "names"),
+    sealed: !seesAsUsual && isRecordHidden,
+    withheld: isImageWithheld || (!seesAsUsual && !isRecordHidden),
+    shielded: copy === "redacted" || /[\p{L}\p{N}]/u.test(readField(record, "protected") ?? ""),
+  };
+  return (Object.keys(applies) as ClosedReason[]).filter((reason) => applies[reason]);
+}
+
+/** Every scan that the record has had, oldest first. */
+async function listScans(
+  { issuer: { notaryState } }: RegisterContext,
+  record: RegisterRecord,
+  versions: readonly ArchivedVersion[],
+  isScanPublic: boolean,
+): Promise<Attachment[]> {
+  const scans = versions.flatMap(({ version, values }) =>
+    values.flatMap(({ field, value }) => (field === scanField && value !== undefined ? { version, id: value } : [])),
+  );
+  return Array.fromAsync(scans, async (scan): Promise<Attachment> => {
+    const [index] = await notaryState.listEventIndexes(scanMessageType, scanSubjectOf(record.register, scan.id));
+    const digest = index === undefined ? undefined : (await notaryState.log.readEntry(index)).statement.digest;
+    const isCurrent = scan === scans.at(-1) && scan.id === readField(record, scanField);
+    return {
+      version: scan.version,
+      kind: isCurrent ? "scan" : "earlier-scan",
+      ref: digest && Buffer.from(digest).toString("hex"),
+      isPublic: isCurrent && isScanPublic,
+    };
+  });
+}
+
+/** The documents of the applications behind these steps. */
+async function listDocuments(
+  { reader }: RegisterContext,
+  register: string,
+  steps: readonly (HistoryStep & { readonly version: number })[],
+): Promise<Attachment[]> {
+  const attachments: Attachment[] = [];
+  for (const { number, version } of steps) {
+    const application = await reader.readApplication(register, number);
+    for (const { object } of application === undefined ? [] : documentsOf(application))
+      attachments.push({ version, kind: "document", ref: object, isPublic: false });
+  }
+  return attachments;
+}
