@@ -7,6 +7,7 @@ export {
   toCommandOptions,
   toCommandOptions as presentOptions,
 } from "./command-options.ts";
+export { moveRule } from "./move-rule.ts";
 export type { PlannedTable } from "./plan-guard.ts";
 export { eraseRow, proveRow } from "./prove-row.ts";
 export {

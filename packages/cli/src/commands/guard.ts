@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { configureAccept } from "../guard/accept-command.ts";
 import { configureAdd } from "../guard/add-command.ts";
 import { configureErase } from "../guard/erase-command.ts";
+import { configureMoveRule } from "../guard/move-rule-command.ts";
 import { configureLists, configureProve } from "../guard/read-commands.ts";
 import { configureScan } from "../guard/scan-commands.ts";
 import { configureStatus } from "../guard/status-commands.ts";
@@ -23,6 +24,7 @@ export function configure(command: Command): void {
   configureScan(command);
   configureSuggest(command);
   configureAccept(command);
+  configureMoveRule(command);
   configureProve(command);
   configureLists(command);
   configureStatus(command);

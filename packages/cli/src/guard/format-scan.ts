@@ -92,6 +92,11 @@ export function printScanResult(result: ScanResult, output: Output): void {
   const command = `attestry guard changes ${guard} --from ${firstScan}`;
   if (sections.some((lines) => lines.length > maxLines)) output.line(`… and more. All of them: ${command} --groups`);
   else if (groups.some(isLargeGroup)) output.line(`Each row: ${command}`);
+  for (const { reasons, table, columns } of alarms)
+    for (const column of reasons.includes("rule-idle") ? columns : []) {
+      const moveCommand = `attestry guard move-rule ${guard} ${quotePath(table ?? "")} ${quotePath(column)}`;
+      output.line(sanitize(`To end the alarm about ${column}: ${moveCommand} --to NEW_COLUMN (or --remove)`));
+    }
   if (result.notChecked > 0)
     output.line(`Rows that were not checked raise an alarm until they are accepted: attestry guard accept ${guard}`);
 }

@@ -50,6 +50,15 @@ export const guardScenarios: Readonly<Record<string, Scenario>> = {
     };
   },
 
+  async "guard move-rule"(office, id) {
+    await changed(office, id, "--rule", "deeds:fixed:price");
+    return {
+      args: `${id} deeds price --to status`,
+      writesFolder: true,
+      isDone: async () => JSON.stringify((await stateOf(office, id)).alarms).includes("rule-moved"),
+    };
+  },
+
   async "guard acknowledge"(office, id) {
     await changed(office, id, "--rule", "deeds:append-only");
     await office.ask(`guard scan ${id}`);

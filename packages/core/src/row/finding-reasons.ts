@@ -2,8 +2,8 @@
  * The reasons of a guard's alarms and notices (docs/format/guard.md), in English. A reason is an alarm, except:
  *
  * - `table-added`, `column-added`, `partition-added`, `partition-removed`, `source-restored`, `table-unfollowed`,
- *   `table-keyless`, `table-linked`, `column-unsupported`, `rule-idle`,
- *   `slot-unbounded` and `undelivered` are notices.
+ *   `table-keyless`, `table-linked`, `column-unsupported`, `slot-unbounded` and `undelivered` are notices.
+ * - `rule-idle` is a notice between scans, while only the stream is read.
  * - `gap-slot-waiting` is a notice while the guard is waiting for its first slot.
  * - `column-withheld` and `content-unreadable` are notices if the column or content was not guarded before.
  * - `table-unreadable` is a notice if the table has been unreadable ever since `guard add`.
@@ -28,7 +28,9 @@ const reasonDescriptions: Readonly<Record<string, string>> = {
   "column-removed": "the column was dropped or renamed",
   "column-retyped": "the column has another type",
   "key-changed": "the table has another key, so its rows were not compared with the previous scan",
-  "rule-idle": "a rule names this column, which the table does not have",
+  "rule-idle":
+    "a rule covers nothing in this column, so a forgery would pass; move or remove the rule with attestry guard move-rule",
+  "rule-moved": "a person moved or removed the column's rules",
   "settings-changed": "the guard's settings were changed",
   "rule-accepted": "a person accepted a rule that the guard proposed",
   "ignore-accepted": "a person accepted a proposal, so the column is no longer guarded",
@@ -37,7 +39,7 @@ const reasonDescriptions: Readonly<Record<string, string>> = {
   "gap-slot-moved": `gap in the stream: its slot was moved or the server restored, ${gapConsequence}`,
   "gap-publication": `gap in the stream: the publication was changed, or leaves something out, ${gapConsequence}`,
   "gap-late": `gap in the stream: a commit reached the disk too late, ${gapConsequence}`,
-  "column-renamed": "the column was renamed; its values were compared all the same",
+  "column-renamed": "the column was renamed, and stays guarded under its new name",
   "column-replaced": "another column now has this name",
   "column-withheld": "the login may not read the column, so it is not guarded",
   "column-unsupported": "the guard cannot read attachments or lists of values, so the column is not guarded",

@@ -3,7 +3,7 @@
  */
 import { AttestryError } from "@attestry/core";
 import type { TableDescription } from "@attestry/core/row";
-import type { GuardRule, GuardSettings } from "../guard-settings.ts";
+import { type GuardRule, type GuardSettings, isIgnored, type TableSettings } from "../guard-settings.ts";
 import { createTableFault, type Snapshot, type SourceTable } from "../sources/snapshot.ts";
 import type { StoredScan } from "../state/stored-scans.ts";
 import {
@@ -28,6 +28,8 @@ export interface ComparedTable extends LocatedTable {
 export interface TableReadPlan {
   readonly layout: TableLayout;
   readonly rules: readonly GuardRule[];
+  /** The columns that name files, as the settings call them. */
+  readonly fileColumns?: readonly string[];
   readonly knownTable: KnownTable;
   /** What changed in its definition. */
   readonly findings: CatalogueFindings;
@@ -75,6 +77,7 @@ export function compareCatalogue(
     const layout = buildTableLayout(tableSettings, table, settings.ignore, previous);
     if (layout instanceof AttestryError) return layout;
     const path: TablePath = { schema: table.schema, name: table.name };
+    const lapsed = findLapsedColumns(tableSettings, layout, previousKnown, settings.ignore);
     const knownTable: KnownTable = {
       name: tableSettings.name,
       home: previousKnown?.home ?? path,
@@ -87,6 +90,7 @@ export function compareCatalogue(
       ),
       ignored: layout.ignoredColumns,
       withheld: layout.withheldColumns,
+      ...(lapsed.length > 0 && { lapsed }),
       partitions: table.partitions,
       spellings: previousKnown?.spellings,
       ...(previousKnown?.unchecked && { unchecked: previousKnown.unchecked }),
@@ -97,7 +101,8 @@ export function compareCatalogue(
       compareTables(findings, previous.knownTable, knownTable, isSameSource);
       compareColumns(findings, previous.knownTable, layout);
     } else if (lastScan !== undefined) findings.notices.push(createFinding("table-added", tableSettings.name));
-    return { layout, rules: tableSettings.rules, knownTable, findings };
+    const fileColumns = (tableSettings.files ?? []).map(({ column }) => column);
+    return { layout, rules: tableSettings.rules, fileColumns, knownTable, findings };
   }
 
   const tables = located.map((entry): ComparedTable => {
@@ -115,6 +120,17 @@ export function compareCatalogue(
     compareDefinitions(findings, null, catalogue.definitions, definitions);
   }
   return { source: snapshot.id, definitions, tables, findings };
+}
+
+function findLapsedColumns(
+  { name, called = name, rules }: TableSettings,
+  { withheldColumns }: TableLayout,
+  previous: KnownTable | undefined,
+  ignore: GuardSettings["ignore"],
+): string[] {
+  if (rules.every(({ kind }) => kind === "fixed")) return [];
+  const covered = [...(previous?.columns.map((column) => column.name) ?? []), ...(previous?.lapsed ?? [])];
+  return withheldColumns.filter((column) => covered.includes(column) && !isIgnored(ignore, [name, called], column));
 }
 
 const missingTableFault = createTableFault(

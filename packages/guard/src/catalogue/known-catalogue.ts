@@ -31,6 +31,8 @@ export interface KnownTable {
   readonly columns: readonly KnownColumn[];
   readonly ignored?: readonly string[] | undefined;
   readonly withheld?: readonly string[] | undefined;
+  /** Those withheld columns that a rule for whole rows covered, until the login lost its right to read them. */
+  readonly lapsed?: readonly string[] | undefined;
   readonly partitions?: SourceTable["partitions"];
   /** Each `text` is a hash. */
   readonly definitions?: readonly Definition[] | undefined;

@@ -113,7 +113,7 @@ test("a report calls a renamed table by its present name", async (t) => {
   const { report } = (await scan("ALTER TABLE deeds RENAME TO titles; DELETE FROM titles")).scan;
   assert.deepEqual(
     [...report.alarms, ...report.notices].map(({ reason, table }) => `${reason} ${table}`),
-    ["table-renamed titles", "append-only titles", "rule-idle titles"],
+    ["table-renamed titles", "rule-idle titles", "append-only titles"],
   );
   assert.equal(report.tables[0]?.name, "titles");
 });

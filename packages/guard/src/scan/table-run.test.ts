@@ -195,13 +195,23 @@ test("a column that is known to be renamed excuses no forgery", async (t) => {
   assert.deepEqual(changes, ["changed 1 (amount): append-only"]);
 });
 
-test("rules that can apply to no row, and columns that cannot be read, are noted", async (t) => {
+test("rules that can apply to no row raise an alarm, and columns that cannot be read are noted", async (t) => {
   const { step } = createScanner(t, "fixed:price", "closed:status=done");
   const table = memoryTable(["id", "status", { name: "price", type: "text", isWithheld: true }], []);
   const { alarms, notices } = await step(table, {
     snapshot: { countMatchingValues: () => Promise.reject(createTableFault("No such value.")) },
   });
-  assert.deepEqual([alarms, notices], [[], ["rule-idle deeds (price, status)", "column-withheld deeds (price)"]]);
+  assert.deepEqual(alarms, ["rule-idle deeds (price, status)"]);
+  assert.deepEqual(notices, ["column-withheld deeds (price)"]);
+});
+
+test("a column that an append-only table may no longer read is an alarm at every scan, until it can be read", async (t) => {
+  const { step } = createScanner(t, "append-only");
+  const table = (isWithheld: boolean) => memoryTable(["id", { name: "price", type: "text", isWithheld }], []);
+  await step(table(false));
+  await step(table(true));
+  assert.deepEqual((await step(table(true))).alarms, ["rule-idle deeds (price)"]);
+  assert.deepEqual((await step(table(false))).alarms, []);
 });
 
 test("a column whose type the guard cannot read is noted with that reason", async (t) => {

@@ -2,7 +2,7 @@
 import type { TableDescription } from "@attestry/core/row";
 import { createFinding } from "../catalogue/catalogue-differences.ts";
 import type { ComparedTable, TableReadPlan } from "../catalogue/compare-catalogue.ts";
-import type { KnownTable } from "../catalogue/known-catalogue.ts";
+import { hasNameOrAlias, type KnownTable } from "../catalogue/known-catalogue.ts";
 import { type GuardedColumn, successorIndexesOf } from "../catalogue/table-layout.ts";
 import { contentPlaceholders, type Row, type Snapshot, type ValueLabeler } from "../sources/snapshot.ts";
 import { openUncheckedCells } from "../state/unchecked-cells.ts";
@@ -97,7 +97,11 @@ export function createTableRun(
       ),
     );
 
-  const ineffectiveColumns = new Set(findIneffectiveRules(rules, layout));
+  const ineffectiveColumns = new Set([
+    ...findIneffectiveRules(rules, layout),
+    ...(readPlan.fileColumns ?? []).filter((file) => !columns.some((column) => hasNameOrAlias(column, file))),
+    ...(knownTable.lapsed ?? []),
+  ]);
   const createSpill = (spillKeying: RowKeying): SpilledRows =>
     createSpilledRows(createSorter(), spillKeying, step.hasherOf(name));
   const unreadableCounts = new Map<string, number>();
@@ -161,7 +165,13 @@ export function createTableRun(
       }
       step.alarms.push(...findings.alarms);
       step.notices.push(...findings.notices);
-      if (ineffectiveColumns.size > 0) step.notices.push(createFinding("rule-idle", name, [...ineffectiveColumns]));
+      if (ineffectiveColumns.size > 0) {
+        const finding = createFinding("rule-idle", name, [...ineffectiveColumns]);
+        // Reading the stream every few seconds must not repeat the alarm, which each scan raises.
+        if (spilled === undefined) step.notices.push(finding);
+        // With a kind, the finding counts as a broken rule, so acknowledging a migration does not clear it.
+        else step.alarms.push({ ...finding, kind: "removed" });
+      }
       const { withheldColumns, unsupportedColumns } = layout;
       const deniedColumns = withheldColumns.filter((column) => !unsupportedColumns.includes(column));
       if (deniedColumns.length > 0) step.notices.push(createFinding("column-withheld", name, deniedColumns));

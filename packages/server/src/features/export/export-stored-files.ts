@@ -118,7 +118,10 @@ function addCustodyRows(page: ExportPage, events: readonly CustodyRecord[]): voi
 
 export async function addCase(page: ExportPage, deps: StoredFileDeps, vaultCase: VaultCase): Promise<void> {
   const { id, number, isOpen } = vaultCase;
-  const read = async () => ({ label: await deps.vault.readLabel(id), ...(await proveCustody(deps, await deps.vault.readCaseEvents(id))) });
+  const read = async () => ({
+    label: await deps.vault.readLabel(id),
+    ...(await proveCustody(deps, await deps.vault.readCaseEvents(id))),
+  });
   const details = await read().catch(fallbackIf(isDamage, undefined));
   if (details === undefined)
     return page.addProblem({

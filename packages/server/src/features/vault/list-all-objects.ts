@@ -14,12 +14,16 @@ const pageSize = 100;
 /** The most entries of the log that one page covers. */
 const maxEntries = 20_000;
 
-export function createObjectListing({ reader, issuer }: VaultDeps): Pick<Vault, "listAll" | "countErased" | "readCaseEvents"> {
+export function createObjectListing({
+  reader,
+  issuer,
+}: VaultDeps): Pick<Vault, "listAll" | "countErased" | "readCaseEvents"> {
   return {
     countErased: () => reader.countErased(),
     async readCaseEvents(id) {
       const caseFile = await reader.readObject(id);
-      if (caseFile === undefined || !isCaseFile(caseFile)) throw new AttestryError("NOT_FOUND", "There is no such case.");
+      if (caseFile === undefined || !isCaseFile(caseFile))
+        throw new AttestryError("NOT_FOUND", "There is no such case.");
       return reader.readEvents(caseFile);
     },
     async listAll(beforeIndex) {
