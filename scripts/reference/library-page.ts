@@ -13,16 +13,19 @@ const read = (path: string): string => readFileSync(join(root, "packages", path)
 const docCommentPattern = String.raw`/\*\*((?:(?!\*/)[^])*)\*/\s*`;
 
 export function buildLibraryPage(): string {
+  const calls = parseCalls(read("cli/src/library/index.ts"));
   return `# Library reference
 
-Everything that \`attestry\` exports. [Use the library](library.md) is the introduction. \`npm run docs\` writes this page
-from the source.
+A program needs only these calls of \`attestry\`. They run on Node. [Use the library](library.md) is the introduction.
+\`npm run docs\` writes this page from the source.
+
+| call | what it does |
+|---|---|
+${calls.map(formatCallRow).join("\n")}
 
 ## Calls
 
-These need Node.
-
-${formatCalls(read("cli/src/library/index.ts")).join("\n")}
+${calls.map(formatCall).join("\n")}
 ## Options and results
 
 ${formatTypes(read("cli/src/library/types.ts")).join("\n")}
@@ -33,19 +36,36 @@ ${formatTypes(read("cli/src/library/types.ts")).join("\n")}
 ${[...formatTypes(read("core/src/verify/verify-options.ts"), /^VerifyOptions$/), ...formatTypes(read("core/src/verify/verify-report.ts"), /^(Report|Check|TimeBound|VouchedBy)$/)].join("\n")}
 ## Lower levels
 
-The formats, checks and HTTP clients that the calls are made of. Your editor shows each name's type and comment.
+You rarely need these: the formats, checks and HTTP clients that the calls are made of. Your editor shows each name's type and comment.
 
 ${formatEntryPoints().join("\n")}`;
 }
 
-function formatCalls(source: string): string[] {
+interface Call {
+  readonly name: string;
+  readonly signatures: readonly string[];
+  readonly description: string;
+}
+
+/** Of an overloaded call, the overloads are shown in place of the implementation. */
+function parseCalls(source: string): Call[] {
+  const overloads = String.raw`((?:export function [^\n]*;\n)*)`;
   const matches = source.matchAll(
-    new RegExp(String.raw`${docCommentPattern}export function (\w+)(\([^]*?\): [^\n]*) \{\n`, "g"),
+    new RegExp(String.raw`${docCommentPattern}${overloads}export function (\w+)(\([^]*?\): [^\n]*) \{\n`, "g"),
   );
-  return [...matches].map(
-    ([, docComment, name, signature]) =>
-      `### ${name}\n\n\`\`\`ts\n${name}${signature}\n\`\`\`\n\n${toProse(docComment)}\n`,
-  );
+  return [...matches].map(([, docComment, overloadLines = "", name = "", signature]) => ({
+    name,
+    signatures: overloadLines.match(/(?<=^export function ).*(?=;$)/gm) ?? [`${name}${signature}`],
+    description: toProse(docComment),
+  }));
+}
+
+function formatCallRow({ name, description }: Call): string {
+  return `| [\`${name}\`](#${name.toLowerCase()}) | ${description.split(/(?<=\.) /)[0]} |`;
+}
+
+function formatCall({ name, signatures, description }: Call): string {
+  return `### ${name}\n\n\`\`\`ts\n${signatures.join("\n")}\n\`\`\`\n\n${description}\n`;
 }
 
 function formatTypes(source: string, namePattern = /./): string[] {

@@ -51,6 +51,7 @@ test("the index names every page, except the parts of the formats", () => {
 
 test("the README and the library's page show the example that the tests run", () => {
   for (const page of ["README.md", "docs/library.md"]) assert.ok(read(page).includes(read("examples/sale.js")), page);
+  assert.ok(read("docs/library.md").includes(read("examples/vendor.js")));
 });
 
 test("documents that comments and messages refer to exist", () => {

@@ -13,8 +13,8 @@ import {
   truncateSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join } from "node:path";
 import { open } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import { tryParseJson, v } from "@attestry/core/internal/schema";

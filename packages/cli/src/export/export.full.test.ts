@@ -78,7 +78,7 @@ test("the folder has links, history, images and cases, and verify.py notices eac
   const verified = verifyWithPython(folder);
   assert.equal(verified.status, 0, verified.output);
 
-  const recordPath = findText(folder, '"number": "' + release.number).find((path) => path.includes("records/")) ?? "";
+  const recordPath = findText(folder, `"number": "${release.number}`).find((path) => path.includes("records/")) ?? "";
   const withoutVersions = JSON.stringify({ ...JSON.parse(read(folder, recordPath)), versions: [] });
   const edits: Readonly<Record<string, string | undefined>> = {
     [imagePathOf(folder, mortgage.number)]: "another image",

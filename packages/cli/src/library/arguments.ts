@@ -9,6 +9,21 @@ export function checkString(value: unknown, name: string): void {
     throw new AttestryError("USAGE", `${name} must be a non-empty string.`);
 }
 
+/** @throws USAGE */
+export function checkPathOrBytes(value: unknown, name: string): void {
+  if (!(value instanceof Uint8Array) && (typeof value !== "string" || value === ""))
+    throw new AttestryError(
+      "USAGE",
+      `${name} must be a non-empty string with its path, or a Uint8Array with its bytes.`,
+    );
+}
+
+/** Refuses the options that are only about files on a disk. @throws USAGE */
+export function checkNoFileOptions(options: { readonly out?: unknown; readonly force?: unknown }): void {
+  if (options.out !== undefined || options.force)
+    throw new AttestryError("USAGE", "The options out and force require a path. For bytes, nothing is written.");
+}
+
 /** The key in a call's options. @throws USAGE */
 export function requireKey(options: { readonly key?: Signer | undefined } | undefined): Signer {
   if (typeof options?.key?.sign === "function") return options.key;
@@ -40,7 +55,7 @@ export function checkOptions<T extends object>(options: T, optionKinds: Readonly
   }
 }
 
-type OptionKind = "string" | "boolean" | "number" | "object" | "string[]" | "string or object";
+type OptionKind = "string" | "boolean" | "number" | "object" | "string[]" | "string or object" | "string or Uint8Array";
 
 const schemaByKind: Readonly<Record<OptionKind, Schema<unknown>>> = {
   string: v.string(),
@@ -48,6 +63,13 @@ const schemaByKind: Readonly<Record<OptionKind, Schema<unknown>>> = {
   number: v.number(),
   object: anyObject,
   "string[]": v.array(v.string()),
+  "string or Uint8Array": v.union([
+    v.string(),
+    v.pipe(
+      v.unknown(),
+      v.check((value) => value instanceof Uint8Array),
+    ),
+  ]),
   "string or object": v.union([v.string(), anyObject]),
 };
 

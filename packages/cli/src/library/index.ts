@@ -15,11 +15,15 @@ import type {
   FolderVerification,
   KeyOptions,
   Notarized,
+  NotarizedBytes,
   NotarizedFolder,
   NotarizeFolderOptions,
   NotarizeOptions,
   ReadOptions,
+  Revoked,
+  RevokeOptions,
   Sealed,
+  SealedBytes,
   SealOptions,
   StepOptions,
   VerifyFileOptions,
@@ -32,6 +36,43 @@ export * from "@attestry/core";
 export type * from "./types.ts";
 
 /**
+ * Registers a file's hash, with a key or a token. For a path it writes `FILE.proof`, and is safe to repeat: a file that
+ * has its proof is not registered again, and one that changed since is refused with `VERIFY_DIGEST`. For bytes it returns
+ * the proof, and each call makes a new entry.
+ */
+export function notarize(path: string, options: NotarizeOptions): Promise<Notarized>;
+export function notarize(bytes: Uint8Array, options: NotarizeOptions): Promise<NotarizedBytes>;
+export function notarize(file: string | Uint8Array, options: NotarizeOptions): Promise<Notarized | NotarizedBytes> {
+  return runLibraryCall(async () => (await import("./notarize.ts")).notarize(file, options));
+}
+
+/**
+ * Registers a PDF, and makes a copy with the proof inside; with `pdfCertificate` also with a PAdES signature. Only the
+ * hash is sent. For a path it writes the copy, and is safe to repeat. For bytes it returns the copy.
+ */
+export function seal(path: string, options: SealOptions): Promise<Sealed>;
+export function seal(bytes: Uint8Array, options: SealOptions): Promise<SealedBytes>;
+export function seal(file: string | Uint8Array, options: SealOptions): Promise<Sealed | SealedBytes> {
+  return runLibraryCall(async () => (await import("./seal.ts")).seal(file, options));
+}
+
+/**
+ * Verifies a file, by its path or its bytes, and asks the notary whether the record was revoked or replaced. A negative
+ * verdict is a result, not an error.
+ */
+export function verifyFile(file: string | Uint8Array, options: VerifyFileOptions = {}): Promise<FileVerification> {
+  return runLibraryCall(async () => (await import("./verify.ts")).verifyFile(file, options));
+}
+
+/**
+ * Revokes a file for good, with a key or a token. Give the path of the file or its proof, or the bytes of a proof or a
+ * sealed PDF. Your other entries of that content and record number end too.
+ */
+export function revoke(proof: string | Uint8Array, options: RevokeOptions): Promise<Revoked> {
+  return runLibraryCall(async () => (await import("./revoke.ts")).revoke(proof, options));
+}
+
+/**
  * Opens a private key file, as `attestry key new` makes it. Without a path, it opens the data folder's own key. A
  * `pkcs11:` address opens a key on a token, and an `https:` address one in Azure Key Vault. It never asks for a passphrase.
  */
@@ -40,35 +81,11 @@ export function loadKey(path?: string, options: KeyOptions = {}): Promise<Signer
 }
 
 /**
- * Signs a file's hash, registers it, and writes `FILE.proof`. It is safe to repeat: a file that has its proof is not
- * registered again, and one that changed since is refused with `VERIFY_DIGEST`.
- */
-export function notarize(path: string, options: NotarizeOptions): Promise<Notarized> {
-  return runLibraryCall(async () => (await import("./notarize.ts")).notarize(path, options));
-}
-
-/**
  * Notarizes each file of a folder, and then a manifest: the signed list of them. It is safe to repeat. If a file fails,
  * the others keep their proofs, no manifest is written, and the call rejects with that file's error.
  */
 export function notarizeFolder(folder: string, options: NotarizeFolderOptions): Promise<NotarizedFolder> {
   return runLibraryCall(async () => (await import("./notarize-folder.ts")).notarizeFolder(folder, options));
-}
-
-/**
- * Registers a PDF, and writes a copy with the proof inside; with `pdfCertificate` also with a PAdES signature. It is safe
- * to repeat, and never changes the original.
- */
-export function seal(path: string, options: SealOptions): Promise<Sealed> {
-  return runLibraryCall(async () => (await import("./seal.ts")).seal(path, options));
-}
-
-/**
- * Verifies a file against its proof, and asks the notary whether the record was revoked or replaced. A negative verdict
- * is a result, not an error.
- */
-export function verifyFile(path: string, options: VerifyFileOptions = {}): Promise<FileVerification> {
-  return runLibraryCall(async () => (await import("./verify.ts")).verifyFile(path, options));
 }
 
 /** Verifies each file of a folder, and compares the folder with its manifest. Without one, the verdict is `not_found`. */

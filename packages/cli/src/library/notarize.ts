@@ -1,30 +1,75 @@
 /** The library's `notarize`. */
 import { statSync } from "node:fs";
 import { basename } from "node:path";
-import { AttestryError, encodeHex, tidyText } from "@attestry/core";
+import { AttestryError, encodeHex, type Signer, sha256, tidyText } from "@attestry/core";
 import { withFileErrors } from "../file-errors.ts";
-import { readProof, relationTo } from "../files/read-proof.ts";
+import { findProofPathProblem } from "../files/check-writable.ts";
+import { hashFile } from "../files/hash-file.ts";
+import { mediaTypeOf } from "../files/media-type.ts";
+import { relationTo } from "../files/read-proof.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import { checkMayRevoke } from "../notarize/check-may-revoke.ts";
 import { checkClaimValues, connectIssuer } from "../notarize/connect-issuer.ts";
-import { type FileOutcome, type NotarizeEvents, notarizeFiles } from "../notarize/notarize-files.ts";
+import {
+  type FileOutcome,
+  type NotarizeEvents,
+  notarizeFiles,
+  withOtherContent,
+  writeProof,
+} from "../notarize/notarize-files.ts";
+import { existingProofError, readProofStatus } from "../notarize/proof-status.ts";
+import { newProofPathFor, proofPathFor } from "../notarize/sign-file.ts";
 import { storeFiles } from "../notarize/store-files.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
 import { readBearerToken } from "../settings/administrator-token.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
-import { checkOptions, checkString, omitUndefined, requireKey, signingOptionKinds } from "./arguments.ts";
-import type { Notarized, NotarizeOptions } from "./types.ts";
+import {
+  checkNoFileOptions,
+  checkOptions,
+  checkPathOrBytes,
+  checkString,
+  omitUndefined,
+  signingOptionKinds,
+} from "./arguments.ts";
+import { chooseKey, loadProof, registerDigest } from "./registrar.ts";
+import type { Notarized, NotarizedBytes, NotarizeOptions } from "./types.ts";
 
-export async function notarize(path: string, options: NotarizeOptions): Promise<Notarized> {
-  const key = requireKey(options);
-  checkArguments(path, options);
+export async function notarize(
+  file: string | Uint8Array,
+  options: NotarizeOptions,
+): Promise<Notarized | NotarizedBytes> {
+  const key = chooseKey(options);
+  checkArguments(file, options);
+  const { type: contentType, supersedes } = options;
+  const subject = options.subject && tidyText(options.subject);
+  checkClaimValues({ subject, type: contentType, reason: supersedes?.reason });
+  if (typeof file !== "string") return registerDigest(sha256(file), { subject, contentType, supersedes }, options);
+  return key === undefined ? notarizeWithToken(file, { ...options, subject }) : notarizeWithKey(file, key, options);
+}
+
+async function notarizeWithToken(path: string, options: NotarizeOptions): Promise<Notarized> {
+  const { subject, type, out, force, supersedes } = options;
+  const file = { path, relativePath: basename(path) };
+  const { digest } = await hashFile(path);
+  const proofPath = proofPathFor(file, out);
+  const requestedClaims = omitUndefined({ subject, contentType: type });
+  const status = force || supersedes ? "open" : readProofStatus(proofPath, digest, requestedClaims);
+  if (status === "proven") return toNotarized({ status: "already", proofPath, digest });
+  if (status !== "open") throw existingProofError(status, file, proofPath, requestedClaims);
+  const problem = findProofPathProblem(newProofPathFor(file, out));
+  if (problem !== undefined) throw problem;
+  const result = await registerDigest(digest, { subject, contentType: type ?? mediaTypeOf(path), supersedes }, options);
+  return toNotarized(withOtherContent(writeProof(file, out, digest, result), result.otherContent));
+}
+
+async function notarizeWithKey(path: string, key: Signer, options: NotarizeOptions): Promise<Notarized> {
   const { type, out, force, store, recordClass, purpose = "storing", supersedes, chain } = options;
   const [subject, issuer] = [options.subject, options.issuer].map((text) => text && tidyText(text));
   const claims = { subject, type, purpose, recordClass, reason: supersedes?.reason };
   checkClaimValues(claims);
   checkText("--issuer", issuer);
-  const supersededProof = supersedes && readProof(supersedes.proof);
+  const supersededProof = supersedes && loadProof(supersedes.proof);
   const relation = supersededProof && relationTo(supersededProof, "supersedes", supersedes.reason);
   const server = serverUrl(options.server);
   const data = dataFolder(options.data);
@@ -54,8 +99,8 @@ export async function notarize(path: string, options: NotarizeOptions): Promise<
 export function toNotarized(outcome: FileOutcome): Notarized {
   if ("error" in outcome) throw outcome.error;
   const { status, proofPath, digest, object } = outcome;
-  const index = outcome.status === "notarized" ? outcome.index : undefined;
-  return { status, proof: proofPath, hash: encodeHex(digest), ...omitUndefined({ index, object }) };
+  const { index, otherContent } = outcome.status === "notarized" ? outcome : {};
+  return { status, proof: proofPath, hash: encodeHex(digest), ...omitUndefined({ index, object, otherContent }) };
 }
 
 async function* yieldSingleFile(path: string): AsyncGenerator<FoundFile> {
@@ -63,8 +108,8 @@ async function* yieldSingleFile(path: string): AsyncGenerator<FoundFile> {
 }
 
 /** @throws USAGE, USAGE_FILE */
-function checkArguments(path: string, options: NotarizeOptions): void {
-  checkString(path, "The file's path");
+function checkArguments(path: string | Uint8Array, options: NotarizeOptions): void {
+  checkPathOrBytes(path, "The file");
   checkOptions(options, {
     ...signingOptionKinds,
     type: "string",
@@ -75,13 +120,16 @@ function checkArguments(path: string, options: NotarizeOptions): void {
     token: "string",
   });
   if (options.supersedes !== undefined) {
-    checkString(options.supersedes.proof, "supersedes.proof");
+    checkPathOrBytes(options.supersedes.proof, "supersedes.proof");
     checkString(options.supersedes.reason, "supersedes.reason");
     if (options.supersedes.trust !== undefined) checkString(options.supersedes.trust, "supersedes.trust");
   }
   if (!options.store && (options.recordClass ?? options.purpose) !== undefined)
     throw new AttestryError("USAGE", "The options recordClass and purpose require store: true.");
-  if (!withFileErrors(path, "read", () => statSync(path)).isFile())
+  if (options.store && (typeof path !== "string" || options.key === undefined))
+    throw new AttestryError("USAGE", "The option store requires a path and a key.");
+  if (typeof path !== "string") checkNoFileOptions(options);
+  else if (!withFileErrors(path, "read", () => statSync(path)).isFile())
     throw new AttestryError(
       "USAGE_FILE",
       `${path} is not a file. Call notarizeFolder, or notarize for each file of a folder.`,

@@ -25,8 +25,8 @@ export interface KeyOptions {
 
 /** Who signs a file, and what is stated about it. */
 export interface NotarizeOptions extends NotaryOptions {
-  /** From `loadKey`, or your own `Signer`. The notary must have enrolled it. */
-  readonly key: Signer;
+  /** From `loadKey`, or your own `Signer`. The notary must have enrolled it. Without a key, pass `token`. */
+  readonly key?: Signer | undefined;
   /** The number of the record that the file belongs to. It is public. Default: the file's hash. */
   readonly subject?: string | undefined;
   /** The media type. Default: by the file's extension. */
@@ -38,10 +38,12 @@ export interface NotarizeOptions extends NotaryOptions {
   /** The folder for the proof. Default: beside the file. */
   readonly out?: string | undefined;
   /**
-   * The path of an earlier file's proof, which this file replaces, and the public reason. For another issuer's file,
+   * The path or the bytes of an earlier file's proof, which this file replaces, and the public reason. For another issuer's file,
    * `trust` is the path of a trust file that names you as a revoker.
    */
-  readonly supersedes?: { readonly proof: string; readonly reason: string; readonly trust?: string } | undefined;
+  readonly supersedes?:
+    | { readonly proof: string | Uint8Array; readonly reason: string; readonly trust?: string }
+    | undefined;
   /** Notarizes a file again even if it has a proof, and even if it has changed. The earlier proof is kept. */
   readonly force?: boolean | undefined;
   /** Also stores the file in the notary's vault. An interrupted upload resumes at the next call. */
@@ -50,7 +52,10 @@ export interface NotarizeOptions extends NotaryOptions {
   readonly recordClass?: string | undefined;
   /** With `store`: the purpose, for the custody record. Default: `storing`. */
   readonly purpose?: string | undefined;
-  /** With `store`: a token with the role creator. Default: `$ATTESTRY_TOKEN`, or `admin.token` in `data`. */
+  /**
+   * Without `key`: a token with the role issuer, for which the notary signs. With `key` and `store`: a token with the role
+   * creator, by default `$ATTESTRY_TOKEN`, or `admin.token` in `data`.
+   */
   readonly token?: string | undefined;
 }
 
@@ -66,11 +71,51 @@ export interface Notarized {
   readonly index?: number;
   /** With `store`: its id in the vault. */
   readonly object?: string;
+  /** A warning: its record number already has other content. The file was registered all the same. */
+  readonly otherContent?: OtherContent;
+}
+
+/** Bytes that have a proof. */
+export interface NotarizedBytes extends Pick<Notarized, "hash" | "otherContent"> {
+  /** The proof file. Keep it. */
+  readonly proof: Uint8Array;
+  /** Its entry in the log. */
+  readonly index: number;
+}
+
+/** Earlier entries that are in force under a file's record number, with another hash. */
+export interface OtherContent {
+  /** `other_issuer`: none of them is yours, so it may be another office's numbering. `unchecked`: the notary did not say. */
+  readonly status: "same_issuer" | "other_issuer" | "unchecked";
+  /** The record number. */
+  readonly subject: string;
+  /** Up to three, your own first. */
+  readonly entries: readonly { readonly index: number; readonly hash: string; readonly issuer: string }[];
+}
+
+/** Who revokes a file, and why. */
+export interface RevokeOptions extends Pick<NotarizeOptions, "server" | "data" | "key" | "token" | "issuer" | "chain"> {
+  /** It is public for good, so never a name. */
+  readonly reason: string;
+  /** With a key: also revokes this content under other record numbers. */
+  readonly all?: boolean | undefined;
+  /** With a key: revokes only this proof's entry. */
+  readonly only?: boolean | undefined;
+  /** With a key, for another issuer's file: the path of a trust file that names you as a revoker. */
+  readonly trust?: string | undefined;
+}
+
+/** A file that is revoked. */
+export interface Revoked {
+  /** The revocation's entry in the log. */
+  readonly index: number;
 }
 
 /** Who signs a folder's files and its manifest. `out` is a folder that is laid out like the files. */
 export interface NotarizeFolderOptions
-  extends Pick<NotarizeOptions, "server" | "data" | "key" | "subject" | "issuer" | "chain" | "out" | "force"> {
+  extends Pick<NotarizeOptions, "server" | "data" | "subject" | "issuer" | "chain" | "out" | "force"> {
+  /** From `loadKey`, or your own `Signer`. */
+  readonly key: Signer;
   /** Why the earlier manifest is replaced; needed unless files were only added. It is public. */
   readonly reason?: string | undefined;
   /** Names or paths to skip, such as `*.tmp`. */
@@ -86,7 +131,8 @@ export interface NotarizedFolder {
 }
 
 /** Who seals a PDF, and what is added to it. */
-export interface SealOptions extends Pick<NotarizeOptions, "server" | "data" | "key" | "subject" | "issuer" | "chain"> {
+export interface SealOptions
+  extends Pick<NotarizeOptions, "server" | "data" | "key" | "token" | "subject" | "issuer" | "chain"> {
   /** The path of the copy. Default: `NAME.sealed.pdf` beside the original. */
   readonly out?: string | undefined;
   /** Replaces another file at that path, but never the original. */
@@ -115,12 +161,24 @@ export interface Sealed {
   readonly index?: number;
   /** With `printAddress`: false if the address was not printed, because the PDF was already signed. */
   readonly hasAddress?: boolean;
+  /** A warning: its record number already has other content. */
+  readonly otherContent?: OtherContent;
+}
+
+/** A PDF's bytes that carry their proof. */
+export interface SealedBytes extends NotarizedBytes, Pick<Sealed, "hasAddress"> {
+  /** The sealed copy. */
+  readonly pdf: Uint8Array;
 }
 
 /** Where a file's proof is, and whom you trust. */
 export interface VerifyFileOptions extends NotaryOptions {
-  /** The path of the proof. Default: `FILE.proof`; if that is missing, the notary is asked for one. */
-  readonly proof?: string | undefined;
+  /** The proof's path or bytes. Default: `FILE.proof`; if that is missing, the notary is asked for one. */
+  readonly proof?: string | Uint8Array | undefined;
+  /** For bytes: the file's name, by which a mail or ZIP archive is recognized. */
+  readonly name?: string | undefined;
+  /** It is not sent, since verifying needs none. So all calls can share one object of options. */
+  readonly token?: string | undefined;
   /** For a credential: the nonce that you asked its holder to sign. Without that signature it is not verified. */
   readonly nonce?: string | undefined;
   /** For a credential: your name, as you asked its holder to sign it. */

@@ -20,11 +20,13 @@ import { addSameNameNotes, findVersionProof } from "../verify/same-name-recordin
 export interface ProofLocation {
   readonly path: string;
   readonly isRequired: boolean;
+  /** The proof itself, if it is in no file. `path` then only names it in messages. */
+  readonly bytes?: Uint8Array | undefined;
   /** The folder of proofs that the user named. */
   readonly folder?: string | undefined;
 }
 
-export interface HashedExhibit extends Pick<Exhibit, "nonce" | "audience" | "content"> {
+export interface HashedExhibit extends Pick<Exhibit, "nonce" | "audience" | "content" | "name"> {
   /** Undefined for content that cannot be read again. */
   readonly path: string | undefined;
   readonly digest: Uint8Array;
@@ -40,7 +42,11 @@ export async function verifyHashedFile(
   const versionLocation =
     location?.isRequired === false ? { ...location, path: findVersionProof(location.path, file.digest) } : location;
   return askNotaries(context, async (fileContext) =>
-    addSameNameNotes(await verifyWithProof(file, versionLocation, fileContext), location?.path, fileContext),
+    addSameNameNotes(
+      await verifyWithProof(file, versionLocation, fileContext),
+      location?.bytes ? undefined : location?.path,
+      fileContext,
+    ),
   );
 }
 
@@ -52,11 +58,11 @@ async function verifyWithProof(
   const { digest } = exhibitFields;
   const proofPath =
     location !== undefined && (location.isRequired || existsSync(location.path)) ? location.path : undefined;
-  const proof = proofPath === undefined ? undefined : readProofBytes(proofPath);
+  const proof = proofPath === undefined ? undefined : (location?.bytes ?? readProofBytes(proofPath));
   const exhibit = {
     ...exhibitFields,
     proof,
-    name: path,
+    name: path ?? exhibitFields.name,
     start: firstBytesHex === undefined ? undefined : decodeHex(firstBytesHex),
   };
   const judgement = await (path === undefined || isStream(path)
@@ -75,10 +81,11 @@ async function verifyWithProof(
   if (proofPath === undefined) {
     const note = path !== undefined && report.verdict === "not_found" ? describeUnfinishedRecording(path) : undefined;
     const annotatedReport = note === undefined ? report : { ...report, warnings: [...report.warnings, note] };
-    return addContentReports(annotatedReport, path ?? standardInput, judgement, context);
+    return addContentReports(annotatedReport, exhibit.name ?? standardInput, judgement, context);
   }
   const validAt = report.notAfter?.time ?? Date.now() / 1000;
   const camera = path && (await readCameraSignature(path, context.trust, validAt, firstBytesHex));
+  if (location?.bytes !== undefined) return { ...report, ...(camera && { camera }) }; // the hints are about files
   const annotatedReport = { ...withRestoreHint(report, proofPath, path), ...(camera && { camera }) };
   return addMatchingProofHint(annotatedReport, path ?? standardInput, proofPath, digest);
 }

@@ -1,7 +1,8 @@
 /** The library's `verifyFile`. */
 import { basename } from "node:path";
-import { AttestryError, type Trust } from "@attestry/core";
+import { AttestryError, sha256, type Trust } from "@attestry/core";
 import { reachNotary } from "@attestry/core/client/judge";
+import { contentOf } from "@attestry/core/internal/judge";
 import { hashFile } from "../files/hash-file.ts";
 import { withExportedFallback } from "../files/read-proof.ts";
 import { proofPathFor } from "../notarize/sign-file.ts";
@@ -10,13 +11,13 @@ import { loadPinStore } from "../settings/pin-store.ts";
 import { readTrust } from "../trust/read-trust.ts";
 import { type ChosenNotary, chooseNotaries, withConnections } from "../verify/choose-notary.ts";
 import type { VerifyContext } from "../verify/judge-exhibit.ts";
-import { checkOptions, checkString, notaryOptionKinds } from "./arguments.ts";
+import { checkOptions, checkPathOrBytes, notaryOptionKinds } from "./arguments.ts";
 import type { FileVerification, VerifyFileOptions } from "./types.ts";
-import { verifyHashedFile } from "./verify-hashed-file.ts";
+import { type ProofLocation, verifyHashedFile } from "./verify-hashed-file.ts";
 
 /** The options that `verifyFile` and `verifyFolder` share. */
 export const verifyOptionKinds: Parameters<
-  typeof checkOptions<Omit<VerifyFileOptions, "proof" | "nonce" | "audience">>
+  typeof checkOptions<Omit<VerifyFileOptions, "proof" | "name" | "token" | "nonce" | "audience">>
 >[1] = {
   ...notaryOptionKinds,
   trust: "string or object",
@@ -24,16 +25,30 @@ export const verifyOptionKinds: Parameters<
   timeout: "number",
 };
 
-export async function verifyFile(path: string, options: VerifyFileOptions): Promise<FileVerification> {
-  checkString(path, "The file's path");
-  checkOptions(options, { ...verifyOptionKinds, proof: "string", nonce: "string", audience: "string" });
+export async function verifyFile(file: string | Uint8Array, options: VerifyFileOptions): Promise<FileVerification> {
+  checkPathOrBytes(file, "The file");
+  checkOptions(options, {
+    ...verifyOptionKinds,
+    proof: "string or Uint8Array",
+    name: "string",
+    token: "string",
+    nonce: "string",
+    audience: "string",
+  });
   const context = toVerifyContext(options);
-  const location = {
-    path: options.proof ?? withExportedFallback(proofPathFor({ path, relativePath: basename(path) })),
-    isRequired: options.proof !== undefined,
-  };
-  const { digest } = await hashFile(path);
-  return verifyHashedFile({ path, digest, nonce: options.nonce, audience: options.audience }, location, context);
+  const { proof, name, nonce, audience } = options;
+  const exhibit =
+    typeof file === "string"
+      ? { path: file, digest: (await hashFile(file)).digest }
+      : { path: undefined, name, digest: sha256(file), content: contentOf(new Uint8Array(file)) };
+  return verifyHashedFile({ ...exhibit, nonce, audience }, locateProof(exhibit.path, proof), context);
+}
+
+function locateProof(path: string | undefined, proof: VerifyFileOptions["proof"]): ProofLocation | undefined {
+  if (typeof proof === "string") return { path: proof, isRequired: true };
+  if (proof !== undefined) return { path: "the given proof", isRequired: true, bytes: proof };
+  if (path === undefined) return undefined;
+  return { path: withExportedFallback(proofPathFor({ path, relativePath: basename(path) })), isRequired: false };
 }
 
 /** @throws USAGE, USAGE_FILE */

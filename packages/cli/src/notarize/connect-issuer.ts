@@ -11,6 +11,7 @@ import { mediaTypeForm } from "../files/media-type.ts";
 import { checkFormat, checkText } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import type { Identity } from "../settings/identity.ts";
+import { createOtherContentFinder } from "./other-content.ts";
 import type { VaultConnection } from "./store-files.ts";
 
 /** The user's claims about the files. */
@@ -42,7 +43,15 @@ export async function connectIssuer(
   const vault = createVaultClient({ url: server, ...(token && { token }), timeout: vaultTimeoutMs });
   if (claims.recordClass !== undefined) await checkRecordClass(vault, claims.recordClass);
   const checkpoint = await notary.newestCheckpoint();
-  return { notary, identity, ...(checkpoint && { quotedCheckpoint: checkpoint }), vault, origin: status.origin };
+  const findOtherContent = createOtherContentFinder(server, identity.issuer, checkpoint?.size ?? 0);
+  return {
+    notary,
+    identity,
+    ...(checkpoint && { quotedCheckpoint: checkpoint }),
+    vault,
+    findOtherContent,
+    origin: status.origin,
+  };
 }
 
 /** @throws USAGE */

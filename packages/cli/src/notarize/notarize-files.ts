@@ -10,9 +10,11 @@ import { asAttestryError } from "../file-errors.ts";
 import { findProofPathProblem } from "../files/check-writable.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import { saveCopy, writeFileAtomic } from "../files/write-file.ts";
+import type { OtherContent } from "../library/types.ts";
 import { importKeysModule } from "../settings/import-keys-module.ts";
 import { type HashOutcome, hashFiles } from "./hash-pool.ts";
 import type { SigningContext } from "./hash-worker.ts";
+import type { OtherContentFinder } from "./other-content.ts";
 import { existingProofError, type RequestedClaims, readProofStatus } from "./proof-status.ts";
 import { isFatalForRun, registerWithIdentity } from "./register-statements.ts";
 import {
@@ -28,6 +30,8 @@ import {
 /** The notary and the issuer. */
 export interface IssuerConnection extends StatementContext {
   readonly notary: NotaryClient;
+  /** Absent where files have no record numbers of the user's. */
+  readonly findOtherContent?: OtherContentFinder;
 }
 
 export interface NotarizeFilesOptions extends StatementOptions {
@@ -48,6 +52,7 @@ export type FileOutcome =
       index: number;
       kept?: string;
       wasDamaged?: true;
+      otherContent?: OtherContent;
       object?: string;
     }
   /** The file already had a proof of this content. `object`: its id in the vault. */
@@ -210,11 +215,18 @@ function createBatcher(options: NotarizeFilesOptions, reportOutcome: ReportOutco
   const register = async (batch: readonly SignedFile[]): Promise<void> => {
     try {
       const statements = batch.map(({ statement }) => statement);
-      const { notary, identity } = await options.connection;
+      const { notary, identity, findOtherContent } = await options.connection;
       const results = await registerWithIdentity(identity, notary, statements);
+      const otherContents = await findOtherContent?.(
+        batch.map(({ file, digest }) => ({ subject: file.subject ?? options.subject, digest })),
+      );
       for (const [position, result] of results.entries()) {
         const { file, digest } = batch[position] as SignedFile;
-        if (!("error" in result)) reportOutcome(file, writeProof(file, options.out, digest, result));
+        if (!("error" in result))
+          reportOutcome(
+            file,
+            withOtherContent(writeProof(file, options.out, digest, result), otherContents?.[position]),
+          );
         else if (isFatalForRun(result.error)) stopError ??= result.error;
         else reportOutcome(file, { status: "failed", error: result.error });
       }
@@ -246,6 +258,10 @@ function createBatcher(options: NotarizeFilesOptions, reportOutcome: ReportOutco
     },
     stopError: () => stopError,
   };
+}
+
+export function withOtherContent(outcome: FileOutcome, otherContent: OtherContent | undefined): FileOutcome {
+  return outcome.status === "notarized" && otherContent !== undefined ? { ...outcome, otherContent } : outcome;
 }
 
 /** Writes the proof. An earlier proof at that path is first saved under a numbered name. */

@@ -5,6 +5,7 @@ import type { FoundFile, WalkEvents } from "../files/walk-files.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { formatNumber, type Progress } from "../terminal/progress.ts";
 import type { FileOutcome, NotarizeEvents } from "./notarize-files.ts";
+import { describeOtherContent } from "./other-content.ts";
 
 export interface RunSummary {
   readonly walkEvents: WalkEvents;
@@ -34,10 +35,18 @@ export function createRunSummary(
     print(counts[kind] === maxLines + 1 && kind !== "failed" ? "  … and more like this" : formatLine());
   };
   const deferredMessages: string[] = []; // printed at the end, since one line among thousands would be overlooked
+  const warnings = new Map<string, string>(); // one for each record number
+  let otherContentCount = 0;
   const onOutcome = ({ path }: FoundFile, outcome: FileOutcome): void => {
     progress.addFiles(1);
     output.printJson(toOutcomeJson(path, outcome));
     const formatLine = (): string => formatOutcome(path, outcome, output);
+    if (outcome.status === "notarized" && outcome.otherContent !== undefined) {
+      const { status, subject } = outcome.otherContent;
+      if (status !== "unchecked") otherContentCount++;
+      // If the notary does not answer, one line says so.
+      warnings.set(status === "unchecked" ? "" : subject, describeOtherContent(path, outcome.otherContent));
+    }
     if (outcome.status === "changed") {
       counts.changed++;
       deferredMessages.push(outcome.error.message);
@@ -55,6 +64,7 @@ export function createRunSummary(
     fileEvents: { onBytes: progress.addBytes, onOutcome },
     finish(stopError) {
       for (const message of deferredMessages) output.note(`${output.style("red", "✗")} ${sanitize(message)}`);
+      for (const warning of warnings.values()) output.note(`! ${sanitize(warning)}`);
       if (stopError !== undefined) {
         exitCode = stopError.facts.exit;
         // Suggest a retry only for temporary errors. For other errors, the message itself says what to do.
@@ -62,7 +72,7 @@ export function createRunSummary(
         output.note(`attestry: ${sanitize(stopError.message)}${retryHint}`);
       }
       const { origin, server } = getTarget();
-      output.line(formatSummary(counts, `${origin} (${server})`));
+      output.line(formatSummary(counts, otherContentCount, `${origin} (${server})`));
       return exitCode;
     },
   };
@@ -102,11 +112,13 @@ function toOutcomeJson(file: string, outcome: FileOutcome): object {
   return { file, status, proof: proofPath, hash: encodeHex(digest), ...rest };
 }
 
-function formatSummary(counts: OutcomeCounts, notaryName: string): string {
+function formatSummary(counts: OutcomeCounts, otherContentCount: number, notaryName: string): string {
   const missingCount = counts.failed + counts.left;
   if (counts.notarized + counts.already + counts.changed + counts.differs + missingCount === 0)
     return "There is no file to notarize.";
   const parts = [`${formatFileCount(counts.notarized)} notarized at ${notaryName}`];
+  if (otherContentCount > 0)
+    parts.push(`${formatFileCount(otherContentCount)} with a record number that has other content`);
   if (counts.already > 0) parts.push(`${formatFileCount(counts.already)} had a proof already`);
   if (counts.changed > 0)
     parts.push(

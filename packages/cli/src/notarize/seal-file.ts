@@ -28,8 +28,10 @@ import { registerStatement } from "./register-statements.ts";
 import { signDigest } from "./sign-file.ts";
 
 export interface SealFileOptions {
-  /** Called only when a file has to be registered. */
-  connect(): Promise<IssuerConnection>;
+  /** Called only when a file has to be registered. Absent if `register` needs no key. */
+  readonly connect?: (() => Promise<IssuerConnection>) | undefined;
+  /** Registers a PDF's hash, and returns its proof. Default: signs it with the connection's key. */
+  readonly register?: ((digest: Uint8Array, subject: string | undefined) => Promise<Uint8Array>) | undefined;
   readonly subject?: string | undefined;
   /** Whether the user chose the key or the issuer. If so, an existing proof by another issuer is not reused. */
   readonly isIssuerExplicit: boolean;
@@ -63,10 +65,7 @@ export async function sealFile(path: string, out: string, options: SealFileOptio
   const { additions } = options;
   const existingSeal = openSealedPdf(pdf);
   if (existingSeal !== undefined) return copySealedPdf({ path, pdf, mode }, existingSeal, out, options);
-  await withSealError(path, async () => {
-    checkSealable(pdf);
-    (await import("@attestry/core/internal/pdf")).checkPdfOpens(pdf);
-  });
+  await withSealError(path, () => checkPdf(pdf));
   checkWritable(out);
   if (fileIdentity(out) === fileIdentity(path)) throw replacesInputError(path, out);
   if (!options.force && existsSync(out)) return toSealResult("already", out, await readEarlierProof(out, pdf, options));
@@ -75,6 +74,12 @@ export async function sealFile(path: string, out: string, options: SealFileOptio
   const proof = (await findSiblingProof(path, digest, options)) ?? (await registerDigest(digest, options));
   writeFileAtomic(out, [pdf, encodeSeal(pdf, proof)], { durable: true, mode });
   return toSealResult("sealed", out, proof);
+}
+
+/** @throws USAGE_FILE for a file that cannot be sealed */
+export async function checkPdf(pdf: Uint8Array): Promise<void> {
+  checkSealable(pdf);
+  (await import("@attestry/core/internal/pdf")).checkPdfOpens(pdf);
 }
 
 interface InputPdf {
@@ -111,7 +116,7 @@ async function sealWithAdditions(
 ): Promise<SealResult> {
   // The notary is also the time stamp authority. Connecting first gives a clearer error than a failed time stamp
   // request would.
-  await options.connect();
+  await options.connect?.();
   const { pdf, subject, hasAddress, obstacle } = await withSealError(original.path, async () => {
     const result = await additions.applyTo(original.pdf, options.subject);
     checkSealable(result.pdf);
@@ -175,6 +180,7 @@ async function findSiblingProof(
   digest: Uint8Array,
   options: SealFileOptions,
 ): Promise<Uint8Array | undefined> {
+  if (options.connect === undefined) return undefined; // without a key, nothing shows that the proof is the caller's
   const siblingPath = siblingProofPath({ path });
   if (readProofStatus(siblingPath, digest, {}) !== "proven") return undefined;
   const proof = readProofBytes(siblingPath);
@@ -187,11 +193,16 @@ async function matchesOptions(proof: Uint8Array, digest: Uint8Array, options: Se
   if (verdict === "invalid" || statement === undefined || !equalBytes(statement.digest, digest)) return false;
   if (statement.relation?.kind === "revokes" || (options.subject ?? statement.subject) !== statement.subject)
     return false;
-  return !options.isIssuerExplicit || statement.issuer === (await options.connect()).identity.issuer;
+  return !options.isIssuerExplicit || statement.issuer === (await options.connect?.())?.identity.issuer;
 }
 
-async function registerDigest(digest: Uint8Array, { connect, subject }: SealFileOptions): Promise<Uint8Array> {
-  const connection = await connect();
+async function registerDigest(
+  digest: Uint8Array,
+  { connect, register, subject }: SealFileOptions,
+): Promise<Uint8Array> {
+  if (register !== undefined) return register(digest, subject);
+  const connection = await connect?.();
+  if (connection === undefined) throw new AttestryError("FATAL_INTERNAL");
   const claims = { contentType: "application/pdf", ...(subject !== undefined && { subject }) };
   return (await registerStatement(connection.identity, connection.notary, await signDigest(digest, connection, claims)))
     .proof;

@@ -23,6 +23,7 @@ import {
   type NotarizeEvents,
   type NotarizeFilesOptions,
   toRefusedOutcome,
+  withOtherContent,
   writeProof,
 } from "./notarize-files.ts";
 import { readProofStatus } from "./proof-status.ts";
@@ -98,7 +99,9 @@ async function storeFile(
     const outcome = await runStoreJob({ file, reader, options, connection });
     if (outcome.status === "notarized" || outcome.status === "already")
       await storeSegments(outcome.proofPath, connection, options, nextRetryDelayMs);
-    return outcome;
+    if (outcome.status !== "notarized") return outcome;
+    const otherContents = await connection.findOtherContent?.([{ subject: options.subject, digest: outcome.digest }]);
+    return withOtherContent(outcome, otherContents?.[0]);
   } catch (error) {
     const mappedError = isAttestryError(error) ? error : fileError(error, file.path, "read");
     return { status: "failed", error: explainRefusal(connection.identity, mappedError) };

@@ -39,7 +39,7 @@ export function addDataCommands(command: Command): void {
   const exportCommand = addAdministratorOptions(addRegisterOptions(command.command("export")));
   exportCommand.description(
     "Exports a whole register as a table, with names and values. It can be imported without a mapping. Cells that a spreadsheet would " +
-      "run as a formula begin with an apostrophe.",
+      "run as a formula begin with an apostrophe. For history, links, images and proofs, use attestry export.",
   );
   exportCommand.option(
     "--out <file>",

@@ -14,6 +14,8 @@ export type TablePath = Pick<Relation, "schema" | "name">;
 export interface KnownColumn extends SourceColumn {
   /** The names that it had earlier. A rule that names one of them still applies. */
   readonly aliases?: readonly string[] | undefined;
+  /** Those of `aliases` that rest on a guess, since the values did not show that it continues that column. */
+  readonly guessedAliases?: readonly string[] | undefined;
   /** The types that it had earlier. The key of a removed row may be written as in one of them. */
   readonly earlierTypes?: readonly string[] | undefined;
 }

@@ -159,6 +159,9 @@ function matchStoredColumns(
       return formerColumn === undefined ? [] : [formerColumn.name, ...(formerColumn.aliases ?? [])];
     });
     const aliases = [...new Set(formerNames)].filter((alias) => alias !== column.name);
+    const guessedAliases = match.isUncertain
+      ? aliases
+      : aliases.filter((alias) => storedColumns[storedIndex]?.guessedAliases?.includes(alias));
     const { type: storedType = column.type, earlierTypes: storedTypes = [] } = storedColumns[storedIndex] ?? {};
     const earlierTypes = [...new Set([storedType, ...storedTypes])].filter((type) => type !== column.type);
     return {
@@ -166,6 +169,7 @@ function matchStoredColumns(
       ...match,
       identityIndex,
       aliases: aliases.length > 0 ? aliases : undefined,
+      ...(guessedAliases.length > 0 && { guessedAliases }),
       ...(earlierTypes.length > 0 && { earlierTypes }),
     };
   });

@@ -29,7 +29,8 @@ for (const [what, first, second, rule] of [
     await scan(first);
     assert.deepEqual((await scan(second)).changes, ["changed 2 (amount): not-checked"]);
     const restored = await scan("UPDATE deeds SET amount = 20 WHERE id = 2");
-    assert.deepEqual([restored.changes, restored.alarms], [[], []]);
+    assert.deepEqual(restored.changes, []);
+    assert.deepEqual(restored.alarms, second === drop && rule === "fixed:price" ? ["rule-idle deeds (price)"] : []);
   });
 
 test("a copy is found although all of its first rows are forged", async (t) => {

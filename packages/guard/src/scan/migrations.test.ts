@@ -186,5 +186,5 @@ test("unless the person names a scan, only the rows of the first one that waits 
   await scan(rebuild("id INT PRIMARY KEY, cents INT", "id, price * 100"));
   await assert.rejects(scan("", { accept: { tables: ["deeds"], by: "Ruth" } }), /Scan 3 listed more.*--through 3/);
   const { alarms } = await scan("", { accept: { ...accept, throughScan: 3 } });
-  assert.deepEqual(alarms, ["rows-accepted deeds Ruth rows: 3"]);
+  assert.deepEqual(alarms, ["rows-accepted deeds Ruth rows: 3", "rule-idle deeds (price)"]);
 });

@@ -52,12 +52,16 @@ export function rulesOf(
   };
 }
 
-/** The columns of rules that can apply to no row: the column is not guarded, or a `fixedColumns` rule's table has no key. */
+/**
+ * The columns of rules that may apply to no row: the column is not guarded, or a `fixed` rule's table has no key. A rule
+ * still applies to a column that only seems to replace its own, but that may be the wrong one, or only a part of it.
+ */
 export function findIneffectiveRules(rules: readonly GuardRule[], { columns, isKeyless }: TableLayout): string[] {
   return rules.flatMap((rule) => {
     if (rule.kind === "append-only") return [];
     const isIneffective =
-      !columns.some((column) => hasNameOrAlias(column, rule.column)) || (isKeyless && rule.kind === "fixed");
+      !columns.some((column) => hasNameOrAlias(column, rule.column) && !column.guessedAliases?.includes(rule.column)) ||
+      (isKeyless && rule.kind === "fixed");
     return isIneffective ? rule.column : [];
   });
 }

@@ -12,6 +12,7 @@ import { entryRoutes, scrapiRoutes } from "../../notary/routes/entry-routes.ts";
 import { entryStateRoutes } from "../../notary/routes/entry-state-routes.ts";
 import { historyRoutes } from "../../notary/routes/history-routes.ts";
 import { logRoutes } from "../../notary/routes/log-routes.ts";
+import { otherContentRoutes } from "../../notary/routes/other-content-routes.ts";
 import { batchRoutes, statementRoutes } from "../../notary/routes/registration-routes.ts";
 import { searchRoutes } from "../../notary/routes/search-routes.ts";
 import { statusProofRoutes } from "../../notary/routes/status-proof-routes.ts";
@@ -33,7 +34,7 @@ import { trustRoutes } from "./trust-routes.ts";
 const baseRoutes: RoutesByHeading<RouteContext> = {
   registration: [batchRoutes],
   SCRAPI: [statementRoutes, scrapiRoutes],
-  entries: [entryRoutes, searchRoutes, entryStateRoutes, statusProofRoutes, certificateRoutes],
+  entries: [entryRoutes, searchRoutes, entryStateRoutes, otherContentRoutes, statusProofRoutes, certificateRoutes],
   issuers: [issuerRoutes],
   access: [tokenRoutes, sessionRoutes],
   registers: [introductionRoutes],

@@ -41,7 +41,6 @@ import type { MailAlerts } from "./alerts/mail-alerts.ts";
 import type { DocumentVault } from "./applications/application-documents.ts";
 import type { dismissObjection, SignedResponse } from "./applications/application-responses.ts";
 import type { NewOrder } from "./applications/orders/court-orders.ts";
-import type { RegisterArchive } from "./views/register-archive.ts";
 import type { Casework } from "./casework.ts";
 import type { Counter } from "./counter/counter.ts";
 import type { TermsEditor } from "./counter/counter-terms.ts";
@@ -61,6 +60,7 @@ import type { DocumentSteps } from "./views/find-document-steps.ts";
 import type { ApplicationPage, ApplicationQuery, NewsQuery } from "./views/list-queries.ts";
 import type { OwnRecordService } from "./views/own-records.ts";
 import type { ReadScanHash } from "./views/record-standing-view.ts";
+import type { RegisterArchive } from "./views/register-archive.ts";
 import type { Shown } from "./views/register-view.ts";
 import type { LinkingRecords, SearchResult } from "./views/search-register.ts";
 

@@ -1,7 +1,9 @@
 /** The limits of the notary's own routes. */
 import { KiB, type LimitTable, MiB, rate } from "../../platform/http/route-limit.ts";
 
-export const notaryLimits: LimitTable<"batch" | "statement" | "search" | "certificate" | "compare" | "health"> = {
+export const notaryLimits: LimitTable<
+  "batch" | "statement" | "search" | "otherContent" | "certificate" | "compare" | "health"
+> = {
   batch: {
     description: "batches of statements",
     maxBodyBytes: 16 * MiB,
@@ -21,6 +23,13 @@ export const notaryLimits: LimitTable<"batch" | "statement" | "search" | "certif
     maxBodyBytes: 0,
     requestRate: rate(10, 200),
     appliesTo: "always",
+  },
+  otherContent: {
+    description: "asking whether record numbers have other content",
+    maxBodyBytes: MiB,
+    requestRate: rate(100, 1000),
+    // A file takes about 100 bytes, so this allows as many searches as a client may register statements.
+    byteRate: rate(256 * KiB, 2 * MiB),
   },
   // Each certificate takes some tenths of a second to render, on one thread for all clients.
   certificate: {
