@@ -10,11 +10,10 @@ import { asAttestryError } from "../file-errors.ts";
 import { findProofPathProblem } from "../files/check-writable.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import { saveCopy, writeFileAtomic } from "../files/write-file.ts";
-import type { OtherContent } from "../library/types.ts";
 import { importKeysModule } from "../settings/import-keys-module.ts";
 import { type HashOutcome, hashFiles } from "./hash-pool.ts";
 import type { SigningContext } from "./hash-worker.ts";
-import type { OtherContentFinder } from "./other-content.ts";
+import type { OtherContent, OtherContentFinder } from "./other-content.ts";
 import { existingProofError, type RequestedClaims, readProofStatus } from "./proof-status.ts";
 import { isFatalForRun, registerWithIdentity } from "./register-statements.ts";
 import {

@@ -3,8 +3,14 @@ import { encodeHex, isAttestryError } from "@attestry/core";
 import { createSend } from "@attestry/core/internal/http";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { retry } from "@attestry/core/retry";
-import type { OtherContent } from "../library/types.ts";
 import { computeRetryDelayMs } from "./register-statements.ts";
+
+/** Earlier entries in force under a record number. The library's type of this name describes the members. */
+export interface OtherContent {
+  readonly status: "same_issuer" | "other_issuer" | "unchecked";
+  readonly subject: string;
+  readonly entries: readonly { readonly index: number; readonly hash: string; readonly issuer: string }[];
+}
 
 export interface NumberedFile {
   /** Undefined for a file without a record number. */

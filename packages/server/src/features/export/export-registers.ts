@@ -3,7 +3,7 @@ import { encodeBase64, encodeHex } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { Notary } from "../../notary/notary.ts";
-import type { ArchivedRecord, Attachment, RegisterDescription } from "../registers/views/register-archive.ts";
+import type { ArchivedRecord, Attachment, RegisterDescription } from "../registers/register-archive.ts";
 import type { Vault } from "../vault/vault.ts";
 import { type ExportPage, type Row, type TableName, toSafeName } from "./export-page.ts";
 import { isDamage, locateStoredFile } from "./export-stored-files.ts";

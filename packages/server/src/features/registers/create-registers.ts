@@ -58,7 +58,7 @@ import { listApplications, listNews } from "./views/list-queries.ts";
 import { createOwnRecordService } from "./views/own-records.ts";
 import { listParcelIndexes, showParcelInstruments } from "./views/parcel-instruments.ts";
 import { showRecordStanding } from "./views/record-standing-view.ts";
-import { createRegisterArchive } from "./views/register-archive.ts";
+import { createRegisterArchive } from "./register-archive.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./views/register-view.ts";
 import { findLinkingRecords, searchRegister } from "./views/search-register.ts";
 

@@ -60,7 +60,7 @@ import type { DocumentSteps } from "./views/find-document-steps.ts";
 import type { ApplicationPage, ApplicationQuery, NewsQuery } from "./views/list-queries.ts";
 import type { OwnRecordService } from "./views/own-records.ts";
 import type { ReadScanHash } from "./views/record-standing-view.ts";
-import type { RegisterArchive } from "./views/register-archive.ts";
+import type { RegisterArchive } from "./register-archive.ts";
 import type { Shown } from "./views/register-view.ts";
 import type { LinkingRecords, SearchResult } from "./views/search-register.ts";
 

@@ -6,16 +6,16 @@ import type { RegisterRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { parseWrongReferences } from "@attestry/core/internal/register";
 import { type Hash, hashesIn, isGranted, type RecordState, valuesIn } from "@attestry/core/register";
-import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
-import { documentsOf } from "../applications/application-documents.ts";
-import { scanMessageType, scanSubjectOf } from "../counter/scan-store.ts";
-import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
-import { changesOn } from "../records/mentions.ts";
-import type { ValueOpening } from "../store/secrets/secrets.ts";
-import { readProfile } from "../store/state/profile-store.ts";
-import type { HistoryStep, LoggedErasure } from "../store/state/prove-history.ts";
-import type { RegisterContext } from "../store/state/register-context.ts";
-import { createRegisterView, type RegisterView } from "./register-view.ts";
+import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
+import { documentsOf } from "./applications/application-documents.ts";
+import { scanMessageType, scanSubjectOf } from "./counter/scan-store.ts";
+import { anonymousViewer, type Viewer } from "./records/audience/viewer.ts";
+import { changesOn } from "./records/mentions.ts";
+import type { ValueOpening } from "./store/secrets/secrets.ts";
+import { readProfile } from "./store/state/profile-store.ts";
+import type { HistoryStep, LoggedErasure } from "./store/state/prove-history.ts";
+import type { RegisterContext } from "./store/state/register-context.ts";
+import { createRegisterView, type RegisterView } from "./views/register-view.ts";
 
 /** Why the public does not see all of a record. `register`: the rules close it, or a part of it, in every record. */
 export type ClosedReason = "register" | "sealed" | "withheld" | "shielded";
