@@ -80,7 +80,8 @@ test("renaming a fixed column while a row is away does not free its value", asyn
 });
 
 test("a row that comes back may have any value in a fixed column that it never had", async (t) => {
-  const { scan } = await scanDeeds(t, ["fixed:tax"]);
+  const { scan, configure } = await scanDeeds(t, []);
+  configure({ tables: [{ name: "deeds", rules: parseRules("fixed:tax") }] });
   await scan("DELETE FROM deeds WHERE id = 1; ALTER TABLE deeds ADD tax");
   assert.deepEqual((await scan("INSERT INTO deeds VALUES (1, 'Ann', 10, NULL, 5)")).changes, ["added 1"]);
 });
