@@ -192,7 +192,7 @@ test(
       ["GRANT SELECT ON LARGE OBJECT 100005 TO meaning", ["fixed cases 5 image (content)"]],
       [
         "REVOKE SELECT (note) ON cases FROM meaning; CREATE TABLE later (id int)",
-        ["column-withheld cases note", "table-unreadable later"],
+        ["column-withheld cases note", "rule-idle cases removed", "table-unreadable later"],
       ],
     ]);
   },
