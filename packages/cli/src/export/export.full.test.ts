@@ -130,6 +130,17 @@ test("a second run removes what was erased, marks what was closed, and downloads
   assert.equal((await vault.custody(keptId)).events.filter(({ action }) => action === "exported").length, 1);
 });
 
+test("an instrument that was scanned again has both scans, and only the new one is public", async (t) => {
+  const home = temporaryHome(t);
+  const { number } = await office.record(await paper("CROOKED"), "deed", "ASH, AL", "ELM, EVE");
+  const { scan: newScan } = await office.clerk.storeScan(await paper("STRAIGHT"));
+  await office.clerk.rescan(number, { version: 1, note: "crooked", scan: newScan });
+  assert.equal((await exportTo(home)).code, 0);
+  const [earlier, current] = rowsOf(join(home, "out"), "images", number);
+  assert.match(earlier ?? "", /,1,earlier-scan,.*\.pdf,no$/);
+  assert.match(current ?? "", /,2,scan,.*\.pdf,yes$/);
+});
+
 test("an interrupted export continues, unless something was erased or lost meanwhile", async (t) => {
   const home = temporaryHome(t);
   const source = await connectExportSource({ server: notary.url, data: notary.data }, createOutput(false));

@@ -2,10 +2,11 @@
  * Whole records for the export of all data: every version with its signed step, the values behind its hashes, and its
  * files. The register's view decides what the exporter gets, and what is marked as public.
  */
+import { AttestryError } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { parseWrongReferences } from "@attestry/core/internal/register";
-import { type Hash, hashesIn, isGranted, type RecordState, valuesIn } from "@attestry/core/register";
+import { type Change, type Hash, hashesIn, isGranted, type RecordState, valuesIn } from "@attestry/core/register";
 import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import { documentsOf } from "./applications/application-documents.ts";
 import { scanMessageType, scanSubjectOf } from "./counter/scan-store.ts";
@@ -119,10 +120,10 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
   if (record === undefined || seesValues === undefined) return { number, state: "sealed" };
   const publicRecord = await publicView.showRecord(state);
   const history = await context.reader.readSteps(register, number);
-  const shownSteps = history.flatMap((step, index) =>
-    record.steps.some(({ entryIndex, name }) => entryIndex === step.entry && name === step.parsedStep.name)
-      ? { ...step, version: index + 1, changes: changesOn(number, step.parsedStep).map(([, change]) => change) }
-      : [],
+  const shownSteps = await listShownSteps(context, view, history, state);
+  // The record's page leaves out a sealed past, even for a court that has opened it.
+  const hasSealedPast = shownSteps.some(
+    ({ version, parsedStep }) => record.steps[version - 1]?.name !== parsedStep.name,
   );
   const hashes = new Set([
     ...hashesIn(shownSteps.flatMap(({ changes }) => changes)),
@@ -152,13 +153,15 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
   const archived = {
     record,
     publicRecord,
-    closed: listClosedReasons(record, publicRecord, publicView, seesAsUsual),
+    closed: listClosedReasons(record, publicRecord, publicView, { seesAsUsual, isSealed: hasSealedPast }),
     versions,
     erasures: await context.reader.listErasures(register, number),
     openings,
     attachments: [
       ...(await listScans(context, record, versions, isScanPublic)),
-      ...(await listDocuments(context, register, shownSteps)),
+      ...shownSteps.flatMap(({ version, documentIds }) =>
+        documentIds.map((ref): Attachment => ({ version, kind: "document", ref, isPublic: false })),
+      ),
     ],
     wrongLinks: parseWrongReferences(readField(record, "counter-wrong")),
   };
@@ -169,12 +172,12 @@ function readField(record: RegisterRecord | undefined, field: string): string | 
   return record?.fields.find(({ name }) => name === field)?.value;
 }
 
-/** @param seesAsUsual whether the public has all its usual grants on this record */
+/** `seesAsUsual` says whether the public has all its usual grants on this record. */
 function listClosedReasons(
   record: RegisterRecord,
   publicRecord: RegisterRecord | undefined,
   { grants }: RegisterView,
-  seesAsUsual: boolean,
+  { seesAsUsual, isSealed }: Readonly<Record<"seesAsUsual" | "isSealed", boolean>>,
 ): ClosedReason[] {
   const hasScan = record.fields.some(({ name }) => name === scanField);
   const copy = readField(record, "copy");
@@ -182,7 +185,7 @@ function listClosedReasons(
   const isRecordHidden = isGranted(grants, "record") && (publicRecord?.steps.length ?? 0) === 0;
   const applies: Record<ClosedReason, boolean> = {
     register: !isGranted(grants, "record") || !isGranted(grants, "names"),
-    sealed: !seesAsUsual && isRecordHidden,
+    sealed: isSealed || (!seesAsUsual && isRecordHidden),
     withheld: isImageWithheld || (!seesAsUsual && !isRecordHidden),
     shielded: copy === "redacted" || /[\p{L}\p{N}]/u.test(readField(record, "protected") ?? ""),
   };
@@ -212,17 +215,32 @@ async function listScans(
   });
 }
 
-/** The documents of the applications behind these steps. */
-async function listDocuments(
+interface ShownStep extends HistoryStep {
+  readonly version: number;
+  /** Those of its changes that concern this record. */
+  readonly changes: readonly Change[];
+  /** The vault's objects with its application's documents. */
+  readonly documentIds: readonly string[];
+}
+
+/** A step belongs to the export if the view shows its application, which it does not for a record's sealed past. */
+async function listShownSteps(
   { reader }: RegisterContext,
-  register: string,
-  steps: readonly (HistoryStep & { readonly version: number })[],
-): Promise<Attachment[]> {
-  const attachments: Attachment[] = [];
-  for (const { number, version } of steps) {
-    const application = await reader.readApplication(register, number);
-    for (const { object } of application === undefined ? [] : documentsOf(application))
-      attachments.push({ version, kind: "document", ref: object, isPublic: false });
+  view: RegisterView,
+  history: readonly HistoryStep[],
+  { register, number }: RecordState,
+): Promise<ShownStep[]> {
+  const steps: ShownStep[] = [];
+  for (const [index, step] of history.entries()) {
+    const application = await reader.readApplication(register, step.number);
+    if (application === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
+    const documentIds: string[] = [];
+    const shown = await view.showDocuments(application, async (accessTo) => {
+      for (const note of documentsOf(application)) if (accessTo(note) !== "none") documentIds.push(note.object);
+      return [];
+    });
+    const changes = changesOn(number, step.parsedStep).map(([, change]) => change);
+    if (shown !== undefined) steps.push({ ...step, version: index + 1, changes, documentIds });
   }
-  return attachments;
+  return steps;
 }
