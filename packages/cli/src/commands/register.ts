@@ -237,8 +237,8 @@ function addApplications(command: Command): void {
       "a birth",
     "attestry register apply land 4711 dealing-on-paper --name 'B. Diaz' --instrument deed.pdf --store --key clerk.pem":
       "a clerk acts for a seller and a buyer who have no keys",
-    "attestry register apply court-orders 17/26 stay --add stay --until 2035-03-01 --instrument order.pdf":
-      "stays an order",
+    "attestry register apply court-orders 17/26 extend --set last-day=2035-03-01 --instrument order.pdf":
+      "extends an order",
     "attestry register apply court-orders 18/26 make --link freeze=land/4711 --instrument order.pdf --key judge.pem":
       "an order that freezes a title",
   });

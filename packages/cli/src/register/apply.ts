@@ -2,6 +2,7 @@
 
 import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer } from "@attestry/core";
 import { type ApplicationState, type RegisterClient, type RegisterValue, recordStateOf } from "@attestry/core/client";
+import { impliedEntryOf } from "@attestry/core/internal/register";
 import {
   encodeStep,
   isPublicRegister,
@@ -107,7 +108,12 @@ export async function submitApplication(
     );
   if (rule.instrument && (options.instrument ?? []).length === 0)
     throw new AttestryError("USAGE", `The step "${name}" requires a document. Give it: --instrument FILE.`);
-  const { change, values } = buildChange(options, { name, rule, record, otherRecords });
+  const { change, values } = buildChange(withImpliedEntry(options, rules, rule, record), {
+    name,
+    rule,
+    record,
+    otherRecords,
+  });
   const instruments = await hashInstruments(options.instrument ?? []);
   const signer = await loadSigner();
   const applicant = partyOf(signer.publicKey);
@@ -143,6 +149,17 @@ export async function submitApplication(
       ]);
     });
   return { state, description: { ...description, ...describeRemarks(rules, profile, step) } };
+}
+
+/** A step such as `seal-record` can add or end only one entry, so nobody has to name it. */
+function withImpliedEntry(options: ChangeOptions, rules: Rules, rule: StepRule, record: CurrentRecord): ChangeOptions {
+  const implied = impliedEntryOf(rules, rule);
+  if (implied === undefined) return options;
+  if (implied.verb === "add") return { ...options, add: options.add ?? implied.kind };
+  return {
+    ...options,
+    end: options.end ?? record.entries.flatMap(({ id, kind }) => (kind === implied.kind ? id : [])),
+  };
 }
 
 function formatAddDocumentsCommand(register: string, application: number): string {

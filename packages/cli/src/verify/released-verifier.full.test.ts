@@ -1,8 +1,7 @@
 // Banks keep a verifier for years. What today's notary issues must get the right verdict from every released one, or
 // `incomplete`, with today's trust file. The released packages are too large for the repository.
 import assert from "node:assert/strict";
-import { execFile, execFileSync } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 import {
@@ -22,13 +21,11 @@ import { testLog, testSigner } from "../../../core/test-kit/log.ts";
 import { findSamples } from "../../../core/test-kit/samples.ts";
 import { buildIfNeeded } from "../../../portal/build.ts";
 import { issueDocuments } from "../../test-kit/issue-documents.ts";
-import { environment, type Json, startNotary, temporaryHome } from "../../test-kit/program.ts";
+import { startNotary, temporaryHome } from "../../test-kit/program.ts";
+import { installVerifier, type Verdicts } from "../../test-kit/released-verifier.ts";
 
 const releases = findSamples("released");
 const { skip } = releases;
-
-/** By each path: the verdicts of the file, or of all that is in it. */
-type Verdicts = Record<string, string>;
 
 const each = (paths: readonly string[], verdict: string): Verdicts =>
   Object.fromEntries(paths.map((path) => [path, verdict]));
@@ -40,27 +37,6 @@ const each = (paths: readonly string[], verdict: string): Verdicts =>
 const tooNewPathsByPackage: Readonly<Record<string, readonly string[]>> = {
   "attestry-0.3.0.tgz": ["permit-pictures.pdf"],
 };
-
-/** Unpacks a released package. The returned function runs its `verify`, with today's trust file. */
-function installVerifier(archive: string, home: string): (paths: string[], ...options: string[]) => Promise<Verdicts> {
-  const folder = join(home, basename(archive, ".tgz"));
-  mkdirSync(folder);
-  execFileSync("tar", ["xzf", archive, "-C", folder]);
-  const command = [join(folder, "package/dist/start.js"), "verify", "--trust", "trust.json", "--json"];
-  return async (paths, ...options) => {
-    const args = [...command, "--data", join(folder, "empty"), ...options, ...paths];
-    const { stdout, stderr } = await new Promise<{ stdout: string; stderr: string }>((resolve) => {
-      const settings = { cwd: home, env: environment({ home }), maxBuffer: 2 ** 26 };
-      execFile(process.execPath, args, settings, (_exit, stdout, stderr) => resolve({ stdout, stderr }));
-    });
-    const reports: Json[] = stdout.split("\n").flatMap((line) => (line === "" ? [] : JSON.parse(line)));
-    const verdictsOf = (path: string): string => {
-      const own = reports.filter(({ file }) => `${file}/`.startsWith(`${path}/`));
-      return [...new Set(own.map(({ verdict }) => verdict))].join() || `none: ${stdout.slice(0, 300)}${stderr}`;
-    };
-    return Object.fromEntries(paths.map((path) => [path, verdictsOf(path)]));
-  };
-}
 
 test("released verifiers give today's documents their verdict, with today's trust file", { skip }, async (t) => {
   await buildIfNeeded(); // a court package has the verifying page

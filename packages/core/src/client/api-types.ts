@@ -1375,6 +1375,22 @@ export interface OldRecord {
   readonly refers?: readonly string[];
 }
 
+/** What the holder of a court order's paper learns of the order */
+export interface OrderStatus {
+  /** Whether service is on record, and whether the court has changed the order since */
+  readonly service: "none" | "served" | "served_before_change";
+  /** The day of the last service */
+  readonly servedOn?: string;
+  /** The order's last day in force, as the court last set it */
+  readonly lastDay?: string;
+  /** The day of the last extension after this paper */
+  readonly extendedOn?: string;
+  /** The day of the last other change after this paper */
+  readonly amendedOn?: string;
+  /** The day on which the order was stayed, vacated or closed */
+  readonly endedOn?: string;
+}
+
 /** What a package would reveal, besides its files */
 export interface PackagePreview {
   readonly case?: string;
@@ -1465,6 +1481,14 @@ export interface PaperStep {
     readonly isPartly?: boolean;
   };
   readonly disputed?: RecordEnding;
+  readonly order?: OrderStatus;
+  /** For the key of an order's certified copy: the fields that it prints */
+  readonly caption?: readonly {
+    readonly name: string;
+    readonly value: string;
+  }[];
+  /** The order is not in force yet */
+  readonly isPending?: boolean;
   /** The register cannot tell whether its effect has ended */
   readonly incomplete?: boolean;
 }

@@ -49,7 +49,7 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
       statusProof: (index, maxAge) => enqueue(() => notary.statusProof(index, maxAge)),
       find: (query) => enqueue(() => notary.find(query)),
     },
-    ...(findPaper && { findPaper: (digest: Uint8Array) => enqueue(() => findPaper(digest)) }),
+    ...(findPaper && { findPaper: (digest: Uint8Array, key?: string) => enqueue(() => findPaper(digest, key)) }),
     ...(findRecordStanding && {
       findRecordStanding: (register: string, record: string) => enqueue(() => findRecordStanding(register, record)),
     }),
@@ -64,7 +64,14 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
 async function fetchHasCounter(send: Send): Promise<boolean> {
   const members = { registers: v.array(v.object({ steps: v.array(v.string()) })) };
   const { registers } = await getJson<{ registers: RegisterSummary[] }>(send, "/v1/registers", members);
-  return registers.some(({ steps }) => steps.includes("record"));
+  if (registers.some(({ steps }) => steps.includes("record"))) return true;
+  // Most offices keep a register of orders without using it. One without a judge has no judge's document.
+  for (const { name } of registers.filter(({ steps }) => steps.includes("seal-record"))) {
+    const path = `/v1/registers/${encodeURIComponent(name)}/rules`;
+    const { text } = await getJson<{ text: string }>(send, path, { text: v.string() });
+    if (!/"judge":\s*\[\s*\]/.test(text)) return true;
+  }
+  return false;
 }
 
 /** Sends one request at a time; the next one batches the lookups that arrived meanwhile. */

@@ -50,8 +50,8 @@ export interface ConnectedNotary {
   /** Whether the log has this entry and no later statement about it; false if unsure. See `reachNotaryForMany`. */
   isUnchanged?(entry: { readonly index: number; readonly leafHash: Uint8Array }): Promise<boolean>;
   /** The registered steps that have a document with this SHA-256. A mirror cannot say. @throws NOT_FOUND, UNAVAILABLE_* */
-  findPaper?(digest: Uint8Array): Promise<InstrumentSearchResult>;
-  /** Whether a register records scans, so that many files need no search each. @throws NOT_FOUND, UNAVAILABLE_* */
+  findPaper?(digest: Uint8Array, key?: string): Promise<InstrumentSearchResult>;
+  /** Whether a register records scans or orders, so that many files need no search each. @throws NOT_FOUND, UNAVAILABLE_* */
   hasCounter?(): Promise<boolean>;
   /** What has become of a register's record. A mirror cannot say. @throws NOT_FOUND, UNAVAILABLE_* */
   findRecordStanding?(register: string, record: string): Promise<RecordStanding>;
@@ -95,7 +95,7 @@ export async function connectWithWatch(
       operator: await readOperator(status),
       ...(connection.mirror === undefined && {
         answers: responseWatch,
-        findPaper: (digest: Uint8Array) => searchInstruments(options, digest),
+        findPaper: (digest: Uint8Array, key?: string) => searchInstruments(options, digest, key),
         findRecordStanding: (register: string, record: string) => fetchRecordStanding(options, register, record),
       }),
       issuers: () => (issuers ??= listIssuers()),
@@ -106,10 +106,14 @@ export async function connectWithWatch(
   }
 }
 
-async function searchInstruments(options: NotaryClientOptions, digest: Uint8Array): Promise<InstrumentSearchResult> {
+async function searchInstruments(
+  options: NotaryClientOptions,
+  digest: Uint8Array,
+  key?: string,
+): Promise<InstrumentSearchResult> {
   const send = createSend(options);
   const headers = (await options.viewer?.()) ?? {};
-  const path = `/v1/papers/${encodeHex(digest)}`;
+  const path = `/v1/papers/${encodeHex(digest)}${key ? `?key=${key}` : ""}`;
   const steps = v.array(v.object({ record: v.string() }));
   return getJson<InstrumentSearchResult>((exchange) => send({ ...exchange, headers }), path, { steps });
 }

@@ -164,6 +164,11 @@ export interface RegisterClient extends CaseworkClient {
    * @param kind default: the first that the caller may get
    */
   certificate(register: string, number: string, language?: "en" | "es", kind?: string): Promise<Uint8Array>;
+  /**
+   * The certified copy of a court's order, as a sealed PDF. It needs a registrar's token.
+   * @param document SHA-256 of one of the order's documents; default: the newest that is stored
+   */
+  orderCopy(register: string, number: string, language?: "en" | "es", document?: Hash): Promise<Uint8Array>;
   /** An address that a wallet opens to fetch a credential, for whoever may get one of those two. It works once. */
   walletOffer(register: string, number: string): Promise<{ readonly offer: string; readonly expiresAt: string }>;
 }
@@ -206,6 +211,10 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     ownRecords: (register) => getJson(send, registerPath(register, "/own-records"), ["records"]),
     ownExtract: createPdfFetcher("own-extract"),
     certificate: createPdfFetcher("certificate"),
+    async orderCopy(register, number, language = "en", document) {
+      const path = `${recordPath(register, number)}/order-copy`;
+      return decodeBase64((await postJson<{ pdf: string }>(send, path, { language, document })).pdf);
+    },
     walletOffer: (register, number) => postJson(send, `${recordPath(register, number)}/wallet-offer`, {}),
     registers: () => getList(send, "/v1/registers", "registers"),
     record: (register, number) => getJson(send, recordPath(register, number), ["number", "holders", "steps"]),

@@ -21,5 +21,5 @@ export function feedStepKindOf(name: string): FeedStepKind | undefined {
 
 /** Whether the step opens a record that was made elsewhere: in an older register, or in the office's own system. */
 export function isImportStepName(name: string): boolean {
-  return name === "take-over" || feedStepKindOf(name) === "entry";
+  return /^take-over(-|$)/.test(name) || feedStepKindOf(name) === "entry";
 }

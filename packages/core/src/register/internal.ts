@@ -32,6 +32,16 @@ export {
   type NumberSeries,
   parseSeriesNumber,
 } from "./number-ranges.ts";
+export { encodeOrderCode, orderCodeSubject } from "./order-code.ts";
+export {
+  captionFields,
+  impliedEntryOf,
+  isExtension,
+  keepsOrders,
+  servedOnField,
+  serviceKind,
+  statesTerms,
+} from "./order-rules.ts";
 export {
   type Bill,
   type BillLine,
@@ -63,6 +73,8 @@ export { normalizeRecordNumber } from "./record-numbers.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
 export { renameRules } from "./rename-rules.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
+export { expungementKind, isExpunged, isSealed, sealKind, seesSealed } from "./sealing.ts";
 export { compareFractions, type Fraction, subtractFractions, toFraction, toShare } from "./share.ts";
 export { findSoleHolderWarning, isRequiredForAmendment } from "./sole-holders.ts";
 export { endReasonOfStep } from "./step-end-reasons.ts";
+export { canHideRecords } from "./visibility.ts";

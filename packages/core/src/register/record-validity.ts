@@ -27,7 +27,10 @@ export function legalForceOf(rules: Rules, state: string): LegalForce {
 function isFinalState({ steps, certificates }: Rules, state: string): boolean {
   const certifyingSteps = Object.values(certificates).flatMap((certificate) => certificate.steps);
   if (certifyingSteps.some((step) => steps[step]?.from.includes(state))) return false;
-  return !Object.values(steps).some(({ from, to }) => to === state && from.includes("none"));
+  // An import may bring a record that has ended already.
+  return !Object.entries(steps).some(
+    ([name, { from, to }]) => to === state && from.includes("none") && !name.startsWith("take-over-"),
+  );
 }
 
 /** Whether a record in this state expires after the day in the field `Rules.expires`. */

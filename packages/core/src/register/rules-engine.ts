@@ -6,6 +6,7 @@ import { applyStep } from "./apply-change.ts";
 import type { SealedOrder } from "./court-order.ts";
 import { checkCommitment, isImportStep } from "./ledger/ledger-commitment.ts";
 import { maxLedgerWaitSeconds, withLedgerVersions } from "./ledger/ledger-version.ts";
+import { checkExtension } from "./order-rules.ts";
 import type { RecordState, RegisterParty } from "./record-state.ts";
 import { type RefusalReason, refuseStep, StepRefusedError, type WaitReason } from "./refusal-reasons.ts";
 import { allows, type Rules, type StepRule } from "./register-rules.ts";
@@ -20,6 +21,7 @@ import {
   listMissing,
   type Missing,
 } from "./required-approvals.ts";
+import { checkSealing } from "./sealing.ts";
 import {
   findBlockingEntries,
   findEarlierApplication,
@@ -129,6 +131,8 @@ export function evaluateStep({
   checkInstrument(rule, step);
   const outcome = applyStep({ rules, rule, record, others, step, now });
   checkRequiredFields(rules, rule, outcome.record);
+  checkSealing(rules, rule, record, outcome.record);
+  checkExtension(rules, rule, step);
   checkCommitment({ rules, rule, step, outcome });
   const context = createApprovalContext({ rules, rule, step, outcome }, approvals, orders, now, lifts);
   checkRepresented(context);

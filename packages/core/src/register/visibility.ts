@@ -7,6 +7,7 @@
  */
 import { checkJson, exactObject, orUndefined, v } from "../json/json-schema.ts";
 import { namedMembersSchema, nameListSchema, nameSchema, refuseRules, rulesError } from "./rule-schemas.ts";
+import { hasSealing } from "./sealing.ts";
 
 /** The parts of a register that can be shown. */
 const registerParts = [
@@ -72,8 +73,13 @@ export function coversDecisions(grants: Grants): boolean {
 
 /** Whether everybody may see every record and every application, so that reading needs no pass. */
 export function isPublicRegister({ visibility }: { readonly visibility: Visibility }): boolean {
-  const { public: grants, confidentialBy } = visibility;
-  return confidentialBy === undefined && coversDecisions(grants) && isGranted(grants, "application");
+  const { public: grants } = visibility;
+  return !canHideRecords({ visibility }) && coversDecisions(grants) && isGranted(grants, "application");
+}
+
+/** Whether a single record can be sealed or made confidential, so that the public's grants do not hold for all. */
+export function canHideRecords(rules: { readonly visibility: Visibility }): boolean {
+  return rules.visibility.confidentialBy !== undefined || hasSealing(rules);
 }
 
 const audiences = ["public", "recordParties", "applicationParties", "officers", "auditors"] as const;

@@ -1,45 +1,78 @@
-/** The court's register: orders that freeze titles, old orders, and one that waits for the clerk's seal. */
+/** The court's register: orders that freeze titles, a protective order, old orders, and one that waits for the clerk. */
 import { writeFileSync } from "node:fs";
 import type { DemoContext } from "../stage/demo-context.ts";
-import { type CharacterRole, keyFileOf } from "./county-people.ts";
+import { renderPaper } from "./county-papers.ts";
+import { type CharacterRole, characterNames, keyFileOf } from "./county-people.ts";
 import { frozenParcels } from "./fill-land.ts";
 import { importOrThrow } from "./import-or-throw.ts";
 
 const register = "court-orders";
+const court = "District Court of Larkspur County";
+const judge = `Hon. ${characterNames.judge}`;
+const dayMs = 86_400_000;
 
-const oldOrders = {
-  "CV-9": "Entered on March 9, 2009: the fence between 102 and 104 Hill Road marks the boundary.",
-  "CV-12": "Entered on October 2, 2015: Dakota Grain LLC may use the lane behind the mill for its trucks.",
-  "CV-15": "Entered on June 21, 2021: the will of Mary K. O'Brien is admitted to probate.",
-};
+const oldOrders = [
+  ["CV-9", "2009-03-09", "Walter Finch", "The fence between 102 and 104 Hill Road marks the boundary."],
+  ["CV-12", "2015-10-02", "Dakota Grain LLC", "The plaintiff may use the lane behind the mill for its trucks."],
+  ["CV-15", "2021-06-21", "Estate of Mary K. O'Brien", "The will is admitted to probate."],
+] as const;
 
-/** Each order is made and sealed in the court's register, and then freezes a title in the land register. */
+type OrderFields = Readonly<Record<string, string>> & { readonly text: string };
+
+/** Each order is entered in the court's register, and then freezes a title in the land register. */
 export async function freezeTitles(context: DemoContext): Promise<void> {
   for (const [index, { number, address }] of frozenParcels.entries()) {
     const order = `CV-${17 + index}`;
-    const text = `Title ${number}, ${address}, shall not be sold or charged until the court has decided who inherits it.`;
-    await makeOrder(context, order, text);
-    await runSigned(context, order, "clerk", ["apply", register, order, "seal"]);
+    const text = `Title ${number}, ${address}, shall not be sold or mortgaged until the court has decided who inherits it.`;
+    await signOrder(context, order, "enter", {
+      petitioner: "The public administrator",
+      "order-type": "injunction",
+      text,
+    });
     await runSigned(context, order, "judge", ["order", "land", order, "--freeze", number]);
   }
 }
 
 export async function fillCourt(context: DemoContext): Promise<void> {
-  const records = Object.entries(oldOrders).map(([number, text]) => ({ number, holders: [], fields: { text } }));
+  const records = oldOrders.map(([number, day, petitioner, text]) => ({
+    number,
+    holders: [],
+    fields: { court, "case-number": `${day.slice(0, 4)}-${number}`, petitioner, "entered-on": day, text },
+  }));
   await importOrThrow(context, register, records);
-  await makeOrder(context, "CV-19", "Quarry Roofing LLC shall finish the roof at 108 Hill Road within thirty days.");
+  await signOrder(context, "CV-19", "make", {
+    petitioner: "Walter Finch",
+    respondent: "Quarry Roofing LLC",
+    text: "Quarry Roofing LLC shall finish the roof at 108 Hill Road within thirty days.",
+  });
   await runSigned(context, "CV-19", "judge", ["apply", register, "CV-19", "seal"]);
+  await signOrder(context, "PO-21", "enter", {
+    petitioner: "Marisol Quenby",
+    respondent: "Dale Thorvald",
+    "order-type": "protective order",
+    "last-day": new Date(Date.now() + 365 * dayMs).toISOString().slice(0, 10),
+    text: "The respondent shall not contact the petitioner, and shall stay 500 feet away from her.",
+  });
+  await context.runOrThrow("register", "apply", register, "PO-21", "serve", "--key", keyFileOf("clerk"));
 }
 
-const fileOf = (order: string): string => `files/order-${order.slice("CV-".length)}.txt`;
+const fileOf = (order: string): string => `files/order-${order}.pdf`;
 
-function makeOrder(context: DemoContext, order: string, text: string): Promise<void> {
-  const heading = `ORDER ${order}\nDistrict Court of Larkspur County (invented for a demo)`;
-  writeFileSync(context.resolvePath(fileOf(order)), `${heading}\n\n${text}\n`);
-  return runSigned(context, order, "judge", ["apply", register, order, "make", "--set", `text=${text}`]);
+/** The office stores the judge's document, so that a clerk can issue its certified copy. */
+async function signOrder(context: DemoContext, order: string, step: string, fields: OrderFields): Promise<void> {
+  const caseNumber = `${new Date().getFullYear()}-${order}`;
+  const parties = [fields["petitioner"], fields["respondent"]].filter(Boolean).join(" v. ");
+  const paragraphs = [`${parties}, case ${caseNumber}`, fields.text];
+  writeFileSync(
+    context.resolvePath(fileOf(order)),
+    await renderPaper({ letterhead: court, title: "Order", paragraphs, signer: judge }),
+  );
+  const values = Object.entries({ court, "case-number": caseNumber, judge, ...fields });
+  const options = values.flatMap(([field, value]) => ["--set", `${field}=${value}`]);
+  await runSigned(context, order, "judge", ["apply", register, order, step, ...options, "--store"]);
 }
 
-/** Runs a command of `attestry register` with the order's text as its document. */
+/** Runs a command of `attestry register` with the judge's document. */
 function runSigned(context: DemoContext, order: string, role: CharacterRole, args: readonly string[]): Promise<void> {
   return context.runOrThrow("register", ...args, "--instrument", fileOf(order), "--key", keyFileOf(role));
 }

@@ -1,7 +1,8 @@
 /** When, by whom and by which recorded paper a document was ended or disputed, or until when it holds. */
-import type { Standing } from "@attestry/core/client";
+import type { OrderStatus, Standing } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useShell } from "../shell.ts";
+import { useRemote } from "../use-remote.ts";
 import type { verdicts } from "../words/en/verdicts.ts";
 import { formatIsoDate, Time } from "./time.tsx";
 
@@ -12,11 +13,22 @@ interface StandingDetailsProps {
   readonly register?: string | undefined;
 }
 
-export function StandingDetails({
-  words: { standing: words, facts },
-  standing,
-  register,
-}: StandingDetailsProps): VNode | null {
+export function StandingDetails(props: StandingDetailsProps): VNode {
+  const order = props.standing.state === "unknown" ? undefined : props.standing.order;
+  return (
+    <>
+      <Dates {...props} />
+      {order && <LazyOrderNotes order={order} />}
+    </>
+  );
+}
+
+function LazyOrderNotes({ order }: { readonly order: OrderStatus }): VNode | null {
+  const { value: code } = useRemote(() => import("../pages/registers/order/order-notes.tsx"), "order");
+  return code ? <code.OrderNotes order={order} /> : null;
+}
+
+function Dates({ words: { standing: words, facts }, standing, register }: StandingDetailsProps): VNode | null {
   const { language } = useShell();
   if (standing.state === "unknown") return null;
   if (standing.lastDay !== undefined) {

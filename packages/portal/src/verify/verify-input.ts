@@ -103,7 +103,8 @@ function recordOf(link: EntryLink | undefined): number | Uint8Array | undefined 
 
 function recordNameOf({ statement, issuedBy }: Report, nameInRegister: string | undefined): string | undefined {
   if (statement === undefined || statement.subject === defaultSubject(statement.digest)) return undefined;
-  return issuedBy?.instrument ?? nameInRegister ?? statement.subject;
+  const name = issuedBy?.instrument ?? nameInRegister ?? statement.subject;
+  return name === "register:*" ? undefined : name; // the log hides which record it is
 }
 
 function warningOf(notice: Told): readonly VerifyWarning[] {

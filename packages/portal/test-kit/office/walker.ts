@@ -66,7 +66,8 @@ export async function walk(office: Office, way: Way, walks: readonly Walk[]): Pr
 
   for (const { register, table, moves } of walks) {
     await way.importTable(register, table.replaceAll("#", way.prefix));
-    done.add(`${register} ${(await registrar.record(register, `${way.prefix}1`)).steps[0]?.name}`);
+    for (const [, number] of table.matchAll(/^#(\w+),/gm))
+      done.add(`${register} ${(await registrar.record(register, way.prefix + number)).steps[0]?.name}`);
     for (const move of moves) await take(register, move);
     if (!hasCounter(parseProfile(loadTemplates().get(register)?.profile ?? ""))) continue;
     const before = (await registrar.dayBook(register, since)).lines.length;

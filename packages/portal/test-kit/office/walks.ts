@@ -98,14 +98,26 @@ const births: Walk = {
 
 const courtOrders: Walk = {
   register: "court-orders",
-  table: "number,text\n#1,Pay\n#2,Leave\n#3,Return it",
+  table:
+    "number,text,state\n#1,Pay,in force\n#2,Leave,in force\n#3,Return it,in force\n#6,Wait,stayed\n#7,Go,vacated\n#8,Paid,ended",
   moves: [
-    { step: "serve", on: "1", by: ["server"], add: ["service"] },
+    { step: "serve", on: "1", by: ["server"] },
     { step: "correct-slip", on: "1", by: ["judge"], set: { text: "Pay now" } },
-    { step: "stay", on: "1", by: ["judge"], add: ["stay"] },
-    { step: "lift-stay", on: "1", by: ["judge"], end: "stay" },
+    { step: "stay", on: "1", by: ["judge"] },
+    { step: "lift-stay", on: "1", by: ["judge"] },
     { step: "vary", on: "1", by: ["judge"], set: { text: "Pay by March" } },
+    { step: "extend", on: "1", by: ["judge"], set: { "last-day": "2040-03-01" } },
+    { step: "file-order", on: "1", by: ["clerk"] },
+    { step: "seal-record", on: "1", by: ["judge"] },
+    { step: "unseal-record", on: "1", by: ["judge"] },
     { step: "set-aside", on: "2", by: ["judge"] },
+    { step: "expunge", on: "2", by: ["judge", "clerk"] },
+    {
+      step: "enter",
+      on: "5",
+      by: ["judge"],
+      set: { court: "District Court", "case-number": "PO-5", petitioner: "Ann Lee", judge: "Hon. Ruiz" },
+    },
     { step: "expire", on: "3", by: ["clerk"] },
     { step: "make", on: "4", by: ["judge"], set: { text: "Stop" } },
     { step: "seal", on: "4", by: ["clerk"] },

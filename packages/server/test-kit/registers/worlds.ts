@@ -11,10 +11,11 @@ import type { TestContext } from "node:test";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { type ApplicationState, createRegisterDataClient } from "@attestry/core/client";
 import { type Change, orderHash } from "@attestry/core/register";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
 import type { ServerOptions } from "../../src/app/server.ts";
 import { startMailServer } from "../mail.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../notary.ts";
-import { answer, hashOf } from "../register.ts";
+import { answer, hashOf, type Person } from "../register.ts";
 import { adoption, countyAt, createPeople, opening, type People } from "./county.ts";
 
 export const people: People = createPeople();
@@ -159,6 +160,27 @@ export async function diverge(
   assert.deepEqual(await linksOf(admin), [order, `births/${born}`, "C-2", "land/1"]);
   const sealing = expect("waiting", await apply({ about: ["court-orders", "C-1", "seal"] }, judge));
   await admin.refuse("court-orders", sealing.application, reason);
+  // An order that was public is sealed, and another expunged. Nobody looks at the register in between.
+  const caption = { court: name, "case-number": name, petitioner: name, judge: name };
+  const take = async (number: string, step: string, change: Change[], ...signers: [Person, ...Person[]]) => {
+    const request = {
+      about: ["court-orders", number, step],
+      change,
+      ...(step === "enter" && { set: caption }),
+    } as const;
+    expect("registered", await apply({ ...request, instrument: encodeHex(sha256(encodeUtf8(number))) }, ...signers));
+  };
+  const [sealed, expunged] = [`PO-${order}`, `EX-${order}`];
+  await take(sealed, "enter", [opening], judge);
+  await take(sealed, isAdopted ? "set-aside" : "vary", [], judge);
+  await take(sealed, "seal-record", [{ verb: "add", kind: "seal" }], judge);
+  await take(expunged, "enter", [opening], judge);
+  await take(expunged, "set-aside", [], judge);
+  await take(expunged, "expunge", [{ verb: "add", kind: "expungement" }], judge, clerk);
+  await eventually(
+    () => admin.record("court-orders", expunged),
+    ({ fields }) => fields.every(({ value }) => value === undefined),
+  );
   for (const [register, record] of [
     ["births", "B1"],
     ["land", "1"],

@@ -2,26 +2,33 @@
 import type { Gathered } from "./claims.ts";
 import { decide } from "./decide.ts";
 import { withNamedSources } from "./gather-named-sources.ts";
-import type { JudgeContext, JudgedContent, JudgeResult } from "./judge-types.ts";
+import type { Exhibit, JudgeContext, JudgedContent, JudgeResult } from "./judge-types.ts";
 import { decideStanding } from "./standing.ts";
 import { isGenuine } from "./verdict-precedence.ts";
 
 interface ConcludeOptions {
   /** The content's hash, if it is of a kind that a counter records. */
   readonly scanDigest?: Uint8Array | undefined;
+  /** The file, in which an order's certified copy has its code. */
+  readonly content?: Exhibit["content"];
   readonly attachments?: JudgeResult["attachments"];
 }
 
 export async function conclude(
   gathered: Gathered,
   context: JudgeContext,
-  { scanDigest, attachments = [] }: ConcludeOptions,
+  { scanDigest, content, attachments = [] }: ConcludeOptions,
 ): Promise<JudgedContent> {
   let complete = await withNamedSources(gathered, context);
   const notary = complete.claims.some(({ result }) => isGenuine(result)) ? await context.reach?.() : undefined;
   // It is loaded on demand, since a page without a network never needs it.
   if (notary !== undefined && !("error" in notary))
-    complete = await (await import("./gather-record-standings.ts")).withRecordStandings(complete, scanDigest, notary);
+    complete = await (await import("./gather-record-standings.ts")).withRecordStandings(
+      complete,
+      scanDigest,
+      notary,
+      content,
+    );
   const result = decide(complete);
   const standing = decideStanding(result, {
     now: context.now ?? Math.floor(Date.now() / 1000),

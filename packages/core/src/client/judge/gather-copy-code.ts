@@ -1,11 +1,13 @@
 /** Finds the certified copy that a QR code was printed on, so that the code gets the verdict of the file. */
 import { decodeHex } from "../../bytes.ts";
 import { isAttestryError } from "../../errors.ts";
+import { parseOrderCode } from "../../register/order-code.ts";
 import { recordSubject } from "../../register/record-subject.ts";
-import { checkNotary } from "../check-notary.ts";
+import { type ConnectedNotary, checkNotary } from "../check-notary.ts";
 import { collectEntries } from "../find-entries.ts";
 import type { Gathered } from "./claims.ts";
 import { incompleteResult, judge, unreachableResult } from "./judge-proof.ts";
+import { judgeStepDocument } from "./judge-step.ts";
 import type { CopyAddress, JudgeContext, JudgeResult } from "./judge-types.ts";
 import { emptyResultDetails } from "./verdict-precedence.ts";
 
@@ -13,6 +15,8 @@ import { emptyResultDetails } from "./verdict-precedence.ts";
 const maxEntries = 2000;
 /** The record's extracts are PDFs too. This many PDFs are tried. */
 const maxCandidates = 8;
+
+const notFound: JudgeResult = { verdict: "not_found", outcome: "not_found", contact: "reached", ...emptyResultDetails };
 
 export async function gatherCopyCode(address: CopyAddress, context: JudgeContext): Promise<Gathered> {
   const result = await judgeCopyCode(address, context).catch((error: unknown) => {
@@ -23,11 +27,15 @@ export async function gatherCopyCode(address: CopyAddress, context: JudgeContext
 }
 
 /** The copy is the first that was registered at or after the time in its code. Without a time, it is the newest. */
-async function judgeCopyCode({ register, record, issuedAt }: CopyAddress, context: JudgeContext): Promise<JudgeResult> {
+async function judgeCopyCode(
+  { register, record, issuedAt, order }: CopyAddress,
+  context: JudgeContext,
+): Promise<JudgeResult> {
   const { reached: connection, isTrusted } = checkNotary(await context.reach?.(), context.pins, context.trust);
   if (connection === undefined) return incompleteResult("not_asked", "not_asked");
   if ("error" in connection) return unreachableResult(connection.error.message);
   if (!isTrusted) return incompleteResult("other_keys", "other_keys");
+  if (order !== undefined) return judgeOrderCode(order, connection, context);
   const subject = recordSubject(register, record);
   const { entries, more } = await collectEntries(connection.notary, { subject }, maxEntries);
   const timeOf = (entry: (typeof entries)[number]): number => Date.parse(entry.issuedAt ?? entry.registeredAt) / 1000;
@@ -43,5 +51,18 @@ async function judgeCopyCode({ register, record, issuedAt }: CopyAddress, contex
   if (pdfs.length > maxCandidates) return incompleteResult("too_many", "reached");
   const behind = connection.status.behind ?? connection.answers?.behind;
   if (behind !== undefined) return incompleteResult("behind", "behind", String(behind));
-  return { verdict: "not_found", outcome: "not_found", contact: "reached", ...emptyResultDetails };
+  return notFound;
+}
+
+/** The code of an order's copy names the judge's document, and gets its verdict. */
+async function judgeOrderCode(text: string, connection: ConnectedNotary, context: JudgeContext): Promise<JudgeResult> {
+  const code = parseOrderCode(text);
+  if (code === undefined) return notFound;
+  const digest = decodeHex(code.hash);
+  const { steps = [], incomplete, behind } = (await connection.findPaper?.(digest, code.key)) ?? { incomplete: true };
+  if (behind !== undefined) return incompleteResult("behind", "behind", String(behind));
+  // The register gives the caption only for the right key.
+  const orderSteps = steps.filter(({ caption }) => caption !== undefined);
+  if (orderSteps.length > 0) return judgeStepDocument(orderSteps, digest, context);
+  return incomplete ? incompleteResult("indexing", "reached") : notFound;
 }

@@ -2,19 +2,30 @@
  * Asks the registers what has become of the record behind a paper. A release, a dispute, and the reason why a closed
  * record has changed are not in the log (docs/format/standing.md).
  */
+import { decodeHex } from "../../bytes.ts";
+import { findAddresses } from "../../document/pdf/find-addresses.ts";
 import { isAttestryError } from "../../errors.ts";
+import type { Content } from "../../recording/random-access-content.ts";
+import { orderCodeSubject, parseOrderCode } from "../../register/order-code.ts";
+import { closedSubject } from "../../register/record-subject.ts";
+import { parseProofFile } from "../../statement/proof-file.ts";
 import type { Report } from "../../verify/verify-report.ts";
-import type { PaperStep } from "../api-types.ts";
+import type { OrderStatus, PaperStep } from "../api-types.ts";
 import type { ConnectedNotary } from "../check-notary.ts";
 import type { Gathered } from "./claims.ts";
 import type { JudgeResult, RecordAnswer } from "./judge-types.ts";
+import { createReadPdf } from "./read-content.ts";
 import { downgrade, isGenuine } from "./verdict-precedence.ts";
 
-/** @param scanDigest the content's hash, if it is of a kind that a counter records */
+/**
+ * @param scanDigest the content's hash, if it is of a kind that a counter records
+ * @param content the file, if it is at hand
+ */
 export async function withRecordStandings(
   gathered: Gathered,
   scanDigest: Uint8Array | undefined,
   notary: ConnectedNotary,
+  content?: Content,
 ): Promise<Gathered> {
   const { claims, sources = [] } = gathered;
   const connection = askOnce(notary);
@@ -23,7 +34,7 @@ export async function withRecordStandings(
   const wasSearched = step ? isGenuine(step) : !claims.some(({ kind }) => kind === "named" || kind === "seal");
   const answers = new Map<JudgeResult, JudgeResult>();
   async function complete(result: JudgeResult, digest?: Uint8Array): Promise<JudgeResult> {
-    const completed = answers.get(result) ?? withAnswer(result, await findAnswer(result, connection, digest));
+    const completed = answers.get(result) ?? withAnswer(result, await findAnswer(result, connection, digest, content));
     answers.set(result, completed);
     return completed;
   }
@@ -46,7 +57,7 @@ function askOnce({ findPaper, findRecordStanding, hasCounter }: Registers): Regi
   const answers = new Map<string, ReturnType<NonNullable<typeof findRecordStanding>>>();
   return {
     ...(hasCounter && { hasCounter }),
-    ...(findPaper && { findPaper: (digest: Uint8Array) => (steps ??= findPaper(digest)) }),
+    ...(findPaper && { findPaper: (digest: Uint8Array, key?: string) => (steps ??= findPaper(digest, key)) }),
     ...(findRecordStanding && {
       findRecordStanding(register: string, record: string) {
         const answer = answers.get(`${register}/${record}`) ?? findRecordStanding(register, record);
@@ -70,6 +81,7 @@ async function findAnswer(
   result: JudgeResult,
   connection: Registers,
   scanDigest: Uint8Array | undefined,
+  content: Content | undefined,
 ): Promise<RecordAnswer | undefined> {
   const { report, behindSteps, contact, verdict } = result;
   if (report === undefined || !isGenuine(result)) return undefined;
@@ -80,7 +92,8 @@ async function findAnswer(
     const paper = recordOfPaper(report);
     if (paper !== undefined)
       return withLaterInstruments(await connection.findRecordStanding?.(paper.register, paper.record), report);
-    if (scanDigest === undefined || verdict !== "verified" || report.issuedBy?.capacity === "copy") return undefined;
+    if (report.issuedBy?.capacity === "copy") return content && (await findOrderStanding(result, content, connection));
+    if (scanDigest === undefined || verdict !== "verified") return undefined;
     return await findScanStanding(scanDigest, connection);
   } catch (error) {
     if (!isAttestryError(error)) throw error;
@@ -100,13 +113,33 @@ function withLaterInstruments(
   return isOutdated ? { ended: { reason: "replaced", at: change.at }, ...answer } : answer;
 }
 
-/** A document with a seal or a proof of its own may have been recorded too, and then struck or released. */
+/** A document with a seal or a proof of its own may have been recorded too, or be a court's order, and have ended since. */
 async function findScanStanding(digest: Uint8Array, connection: Registers): Promise<RecordAnswer | undefined> {
   if (connection.findPaper === undefined || (await connection.hasCounter?.()) === false) return undefined;
   const { steps, incomplete, behind } = await connection.findPaper(digest);
-  const recordings = steps.filter(({ name, salt }) => name === "record" || salt !== undefined);
+  const recordings = steps.filter(({ name, salt, order }) => name === "record" || (salt ?? order) !== undefined);
   if (recordings.length > 0) return recordStandingOfSteps(recordings);
   return incomplete || behind !== undefined ? { incomplete: true } : undefined;
+}
+
+/** The certified copy of an order has the standing of the judge's document. Only a code that its statement names counts. */
+async function findOrderStanding(
+  { report, proof }: JudgeResult,
+  content: Content,
+  connection: Registers,
+): Promise<RecordAnswer | undefined> {
+  if (report?.statement?.subject !== closedSubject || proof === undefined) return undefined;
+  const { statement } = parseProofFile(proof);
+  const code = await createReadPdf(content)((pdf) => {
+    for (const { address } of findAddresses(pdf)) {
+      const candidate = parseOrderCode(new URL(address).searchParams.get("order") ?? "");
+      if (candidate && statement.also?.includes(orderCodeSubject(candidate, statement.digest))) return candidate;
+    }
+    return undefined;
+  });
+  const answer = code && (await connection.findPaper?.(decodeHex(code.hash), code.key));
+  if (answer === undefined || answer.steps.length === 0) return undefined;
+  return { ...recordStandingOfSteps(answer.steps), ...(answer.behind !== undefined && { incomplete: true }) };
 }
 
 /** The record that an extract, certificate, credential or copy is about. Only the notary can use such a subject. */
@@ -122,6 +155,10 @@ function recordOfPaper({ statement, issuedBy }: Report): { register: string; rec
  * @param steps at least one
  */
 export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer {
+  const orderSteps = steps.filter(({ order }) => order !== undefined);
+  // One document may be filed in several orders. It holds while one of them does.
+  const orderStep = orderSteps.findLast(({ ended, isPending }) => !ended && !isPending) ?? orderSteps.at(-1);
+  if (orderStep?.order !== undefined) return recordStandingOfOrder(orderStep, orderStep.order);
   const disputed = steps.find((step) => step.disputed !== undefined)?.disputed;
   const incomplete = steps.some((step) => step.incomplete) && ({ incomplete: true } as const);
   const endings = steps.flatMap(({ ended: step }) => {
@@ -135,5 +172,17 @@ export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer
     ...(ending && endings.length === steps.length && { ended: ending }),
     ...(disputed && { disputed }),
     ...incomplete,
+  };
+}
+
+function recordStandingOfOrder({ ended, isPending, incomplete }: PaperStep, order: OrderStatus): RecordAnswer {
+  const { reason = "closed", registeredAt: at } = ended ?? {};
+  const { lastDay, endedOn } = order;
+  const when = reason === "expired" && lastDay !== undefined ? { lastDay } : endedOn && at && { at };
+  return {
+    order,
+    ...(ended && { ended: { reason, ...when } }),
+    ...(isPending && { isPending }),
+    ...(incomplete && { incomplete }),
   };
 }

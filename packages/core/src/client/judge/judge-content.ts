@@ -42,7 +42,11 @@ interface GatheredContent extends Gathered {
  */
 export async function judgeContent(exhibit: Exhibit, context: JudgeContext): Promise<JudgedContent> {
   const { details, ...gathered } = await gather(exhibit, context);
-  const options = { scanDigest: await findScanDigest(exhibit), attachments: details?.attachments };
+  const options = {
+    scanDigest: await findScanDigest(exhibit),
+    content: exhibit.content,
+    attachments: details?.attachments,
+  };
   const complete = mergeGathered(gathered, gatherChallenge(gathered, exhibit));
   return { ...(await conclude(complete, context, options)), ...details };
 }

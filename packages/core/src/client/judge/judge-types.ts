@@ -44,6 +44,8 @@ export interface PaperAddress extends Pick<PaperFacts, "register" | "record" | "
 export interface CopyAddress extends Pick<PaperFacts, "register" | "record"> {
   /** When the copy was made, in whole seconds since 1970. */
   readonly issuedAt?: number | undefined;
+  /** For a copy of a court's order: the value of `order` in the address. */
+  readonly order?: string | undefined;
 }
 
 /** Content, and what came with it. `nonce` and `audience` are what the presenter of a credential was asked to sign. */
@@ -206,7 +208,7 @@ export interface JudgeResult extends Partial<ContainerFindings> {
   readonly recordStanding?: RecordAnswer | undefined;
 }
 
-export type RecordAnswer = Omit<RecordStanding, "record">;
+export type RecordAnswer = Omit<RecordStanding, "record"> & Pick<PaperStep, "order">;
 
 /** The result of `judgeContent`: the verdict says whether the content is genuine, and the standing whether it holds. */
 export interface JudgedContent extends JudgeResult {

@@ -1,5 +1,6 @@
 /** Whether a paper holds today, as `decideStanding` says it (docs/format/standing.md). */
 import type { EndReason } from "../../statement/standing-marks.ts";
+import type { OrderStatus } from "../api-types.ts";
 
 /** Why, when and by whom a paper was ended. All but the reason may be unknown, or closed to the reader. */
 export interface Ending {
@@ -14,6 +15,8 @@ export interface Ending {
   readonly note?: string;
   /** For `expired`: the last day on which it held. */
   readonly lastDay?: string;
+  /** For a court's order. */
+  readonly order?: OrderStatus;
 }
 
 /**
@@ -40,6 +43,6 @@ export type UnknownCause =
 
 /** Whether a paper holds today. `disputed`: a register has recorded it, and another signer of it has withdrawn it. */
 export type Standing =
-  | { readonly state: "in_force"; readonly lastDay?: string }
+  | { readonly state: "in_force"; readonly lastDay?: string; readonly order?: OrderStatus }
   | ({ readonly state: "ended" | "disputed" } & Ending)
   | { readonly state: "unknown"; readonly cause: UnknownCause };

@@ -4,7 +4,7 @@
  */
 import { type Force, toEndReason } from "../../statement/standing-marks.ts";
 import type { LaterStatement, Report } from "../../verify/verify-report.ts";
-import type { VersionStatus } from "../api-types.ts";
+import type { OrderStatus, VersionStatus } from "../api-types.ts";
 import type { JudgedAttachment, JudgeResult, RecordAnswer } from "./judge-types.ts";
 import type { Ending, Standing, UnknownCause } from "./standing-types.ts";
 import { isGenuine, isWithdrawn } from "./verdict-precedence.ts";
@@ -67,15 +67,18 @@ function standingOfEntry(result: JudgeResult, context: StandingContext): Standin
   if (isWithdrawn(result)) return ended(endingOfWithdrawn(result, report));
   if (outcome !== "verified" && outcome !== "registered") return unknownStanding("unproven");
   const { force = "full", lastDay, endsAt } = report.record ?? {};
+  const order = result.recordStanding?.order;
   const hasExpired = lastDay !== undefined && context.now > (endsAt ?? endOfDayEverywhere(lastDay));
   return worstStanding([
     ...standingsOfRecord(result.recordStanding),
     ...(hasExpired ? [ended({ reason: "expired", lastDay })] : []),
     ...standingsOfForce(force),
     ...findDoubts(result, report, context).map(unknownStanding),
-    { state: "in_force", ...(lastDay !== undefined && { lastDay }) },
+    { state: "in_force", ...(lastDay !== undefined && { lastDay }), ...(order && { ...lastDayOf(order), order }) },
   ]);
 }
+
+const lastDayOf = ({ lastDay }: OrderStatus): { lastDay?: string } => (lastDay === undefined ? {} : { lastDay });
 
 const ended = (ending: Ending): Standing => ({ state: "ended", ...ending });
 
@@ -87,9 +90,9 @@ function standingsOfForce(force: Force): Standing[] {
 }
 
 function standingsOfRecord(answer: RecordAnswer | undefined): Standing[] {
-  const { ended: ending, disputed: dispute, isPending, incomplete, behind } = answer ?? {};
+  const { ended: ending, disputed: dispute, isPending, incomplete, behind, order } = answer ?? {};
   return [
-    ...(ending ? [ended(toEnding(ending))] : []),
+    ...(ending ? [ended({ ...toEnding(ending), ...(order && { order }) })] : []),
     ...(dispute ? [{ state: "disputed", ...toEnding(dispute) } as const] : []),
     ...(isPending ? [unknownStanding("pending")] : []),
     ...(incomplete || behind !== undefined ? [unknownStanding("register")] : []),

@@ -1,5 +1,6 @@
 /** Puts a paper's standing into words. */
 import type { EndReason } from "../../statement/standing-marks.ts";
+import type { OrderStatus } from "../api-types.ts";
 import type { Ending, Standing, UnknownCause } from "../judge/standing-types.ts";
 
 const endTexts: Readonly<Record<EndReason, string>> = {
@@ -23,6 +24,28 @@ const unknownTexts: { readonly [cause in UnknownCause]?: string } = {
 
 /** Undefined if there is nothing to add to the verdict. */
 export function describeStanding(standing: Standing): string | undefined {
+  const text = describeState(standing);
+  if (standing.state === "unknown" || standing.order === undefined) return text;
+  return [text ?? "The order is in force, and has no last day.", ...describeOrder(standing.order)].join(" ");
+}
+
+function describeOrder({ service, servedOn, extendedOn, amendedOn }: OrderStatus): string[] {
+  const served = servedOn === undefined ? "It was served" : `It was served on ${servedOn}`;
+  const services = {
+    none: "No service is on record.",
+    served: `${served}.`,
+    served_before_change: `${served}, but no service of its last change is on record.`,
+  };
+  return [
+    ...(extendedOn === undefined ? [] : [`The court extended it on ${extendedOn}, after this paper.`]),
+    ...(amendedOn === undefined
+      ? []
+      : [`The court amended it on ${amendedOn}, so its terms may differ from this paper.`]),
+    services[service],
+  ];
+}
+
+function describeState(standing: Standing): string | undefined {
   if (standing.state === "unknown") return unknownTexts[standing.cause];
   if (standing.state === "in_force") return standing.lastDay && `It is in force until the end of ${standing.lastDay}.`;
   if (standing.state === "ended") return `${endTexts[standing.reason]}${describeEnding(standing)}`;

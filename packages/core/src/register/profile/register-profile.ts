@@ -34,6 +34,9 @@ export const pageTextNames = [
   "reported-hint",
   "holder",
   "new-holder",
+  "search-intro",
+  "search-label",
+  "search-label-staff",
 ] as const;
 
 export interface Profile {

@@ -22,7 +22,7 @@ export async function withDeclaredValues(record: RegisterRecord): Promise<Regist
   const rules = await fetchRules(register);
   const [firstStep, secondStep] = record.steps;
   // Whoever decides a new record's next step, as a clerk seals an order, may read its first application too.
-  const isNew = rules.held.length === 0 && firstStep?.name !== "take-over" && secondStep === undefined;
+  const isNew = rules.held.length === 0 && !firstStep?.name.startsWith("take-over") && secondStep === undefined;
   const applicationNumber = declarationOf(record, rules) ?? (isNew ? firstStep?.application : undefined);
   if (applicationNumber === undefined) return record;
   const declaration = await registers.application(register, applicationNumber).catch((error: unknown) => {

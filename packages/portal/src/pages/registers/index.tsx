@@ -24,7 +24,7 @@ import { fetchRules, registers } from "./register-client.ts";
 import { dayBookHref, myRecordsHref, passkeyHref, readRoute, searchHref, workHref } from "./register-hrefs.ts";
 import { isDateRangeValid, readFilter, type SearchFilter, SearchFilters } from "./search-filters.tsx";
 import { SearchResults } from "./search-results.tsx";
-import { registerTitleOf, withRegisterTerms } from "./terms.ts";
+import { localizeText, registerTitleOf, withRegisterTerms } from "./terms.ts";
 import "../../style/registers.scss";
 
 export function Page({ words, route }: PageProps<RegisterWords>): VNode {
@@ -36,6 +36,7 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const filter = readFilter(query);
   const hasQuery = text !== "" || Object.keys(filter).length > 0;
   const isStaff = session !== undefined && hasPermissionIn(session, register, "register:read");
+  const { value: profiles } = useRemote(() => loadProfiles([register]), register);
   if (registerList?.length === 0)
     return (
       <div class="registers">
@@ -47,7 +48,9 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   return (
     <div class="registers">
       <h1>{namedRegister ? registerTitleOf(namedRegister) : words.title}</h1>
-      <p class="intro">{words.intro}</p>
+      <p class="intro">
+        {searchWordsOf(words, namedRegister && profiles?.find((one) => one.register === register)).intro}
+      </p>
       <RecoveryNotice register={namedRegister?.name} />
       {problem && (problem.code === "NOT_FOUND" ? <p>{words.search.noRegisters}</p> : <ProblemAlert error={problem} />)}
       {!registerList && !problem && <p role="status">{words.loading}</p>}
@@ -99,13 +102,14 @@ interface SearchFormProps {
 }
 
 function SearchForm({ words: registerWords, registerList, initialValues, isStaff }: SearchFormProps): VNode {
-  const { search: words } = registerWords;
   const { navigate } = useShell();
   const [values, setValues] = useState(initialValues);
   const hasCounter = useHasCounter(values.register);
   const { register, filter } = values;
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const { value: profiles } = useRemote(() => loadProfiles([register]), register);
+  const profile = profiles?.find((one) => one.register === register);
+  const words = searchWordsOf(registerWords, profile);
   const submit = (event: Event): void => {
     event.preventDefault();
     const isEmpty = values.text.trim() === "" && Object.keys(filter).length === 0;
@@ -126,14 +130,7 @@ function SearchForm({ words: registerWords, registerList, initialValues, isStaff
       <TextField
         id="record"
         label={isStaff || hasCounter ? words.textForStaff : words.text}
-        hint={
-          isStaff
-            ? describeStaffSearch(
-                words,
-                profiles?.find((profile) => profile.register === register),
-              )
-            : words.hint
-        }
+        hint={isStaff ? describeStaffSearch(words, profile) : words.hint}
         value={values.text}
         onInput={(text) => setValues({ ...values, text })}
       />
@@ -146,6 +143,21 @@ function SearchForm({ words: registerWords, registerList, initialValues, isStaff
       <SubmitButton label={words.submit} />
     </form>
   );
+}
+
+/** Only a register of land asks for parcels and addresses. A profile may have words of its own. */
+function searchWordsOf(
+  { intro, search }: RegisterWords,
+  profile: Profile | undefined,
+): RegisterWords["search"] & { readonly intro: string } {
+  const isLand = profile === undefined || profile.parts["parcels"] !== undefined || profile.stamp !== undefined;
+  const usual = { ...search, intro, ...(!isLand && search.withoutLand) };
+  return {
+    ...usual,
+    intro: localizeText(profile?.texts["search-intro"]) ?? usual.intro,
+    text: localizeText(profile?.texts["search-label"]) ?? usual.text,
+    textForStaff: localizeText(profile?.texts["search-label-staff"]) ?? usual.textForStaff,
+  };
 }
 
 function describeStaffSearch(words: RegisterWords["search"], profile: Profile | undefined): string {

@@ -55,21 +55,17 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
       await page.locator("#links").fill("land/KT1");
       await send(page, es);
       await page.getByText("KT1, Registro de la propiedad: bloqueada").waitFor();
-      await next("Sello");
+      await next("Registro por el secretario");
       await send(page, es);
-      await next("Modificación");
+      await next("Modificar");
       await page.locator("#set-text").fill("Hasta el 1 de marzo");
       await look(page, "order-vary-es");
-      await send(page, es, "Todavía sin decidir");
+      await send(page, es);
       await look(page, "order-varied-es");
-      late -= 25 * day; // nobody has objected
-      await page.getByRole("button", { name: "Otra persona aprueba en este dispositivo" }).click();
-      await page.getByRole("heading", { name: "Inscrito" }).waitFor();
-      await next("Suspensión");
-      await page.locator("#until").fill("2090-03-01");
+      await next("Suspender");
       await look(page, "order-stay-es");
       await send(page, es);
-      await next("Anulación");
+      await next("Anular");
       await send(page, es);
       await page.getByText("KT1, Registro de la propiedad: no está bloqueada").waitFor();
       await page.getByRole("link", { name: "Inscripción 17/26" }).click();

@@ -97,7 +97,10 @@ function SupportedStep({ words, step }: { words: VerifyWords["step"]; step: Pape
   return (
     <p>
       <strong>{words.registered(record, formatDay(day))}</strong>{" "}
-      {ended && ended.instrument === undefined && words[ended.isPartly ? "partly" : "ended"](formatDay(ended.day))}{" "}
+      {ended &&
+        !step.order &&
+        ended.instrument === undefined &&
+        words[ended.isPartly ? "partly" : "ended"](formatDay(ended.day))}{" "}
       <a href={`/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}`}>{words.open}</a>
     </p>
   );

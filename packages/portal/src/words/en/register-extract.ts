@@ -22,6 +22,8 @@ export const words = {
     heading: "There is no such extract",
     text: "The register has no such version of this record. Check the address, or scan the code again.",
   },
+  changedOrder:
+    "Only this extract is out of date. The order itself may still be in force: scan its certified copy, or ask the court.",
   registeredSince: "Registered since",
   doubts: {
     not_issued: {

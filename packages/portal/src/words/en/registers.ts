@@ -24,6 +24,13 @@ export const words = {
     hint: "Part of an address, or the beginning of a number, is enough.",
     textForStaff: "Number, parcel, place or name",
     hintForStaff: "A surname or part of an address is enough.",
+    withoutLand: {
+      intro: "Look up a record, as far as the law makes it public. You need no account.",
+      text: "Record number",
+      hint: "The beginning of a number is enough.",
+      textForStaff: "Number or name",
+      hintForStaff: "A surname, or the beginning of a number, is enough.",
+    },
     alsoSearched: (fields: string): string => `Also searched: ${fields}.`,
     submit: "Search",
     results: "Results",

@@ -22,6 +22,8 @@ export const words: typeof en = {
     heading: "No hay tal extracto",
     text: "El registro no tiene esa versión de la inscripción. Mire la dirección o vuelva a escanear el código.",
   },
+  changedOrder:
+    "Solo este extracto está desactualizado. La orden puede seguir vigente: escanee su copia certificada o consulte al tribunal.",
   registeredSince: "Inscrito desde entonces",
   doubts: {
     not_issued: {

@@ -24,6 +24,13 @@ export const words: typeof en = {
     hint: "Basta parte de una dirección o el comienzo de un número.",
     textForStaff: "Número, parcela, lugar o nombre",
     hintForStaff: "Basta un apellido o parte de una dirección.",
+    withoutLand: {
+      intro: "Busque una inscripción, en la medida en que la ley la hace pública. No necesita una cuenta.",
+      text: "Número de la inscripción",
+      hint: "Basta el comienzo de un número.",
+      textForStaff: "Número o nombre",
+      hintForStaff: "Basta un apellido o el comienzo de un número.",
+    },
     alsoSearched: (fields) => `También se busca en: ${fields}.`,
     submit: "Buscar",
     results: "Lo que se encontró",

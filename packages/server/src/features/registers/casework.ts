@@ -4,6 +4,7 @@
  */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationDocument, ApplicationState } from "@attestry/core/client";
+import { isExpunged } from "@attestry/core/internal/register";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { Hash, RegisterParty } from "@attestry/core/register";
 import {
@@ -109,6 +110,9 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
     const { viewer, clientIp } = request;
     const [application, { isParty }] = await requireVisibleApplication(request);
     const { instruments, applicant } = application.step;
+    const record = await context.reader.readRecord(request.register, application.step.record);
+    if (record !== undefined && isExpunged(rulesOf(request.register), record))
+      throw new AttestryError("POLICY_ERASED", `${record.number} is expunged, so it takes no documents.`);
     const hash = encodeHex(sha256(content));
     const isNamedInStep = instruments.includes(hash);
     const isRegistrar = viewer.roles.includes("officers");

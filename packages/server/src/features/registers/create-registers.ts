@@ -76,6 +76,7 @@ export function createRegisters(
   | "connectLedger"
   | "mailAlerts"
   | "createCounter"
+  | "createCourt"
   | "revokeExpired"
   | "numberGaps"
   | "keeper"
@@ -190,7 +191,7 @@ export function createRegisters(
     listLostNumbers: async (register, viewer) =>
       viewOf(register, viewer).seesInAllRecords(["record"]) ? listLostNumbers(context, register) : [],
     countSteps: async (register, query, viewer) => countSteps(context, viewOf(register, viewer), query),
-    findStepsByDocument: (hash, viewerOfRegister) => findStepsByDocument(context, hash, viewerOfRegister),
+    findStepsByDocument: (...query) => findStepsByDocument(context, ...query),
     listParcelInstruments: async (register, number, viewer) =>
       showParcelInstruments(withCachedSecrets(context), viewOf(register, viewer), number),
     showStanding: (register, number, viewer, readScanHash) =>

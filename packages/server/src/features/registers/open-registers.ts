@@ -17,6 +17,7 @@ import { createMailAlerts } from "./alerts/mail-alerts.ts";
 import { advanceInIsolation, reevaluatePending, reevaluateWaiting } from "./applications/advance-application.ts";
 import { createCounter } from "./counter/counter.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
+import { createCourt } from "./court/court.ts";
 import { createRegisters } from "./create-registers.ts";
 import { createRegisterLedgers } from "./ledger/register-ledgers.ts";
 import { createNumberGaps } from "./numbers/number-gaps.ts";
@@ -175,6 +176,7 @@ export async function openRegisters({
     listActions: async () => (await access?.actions.listAll()) ?? [],
     issuer,
     entryFinder: notary,
+    readBlindingSecret: state.blinding.readSecret,
     earlierIssuers,
     otherSearchKeys: upgrade?.legacySearchKeys,
     notaryParty,
@@ -262,6 +264,7 @@ export async function openRegisters({
     numberGaps,
     createCounter: (vault) => createCounter(context, notary, vault, recordChanges),
     keeper: { context, recordChanges },
+    createCourt: (vault) => createCourt(context, { notary, vault, subscribe: recordChanges.subscribe, logger }),
     revokeExpired,
     connectLedger: (registers, host) =>
       connectLedger({ context, logParty: partyOf(notary.signForLedger.publicKey), logger }, registers, host),

@@ -45,6 +45,7 @@ import type { Casework } from "./casework.ts";
 import type { Counter } from "./counter/counter.ts";
 import type { TermsEditor } from "./counter/counter-terms.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
+import type { Court, CourtVault } from "./court/court.ts";
 import type { ExportOptions } from "./import/export-records.ts";
 import type { ImportOptions, ImportResult } from "./import/import-records.ts";
 import type { NumberGaps } from "./numbers/number-gaps.ts";
@@ -117,8 +118,11 @@ export interface Registers extends OwnRecordService {
   readDayBook(register: string, query: DayBookQuery, viewer: Viewer): Promise<Shown<DayBook>>;
   /** @throws as `readDayBook` */
   countSteps(register: string, query: StepCountsQuery, viewer: Viewer): Promise<Shown<StepCounts>>;
-  /** @param hash SHA-256 of a document */
-  findStepsByDocument(hash: string, viewerOfRegister: ViewerOfRegister): Promise<DocumentSteps>;
+  /**
+   * @param hash SHA-256 of a document
+   * @param key from the code of an order's certified copy
+   */
+  findStepsByDocument(hash: string, viewerOfRegister: ViewerOfRegister, key?: string): Promise<DocumentSteps>;
   /** The public instruments that name a record's land. @throws NOT_FOUND */
   listParcelInstruments(
     register: string,
@@ -146,6 +150,8 @@ export interface Registers extends OwnRecordService {
   listLostNumbers(register: string, viewer: Viewer): Promise<LostNumbers[]>;
   /** @param vault where scans are stored */
   createCounter(vault: DocumentVault): Counter;
+  /** Also starts erasing expunged records. @param vault undefined if the notary stores no documents */
+  createCourt(vault: CourtVault | undefined): Court;
   /** For a feature that takes steps as the registers' keeper. What it shows must pass through a `RegisterView`. */
   readonly keeper: { readonly context: RegisterContext; readonly recordChanges: RecordChanges };
 

@@ -2,6 +2,7 @@
 
 import { recordStateOf } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
+import { sealKind } from "@attestry/core/internal/register";
 import { currencies, mayNameTaker, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Checkbox, toggleItem } from "../../../parts/checkbox.tsx";
@@ -19,6 +20,17 @@ export function EntryPart({ words, form, rules, draft, errors, updateDraft }: Fo
   // The form offers no expiry date for a kind of entry whose holder must approve some steps.
   const holderMustApprove = Object.values(rules.steps).some(({ needs }) => needs.flat().includes(entryKind));
   const isAssignment = form.rule.checks.includes("assigns"); // the entry keeps its terms
+  if (form.addableKinds.join() === sealKind)
+    return (
+      <div class="choices">
+        <Checkbox
+          isChecked={entryKind === sealKind}
+          onChange={(isOn) => updateDraft({ entryKind: isOn ? sealKind : "" })}
+        >
+          {formatTerm(terms.entries, sealKind)}
+        </Checkbox>
+      </div>
+    );
   return (
     <section aria-labelledby="entry">
       <h2 id="entry">{form.givers.length > 0 ? apply.optionalEntry : apply.entry}</h2>

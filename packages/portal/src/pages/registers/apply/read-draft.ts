@@ -2,6 +2,7 @@
 
 import { tidyText } from "@attestry/core";
 import { createChangeDraft } from "@attestry/core/internal/draft";
+import { isExtension, keepsOrders } from "@attestry/core/internal/register";
 import { endOfDay } from "@attestry/core/internal/time-zone";
 import {
   type Change,
@@ -39,6 +40,7 @@ export function readDraft(draft: ApplicationDraft, formContext: FormContext): Re
       .filter((id) => draft.endedEntryIds.includes(id))
       .map((entry): Change => ({ verb: "end", entry })),
   );
+  change.push(...(form.impliedChange ?? []));
   readEntry(builder); // comes after the entries that end, so that a new loan gets the rank of the loan that it pays off
   readParticulars(builder);
   if (form.canReorderCharges && draft.rankedChargeIds.length > 0)
@@ -46,7 +48,8 @@ export function readDraft(draft: ApplicationDraft, formContext: FormContext): Re
   readLinks(builder);
   // A step that can only set fields or add links may have an empty change, as when registering a birth or sealing an
   // order.
-  const mustChange = form.rule.change.some((allowed) => !/^(set(?! ranks)|link)/.test(allowed));
+  const mustChange =
+    form.impliedChange === undefined && form.rule.change.some((allowed) => !/^(set(?! ranks)|link)/.test(allowed));
   if (change.length === 0 && errors.size === 0 && mustChange && !form.closesRecord) errors.add("nothing");
   if (form.succession !== undefined) readSuccession(builder);
   else if (form.closesRecord) change.push({ verb: "close" });
@@ -59,7 +62,8 @@ function readParticulars({ form, draft, rules, record, change, errors, setField 
     const rule = rules.fields[field];
     if (value !== "") change.push(setField(field, value));
     if (rule === undefined) continue;
-    const isRequired = rule.required.includes(form.rule.to ?? "") && !record?.fields.some(({ name }) => name === field);
+    const isMissing = rule.required.includes(form.rule.to ?? "") && !record?.fields.some(({ name }) => name === field);
+    const isRequired = isMissing || (keepsOrders(rules) && isExtension(rules, form.rule));
     if (value === "" ? isRequired : findFieldProblem(rule, value, Date.now() / 1000, timeZone))
       errors.add(`field ${field}`);
   }

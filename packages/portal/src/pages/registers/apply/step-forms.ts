@@ -1,8 +1,23 @@
 /** Turns a rule file into form options. Every register's form is generated here, from its rule file and profile. */
 import type { RegisterRecord } from "@attestry/core/client";
 import { freezesLinks } from "@attestry/core/internal/draft";
-import { listProfileFields, type Profile } from "@attestry/core/internal/register";
-import { hidesLink, isByName, isNameField, isRepresented, type Rules, type StepRule } from "@attestry/core/register";
+import {
+  expungementKind,
+  impliedEntryOf,
+  keepsOrders,
+  listProfileFields,
+  type Profile,
+  sealKind,
+} from "@attestry/core/internal/register";
+import {
+  type Change,
+  hidesLink,
+  isByName,
+  isNameField,
+  isRepresented,
+  type Rules,
+  type StepRule,
+} from "@attestry/core/register";
 
 /** The parts of the form that a step needs. */
 export interface StepForm {
@@ -25,6 +40,8 @@ export interface StepForm {
   readonly addableKinds: readonly string[];
   /** Ids of the record's entries that can be ended. */
   readonly endableIds: readonly string[];
+  /** What the step does with entries, if there is nothing to choose. The form then does not ask. */
+  readonly impliedChange?: readonly Change[] | undefined;
   /** Particulars that can be changed. */
   readonly settableFields: readonly string[];
   /** Whether the order of the charges can be changed. */
@@ -56,12 +73,25 @@ export function findForms(rules: Rules, record: RegisterRecord | undefined, prof
     if (!rule.from.includes(state) || (record === undefined && rule.opens !== undefined)) return [];
     if (rule.needs.flat().every((need) => need === "keeper")) return []; // the notary takes it itself
     const form = formOf(name, rule, rules, record, profile);
+    if (keepsOrders(rules)) return orderFormsOf(form, rules, record);
     if (rule.checks.includes("assigns") && form.endableIds.length === 0) return [];
     const optionLists = [form.givers, form.addableKinds, form.endableIds, form.settableFields];
     const hasWork =
       form.opensRecord || form.closesRecord || form.canReorderCharges || optionLists.some((items) => items.length > 0);
     return hasWork || rule.change.length === 0 ? [form] : [];
   });
+}
+
+/** An order's terms are in the judge's document, so its steps need no further change. */
+function orderFormsOf(form: StepForm, rules: Rules, record: RegisterRecord | undefined): StepForm[] {
+  const kinds = record?.entries.map(({ kind }) => kind) ?? [];
+  const implied = impliedEntryOf(rules, form.rule);
+  if (kinds.includes(expungementKind)) return [];
+  if (implied === undefined) return [{ ...form, impliedChange: [] }];
+  const { verb, kind } = implied;
+  if (kind === sealKind && kinds.includes(sealKind) === (verb === "add")) return [];
+  const impliedChange: Change[] = verb === "add" ? [{ verb, kind }] : form.endableIds.map((entry) => ({ verb, entry }));
+  return [{ ...form, addableKinds: [], endableIds: [], impliedChange }];
 }
 
 function formOf(

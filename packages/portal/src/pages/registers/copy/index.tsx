@@ -24,6 +24,7 @@ import { CounterError } from "../counter/counter-error.tsx";
 import { LostNumbersPart } from "../counter/counter-part.tsx";
 import { PaperButtons } from "../counter/paper-buttons.tsx";
 import { Notice } from "../notice.tsx";
+import { OrderAnswer } from "../order/order-answer.tsx";
 import { isLostNumberError, registers } from "../register-client.ts";
 import { readRoute, recordHref } from "../register-hrefs.ts";
 import { StandingNotice } from "../standing-notice.tsx";
@@ -37,7 +38,17 @@ const fieldOf = (record: RegisterRecord | undefined, field: string): string | un
 
 const isUnknown = (error: unknown): boolean => hasCode("NOT_FOUND")(error) && !isLostNumberError(error);
 
-export function Page({ words, route }: PageProps<Words>): VNode {
+export function Page(props: PageProps<Words>): VNode {
+  const code = props.route.query.get("order");
+  const { register, number } = readRoute(props.route);
+  return code === null ? (
+    <InstrumentAnswer {...props} />
+  ) : (
+    <OrderAnswer register={register} number={number} code={code} />
+  );
+}
+
+function InstrumentAnswer({ words, route }: PageProps<Words>): VNode {
   const { register, number } = readRoute(route);
   const issued = route.query.get("issued");
   const copy = { register, record: number, issuedAt: issued === null ? undefined : Number(issued) };

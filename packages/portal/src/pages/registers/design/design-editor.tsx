@@ -83,7 +83,7 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
   };
   const { steps, states, officials, entries } = parseRules(texts.rules);
   const names = {
-    steps: Object.keys(steps).filter((step) => step !== "take-over"),
+    steps: Object.keys(steps).filter((step) => !step.startsWith("take-over")),
     states,
     offices: Object.keys(officials).filter((office) => office !== "keeper"),
     entries: Object.keys(entries),

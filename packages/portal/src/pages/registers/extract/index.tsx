@@ -5,6 +5,7 @@
 
 import { isAttestryError, type Verdict } from "@attestry/core";
 import type { RegisterRecord, Standing, VersionStatus } from "@attestry/core/client";
+import { freezesLinks } from "@attestry/core/internal/draft";
 import { standingOfVersion } from "@attestry/core/internal/standing";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -19,8 +20,8 @@ import type { VerifyResult } from "../../../verify/verify-messages.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
 import { LostNumbersPart } from "../counter/counter-part.tsx";
 import { Notice } from "../notice.tsx";
-import { fetchRules, isLostNumberError, registers } from "../register-client.ts";
 import { ParcelInstruments } from "../parcel-instruments.tsx";
+import { fetchRules, isLostNumberError, registers } from "../register-client.ts";
 import { readRoute, recordHref } from "../register-hrefs.ts";
 import { StandingNotice } from "../standing-notice.tsx";
 import { formatTerm, registerTitleOf } from "../terms.ts";
@@ -141,6 +142,9 @@ export function Page({ words, route }: PageProps<Words>): VNode {
           record={pageData.record}
           answeredAt={Math.floor(fetchedAt / 1000)}
         />
+      )}
+      {pageData && freezesLinks(pageData.rules) && standing?.state === "ended" && standing.reason === "replaced" && (
+        <p class="stopped">{words.changedOrder}</p>
       )}
       {paperResult?.paper && doubt === undefined && <ExtractFacts words={words} facts={paperResult.paper} />}
       {pageData?.record && doubt === undefined && <ParcelInstruments register={register} number={number} />}

@@ -2,6 +2,7 @@
 
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import { formatExactArea } from "@attestry/core/internal/format";
+import { keepsOrders } from "@attestry/core/internal/register";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page-props.ts";
@@ -11,7 +12,7 @@ import { LabeledRows } from "../../../parts/labeled-rows.tsx";
 import { RecordBody, RecordHeading } from "../../../parts/record-layout.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { readOwnPasskeys } from "../../../passkeys.ts";
-import { fetchSession, hasPermission, type Session } from "../../../session.ts";
+import { fetchSession, hasPermission, hasPermissionIn, type Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { CertificateButtons } from "../certificate-buttons.tsx";
@@ -19,6 +20,7 @@ import { CounterPart, LostNumbersPart, useHasCounter } from "../counter/counter-
 import { withDeclaredValues } from "../declaration.ts";
 import type { RegisterWords } from "../display-context.ts";
 import { FrozenRecords } from "../frozen-records.tsx";
+import { OrderCopyButtons } from "../order/order-copy-buttons.tsx";
 import { PassPrompt } from "../pass-prompt.tsx";
 import { createPeople } from "../people.ts";
 import { recordTitleOf } from "../record-title.ts";
@@ -138,7 +140,8 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
   );
   const hasSuccessors = version > 1 && successors.length > 0;
   const acceptsSteps =
-    rules === undefined || Object.values(rules.steps).some(({ from }) => from.includes(record.state));
+    rules === undefined ||
+    Object.values(rules.steps).some(({ from }) => from.includes(record.expiredFrom ?? record.state));
   const isPublic = rules !== undefined && isPublicRegister(rules);
   // In a register that is not public, a list may be empty only because its items are hidden, so the page must not say
   // "none".
@@ -168,6 +171,12 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
         actions={
           <>
             <CertificateButtons terms={terms} record={record} />
+            {staffSession &&
+              rules &&
+              keepsOrders(rules) &&
+              hasPermissionIn(staffSession, register, "register:decide") && (
+                <OrderCopyButtons record={record} rules={rules} session={staffSession} />
+              )}
             {acceptsSteps && (
               <p class="buttons">
                 <a class="usa-button" href={applyHref(register, number)}>

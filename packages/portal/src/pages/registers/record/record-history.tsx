@@ -100,7 +100,7 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
       {instruments.length > 0 && (
         <details class="registers__small">
           <summary>{labels.documents(instruments.length)}</summary>
-          {name !== "take-over" && (
+          {!name.startsWith("take-over") && (
             <p>
               <a href={applicationHref(register, application)}>{labels.storedDocuments}</a>
             </p>

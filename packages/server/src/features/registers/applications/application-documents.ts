@@ -242,7 +242,7 @@ export function createDocumentLister(vault: DocumentVault, application: Register
 export async function readDocument(
   vault: DocumentVault,
   application: RegisterApplication,
-  { sha256: hash, size, object = "" }: ApplicationDocument,
+  { sha256: hash, size, object = "" }: Pick<ApplicationDocument, "sha256" | "size" | "object">,
   actorName: string,
 ): Promise<Uint8Array> {
   const start = (await vault.readObject(object)).size - size;

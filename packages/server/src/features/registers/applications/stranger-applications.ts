@@ -4,7 +4,9 @@
  * stranger chose, they stay unlisted until an official or a holder signs. Officers can still see unlisted applications,
  * so nobody is turned away.
  */
+
 import { AttestryError } from "@attestry/core";
+import { canHideRecords } from "@attestry/core/internal/register";
 import {
   type Decision,
   isGranted,
@@ -103,8 +105,8 @@ export async function holdIfUnlisted(
 
 async function publishesApplicantText(context: ReadContext, step: Step): Promise<boolean> {
   const { rules } = context.ruleBook.current(step.register);
-  const { public: grants, confidentialBy } = rules.visibility;
-  if (confidentialBy !== undefined || !isGranted(grants, "application", step.name)) return false;
+  const { public: grants } = rules.visibility;
+  if (canHideRecords(rules) || !isGranted(grants, "application", step.name)) return false;
   return hasApplicantText(rules, step, await readRecordsForRights(context, rules, step));
 }
 

@@ -23,7 +23,7 @@ export function createRedrawnScans(memory: ScanMemory, maxBytes: number = 64 * 1
 }
 
 /** Each page is a job of its own, so that other people's jobs take turns with a long scan's. */
-async function drawPages(
+export async function drawPages(
   { pdf, pages, hasSeparatePages }: ParsedScan,
   hiddenAreas: readonly HiddenArea[],
   pdfWorker: PdfWorker,

@@ -3,6 +3,7 @@ import { isAttestryError, tidyText } from "@attestry/core";
 import type { OldHolder, OldRecord } from "@attestry/core/client";
 import type { Comparison } from "@attestry/core/internal/register";
 import { referenceLinkKind } from "@attestry/core/internal/register";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   type Change,
   encodeStep,
@@ -23,6 +24,7 @@ import type { CheckedSecrets } from "../store/state/checked-secrets.ts";
 import { importStepName } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { EncryptValue } from "./encrypt-ahead.ts";
+import { findImportStep, otherImportedStates } from "./imported-states.ts";
 import { parseEndTime } from "./table-record.ts";
 
 /** A record whose step the rules allow. */
@@ -66,9 +68,12 @@ export function createImportStepBuilder(
   const initialState = rules.steps[importStepName]?.to;
   const encryptedNamesByKey = new Map<RegisterParty, EncryptedSecret>();
   return async (record, encryptValue, header) => {
-    const { number, state = initialState, parcels } = record;
-    if (header === undefined && state !== initialState)
-      return { reason: "STATE", why: `it is ${state}; only records that are ${initialState} are imported` };
+    const { number, state = initialState ?? "", parcels, fields = {} } = record;
+    const stepName = header?.name ?? findImportStep(rules, state, fields, formatLocalDay(now(), timeZone ?? "UTC"));
+    if (stepName === undefined) {
+      const states = [initialState, ...otherImportedStates(rules)].join(" or ");
+      return { reason: "STATE", why: `it is ${state}; only records that are ${states} are imported` };
+    }
     const fault = findRecordFault({ now, timeZone }, rules, comparisons, record);
     if (fault !== undefined) return fault;
     const encryptedValues: EncryptedSecret[] = [];
@@ -84,7 +89,7 @@ export function createImportStepBuilder(
       rules: rules.hash,
       record: number,
       version: 0,
-      name: importStepName,
+      name: stepName,
       change,
       instruments: sourceFileHash === undefined ? [] : [sourceFileHash],
       applicant: notaryParty,

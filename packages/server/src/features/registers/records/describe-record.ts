@@ -1,7 +1,7 @@
 /** Describes a record for display, from the parts that the viewer is granted. Other values are not decrypted. */
 
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
-import { expiredState } from "@attestry/core/internal/register";
+import { expiredState, keepsOrders } from "@attestry/core/internal/register";
 import {
   type Grants,
   isGranted,
@@ -219,10 +219,12 @@ function describeStep(
   };
   // All steps that the viewer may not see look alike.
   if (!isGranted(grants, "step", name)) return { ...commonFields, name: "change", instruments: [] };
+  // The hash of an order's document stands for having the paper, even once the order is sealed.
+  const hidesHashes = !isGranted(grants, "entries") && keepsOrders(context.ruleBook.current(parsedStep.register).rules);
   return {
     ...commonFields,
     name,
-    instruments,
+    instruments: hidesHashes ? [] : instruments,
     ...describeRepresentation(context, parsedStep, registeredStep),
     ...(closed.length > 0 && { closed }),
     ...(opened.length > 0 && { opened }),

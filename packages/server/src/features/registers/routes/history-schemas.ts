@@ -253,6 +253,23 @@ const endingSchema = defineResource("RecordEnding", "Why, when and by whom, as f
   lastDay: Type.Optional(daySchema),
 });
 
+const optionalDay = (description: string): TSchema => Type.Optional({ ...daySchema, description });
+const orderStatusSchema = defineResource(
+  "OrderStatus",
+  "What the holder of a court order's paper learns of the order",
+  {
+    service: Type.Union(
+      ["none", "served", "served_before_change"].map((service) => Type.Literal(service)),
+      { description: "Whether service is on record, and whether the court has changed the order since" },
+    ),
+    servedOn: optionalDay("The day of the last service"),
+    lastDay: optionalDay("The order's last day in force, as the court last set it"),
+    extendedOn: optionalDay("The day of the last extension after this paper"),
+    amendedOn: optionalDay("The day of the last other change after this paper"),
+    endedOn: optionalDay("The day on which the order was stayed, vacated or closed"),
+  },
+);
+
 export const recordStandingSchema: TSchema = defineResource("RecordStanding", "What has become of a record", {
   record: Type.String(),
   ended: Type.Optional(endingSchema),
@@ -270,6 +287,11 @@ export const recordStandingSchema: TSchema = defineResource("RecordStanding", "W
 const registeredStepFields = { application: uintSchema, name: Type.String(), registeredAt: timeSchema, day: daySchema };
 
 export const paperParams: TSchema = Type.Object({ sha256: hashSchema }, strict);
+export const paperQuery: TSchema = Type.Object({
+  key: Type.Optional(
+    Type.String({ pattern: "^[0-9a-f]{32}$", description: "32 hexadecimal digits, from an order's certified copy" }),
+  ),
+});
 export const paperResponse: TSchema = Type.Object({
   steps: Type.Array(
     defineResource("PaperStep", "A registered step that has a paper among its documents", {
@@ -293,6 +315,13 @@ export const paperResponse: TSchema = Type.Object({
         ),
       ),
       disputed: Type.Optional(endingSchema),
+      order: Type.Optional(orderStatusSchema),
+      caption: Type.Optional(
+        Type.Array(Type.Object({ name: Type.String(), value: Type.String() }), {
+          description: "For the key of an order's certified copy: the fields that it prints",
+        }),
+      ),
+      isPending: optionalFlag("The order is not in force yet"),
       incomplete: optionalFlag("The register cannot tell whether its effect has ended"),
     }),
   ),

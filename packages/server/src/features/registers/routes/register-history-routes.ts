@@ -122,14 +122,15 @@ export function addHistoryRoutes(app: FastifyInstance, registers: Registers): vo
       registers.countSteps(request.params.register, request.query, await viewerOf(registers, request)),
   });
 
-  app.get<{ Params: { sha256: string } }>("/v1/papers/:sha256", {
+  app.get<{ Params: { sha256: string }; Querystring: { key?: string } }>("/v1/papers/:sha256", {
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "The registered steps behind which a paper stands",
       description: "Takes the file's SHA-256. At most 8 steps, of those that the caller may see.",
       params: schemas.paperParams,
+      querystring: schemas.paperQuery,
       response: { 200: schemas.paperResponse },
     },
-    handler: (request) => registers.findStepsByDocument(request.params.sha256, viewerIn(request)),
+    handler: (request) => registers.findStepsByDocument(request.params.sha256, viewerIn(request), request.query.key),
   });
 }

@@ -18,6 +18,7 @@ import { addCourtOrderRoutes } from "./court-order-routes.ts";
 import { addDataRoutes } from "./data-routes.ts";
 import { addMailAlertRoutes } from "./mail-alert-routes.ts";
 import { addNewsRoutes } from "./news-routes.ts";
+import { addOrderCopyRoute } from "./order-copy-route.ts";
 import { addOwnRecordRoutes } from "./own-record-routes.ts";
 import { addProfileRoutes } from "./profile-routes.ts";
 import { addRecordRoutes } from "./record-routes.ts";
@@ -44,6 +45,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   if (context.vault !== undefined) await addCaseworkRoutes(app, registers, registers.createCasework(context.vault));
   const counter = context.vault && registers.createCounter(context.vault);
   if (counter !== undefined) await addCounterRoutes(app, counter, context.publicUrl);
+  addOrderCopyRoute(app, registers.createCourt(context.vault), context.publicUrl);
   addStandingRoute(app, registers, counter);
   addNewsRoutes(app, registers, context);
   addMailAlertRoutes(app, registers);

@@ -52,7 +52,9 @@ export function proposeRules(
       throw new AttestryError("MALFORMED_RULES", `The rule file cannot be used: amend: ${reason}.`);
     }
     const currentRules = registerExists(writeLock, register) ? ruleBook.current(register).rules : undefined;
-    if (currentRules !== undefined) checkContinuity(currentRules, nextRules);
+    // An unused register has no entries. So it takes a file that was written for an earlier version of its template.
+    const isUnused = ruleBook.history(register).length === 0 && currentRules?.ledger === undefined;
+    if (currentRules !== undefined) checkContinuity({ ...currentRules, ...(isUnused && { entries: {} }) }, nextRules);
     const preparedText = ruleBook.prepareNextVersion(register, text);
     if (currentRules?.ledger !== undefined) checkSameOrder(ruleBook.history(register), parseRules(preparedText));
     return propose(writeLock, register, preparedText, announce);

@@ -2,7 +2,7 @@
 
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationWarning, RegisterValue } from "@attestry/core/client";
-import { findRequiredApprovers, hasCounterSteps } from "@attestry/core/internal/register";
+import { canHideRecords, findRequiredApprovers, hasCounterSteps } from "@attestry/core/internal/register";
 import {
   coversDecisions,
   type Grants,
@@ -74,8 +74,7 @@ export async function findRelation(
   const { step, state, approvals } = application;
   const records = viewer.parties.length === 0 ? [] : await readRecordsForRights(context, rules, step);
   // If records can be made confidential, no application is public: any one may be a request for confidentiality.
-  const publicGrants =
-    rules.visibility.confidentialBy === undefined ? await readPublicGrantsOnStep(context, rules, step) : [];
+  const publicGrants = canHideRecords(rules) ? [] : await readPublicGrantsOnStep(context, rules, step);
   const grants = [
     ...publicGrants,
     ...viewerGrantsOf(rules, viewer, isPartyToAllRecords(viewer, step, records) ? records : []),

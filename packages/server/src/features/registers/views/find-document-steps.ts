@@ -1,7 +1,7 @@
 /** Finds the registered steps that a document supports. A hidden step is treated as if it did not exist. */
 import { encodeBase64Url } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
-import { endReasonOfStep, forceOf, hasCounterSteps } from "@attestry/core/internal/register";
+import { endReasonOfStep, forceOf, hasCounterSteps, keepsOrders } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   type Grants,
@@ -12,6 +12,7 @@ import {
   recordsOf,
 } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { isOrderDocumentStep } from "../court/order-status.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
 import { fieldsSetBy } from "../records/earlier-fields.ts";
@@ -23,6 +24,7 @@ import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import { findInstrumentEnding } from "./instrument-ending.ts";
+import { showOrderPaper } from "./order-paper-view.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./register-view.ts";
 
 /** One deed may be for several titles, and the file of an import supports thousands of steps. */
@@ -41,11 +43,13 @@ export interface DocumentSteps {
  * Oldest first, in each register. If damage may hide a step, every empty result is flagged as incomplete. So the
  * result neither denies that a step exists nor reveals which document has a hidden one.
  * @param viewerIn an account's roles may count in one register only
+ * @param key from the code of an order's certified copy
  */
 export async function findStepsByDocument(
   context: ReadContext,
   hash: Hash,
   viewerIn: (register: string) => Promise<Viewer>,
+  key?: string,
 ): Promise<DocumentSteps> {
   const { searchIndex, ruleBook } = context;
   const { mismatches } = context.issuer.notaryState.log;
@@ -62,11 +66,15 @@ export async function findStepsByDocument(
     );
     const entries = searchIndex.find([keys], { maxCount: maxCandidates });
     for (const candidate of await searchIndex.readLoggedStepsAt(entries)) {
-      const pendingStep = steps.length < maxSteps ? describeStep(context, view, candidate, hash, scan) : undefined;
+      if (steps.length >= maxSteps) break;
+      const pendingStep =
+        keepsOrders(view.rules) && isOrderDocumentStep(view.rules, candidate)
+          ? showOrderPaper(context, view, candidate, hash, key)
+          : describeStep(context, view, candidate, hash, scan);
       // Damage is an error only for those who may know of every step.
       const step = await (view.seesInAllRecords(["record", "step"])
         ? pendingStep
-        : pendingStep?.catch(skipMismatch(undefined)));
+        : pendingStep.catch(skipMismatch(undefined)));
       if (step !== undefined) steps.push(step);
     }
     if (requiredItemKinds.some((kind) => mismatches.has({ register, kind }))) hasNoMismatch = false;

@@ -18,7 +18,7 @@ import type {
   RegisterRecord,
   RegisterSummary,
 } from "@attestry/core/client";
-import { hasCounterSteps } from "@attestry/core/internal/register";
+import { canHideRecords, hasCounterSteps } from "@attestry/core/internal/register";
 import {
   type Grants,
   isGranted,
@@ -156,7 +156,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     findRelation(context, rules, viewer, application);
 
   /** The viewer's grants for every record, confidential or not. */
-  const universalGrants = rules.visibility.confidentialBy === undefined ? grants : viewerGrants;
+  const universalGrants = canHideRecords(rules) ? viewerGrants : grants;
   const seesInAllRecords: RegisterView["seesInAllRecords"] = (parts) =>
     parts.every((part) => isGranted(universalGrants, part));
   const hideDamage = <T>(part: "record" | "application", read: Promise<T>): Promise<T | undefined> =>

@@ -2,7 +2,7 @@
 
 import { AttestryError, tidyText } from "@attestry/core";
 import type { FoundRecord, LinkingRecord, SearchFilter } from "@attestry/core/client";
-import { hasCounterSteps, normalizeRecordNumber } from "@attestry/core/internal/register";
+import { canHideRecords, hasCounterSteps, normalizeRecordNumber } from "@attestry/core/internal/register";
 import { isDay, isGranted, type RecordState } from "@attestry/core/register";
 import { matchParcel } from "../fields/names/parcel-numbers.ts";
 import { isLocationField } from "../fields/place-fields.ts";
@@ -60,7 +60,7 @@ export async function createRecordSearch(
 ): Promise<RecordSearch> {
   const { rules, viewer } = view;
   // A confidential record must not be found by a field that is public in other records.
-  const grants = rules.visibility.confidentialBy === undefined ? view.grants : viewerGrantsOf(rules, viewer);
+  const grants = canHideRecords(rules) ? viewerGrantsOf(rules, viewer) : view.grants;
   return { register: rules.register, text, grants, fields: await readSearchedFields(context, rules.register) };
 }
 

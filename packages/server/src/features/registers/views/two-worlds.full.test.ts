@@ -31,7 +31,7 @@ const secrets = drawSecrets(seed);
 
 const records: Readonly<Record<string, readonly string[]>> = {
   births: ["B1", "B3", "B5"],
-  "court-orders": ["JV-17", "JV-17a", "C-1", "C-2"],
+  "court-orders": ["JV-17", "JV-17a", "PO-JV-17", "EX-JV-17", "C-1", "C-2"],
   land: ["1", "2"],
 };
 const note: Change = { verb: "set", field: "note", digest: "3".repeat(64) };
@@ -58,7 +58,7 @@ interface Audience {
   readonly token?: string;
 }
 
-test("adoptions, confidential orders, names and reasons affect no response to a client without access", async (t) => {
+test("adoptions, sealed and confidential orders, names and reasons affect no response to a client without access", async (t) => {
   t.diagnostic(`ATTESTRY_TEST_SEED=${seed}`);
   // The clock stands still, so that nothing expires or falls into another interval in just one of the worlds.
   let time = Date.now();
@@ -84,9 +84,9 @@ test("adoptions, confidential orders, names and reasons affect no response to a 
       register: Object.keys(records),
       number: [...new Set([...(records[register] ?? []), "JV-17"])],
       record: records[register],
-      application: register === "births" ? upTo(9, 3) : upTo(register === "land" ? 7 : 4),
+      application: register === "births" ? upTo(9, 3) : upTo(register === "land" ? 7 : 10),
       version: upTo(2),
-      q: ["B", "JV", "C", secrets[0].name],
+      q: ["B", "JV", "PO", "EX", "C", secrets[0].name],
       ...(register !== "" && { role: ["holder"], kind: ["replace", "make"], from: ["2020-01-01"] }),
       holder: [secrets[0].name],
       state: ["waiting", "registered", "refused"],

@@ -1,6 +1,8 @@
 /**
- * Decides whether a court has made a record confidential, by the field that the rule file names under `confidentialBy`.
+ * Decides whether a court has made a record confidential, by a seal, or by the field that the rule file names under
+ * `confidentialBy`.
  */
+import { isSealed } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { withholdRestricted } from "./restricted-kinds.ts";
@@ -10,8 +12,9 @@ export type Confidentiality = "no" | "content" | "existence";
 
 /** A value that is misspelt or erased counts as "existence", the strictest level. @throws UNAVAILABLE_MISMATCH */
 export async function confidentialityOf(context: ReadContext, record: RecordState): Promise<Confidentiality> {
-  const { confidentialBy } = context.ruleBook.current(record.register).rules.visibility;
-  const field = record.fields.find(({ name }) => name === confidentialBy);
+  const { rules } = context.ruleBook.current(record.register);
+  if (isSealed(rules, record)) return "existence";
+  const field = record.fields.find(({ name }) => name === rules.visibility.confidentialBy);
   if (field === undefined) return "no";
   const findOpening = await (await context.loadSecrets()).decryptAll([field.digest], undefined, [record]);
   const value = findOpening(field.digest)?.value.trim().toLowerCase();

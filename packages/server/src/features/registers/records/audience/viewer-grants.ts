@@ -1,4 +1,5 @@
 /** Finds the audiences of a rule file that a viewer belongs to, and their grants. */
+import { isSealed, seesSealed } from "@attestry/core/internal/register";
 import {
   coversDecisions,
   type Grants,
@@ -14,16 +15,25 @@ import {
 } from "@attestry/core/register";
 import type { Viewer } from "./viewer.ts";
 
-/** The grants of the viewer's roles, offices and rights in these records, without the public's grants. */
+/**
+ * The grants of the viewer's roles, offices and rights in these records, without the public's grants. If one of
+ * the records is sealed, only the audiences count that see sealed records.
+ */
 export function viewerGrantsOf(rules: Rules, viewer: Viewer, records: readonly RecordState[] = []): Grants {
   const { visibility } = rules;
-  return [
-    ...viewer.roles.flatMap((role) => visibility[role]),
+  const audiences = [
+    ...viewer.roles.map((role) => visibility[role]),
     ...Object.entries(visibility.offices).flatMap(([office, grants]) =>
-      holdsOffice(rules, viewer, office) ? grants : [],
+      holdsOffice(rules, viewer, office) ? [grants] : [],
     ),
-    ...(isRecordParty(viewer, records) ? visibility.recordParties : []),
+    ...(isRecordParty(viewer, records) ? [visibility.recordParties] : []),
   ];
+  return (records.some((record) => isSealed(rules, record)) ? audiences.filter(seesSealed) : audiences).flat();
+}
+
+/** Whether the record is sealed, and the viewer is not among those who still see it. */
+export function isSealedFrom(rules: Rules, viewer: Viewer, record: RecordState): boolean {
+  return isSealed(rules, record) && !seesSealed(viewerGrantsOf(rules, viewer, [record]));
 }
 
 /** Whether the viewer may know of every record of the register. */

@@ -1,7 +1,7 @@
 /** The statements with which a register ends its own papers (docs/format/standing.md). */
 import { sha256 } from "@attestry/core";
 import { type EndReason, outdatedContentType, standingSubjects } from "@attestry/core/internal/proofs";
-import { forceOf } from "@attestry/core/internal/register";
+import { canHideRecords, forceOf } from "@attestry/core/internal/register";
 import { isGranted, type Rules, recordSubject } from "@attestry/core/register";
 import type { EventKind } from "../../../../access/notary-issuer.ts";
 import type { StoredExtract } from "../register-store.ts";
@@ -34,8 +34,8 @@ export const hasEnded = (rules: Rules, state: string): boolean => !["full", "pen
 
 /** Why the papers of a record end that a step has left in this state. The log is public, so a closed one only "has changed". */
 export function publicEndingOf(rules: Rules, state: string): PaperEnding {
-  const { public: grants, confidentialBy } = rules.visibility;
-  const isPublic = confidentialBy === undefined && isGranted(grants, "record") && isGranted(grants, "state", state);
+  const { public: grants } = rules.visibility;
+  const isPublic = !canHideRecords(rules) && isGranted(grants, "record") && isGranted(grants, "state", state);
   const force = isPublic ? forceOf(rules, state) : "full";
   return force === "full" || force === "pending" ? replaced : { reason: force };
 }

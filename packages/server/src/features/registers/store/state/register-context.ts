@@ -34,6 +34,8 @@ export interface ReadContext {
   readonly strangerQuota: StrangerQuota;
   readonly issuer: NotaryIssuer;
   readonly entryFinder: Pick<Notary, "find" | "statusesOf">;
+  /** A secret of the registers that is never replaced. Undefined until one of them has changed. */
+  readBlindingSecret(): Promise<Uint8Array | undefined>;
   /** Asked for each key that signs a request. @throws as `PrincipalCheck.checkMayAct` */
   checkKeyMayAct(party: RegisterParty): Promise<void>;
   /** As `ActionLog.listAll`. */

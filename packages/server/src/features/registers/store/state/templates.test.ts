@@ -28,13 +28,16 @@ test("each template means the same under another name", () => {
     checkProfile({ ...parseProfile(texts.profile), register: "vital", comparisons }, renamed);
     const { register, hash, draft, terms, ownRules } = original;
     assert.deepEqual({ ...renamed, register, hash, draft, terms, ownRules }, original, name);
-    assert.equal(Object.keys(comparisons).length > 0, ["births", "deaths", "marriages", "licenses"].includes(name));
+    assert.equal(
+      Object.keys(comparisons).length > 0,
+      ["births", "court-orders", "deaths", "marriages", "licenses"].includes(name),
+    );
   }
 });
 
 test("only the templates that cannot do without newer rules need a new verifier", () => {
   const newer = [...loadTemplates().values()].filter(({ rules }) => needsNewVerifier(rules));
-  assert.equal(newer.map(({ name }) => name).join(), "land,deaths,licenses,marriages");
+  assert.equal(newer.map(({ name }) => name).join(), "land,court-orders,deaths,licenses,marriages");
 });
 
 test("no source file of core, the server or the command knows a register by its name", () => {

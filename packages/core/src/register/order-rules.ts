@@ -1,0 +1,57 @@
+/** What the steps of a court's register of orders mean for an order's papers (docs/format/standing.md#court-orders). */
+import { refuseStep } from "./refusal-reasons.ts";
+import { allows, type Rules, type StepRule } from "./register-rules.ts";
+import type { Step } from "./register-step.ts";
+import { hasSealing } from "./sealing.ts";
+
+/** The kind of entry, and the field with its day, that say that the order was served. */
+export const serviceKind = "service";
+export const servedOnField = "served-on";
+
+/** The fields that identify an order, as its certified copy prints them. */
+export const captionFields: readonly string[] = [
+  "court",
+  "case-number",
+  "petitioner",
+  "respondent",
+  "judge",
+  "order-type",
+  "entered-on",
+];
+
+/** Whether the register's records are orders that expire and can be sealed, and so answer to their papers' holders. */
+export function keepsOrders(rules: Rules): boolean {
+  return rules.expires !== undefined && serviceKind in rules.entries && hasSealing(rules);
+}
+
+/** Whether the step's document is the order itself, or changes its terms. One that stays, ends or seals it is not. */
+export function statesTerms(rules: Rules, rule: StepRule | undefined): boolean {
+  // The notary's own steps rest on an office's whole table.
+  if (rule?.instrument !== true || rule.needs.flat().includes("keeper")) return false;
+  return rule.change.length === 0 || allows(rule, "set", "text") || allows(rule, "set", rules.expires);
+}
+
+/** Whether the step can change the order's last day, and nothing else. */
+export function isExtension({ expires }: Rules, rule: StepRule | undefined): boolean {
+  return rule?.change.join() === `set ${expires}`;
+}
+
+/**
+ * The entry that a step of an order adds or ends, if that is all that it can do with entries. Forms and commands fill
+ * it in, since there is nothing to choose.
+ */
+export function impliedEntryOf(
+  rules: Rules,
+  { change }: StepRule,
+): { readonly verb: "add" | "end"; readonly kind: string } | undefined {
+  const [only, second] = change.filter((allowed) => !allowed.startsWith("set "));
+  const [, verb, kind] = /^(add|end) (.+)$/.exec(only ?? "") ?? [];
+  if (second !== undefined || kind === undefined || !keepsOrders(rules)) return undefined;
+  return { verb: verb === "add" ? "add" : "end", kind };
+}
+
+/** An extension without a day would leave the order to expire. @throws Refused */
+export function checkExtension(rules: Rules, rule: StepRule, { change }: Step): void {
+  if (change.length === 0 && isExtension(rules, rule) && keepsOrders(rules))
+    refuseStep("CHANGE", `An extension must set the new last day, "${rules.expires}".`);
+}

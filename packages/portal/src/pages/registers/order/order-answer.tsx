@@ -1,0 +1,70 @@
+/** The page behind the QR code of an order's certified copy. An officer needs only the phone's first screen. */
+import { choiceLabel, profileLabelOf } from "@attestry/core/internal/register";
+import type { VNode } from "preact";
+import { AgencyContact } from "../../../parts/agency-contact.tsx";
+import { LabeledRows } from "../../../parts/labeled-rows.tsx";
+import { appearanceOf } from "../../../parts/verdict-headline.ts";
+import { loadProfiles } from "../../../profiles.ts";
+import { useShell } from "../../../shell.ts";
+import { useRemote } from "../../../use-remote.ts";
+import { loadTrustInput } from "../../../verify/trust-store.ts";
+import { requestVerification } from "../../../verify/verifier.ts";
+import { Notice } from "../notice.tsx";
+import { OrderNotes } from "./order-notes.tsx";
+import { orderHeadlineOf, useOrderWords } from "./order-words.ts";
+
+interface OrderAnswerProps {
+  readonly register: string;
+  readonly number: string;
+  /** The value of `order` in the address. */
+  readonly code: string;
+}
+
+export function OrderAnswer({ register, number, code }: OrderAnswerProps): VNode {
+  const { language } = useShell();
+  const { words, formatDay } = useOrderWords();
+  const copy = { register, record: number, order: code };
+  const { value: result, problem } = useRemote(
+    () => requestVerification({ notary: location.origin, trust: loadTrustInput(), copy }),
+    code,
+  );
+  const { value: [profile] = [] } = useRemote(() => loadProfiles([register]), register);
+  const standing = result?.standing ?? (problem && ({ state: "unknown", cause: "unanswered" } as const));
+  // Anybody can write any number into the address, so the page shows only the one that the register gives.
+  const steps = result?.verdict === "verified" ? (result.behindSteps ?? []) : [];
+  const step = steps.findLast(({ record }) => record === number) ?? steps.at(-1);
+  const rows = (step?.caption ?? []).map(({ name, value }) => ({
+    label: profileLabelOf(profile, "fields", name, language),
+    value: name === "entered-on" ? formatDay(value) : choiceLabel(profile, name, value, language),
+  }));
+  const headline = standing && orderHeadlineOf(words, standing, formatDay);
+  return (
+    <div class="registers answer" data-standing={standing?.state}>
+      <h1>
+        <bdi>{step === undefined ? words.unnumberedHeading : words.heading(step.record)}</bdi>
+      </h1>
+      <div role="status">
+        {standing && headline ? (
+          <Notice {...appearanceOf({ outcome: "verified", standing })} heading={headline.title}>
+            <p>{headline.sentence}</p>
+            {standing.state !== "unknown" && standing.order && <OrderNotes order={standing.order} />}
+          </Notice>
+        ) : (
+          <p>{words.loading}</p>
+        )}
+      </div>
+      {rows.length > 0 && (
+        <>
+          <h2>{words.compare}</h2>
+          <LabeledRows rows={rows} />
+        </>
+      )}
+      {standing && (
+        <p>
+          {words.host(location.host)} {words.otherFiles}
+        </p>
+      )}
+      <AgencyContact />
+    </div>
+  );
+}

@@ -1,0 +1,74 @@
+/** Buttons by which a clerk issues the certified copy of each of an order's documents, the newest first. */
+import type { RegisterRecord } from "@attestry/core/client";
+import { isExpunged, statesTerms } from "@attestry/core/internal/register";
+import type { Rules } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
+import { ProblemAlert } from "../../../parts/problem-alert.tsx";
+import { formatIsoDate } from "../../../parts/time.tsx";
+import type { Session } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
+import { useAction } from "../../../use-action.ts";
+import { createRegistersClient } from "../register-client.ts";
+import { useOrderWords } from "./order-words.ts";
+
+interface OrderCopyButtonsProps {
+  readonly record: RegisterRecord;
+  readonly rules: Rules;
+  readonly session: Session;
+}
+
+export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsProps): VNode | null {
+  const { language } = useShell();
+  const { copy: words } = useOrderWords().words;
+  const { busy, error, run } = useAction();
+  const [objectUrl, setObjectUrl] = useState<string>();
+  useEffect(() => () => objectUrl && URL.revokeObjectURL(objectUrl), [objectUrl]);
+  const { register, number, steps, entries } = record;
+  if (isExpunged(rules, { entries: entries.map(({ id, kind }) => ({ id, kind })) })) return null;
+  const timeByHash = new Map(
+    steps
+      .filter(({ name }) => statesTerms(rules, rules.steps[name]))
+      .flatMap(({ instruments, registeredAt }) => instruments.map((hash) => [hash, registeredAt] as const)),
+  );
+  const issue = (hash: string): Promise<boolean> =>
+    run(async () => {
+      setObjectUrl(undefined);
+      const pdf = await createRegistersClient(session).orderCopy(register, number, language, hash);
+      setObjectUrl(URL.createObjectURL(new Blob([pdf as BlobPart], { type: "application/pdf" })));
+    });
+  const ownProblems = new Map([
+    ["NOT_FOUND", words.missing],
+    ["MALFORMED_REQUEST", words.unreadable],
+  ]);
+  const ownProblem = error && ownProblems.get(error.code);
+  const name = `order-${number}`.replaceAll(/[^\p{L}\p{N}.-]+/gu, "-");
+  return (
+    <>
+      {ownProblem ? (
+        <p class="stopped" role="alert">
+          {ownProblem}
+        </p>
+      ) : (
+        error && <ProblemAlert error={error} />
+      )}
+      <div class="buttons">
+        {[...timeByHash].reverse().map(([hash, time]) => (
+          <Button
+            key={hash}
+            label={timeByHash.size === 1 ? words.issue : words.issueOf(formatIsoDate(time, language) ?? time)}
+            disabled={busy}
+            onClick={() => issue(hash)}
+          />
+        ))}
+        {objectUrl !== undefined && (
+          <a class="usa-button" href={objectUrl} download={`${name}.pdf`}>
+            {words.save}
+          </a>
+        )}
+      </div>
+      <p role="status">{busy && words.busy}</p>
+    </>
+  );
+}

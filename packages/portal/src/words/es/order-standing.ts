@@ -1,0 +1,42 @@
+/** Spanish words for what has become of a court's order. */
+import type { words as en } from "../en/order-standing.ts";
+
+export const words: typeof en = {
+  heading: (number) => `Orden judicial ${number}`,
+  unnumberedHeading: "Orden judicial",
+  loading: "Consultando al tribunal…",
+  inForce: "Vigente",
+  until: (day) => `Vigente hasta el ${day}`,
+  throughTheDay: "Rige hasta el final de ese día.",
+  noLastDay: "No consta un último día.",
+  vacated: (day) => (day === undefined ? "Anulada" : `Anulada el ${day}`),
+  stayed: "Suspendida",
+  stayedText: (day) =>
+    `El tribunal suspendió la orden${day === undefined ? "" : ` el ${day}`}. No está vigente mientras dure la suspensión.`,
+  expired: "Vencida",
+  lastDay: (day) => `Su último día fue el ${day}.`,
+  ended: (day) => (day === undefined ? "Terminada" : `Terminada el ${day}`),
+  endedText: "La orden ya no está vigente.",
+  pending: "Aún no está vigente",
+  pendingText: "Un juez firmó la orden. El secretario aún no la ha registrado.",
+  unconfirmed: "Sin confirmar",
+  unconfirmedText:
+    "El registro del tribunal no da respuesta para este código. Eso no significa que no exista una orden.",
+  notServed: "No consta que fue notificada.",
+  served: (day) => (day === undefined ? "Notificada." : `Notificada el ${day}.`),
+  changeNotServed: "No consta que el último cambio del tribunal fue notificado.",
+  extended: (day) => `Prorrogada el ${day}. Este papel puede mostrar un último día anterior.`,
+  amended: (day) => `Modificada el ${day}. Los términos pueden diferir de este papel: consulte al tribunal.`,
+  compare: "Compare con el papel",
+  host: (host) => `Compruebe que ${host} es la dirección web del tribunal.`,
+  otherFiles:
+    "Esto no sustituye el archivo de órdenes de protección del estado ni el del FBI (NCIC). Consúltelos también.",
+  copy: {
+    issue: "Expedir una copia certificada",
+    issueOf: (day) => `Expedir una copia certificada del documento del ${day}`,
+    busy: "Se está preparando la copia certificada…",
+    save: "Guardar la copia certificada (PDF)",
+    missing: "La oficina no guardó este documento. Solicite primero “Agregar la orden firmada por el juez”.",
+    unreadable: "Una copia certificada necesita el documento del juez como archivo PDF o TIFF.",
+  },
+};

@@ -1,0 +1,269 @@
+// After each step, an order's code, its certified copy and the judge's own document give one standing.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { type TestContext, test } from "node:test";
+import { concatBytes, encodeHex, encodeUtf8, sealPdf, sha256 } from "@attestry/core";
+import { createRegisterDataClient, createVaultClient, type Standing } from "@attestry/core/client";
+import { appoint, type Change, courtOrderRules } from "@attestry/core/register";
+import { eventually } from "../../../../../ledger/test-kit/chain.ts";
+import { startTestServer, type TestServer } from "../../../../test-kit/notary.ts";
+import { createPerson } from "../../../../test-kit/register.ts";
+import { paper } from "../../../../test-kit/registers/counter.ts";
+import { countyAt, opening } from "../../../../test-kit/registers/county.ts";
+import { caption, codeAddressOf, judgeAsOfficer, openCourt, register } from "../../../../test-kit/registers/court.ts";
+
+const add = (kind: string): { change: Change[] } => ({ change: [{ verb: "add", kind }] });
+
+async function startCourt(t: TestContext) {
+  // 8 p.m. in Los Angeles, when the day is over in UTC.
+  const clock = { time: Date.parse("2026-03-02T04:00:00Z") };
+  const options = { timeZone: "America/Los_Angeles", clock: () => clock.time };
+  const server = await startTestServer(t, options);
+  return { server, clock, options, ...countyAt(server) };
+}
+
+/** The standing that the judge's document, the certified copy and its code agree on. */
+async function standingOf(server: TestServer, original: Uint8Array, copy: Uint8Array): Promise<Standing> {
+  const { standing } = await judgeAsOfficer(server, codeAddressOf(copy));
+  assert.deepEqual((await judgeAsOfficer(server, copy)).standing, standing, "the certified copy");
+  assert.deepEqual((await judgeAsOfficer(server, original)).standing, standing, "the judge's document");
+  return standing;
+}
+
+const wordOf = (standing: Standing): string => (standing.state === "ended" ? standing.reason : standing.state);
+
+async function readLog(server: TestServer): Promise<string> {
+  const indexes = Array.from({ length: server.notary.status.head.size }, (_, index) => index);
+  const proofs = await Promise.all(indexes.map((index) => server.notary.proofFile(index)));
+  return Buffer.concat(proofs).toString("latin1");
+}
+
+test("a court's orders", async (t) => {
+  const { server, clock, admin, anybody, apply } = await startCourt(t);
+  const court = await openCourt(server);
+  const end = async (number: string, kind: string): Promise<{ change: Change[] }> => ({
+    change: (await admin.record(register, number)).entries
+      .filter((entry) => entry.kind === kind)
+      .map(({ id }) => ({ verb: "end", entry: id })),
+  });
+
+  await t.test("a protective order is served, expires by the office's clock, and is extended and amended", async () => {
+    const original = await court.enter("PO-1", { "last-day": "2026-03-01" });
+    const copy = await court.issueCopy("PO-1");
+    const standing = (): Promise<Standing> => standingOf(server, original, copy);
+    const lastDay = "2026-03-01";
+    assert.deepEqual(await standing(), { state: "in_force", lastDay, order: { service: "none", lastDay } });
+
+    await court.take("PO-1", "serve", { ...add("service"), set: { "served-on": "2026-02-28" } }, court.clerk);
+    const order = { service: "served", servedOn: "2026-02-28", lastDay } as const;
+    clock.time = Date.parse("2026-03-02T07:59:59Z");
+    assert.deepEqual(await standing(), { state: "in_force", lastDay, order });
+    clock.time += 1000;
+    assert.deepEqual(await standing(), { state: "ended", reason: "expired", lastDay, order });
+    assert.equal((await anybody.record(register, "PO-1")).state, "expired");
+
+    const extension = await court.take("PO-1", "extend", { set: { "last-day": "2027-03-01" } });
+    const extended = { ...order, service: "served_before_change", lastDay: "2027-03-01" } as const;
+    const inForce = { state: "in_force", lastDay: "2027-03-01" } as const;
+    assert.deepEqual(await standing(), { ...inForce, order: { ...extended, extendedOn: "2026-03-02" } });
+    assert.deepEqual(await standingOf(server, extension, await court.issueCopy("PO-1")), {
+      ...inForce,
+      order: extended,
+    });
+
+    await court.take("PO-1", "vary", { set: { petitioner: "Marisol Quenby, and for Tobias Quenby" } });
+    const changes = { extendedOn: "2026-03-02", amendedOn: "2026-03-02" };
+    assert.deepEqual(await standing(), { ...inForce, order: { ...extended, ...changes } });
+    const { behindSteps } = await judgeAsOfficer(server, codeAddressOf(copy));
+    const printed = Object.entries(caption).map(([name, value]) => ({ name, value }));
+    assert.deepEqual(behindSteps?.[0]?.caption, printed, "an earlier paper does not learn of a further person");
+
+    await court.take("PO-1", "stay", add("stay"));
+    assert.equal(wordOf(await standing()), "suspended");
+    await court.take("PO-1", "lift-stay", await end("PO-1", "stay"));
+    assert.equal(wordOf(await standing()), "in_force");
+  });
+
+  await t.test(
+    "only a certified copy's code shows names, and no public page gives away a document's hash",
+    async () => {
+      const original = await court.enter("PO-2");
+      const hash = encodeHex(sha256(original));
+      const paths = [`/v1/papers/${hash}`, `/v1/papers/${hash}?key=${"0".repeat(32)}`];
+      for (const path of paths) assert.doesNotMatch(await (await server.fetch(path)).text(), /Quenby|26-PO/);
+      assert.doesNotMatch(JSON.stringify(await anybody.record(register, "PO-2")), new RegExp(`Quenby|${hash}`));
+      const guessed = new URL(`${server.url}/?order=${hash}.${"0".repeat(32)}`);
+      assert.equal((await judgeAsOfficer(server, guessed)).verdict, "not_found");
+      await assert.rejects(anybody.orderCopy(register, "PO-2"), { code: "POLICY_UNAUTHORISED" });
+    },
+  );
+
+  await t.test("a copy of a vacated order cannot borrow the code of one in force", async () => {
+    await court.enter("PO-3");
+    const copy = await court.issueCopy("PO-3");
+    await court.take("PO-3", "set-aside");
+    const other = codeAddressOf(await court.issueCopy("PO-2"));
+    const forged = concatBytes(copy, encodeUtf8(`\n% /AttestryAddress (${other.href})\n`));
+    assert.notEqual((await judgeAsOfficer(server, forged)).standing.state, "in_force");
+  });
+
+  await t.test("an order is sealed and unsealed in every state, and its papers answer as before", async () => {
+    const original = await court.take("PO-4", "make", { change: [opening], set: caption });
+    const copy = await court.issueCopy("PO-4");
+    const moves = [
+      ["made", "unknown", async () => original],
+      ["in force", "in_force", () => court.take("PO-4", "seal", { document: original }, court.clerk)],
+      ["stayed", "suspended", () => court.take("PO-4", "stay", add("stay"))],
+      ["ended", "vacated", () => court.take("PO-4", "set-aside")],
+    ] as const;
+    for (const [state, word, move] of moves) {
+      await move();
+      const before = await standingOf(server, original, copy);
+      assert.equal(wordOf(before), word);
+      const sealingOrder = await court.take("PO-4", "seal-record", add("seal"));
+      await assert.rejects(anybody.record(register, "PO-4"), { code: "NOT_FOUND" });
+      await assert.rejects(anybody.standing(register, "PO-4"), { code: "NOT_FOUND" });
+      assert.deepEqual(await anybody.search(register, "PO-4"), []);
+      assert.deepEqual(await standingOf(server, original, copy), before);
+      assert.equal((await judgeAsOfficer(server, sealingOrder)).verdict, "not_found");
+      await court.take("PO-4", "unseal-record", await end("PO-4", "seal"));
+      assert.equal((await anybody.record(register, "PO-4")).state, state);
+    }
+    assert.doesNotMatch(await readLog(server), /PO-4/);
+  });
+
+  await t.test(
+    "a notarized document has its order's standing; once that is sealed, its public hash opens nothing",
+    async () => {
+      const notarize = async (file: Uint8Array): Promise<Uint8Array> => {
+        const claims = { subject: "order", digest: sha256(file), issuedAt: Math.floor(clock.time / 1000) };
+        const [outcome] = (
+          await server.notary.register([await server.issuer.statement(claims)], { isSignedHere: true })
+        ).outcomes;
+        assert.ok(outcome !== undefined && "index" in outcome);
+        return server.notary.proofFile(outcome.index);
+      };
+      const pages = await paper("A notarized order");
+      const document = sealPdf(pages, await notarize(pages));
+      await notarize(document);
+      await court.take("PO-5", "enter", { change: [opening], set: caption, document });
+      const copy = await court.issueCopy("PO-5");
+      await court.take("PO-5", "set-aside");
+      assert.equal(wordOf(await standingOf(server, document, copy)), "vacated");
+      await court.take("PO-5", "seal-record", add("seal"));
+      const answer = await server.fetch(`/v1/papers/${encodeHex(sha256(document))}`);
+      assert.deepEqual(await answer.json(), { steps: [] });
+      assert.equal(wordOf((await judgeAsOfficer(server, copy)).standing), "vacated");
+    },
+  );
+
+  await t.test("expunging erases the values and the documents, and no paper is answered any more", async () => {
+    const original = await court.enter("PO-6");
+    const copy = await court.issueCopy("PO-6");
+    const early = await apply({ about: [register, "PO-6", "expunge"], ...add("expungement") }, court.judge).catch(
+      String,
+    );
+    assert.match(JSON.stringify(early), /in force/);
+    await court.take("PO-6", "set-aside");
+    await court.take("PO-6", "expunge", add("expungement"), court.judge, court.clerk);
+    await assert.rejects(anybody.record(register, "PO-6"), { code: "NOT_FOUND" });
+    for (const exhibit of [original, codeAddressOf(copy)])
+      assert.equal((await judgeAsOfficer(server, exhibit)).verdict, "not_found");
+    assert.equal((await judgeAsOfficer(server, copy)).standing.state, "unknown");
+    const { steps } = await admin.record(register, "PO-6");
+    for (const { application } of steps.slice(0, 2))
+      await eventually(
+        () => admin.documents(register, application),
+        (documents) => documents.length === 1 && documents[0]?.state === "erased",
+      );
+    assert.doesNotMatch(JSON.stringify(await admin.record(register, "PO-6")), /Quenby|Thorvald|26-PO/);
+    await assert.rejects(court.issueCopy("PO-6"), { code: "POLICY_ERASED" });
+  });
+
+  await t.test("an order whose last day was erased is not called expired, nor in force", async () => {
+    const original = await court.enter("PO-7", { "last-day": "2030-01-01" });
+    const erasure = { order: "5".repeat(64), reason: "in error", fields: ["last-day"] };
+    await createRegisterDataClient({ url: server.url, token: server.token }).erase(register, "PO-7", erasure);
+    assert.deepEqual((await judgeAsOfficer(server, original)).standing, { state: "unknown", cause: "register" });
+  });
+
+  await t.test("an imported order has its caption, last day and state, and gets its document later", async () => {
+    const rows = [
+      ["In Force", "2027-01-01", "in_force"],
+      ["in force", "2025-01-01", "expired"],
+      ["expired", "2025-01-01", "expired"],
+      ["expired", "2027-01-01", "closed"],
+      ["Stayed", "2027-01-01", "suspended"],
+      ["vacated", "2025-01-01", "vacated"],
+    ] as const;
+    for (const [index, [state, lastDay, word]] of rows.entries()) {
+      const number = `OLD-${index}`;
+      const fields = { ...caption, "last-day": lastDay, "served-on": "2024-05-06" };
+      await admin.importRecords(register, { records: [{ number, state, holders: [], fields }] });
+      await assert.rejects(court.issueCopy(number), { code: "NOT_FOUND", message: /file-order/ });
+      const { standing } = await judgeAsOfficer(server, await court.take(number, "file-order", {}, court.clerk));
+      assert.equal(wordOf(standing), word, state);
+      assert.deepEqual("order" in standing && standing.order?.servedOn, "2024-05-06");
+    }
+    const { refused } = await admin.importRecords(register, {
+      records: [{ number: "X", state: "sealed", holders: [] }],
+    });
+    assert.match(JSON.stringify(refused), /in force or stayed or vacated or ended/);
+  });
+});
+
+test("a legal hold keeps an expunged order's document, which is erased at the next start without the hold", async (t) => {
+  const { server, options, admin } = await startCourt(t);
+  const court = await openCourt(server);
+  await court.enter("PO-1");
+  await court.take("PO-1", "set-aside");
+  const [entering, vacating] = (await admin.record(register, "PO-1")).steps.map(({ application }) => application);
+  const readDocument = async (client: typeof admin, application = 0) =>
+    (await client.documents(register, application))[0];
+  const vault = createVaultClient({ url: server.url, token: server.token });
+  const hold = [(await readDocument(admin, entering))?.object ?? "", "5".repeat(64), "an appeal"] as const;
+  await vault.hold(...hold);
+  await court.take("PO-1", "expunge", add("expungement"), court.judge, court.clerk);
+  await eventually(
+    () => readDocument(admin, vacating),
+    (document) => document?.state === "erased",
+  );
+  assert.equal((await readDocument(admin, entering))?.state, "readable");
+  await vault.release(...hold);
+  await server.close();
+  const restarted = countyAt(await startTestServer(t, { ...options, data: server.data }));
+  await eventually(
+    () => readDocument(restarted.admin, entering),
+    (document) => document?.state === "erased",
+  );
+});
+
+test("a register with the rules of 0.4.0 works as before, and its orders go on under the new ones", async (t) => {
+  const { server, admin, anybody, apply } = await startCourt(t);
+  const [judge, clerk] = [createPerson(), createPerson()];
+  const officials = { judge: [judge.party], clerk: [clerk.party] };
+  const released = readFileSync(
+    new URL("../../../../test-kit/registers/court-orders-0.4.0.json", import.meta.url),
+    "utf8",
+  );
+  await admin.proposeRules(register, appoint(released, officials));
+  const court = await openCourt(server, { judge, clerk });
+  const original = await court.take("C-1", "make", { change: [opening], set: { text: "Stay away." } });
+  await court.take("C-1", "seal", { document: original }, clerk);
+  await court.take("C-2", "make", { change: [opening], set: { confidential: "existence" } });
+  assert.equal((await anybody.record(register, "C-1")).state, "in force");
+  assert.equal((await apply({ about: [register, "C-1", "vary"], set: { text: "Go." } }, judge)).reason, "NOTICE");
+  assert.equal((await judgeAsOfficer(server, original)).verdict, "incomplete");
+  await assert.rejects(court.issueCopy("C-1"), { code: "POLICY_FORBIDDEN" });
+
+  await admin.proposeRules(register, appoint(courtOrderRules, officials));
+  for (const { id } of await anybody.proposals(register))
+    for (const { sign } of [judge, clerk]) await anybody.approveRules(register, id, await sign(id));
+  await assert.rejects(anybody.record(register, "C-2"), { code: "NOT_FOUND" });
+  const copy = await court.issueCopy("C-1");
+  assert.deepEqual(await standingOf(server, original, copy), { state: "in_force", order: { service: "none" } });
+  await court.take("C-1", "extend", { set: { "last-day": "2026-02-01" } });
+  assert.equal(wordOf(await standingOf(server, original, copy)), "expired");
+  await court.take("C-1", "seal-record", add("seal"));
+  await assert.rejects(anybody.record(register, "C-1"), { code: "NOT_FOUND" });
+});

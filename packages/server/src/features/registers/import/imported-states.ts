@@ -1,0 +1,32 @@
+/** Chooses the step that opens an imported record, by the state that the office's table gives it. */
+import { expiredState } from "@attestry/core/internal/register";
+import { isDay, type Rules } from "@attestry/core/register";
+import { importStepName } from "../store/state/imported-step.ts";
+
+/** The states that have a step of their own: "stayed" for "take-over-stayed". */
+export function otherImportedStates({ steps }: Rules): string[] {
+  const names = Object.keys(steps).filter((name) => name.startsWith(`${importStepName}-`));
+  return names.map((name) => name.slice(importStepName.length + 1));
+}
+
+/**
+ * Undefined if the rules import no record in that state.
+ * @param today in the agency's time zone
+ */
+export function findImportStep(
+  rules: Rules,
+  state: string,
+  fields: Readonly<Record<string, string>>,
+  today: string,
+): string | undefined {
+  const usualState = rules.steps[importStepName]?.to;
+  if (state === usualState) return importStepName;
+  const otherStates = otherImportedStates(rules);
+  if (otherStates.length === 0) return undefined;
+  const word = state.trim().toLowerCase();
+  const lastDay = fields[rules.expires ?? ""]?.trim() ?? "";
+  // An order that has only passed its last day can still be extended. Without such a day, it would seem to be in force.
+  if (word === usualState || (word === expiredState && isDay(lastDay) && lastDay < today)) return importStepName;
+  const otherState = word === expiredState ? "ended" : word;
+  return otherStates.includes(otherState) ? `${importStepName}-${otherState}` : undefined;
+}

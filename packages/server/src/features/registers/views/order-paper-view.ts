@@ -1,0 +1,74 @@
+/**
+ * What the holder of a court order's paper learns. A sealed protective order is still in force, so its paper answers as
+ * any other does, and does not say that it is sealed. An expunged order answers nobody.
+ */
+import { encodeBase64Url } from "@attestry/core";
+import type { PaperStep } from "@attestry/core/client";
+import { isExpunged } from "@attestry/core/internal/register";
+import { endOfDay, formatLocalDay } from "@attestry/core/internal/time-zone";
+import { type Hash, isGranted } from "@attestry/core/register";
+import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { isHashPublished, isOrderKey } from "../court/order-holder.ts";
+import { type OrderOutcome, readCaption, readOrderOutcome } from "../court/order-status.ts";
+import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
+import type { HistoryStep } from "../store/state/prove-history.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+import type { RegisterView, Shown } from "./register-view.ts";
+
+/** @param key from a certified copy's code. Only with it does the answer have names. */
+export async function showOrderPaper(
+  context: ReadContext,
+  view: RegisterView,
+  candidate: HistoryStep,
+  hash: Hash,
+  key: string | undefined,
+): Promise<Shown<PaperStep> | undefined> {
+  const { rules } = view;
+  const { register } = rules;
+  const record = await context.reader.readRecord(register, candidate.parsedStep.record);
+  if (record === undefined || isExpunged(rules, record)) return undefined;
+  const history = await context.reader.readSteps(register, record.number);
+  const index = history.findIndex(({ entry }) => entry === candidate.entry);
+  const step = history[index];
+  if (step === undefined || !step.parsedStep.instruments.includes(hash)) return undefined;
+  const hasCopy = key !== undefined && (await isOrderKey(context, register, hash, key));
+  return view.describeRecords([record], async ([grants = []]) => {
+    if (!hasCopy && !isGranted(grants, "state", record.state) && (await isHashPublished(context, hash)))
+      return undefined;
+    const paper = { record, history, index };
+    const outcome = await readOrderOutcome(context, paper);
+    const ended = describeEnding(context, outcome);
+    const isConfirmed = isConfirmedByLedger((await compareWithLedger(context, record))?.state);
+    return {
+      register,
+      record: record.number,
+      ...summarizeStep(context, step),
+      entryIndex: step.entry,
+      step: encodeBase64Url(step.step),
+      order: outcome.status,
+      ...(hasCopy && { caption: await readCaption(context, paper) }),
+      ...(ended && { ended }),
+      ...(outcome.force === "pending" && { isPending: true }),
+      ...((!isConfirmed || outcome.isLastDayErased) && { incomplete: true }),
+    };
+  });
+}
+
+function summarizeStep({ timeZone = "UTC" }: ReadContext, { number, parsedStep, registeredStep }: HistoryStep) {
+  return {
+    application: number,
+    name: parsedStep.name,
+    registeredAt: toIsoTime(registeredStep.entered),
+    day: formatLocalDay(registeredStep.entered, timeZone),
+  };
+}
+
+/** No step makes an order expire. Earlier verifiers know an ending only as a step, so they are told of one. */
+function describeEnding(context: ReadContext, { force, status, stateStep }: OrderOutcome): PaperStep["ended"] {
+  if (force === "full" || force === "pending") return undefined;
+  const ending = { ...summarizeStep(context, stateStep), reason: force };
+  const { lastDay } = status;
+  if (force !== "expired" || lastDay === undefined) return ending;
+  const registeredAt = toIsoTime(endOfDay(lastDay, context.timeZone ?? "UTC"));
+  return { ...ending, name: "expire", registeredAt, day: lastDay };
+}
