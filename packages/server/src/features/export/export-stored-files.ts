@@ -45,7 +45,8 @@ export async function locateStoredFile(vault: Vault, object: VaultObject): Promi
   const extension =
     extensionsByStart.find(([pattern]) => pattern.test(start.slice(head.length)))?.[1] ??
     keptExtensions.exec(name)?.[1]?.toLowerCase() ??
-    "bin";
+    // A feed's scan with one file for each page is an archive of them.
+    (head !== "" && start.startsWith("PK", head.length) ? "zip" : "bin");
   return {
     path: `${folderOf(id)}/${id}.${extension}`,
     size: size - head.length,

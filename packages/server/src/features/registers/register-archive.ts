@@ -2,7 +2,6 @@
  * Whole records for the export of all data: every version with its signed step, the values behind its hashes, and its
  * files. The register's view decides what the exporter gets, and what is marked as public.
  */
-import { AttestryError } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { parseWrongReferences } from "@attestry/core/internal/register";
@@ -13,6 +12,7 @@ import { scanMessageType, scanSubjectOf } from "./counter/scan-store.ts";
 import { anonymousViewer, type Viewer } from "./records/audience/viewer.ts";
 import { changesOn } from "./records/mentions.ts";
 import type { ValueOpening } from "./store/secrets/secrets.ts";
+import type { RegisterApplication } from "./store/state/application-state.ts";
 import { readProfile } from "./store/state/profile-store.ts";
 import type { HistoryStep, LoggedErasure } from "./store/state/prove-history.ts";
 import type { RegisterContext } from "./store/state/register-context.ts";
@@ -119,8 +119,9 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
   );
   if (record === undefined || seesValues === undefined) return { number, state: "sealed" };
   const publicRecord = await publicView.showRecord(state);
-  const history = await context.reader.readSteps(register, number);
-  const shownSteps = await listShownSteps(context, view, history, state);
+  // A step may have been registered since the record was read.
+  const history = (await context.reader.readSteps(register, number)).slice(0, state.version);
+  const shownSteps = await listShownSteps(context, view, history, record);
   // The record's page leaves out a sealed past, even for a court that has opened it.
   const hasSealedPast = shownSteps.some(
     ({ version, parsedStep }) => record.steps[version - 1]?.name !== parsedStep.name,
@@ -223,24 +224,34 @@ interface ShownStep extends HistoryStep {
   readonly documentIds: readonly string[];
 }
 
-/** A step belongs to the export if the view shows its application, which it does not for a record's sealed past. */
+/**
+ * A step belongs to the export if the view shows its application, which it does not for a record's sealed past. An
+ * imported step has no application. It is left out if the record's page hides any later step, which may have sealed it.
+ */
 async function listShownSteps(
   { reader }: RegisterContext,
   view: RegisterView,
   history: readonly HistoryStep[],
-  { register, number }: RecordState,
+  { register, number, steps: pageSteps }: RegisterRecord,
 ): Promise<ShownStep[]> {
+  const lastHiddenIndex = history.findLastIndex((step, index) => pageSteps[index]?.name !== step.parsedStep.name);
   const steps: ShownStep[] = [];
   for (const [index, step] of history.entries()) {
     const application = await reader.readApplication(register, step.number);
-    if (application === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
-    const documentIds: string[] = [];
-    const shown = await view.showDocuments(application, async (accessTo) => {
-      for (const note of documentsOf(application)) if (accessTo(note) !== "none") documentIds.push(note.object);
-      return [];
-    });
+    const documentIds = application ? await listDocumentIds(view, application) : [];
+    if (documentIds === undefined || (application === undefined && index <= lastHiddenIndex)) continue;
     const changes = changesOn(number, step.parsedStep).map(([, change]) => change);
-    if (shown !== undefined) steps.push({ ...step, version: index + 1, changes, documentIds });
+    steps.push({ ...step, version: index + 1, changes, documentIds });
   }
   return steps;
+}
+
+/** Undefined if the view hides the application. */
+async function listDocumentIds(view: RegisterView, application: RegisterApplication): Promise<string[] | undefined> {
+  const ids: string[] = [];
+  const shown = await view.showDocuments(application, async (accessTo) => {
+    for (const note of documentsOf(application)) if (accessTo(note) !== "none") ids.push(note.object);
+    return [];
+  });
+  return shown && ids;
 }

@@ -1,0 +1,50 @@
+// Tests what an export has of sealed and imported records.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startTestServer } from "../../../test-kit/notary.ts";
+import { tokenWith } from "../../../test-kit/register.ts";
+import { countyAt } from "../../../test-kit/registers/county.ts";
+import { openCourt } from "../../../test-kit/registers/court.ts";
+import type { ExportPart } from "./export-page.ts";
+
+test("an export shows sealed records only to those whom the register's view shows them, and marks them", async (t) => {
+  const server = await startTestServer(t);
+  const token = await tokenWith(server, "custodian", "registrar");
+  /** The texts of the export's files, by their paths. */
+  async function readExport(): Promise<Map<string, string>> {
+    const texts = new Map<string, string>();
+    const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+    let cursor: string | undefined;
+    do {
+      const response = await fetch(`${server.url}/v1/export`, {
+        method: "POST",
+        headers,
+        body: JSON.stringify({ cursor }),
+      });
+      const page = (await response.json()) as { parts: ExportPart[]; next?: string };
+      assert.equal(response.status, 200, JSON.stringify(page));
+      for (const { line, content = "" } of page.parts) {
+        const { path } = JSON.parse(line);
+        texts.set(path, (texts.get(path) ?? "") + Buffer.from(content, "base64"));
+      }
+      cursor = page.next;
+    } while (cursor !== undefined);
+    return texts;
+  }
+  const rowsOf = (texts: ReadonlyMap<string, string>, table: string, text: string): string[] =>
+    (texts.get(`tables/${table}.csv`) ?? "").split("\r\n").filter((row) => row.includes(text));
+
+  await countyAt(server).admin.importRecords("land", {
+    records: [{ number: "7", holders: [{ name: "Old Owner", share: [1, 1] }], parcels: [{ number: "p7" }] }],
+  });
+  const court = await openCourt(server);
+  await court.enter("PO-1", { petitioner: "Sealed Petitioner" });
+  await court.take("PO-1", "seal-record", { change: [{ verb: "add", kind: "seal" }] });
+
+  const before = await readExport();
+  assert.deepEqual(rowsOf(before, "problems", "register "), []);
+  assert.equal(rowsOf(before, "holders", "Old Owner").length, 1);
+  assert.match(rowsOf(before, "records", "PO-1")[0] ?? "", /sealed,/);
+  assert.match(rowsOf(before, "fields", "Sealed Petitioner").join(), /,no$/);
+  assert.match(rowsOf(before, "images", "PO-1")[0] ?? "", /,document,.*\.pdf,no$/);
+});
