@@ -46,6 +46,15 @@ export interface TiffDirectory {
   value(tag: TagName, fallback: number): number;
 }
 
+/** A strip or a tile, and the pixels that it covers. A tile may reach over the page's edge. */
+export interface TiffStrip {
+  readonly data: Uint8Array;
+  readonly left: number;
+  readonly top: number;
+  readonly width: number;
+  readonly height: number;
+}
+
 /** By a field's type, the bytes of one value. */
 const valueBytes = [0, 1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8];
 const floatType = 11;

@@ -6,17 +6,8 @@ import { deflateSync } from "node:zlib";
 import type { PdfImage } from "./picture-pdf.ts";
 import { createScanError } from "./scan-error.ts";
 import { type Decompress, decompressDeflate, decompressLzw, decompressPackBits } from "./tiff-decompression.ts";
-import type { TiffDirectory } from "./tiff-directories.ts";
+import type { TiffDirectory, TiffStrip } from "./tiff-directories.ts";
 import { countJpegSamples, oldJpegToJpeg, toJpeg } from "./tiff-jpeg.ts";
-
-/** A strip or a tile, and the pixels that it covers. A tile may reach over the page's edge. */
-export interface TiffStrip {
-  readonly data: Uint8Array;
-  readonly left: number;
-  readonly top: number;
-  readonly width: number;
-  readonly height: number;
-}
 
 export interface TiffPage {
   readonly file: Uint8Array;

@@ -1,7 +1,6 @@
 /** Makes a whole JPEG (ITU-T T.81 annex B) of one strip of a TIFF, which keeps the tables apart from its strips. */
 import { createScanError } from "./scan-error.ts";
-import type { TiffDirectory } from "./tiff-directories.ts";
-import type { TiffStrip } from "./tiff-images.ts";
+import type { TiffDirectory, TiffStrip } from "./tiff-directories.ts";
 
 const markers = { frame: 0xc0, huffman: 0xc4, start: 0xd8, end: 0xd9, scan: 0xda, quantization: 0xdb, restart: 0xdd };
 

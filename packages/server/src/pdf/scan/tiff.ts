@@ -2,8 +2,8 @@
 import { isAttestryError } from "@attestry/core";
 import { createPdfFromImages, type PicturePage } from "./picture-pdf.ts";
 import { createScanError, maxPagePixels, maxScanPages } from "./scan-error.ts";
-import { parseTiffDirectories, type TiffDirectory } from "./tiff-directories.ts";
-import { type TiffPage, type TiffStrip, toPdfImages } from "./tiff-images.ts";
+import { parseTiffDirectories, type TiffDirectory, type TiffStrip } from "./tiff-directories.ts";
+import { type TiffPage, toPdfImages } from "./tiff-images.ts";
 
 const maxEmbeddedBytes = 128 * 1024 * 1024;
 /** The limit of PDF, in points (ISO 32000-1 annex C.2). */
