@@ -49,7 +49,8 @@ export async function pairOffices(inviter: Office, invited: Office, inviterAsks 
   const { id, invitation = "" } = await inviter.newest();
   await invited.client.accept(invitation, true);
   const { code = "" } = await invited.newest();
-  for (const office of [inviter, invited]) await office.client.confirm(id, code);
+  for (const office of [inviter, invited])
+    await office.client.confirm(id, code, (await office.newest()).missingEntries);
   for (const [office, asks] of [
     [inviter, inviterAsks],
     [invited, true],

@@ -61,7 +61,7 @@ function* describeMissing(result: RestoreResult): Generator<string> {
   if (hasOldKeys)
     yield "The log's keys were replaced after this snapshot, which has the old ones. Replace a successor's before you start it (docs/keys.md).";
   if (!hasExternalSources && !result.snapshot.isFinal)
-    yield "Not checked: what was registered after the backup. --witness, --ledger and --proofs show that.";
+    yield "Not checked: what was registered after the backup. Once it runs, the notary asks its witnesses, partner offices and ledgers.";
 }
 
 function* describeRecords({
@@ -84,8 +84,9 @@ function* describeRecords({
 
 export function* describeConfirmation(data: string, backupTime: string): Generator<string> {
   yield "The copy serves only proofs and verdicts until you reopen it. It has a new admin.token.";
-  yield `Once it runs: attestry reopen --data ${quotePath(data)}`;
-  yield `For the same in the portal: attestry token link --data ${quotePath(data)}`;
+  yield `Once it runs, open its portal, and choose "Review and reopen": attestry token link --data ${quotePath(data)}`;
+  yield `For the same in a terminal: attestry reopen --data ${quotePath(data)} --decide`;
+  yield "If entries may be missing, the log then goes on under a new name. Partner offices must pair again.";
   yield `Repeat what was done after ${backupTime}:`;
   for (const acts of [actsToRepeat.access, ...actsToRepeat.records]) yield `  - ${acts}`;
 }
@@ -99,9 +100,10 @@ function* describeNextSteps(result: RestoreResult, { data, database }: RestoreOp
     yield `  2. Enroll it with witnesses and ledgers: ${successor.verifierKeys[0]}`;
     yield `  3. Publish ${successor.announcement} and its proof.`;
     yield "  4. Reopen it, and then ask clients to run: attestry resubmit FOLDER";
+    yield "  5. Pair again with each partner office.";
   } else if (registers) {
     yield `Start it: ${startCommand}`;
-    yield "Do so only if no other copy runs, or has registered since. Otherwise restore with --successor ORIGIN.";
+    yield "Do so only if no other copy runs.";
   } else {
     const advice =
       missing?.missingHead === undefined
@@ -109,6 +111,8 @@ function* describeNextSteps(result: RestoreResult, { data, database }: RestoreOp
         : "Restore a newer backup";
     yield "This copy serves proofs, and registers nothing: that could fork the log.";
     yield `${advice}, or continue as a new log: restore with --successor ORIGIN.`;
+    if (database === undefined) yield `A successor can also begin in this folder. Start the copy: ${startCommand}`;
   }
-  if (registers && result.needsConfirmation) yield* describeConfirmation(data, result.snapshot.time);
+  if ((registers || database === undefined) && result.needsConfirmation)
+    yield* describeConfirmation(data, result.snapshot.time);
 }

@@ -1,12 +1,13 @@
 /** `attestry reopen`: lists what a restored notary would let in again, and confirms it. */
 
 import type { RestoreReview } from "@attestry/core/client";
-import { createRestoreClient } from "@attestry/core/internal/restore-client";
+import { createRestoreClient, type RestoreClient } from "@attestry/core/internal/restore-client";
 import { type Command, Option } from "commander";
+import { describeDecision, describeSuccessor } from "../backup/describe-decision.ts";
 import { describeLastNumbers, parseLastNumberOption } from "../backup/last-numbers.ts";
 import { actsToRepeat } from "../backup/restore-report.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
-import { addExamplesHelp, addExitCodesHelp } from "../help.ts";
+import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
@@ -17,6 +18,7 @@ import { sanitize } from "../terminal/output.ts";
 
 interface Options extends AdministratorOptions {
   readonly server?: string;
+  readonly decide?: boolean;
   readonly lastNumber?: readonly string[];
   readonly confirm?: "access" | "all";
 }
@@ -34,6 +36,10 @@ export function configure(command: Command): void {
       "After a restore, the notary serves only proofs and verdicts. This lists who would be let in again and what must " +
         "be repeated, and then confirms it. The portal does the same: attestry token link (docs/restore.md).",
     )
+    .option(
+      "--decide",
+      "first begin a successor log, as the portal does, unless a clean stop proves that nothing is missing",
+    )
     .addOption(
       new Option(
         "--confirm <scope>",
@@ -48,16 +54,24 @@ export function configure(command: Command): void {
     .option("--json", "print one JSON object");
   addExamplesHelp(command, {
     "attestry reopen --data /srv/new": "only lists",
+    "attestry reopen --data /srv/new --decide": "goes on under a new name, if entries may be missing",
     "attestry reopen --data /srv/new --last-number instruments=2026-000057": "so that the counter skips no more",
     "attestry reopen --data /srv/new --confirm access": "once you have ended again what was ended after the backup",
     "attestry reopen --data /srv/new --confirm all": "once the clerks have shielded, sealed and erased again",
   });
   addExitCodesHelp(command, "0 listed, or confirmed · 3 the copy is behind, and cannot be confirmed");
+  addNotesHelp(command, [
+    "Without --decide, a confirmation keeps the log's name, and so does any change made with admin.token before it. " +
+      "The numbers of lost entries are then given out again. If a lost proof turns up, run --decide.",
+  ]);
   setAction<Options>(command, reopen);
 }
 
 async function reopen({ output }: CommandContext, options: Options): Promise<ExitCode> {
-  const client = createRestoreClient({ url: serverUrl(options.server), token: readAdministratorToken(options) });
+  const connect = (): RestoreClient =>
+    createRestoreClient({ url: serverUrl(options.server), token: readAdministratorToken(options) });
+  if (options.decide === true) await connect().decide();
+  const client = connect(); // a copy that did not know that it was old has a new admin.token by now
   for (const answer of options.lastNumber?.map(parseLastNumberOption) ?? []) await client.giveLastNumber(answer);
   const review = await (options.confirm === undefined ? client.review() : client.confirm(options.confirm));
   const asksNumbers = review.closed === undefined ? options.lastNumber !== undefined : review.closed !== "behind";
@@ -65,14 +79,20 @@ async function reopen({ output }: CommandContext, options: Options): Promise<Exi
   output.printJson({ ...review, ...(lastNumbers.length > 0 && { lastNumbers }) });
   for (const line of describeReview(review)) output.line(sanitize(line));
   for (const line of describeLastNumbers(lastNumbers)) output.line(sanitize(line));
+  for (const line of describeSuccessor(review)) output.line(sanitize(line));
   return review.closed === "behind" ? 3 : 0;
 }
 
 function* describeReview(review: RestoreReview): Generator<string> {
   const { closed, backupTime, grants, erasedFiles, erasedValues } = review;
+  const { decision, gap } = review;
+  if (decision !== undefined) yield* describeDecision(decision);
+  if (closed === undefined && gap?.isRepeated === false)
+    return yield "The notary is open. Once the staff have repeated what was lost: attestry reopen --confirm all";
+  if (closed === undefined && decision !== undefined) return yield "The notary is open meanwhile.";
   if (closed === undefined) return yield "✓ The notary is open. Nothing is left to confirm.";
   if (closed === "behind")
-    return yield "✗ This copy may lack entries of its log, so it stays closed. See attestry status, and docs/lost-entries.md.";
+    return yield "✗ This copy may lack entries of its log, so it stays closed. See attestry status, and docs/restore.md.";
   for (const [kind, heading] of Object.entries(headingByKind)) {
     const ofKind = grants.filter((grant) => grant.kind === kind);
     if (ofKind.length > 0) yield heading;

@@ -51,8 +51,8 @@ const ledgerOptions = ["ledger", "contract", "fabric", "corda", "network", "memb
 const copyOptions = ["list", "snapshot", "successor", "witness", "proofs", "keepObjectStore", "objectStore", "prepare"];
 
 const notes: readonly string[] = [
-  "With --successor, links that were sent to hand over evidence stop working. Custodians must send new ones.",
-  "If the restore finds no missing entries, a successor gives no warning about lost revocations.",
+  "With a successor, links that were sent to hand over evidence stop working. Custodians must send new ones.",
+  'If entries are known to be missing, a successor says "revocation not checked" for earlier papers until attestry reopen --confirm all.',
   'Verdicts also say "revocation not checked" while a verifier\'s trust file lacks the successor, and after a theft ' +
     "of keys.",
   'To fetch proofs of the old log, restore the same backup without --successor, and run "attestry up --serve-only" ' +
@@ -227,8 +227,6 @@ async function updateRestoredSettings(
   if (names.includes("passphraseFile") && passphraseFile !== undefined)
     await file.applyChanges([["passphraseFile"], resolve(passphraseFile)]);
   if (successor !== undefined) await file.applyChanges([["origin"], undefined]);
-  if (successor !== undefined && names.includes("backupTo"))
-    output.note(sanitize(`A successor needs a new place for its backups. Name one in ${file.locate("backupTo")}.`));
   for (const name of ["passphraseFile", "tlsCert", "tlsKey", "tlsPfx", "pdfCertificate"]) {
     const path = file.readValue(name);
     if (typeof path === "string" && !existsSync(path))

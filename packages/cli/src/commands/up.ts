@@ -142,10 +142,14 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
   const url = databaseUrl(options.database);
   const databaseOption = url === undefined ? {} : { database: url };
   const copies = useFileCopies(options, data);
+  const readLedgers = (): Promise<LedgerConfig[]> =>
+    configureLedgers({ ...options, ...copies.options }, data, copies.loadLedger);
+  const readWitnesses = (): ReturnType<typeof readWitnessSettings> =>
+    readWitnessSettings({ ...options, ...copies.options }, data);
   const servingSettings = {
     ...(await applyJoinFile(await readServingSettings(options), { data, database: url, file: options.join })),
     data,
-    anchoring: await configureLedgers({ ...options, ...copies.options }, data, copies.loadLedger),
+    anchoring: await readLedgers(),
     ledgerRegisters: options.ledgerRegisters,
     runBy: parseRunBy(options.runBy),
   };
@@ -159,7 +163,8 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
   const settings: ServerOptions = {
     ...servingSettings,
     portal: portalFolder,
-    ...(await readWitnessSettings({ ...options, ...copies.options }, data)),
+    ...(await readWitnesses()),
+    reload: async () => ({ anchoring: await readLedgers(), ...(await readWitnesses()) }),
     missingFiles: copies.missingFiles,
     backups: parseBackupPlan(options),
     ...originOption,
@@ -204,7 +209,8 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
   );
   announceListening();
   flushCompileCache(); // Node saves the compile cache only at an orderly exit, which a server may never have
-  await interrupted;
+  const failure = await Promise.race([interrupted.then(() => undefined), server.failure]);
+  if (failure !== undefined) throw failure;
   output.note("Stopping: completing running requests.");
   await resources.disposeAsync();
   await server.close();

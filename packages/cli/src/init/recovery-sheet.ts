@@ -65,8 +65,8 @@ export function printRecoverySheet(
     "",
     "If this machine is lost: install Attestry on another, save the passphrase in a file, and run",
     `  attestry restore ${restoreOptions} --data NEW_FOLDER --passphrase-file FILE`,
-    "Add --witness ADDRESS for each witness. If anything was registered after the last backup, also add",
-    "--successor A_NEW_NAME. Start it, and run attestry reopen: it says what to confirm and repeat.",
+    "It prints how to start the copy and open its portal. There the notary asks your witnesses, partner",
+    "offices and ledgers what is missing, and says what to confirm, repeat and publish.",
     "────────────────────────────────────────────",
     "",
     ...(isOnSameDisk(data, backupLocation)

@@ -144,7 +144,7 @@ test("an old copy, a fork, a history that the witness disagrees with, and a succ
     /^The checkpoint at the witness .* two histories/,
   );
 
-  await beginSuccessor(forSuccessor, "successor.example.gov", undefined, undefined);
+  await beginSuccessor({ data: forSuccessor }, "successor.example.gov", undefined);
   const successor = await startTestServer(t, { data: forSuccessor });
   const ended = await look(successor, { state });
   assert.deepEqual([found(ended), ended.state], [["alarm succession"], state]);

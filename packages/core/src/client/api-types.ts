@@ -375,7 +375,7 @@ export interface Case {
 export interface CheckItem {
   /** The check's name, as in `attestry doctor` and the metrics */
   readonly check: string;
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "feed-working" | "feed-unapproved" | "feed-overdue" | "feed-unreadable" | "feed-alarm" | "feed-differs" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "lost-entries-seen" | "lost-entries-unrepeated" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-successor" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "feed-working" | "feed-unapproved" | "feed-overdue" | "feed-unreadable" | "feed-alarm" | "feed-differs" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -1162,6 +1162,20 @@ export interface LinkingRecord {
   readonly recordKind?: string;
 }
 
+/** Where this log took over from one that may have lost entries */
+export interface LogGap {
+  /** The entry that names the predecessor. Those before it were taken over. */
+  readonly index: number;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly time: string;
+  /** That log's origin */
+  readonly predecessor?: string;
+  /** At least this many were lost; absent if unknown */
+  readonly missingEntries?: number;
+  /** Whether the office has confirmed that it repeated the lost acts */
+  readonly isRepeated: boolean;
+}
+
 /** Record numbers that a restore has lost. Some may have been recorded again since */
 export interface LostNumbers {
   readonly first: string;
@@ -1434,9 +1448,11 @@ export interface Pairing {
   readonly code?: string;
   readonly endedBy?: "us" | "them" | "renewal";
   /** What this office has found (docs/witness.md) */
-  readonly condition?: "working" | "waiting" | "silent" | "refuses" | "shorter" | "rewritten" | "outdated" | "memory-lost";
+  readonly condition?: "working" | "waiting" | "silent" | "refuses" | "shorter" | "rewritten" | "successor" | "outdated" | "memory-lost";
   /** An error's own message */
   readonly problem?: string;
+  /** At least this many entries that this office has cosigned are not in the other's log */
+  readonly missingEntries?: number;
   /** Set if it has stopped cosigning */
   readonly witnessCondition?: "silent" | "refuses";
 }
@@ -1860,12 +1876,36 @@ export interface Rescan {
   readonly isWithheld?: boolean;
 }
 
+/** Whether the log can go on under its name */
+export interface RestoreDecision {
+  /** Only a clean stop proves a copy whole. With any other finding, a successor must begin. */
+  readonly finding: "whole" | "unknown" | "missing";
+  /** At least this many, if that is known */
+  readonly missingEntries?: number;
+  readonly sightings: readonly {
+    readonly kind: "witness" | "partner" | "ledger";
+    readonly name: string;
+    /** The entries that it has seen; absent without an answer */
+    readonly treeSize?: number;
+  }[];
+  /** The entries that this copy has */
+  readonly treeSize: number;
+  /** Why no successor can begin now */
+  readonly obstacle?: "serve-only" | "moved" | "other-notaries";
+  /** Why the last attempt to begin one failed */
+  readonly problem?: string;
+}
+
 /** What an administrator must confirm after a restore */
 export interface RestoreReview {
   /** As in the status */
   readonly closed?: "behind" | "restored" | "acts-to-repeat";
   /** What was done after this time must be repeated */
   readonly backupTime?: string;
+  readonly decision?: RestoreDecision;
+  readonly gap?: LogGap;
+  /** The offices that must pair again after a restore or with a successor */
+  readonly partners?: readonly string[];
   /** Empty unless `closed` is restored */
   readonly grants: readonly RestoredGrant[];
   /** Stored files that are known to have been erased since */
@@ -2040,6 +2080,10 @@ export interface StatusAnswer {
   readonly closed?: "behind" | "restored" | "acts-to-repeat";
   /** While a restore is unconfirmed: the time of its backup */
   readonly backupTime?: string;
+  /** Only while the office is open. seen: a proof has shown entries that its restore lost. unrepeated: it has begun a successor, and not confirmed that the lost acts were repeated. */
+  readonly lostEntries?: "seen" | "unrepeated";
+  /** One for each log that this one has succeeded */
+  readonly gaps?: readonly LogGap[];
   readonly witnesses: readonly WitnessSummary[];
   /** C2SP verifier keys of former partners, whose cosignatures still count */
   readonly formerWitnessKeys?: readonly string[];

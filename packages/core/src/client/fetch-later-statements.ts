@@ -47,7 +47,8 @@ export async function fetchLaterStatements(
     const currentProof = await (isSuccessor
       ? findInSuccessor(notary, status, verified)
       : findProof(notary, proof, indexes));
-    if (currentProof === undefined && isSuccessor) return { kind: "absent" };
+    const isOfPredecessor = status.gaps?.some(({ predecessor }) => predecessor === report.entry?.origin);
+    if (currentProof === undefined && isSuccessor && !isOfPredecessor) return { kind: "absent" };
     if (currentProof === undefined)
       return { kind: "absent", ...(isInLog(report) && report.entry && { proven: report.entry.index }) };
     const { later, evidence } = parseProofFile(currentProof);

@@ -3,7 +3,7 @@ import { encodeBase64Url } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { PostRegistrationOption, VerifyOptions } from "../verify/verify-options.ts";
-import type { EnrolledIssuer } from "./api-types.ts";
+import type { EnrolledIssuer, LogGap } from "./api-types.ts";
 import type { IssuersBasis, ResponseBasis } from "./unsigned-answers.ts";
 
 /**
@@ -30,6 +30,8 @@ export interface NotaryEntryStatus {
   readonly successorProof?: Uint8Array | undefined;
   /** Index of the proven entry, if the notary has no entry or a different one at that index. */
   readonly lostIndex?: number | undefined;
+  /** The newest gap in the notary's log, if the entry is from before it. */
+  readonly gap?: LogGap | undefined;
   readonly issuerRevocation?: Withdrawal | undefined;
   /** What vouches for the list of revoked issuers from which `issuerRevocation` was taken. */
   readonly issuersBasis?: IssuersBasis | undefined;

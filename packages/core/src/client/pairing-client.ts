@@ -11,8 +11,11 @@ export interface PairingClient {
   invite(asksToCosign: boolean): Promise<PairingList>;
   /** @throws NOT_FOUND if the invitation was used or has expired */
   accept(invitation: string, asksToCosign: boolean): Promise<PairingList>;
-  /** Confirms that the other office shows the same code. */
-  confirm(id: string, code: string): Promise<PairingList>;
+  /**
+   * Confirms that the other office shows the same code.
+   * @param missingEntries needed for a successor log: the pairing's number, which the administrator has seen
+   */
+  confirm(id: string, code: string, missingEntries?: number): Promise<PairingList>;
   /** Ends a pairing, or cancels an invitation. Earlier cosignatures still count. */
   end(id: string): Promise<PairingList>;
   /** Removes a former partner from the trust file, so that its cosignatures count no more. */
@@ -29,7 +32,7 @@ export function createPairingClient(options: HttpOptions): PairingClient {
     list: () => getJson(send, "/v1/pairings", ["pairings"]),
     invite: (asksToCosign) => postJson(send, "/v1/pairings", { asksToCosign }),
     accept: (invitation, asksToCosign) => postJson(send, "/v1/pairings", { invitation, asksToCosign }),
-    confirm: (id, code) => postStep(id, "confirm", { code }),
+    confirm: (id, code, missingEntries) => postStep(id, "confirm", { code, missingEntries }),
     end: (id) => postStep(id, "end"),
     withdraw: (id) => postStep(id, "withdraw"),
     replaceWitnessKeys: () => postJson(send, "/v1/witness-keys", {}),

@@ -25,6 +25,19 @@ export async function fetchNotaryEntryStatus(
   connection: ConnectedNotary,
   isTrusted: boolean,
 ): Promise<NotaryEntryStatus> {
+  const answer = await askNotary(verified, connection, isTrusted);
+  const { origin, gaps } = connection.status;
+  const gap = gaps?.at(-1);
+  const entry = verified?.report.entry;
+  if (gap === undefined || entry === undefined || !["reached", "behind"].includes(answer.contact)) return answer;
+  return entry.origin !== origin || entry.index < gap.index ? { ...answer, gap } : answer;
+}
+
+async function askNotary(
+  verified: VerifiedProof | undefined,
+  connection: ConnectedNotary,
+  isTrusted: boolean,
+): Promise<NotaryEntryStatus> {
   const kind = connection.mirror === undefined ? "notary" : "mirror";
   const serverLabel = `The ${kind} at ${connection.url}`;
   const otherKeys = {

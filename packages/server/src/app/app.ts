@@ -28,6 +28,7 @@ import type { NotaryAuthority } from "../platform/tsa/notary-authority.ts";
 import type { Agency } from "./agency.ts";
 import type { Alarms } from "./alarms/alarms.ts";
 import type { Auditing } from "./audit/auditing.ts";
+import type { Succession } from "./backup/assess-copy.ts";
 import type { Backups } from "./backup/backups.ts";
 import type { CheckWatch } from "./checks/watch-checks.ts";
 import type { Networks } from "./networks.ts";
@@ -94,6 +95,8 @@ export interface AppOptions extends AppSettings {
   readonly auditing?: Auditing;
   /** The notary's own backups; without it their routes do not exist. */
   readonly backups?: Backups;
+  /** Lets the notary go on as its own successor. */
+  readonly succession?: Succession;
   /** The alarms about stored data, which the status shows. */
   readonly alarms?: Alarms;
   /** The guards that report to this notary; without it their routes do not exist. */
@@ -145,7 +148,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   if (options.access !== undefined)
     slowFailedSignIns(app, { firstDelayMs: options.failedSignInDelayMs ?? 1000, now: options.access.now });
   addStaleDatabaseHook(app, notary);
-  addClosureHook(app, notary.closure);
+  addClosureHook(app, notary.closure, notary.pause);
   addResponseSigning(app, notary);
   addRouteLimits(app, rateLimits !== undefined, options.registers);
   await registerOpenApi(app, rateLimits);

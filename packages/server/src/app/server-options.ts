@@ -62,6 +62,11 @@ export interface ServerOptions
    * applications.
    */
   readonly endPendingApplications?: boolean | undefined;
+  /**
+   * Called when the notary starts again within its process, as a successor. It makes the ledgers anew, since each can be
+   * opened once, and reads again what may have changed since the first start.
+   */
+  readonly reload?: () => Promise<Partial<ServerOptions>>;
   /** Allows starting on a data folder of `attestry demo`, which is otherwise refused. It has no other effect. */
   readonly isDemo?: boolean;
   /** Milliseconds that running requests have to finish when the server stops. Default 10,000. */
@@ -95,6 +100,8 @@ export interface RunningServer {
   replaceTls(tls: Tls): void;
   /** Tells the checks why renewed files could not be read. They warn of it until `replaceTls` succeeds. */
   noteTlsRefusal(problem: string): void;
+  /** Resolves to the error if the notary has stopped to become a successor, and could not start again. */
+  readonly failure: Promise<Error>;
   /** Accepts no new requests, answers running ones, closes the log. */
   close(): Promise<void>;
 }

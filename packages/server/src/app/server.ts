@@ -16,6 +16,7 @@ import { openSecurityLog } from "../platform/http/security-log.ts";
 import { checkFipsProvider } from "../platform/keys/fips.ts";
 import { isLoopback } from "../platform/system/loopback.ts";
 import { type AppOptions, createApp } from "./app.ts";
+import type { Succession } from "./backup/assess-copy.ts";
 import { createScheduledAudits } from "./create-audits.ts";
 import { parseRegisters } from "./office.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
@@ -27,6 +28,7 @@ import { startChecks } from "./start-checks.ts";
 import { startFeatures } from "./start-features.ts";
 import { findLedgerWarnings, findWarnings } from "./start-warnings.ts";
 import { watchStartupProgress } from "./startup-progress.ts";
+import { runWithSuccessors, type ServerRun } from "./succession.ts";
 
 export type { RunningServer, ServerOptions };
 
@@ -42,7 +44,11 @@ export const defaultRateLimits: NonNullable<AppOptions["rateLimits"]> = {
  * @throws as `createNotary`; USAGE_PASSPHRASE for unencrypted keys on an address that others can reach; USAGE when the
  *   address cannot be listened on; USAGE_PENDING when the settings would end pending applications; USAGE_LOCK_OUT
  */
-export async function startServer(options: ServerOptions): Promise<RunningServer> {
+export function startServer(options: ServerOptions): Promise<RunningServer> {
+  return runWithSuccessors(options, startOnce);
+}
+
+async function startOnce(options: ServerOptions, succession: Succession): Promise<ServerRun> {
   const { host = "127.0.0.1", port = 8080, serveOnly, publicUrl, stopTimeout = 10_000 } = options;
   const isLoopbackHost = isLoopback(host);
   checkPassphrase(options, host);
@@ -102,12 +108,21 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     backups,
     alarms,
     notices,
+    succession,
   });
   await startupProgress[Symbol.asyncDispose]();
   const url = await listen(app, host, port);
   if (isLoopbackHost && !isProxied && options.tls === undefined) access.setLoopbackUrl(url);
   await waysIn.save();
-  const addressWarnings = options.serveOnly === true ? [] : ((await registers?.setListenUrl(url)) ?? []);
+  await notary.closure.restores
+    .refresh()
+    .then(notary.readGaps)
+    .catch((err: unknown) => logger.error({ err }, "the state of restores cannot be read"));
+  // A copy that awaits the decision on its restore registers nothing, so its own work waits too.
+  const isUndecided = notary.pause.isUndecided();
+  const setAddress = async (): Promise<readonly string[]> =>
+    serveOnly ? [] : ((await registers?.setListenUrl(url)) ?? []);
+  const addressWarnings = isUndecided ? [] : await setAddress();
   const ledgerWarnings = options.serveOnly === true ? [] : findLedgerWarnings(registers, options.ledgerRegisters);
   const warnings = [
     ...addressWarnings,
@@ -119,13 +134,23 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
   const hostingLedger = options.anchoring?.find((ledgerConfig) => ledgerConfig.registers !== undefined);
   const ledger = hostingLedger?.registers && guardLocalHost(peers, hostingLedger, hostingLedger.registers);
-  if (options.serveOnly !== true) registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
-  const startWork = async (): Promise<void> => {
-    notary.startAnchoring();
-    void timeStamps.start();
+  const connectLedger = (): unknown => serveOnly || registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
+  const startWriting = async (): Promise<void> => {
     await upgrade?.();
     await Promise.all([access.start(), serveOnly || programs.start(), serveOnly || features.disclosing.start()]);
     if (!serveOnly) features.feeds?.start();
+  };
+  if (isUndecided)
+    notary.pause.onDecided(async () => {
+      for (const warning of await setAddress()) logger.warn(warning);
+      connectLedger();
+      await startWriting();
+    });
+  else connectLedger();
+  const startWork = async (): Promise<void> => {
+    notary.startAnchoring();
+    void timeStamps.start();
+    if (!isUndecided) await startWriting();
   };
   // Ledger drivers load slowly, so this is normally deferred until the server can answer its first request.
   if (access.hasPendingRevocations || upgrade !== undefined) await startWork();

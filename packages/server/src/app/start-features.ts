@@ -153,10 +153,12 @@ export async function startFeatures(
     upgrade: {
       ...registersUpgrade,
       run: (state, deps) =>
-        registersUpgrade.run(state, {
-          ...deps,
-          onProgress: (entryIndex) => startupProgress.reportProgress("registers", entryIndex),
-        }),
+        notary.pause.suspendDuring(() =>
+          registersUpgrade.run(state, {
+            ...deps,
+            onProgress: (entryIndex) => startupProgress.reportProgress("registers", entryIndex),
+          }),
+        ),
     },
     passphrase,
     now,

@@ -1,11 +1,23 @@
 /**
  * Checks that the log is still the one that others have seen. If it lacks a head that it once published, it was
  * restored from an older copy or forked, and new entries would reuse indexes. From then on it registers nothing.
+ *
+ * A head from before the copy was reopened is no such surprise: an administrator has answered for what the restore lost.
+ * It raises an alarm, and pauses the log only at indexes that it shows to be taken.
  */
 
 import { rm } from "node:fs/promises";
-import { AttestryError, checkConsistency, encodeUtf8, equalBytes, isAttestryError } from "@attestry/core";
+import {
+  AttestryError,
+  checkConsistency,
+  checkNote as checkSignatures,
+  encodeUtf8,
+  equalBytes,
+  isAttestryError,
+  parseNote,
+} from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
+import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import { readPrivateFile, replacePrivateFile } from "../platform/system/private-file.ts";
 import type { HeadVerifier } from "./head-signer.ts";
@@ -15,7 +27,15 @@ import type { Head, LogStore } from "./store/log-store.ts";
 /** A head that the log once published. */
 export type SeenHead = Pick<Head, "size" | "rootHash">;
 
+/** A head that the log once published, and that this copy lacks. */
+export interface MissingHead extends SeenHead {
+  /** The checkpoint; a ledger stores none. */
+  readonly note?: Uint8Array;
+}
+
 export interface ContinuityCheck {
+  /** The largest head that this copy is known to lack. */
+  readonly missingHead: MissingHead | undefined;
   /** Why registration has stopped; permanent until the next start. */
   readonly refusal: AttestryError | undefined;
   /** Why the log may have entries that this copy lacks. It is the message of `refusal` without the advice. */
@@ -43,9 +63,13 @@ export interface ContinuityCheck {
 
 export interface ContinuityOptions {
   readonly store: Pick<LogStore, "readHead" | "readTile" | "readEntries" | "shared">;
-  readonly signer: Pick<HeadVerifier, "readOwnCheckpoint" | "keyChanges">;
+  readonly signer: Pick<HeadVerifier, "readOwnCheckpoint" | "keyChanges" | "verifierKeys">;
   /** The file in which a checkpoint is saved if the log lacks it. */
   readonly path: string;
+  /** When this copy was reopened, in whole seconds of Unix time; undefined if it was not, or was restored again. */
+  readReopeningTime(): number | undefined;
+  /** Whether a restore awaits its decision, so that no notary of the database registers anyway. */
+  isUndecided(): boolean;
   readonly logger: Pick<Logger, "error">;
 }
 
@@ -54,11 +78,17 @@ export async function createContinuityCheck({
   store,
   signer,
   path,
+  readReopeningTime,
+  isUndecided,
   logger,
 }: ContinuityOptions): Promise<ContinuityCheck> {
   const reader = createLogReader(store);
   let refusal: AttestryError | undefined;
   let behindReason: string | undefined;
+  let missingHead: MissingHead | undefined;
+
+  const saveLock = createLock();
+  const saveNote = (note: Uint8Array): Promise<void> => saveLock.run(() => replacePrivateFile(path, note));
 
   function stopRegistration(problem: string, hint = restoreHint): void {
     if (refusal !== undefined) return;
@@ -85,22 +115,41 @@ export async function createContinuityCheck({
     }
   }
 
-  async function check(seenHead: SeenHead, source: string): Promise<boolean> {
+  async function check(seenHead: MissingHead, source: string): Promise<boolean> {
     if (seenHead.size === 0) return true;
     // Read from the store: another notary of the same database may have written entries that this one has not read yet.
     const head = await store.readHead();
     if (head !== undefined && (await isConsistentWith(seenHead, head))) return true;
+    const { size, rootHash, note } = seenHead;
+    const isExplained = note !== undefined && (await wasLostInRestore(note));
+    const isLargest = size > (missingHead?.size ?? 0);
+    if (isLargest) missingHead = { size, rootHash, ...(note && { note }) };
+    if (isExplained) {
+      if (isLargest) logger.error({ source, size }, "entries that the restore lost have turned up");
+      if (isLargest && refusal === undefined) await saveNote(note);
+      return false;
+    }
     const localSize = head?.size ?? 0;
     const problem =
-      seenHead.size > localSize
-        ? `${seenHead.size} entries, but this copy has ${localSize}`
-        : `entries that differ from this copy`;
+      size > localSize ? `${size} entries, but this copy has ${localSize}` : `entries that differ from this copy`;
     stopRegistration(`${source} has seen this log with ${problem}.`);
     // Tell the other notaries of the database: they may have no witness or ledger from which to learn of the loss.
-    await store.shared
-      ?.reportLoss(seenHead)
-      .catch((err: unknown) => logger.error({ err }, "the other notaries could not be told"));
+    if (!isUndecided())
+      await store.shared
+        ?.reportLoss(seenHead)
+        .catch((err: unknown) => logger.error({ err }, "the other notaries could not be told"));
+    if (note !== undefined) await saveNote(note);
     return false;
+  }
+
+  /** Only the log's own ML-DSA signature states a time. Whoever leaves it out must not thereby close the office. */
+  async function wasLostInRestore(note: Uint8Array): Promise<boolean> {
+    const reopenedAt = readReopeningTime();
+    if (reopenedAt === undefined) return false;
+    const signed = await checkSignatures(parseNote(note), signer.verifierKeys).catch(
+      fallbackIf(isAttestryError, undefined),
+    );
+    return (signed?.cosignatures ?? []).every(({ timestamp }) => timestamp <= reopenedAt);
   }
 
   async function checkNote(note: Uint8Array, source: string): Promise<boolean> {
@@ -123,9 +172,7 @@ export async function createContinuityCheck({
         "The checkpoint is not of the tree that the log's new keys took over.",
       );
     }
-    const isInLog = await check(seenHead, source);
-    if (!isInLog) await replacePrivateFile(path, note);
-    return isInLog;
+    return check({ ...seenHead, note }, source);
   }
 
   async function checkSavedCheckpoint(source: string): Promise<void> {
@@ -140,6 +187,9 @@ export async function createContinuityCheck({
 
   await checkSaved("Somebody");
   return {
+    get missingHead(): MissingHead | undefined {
+      return missingHead;
+    },
     get refusal(): AttestryError | undefined {
       return refusal;
     },

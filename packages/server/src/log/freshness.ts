@@ -15,6 +15,16 @@ export interface LedgerLagChecks {
   checkRecord(name: RecordName): Promise<string | undefined>;
 }
 
+/** The place at which this log took over from another, whose last entries may have been lost. */
+export interface Gap extends Loss {
+  /** Undefined if that log was empty. */
+  readonly predecessor: string | undefined;
+  /** The size of that log's last known head. It differs from `index` if entries are known to be lost. */
+  readonly lastKnownSize: number;
+  /** Whether an administrator has confirmed that the staff repeated the lost acts. */
+  readonly isRepeated: boolean;
+}
+
 export interface Freshness {
   /** Why this notary may lack entries of its log; undefined if nothing suggests that (`Notary.behind`). */
   readonly behindReason: string | undefined;
@@ -25,10 +35,14 @@ export interface Freshness {
   /** Thumbprints of the notary's own current and earlier keys. */
   readNotaryThumbprints(): Promise<Uint8Array[]>;
   /**
-   * The newest succession in which entries of a predecessor log were lost; undefined if there was none.
+   * The newest succession in which entries of a predecessor log were lost, unless their acts were repeated.
    * @throws as `LogState.read`
    */
   findLoss(): Promise<Loss | undefined>;
+  /** The oldest first. @throws as `LogState.read` */
+  readGaps(): Promise<readonly Gap[]>;
+  /** As `readGaps` last found them. */
+  readonly gaps: readonly Gap[];
   /** The origins of the logs that this one has succeeded, the oldest first. @throws as `LogState.read` */
   listPredecessors(): Promise<readonly string[]>;
   /**
@@ -45,6 +59,8 @@ export interface FreshnessOptions {
   readonly logState: LogState;
   awaitLedgersQueried(): Promise<unknown>;
   readNotaryKeys(): Promise<readonly PublicKey[]>;
+  /** Whether the log says that the acts of the gap at this index were repeated. */
+  isGapRepeated(index: number): Promise<boolean>;
 }
 
 export function createFreshness({
@@ -52,11 +68,11 @@ export function createFreshness({
   logState,
   awaitLedgersQueried,
   readNotaryKeys,
+  isGapRepeated,
 }: FreshnessOptions): Freshness {
   let readProblem: string | undefined; // set while the database's newest head cannot be read
   let ledgerChecks: LedgerLagChecks = { checkEntry: async () => undefined, checkRecord: async () => undefined };
-  let cachedLoss: Promise<Loss | undefined> | undefined;
-  let cachedPredecessors: readonly string[] | undefined;
+  let gaps: readonly Gap[] | undefined;
   const readNotaryThumbprints = async (): Promise<Uint8Array[]> => (await readNotaryKeys()).map(keyThumbprint);
 
   /** The entries that name a predecessor, the oldest first. */
@@ -67,26 +83,25 @@ export function createFreshness({
     return indexes.sort((a, b) => a - b);
   }
 
-  async function readPredecessors(): Promise<string[]> {
-    const entries = await Promise.all((await findSuccessions()).map((index) => logState.readEntry(index)));
-    return entries.flatMap(({ statement }) => statement.after?.origin ?? []);
+  async function readSuccession(index: number): Promise<Gap> {
+    const { after, issuedAt = 0 } = (await logState.readEntry(index)).statement;
+    return { index, time: issuedAt, predecessor: after?.origin, lastKnownSize: after?.size ?? 0, isRepeated: false };
   }
 
-  async function readLoss(): Promise<Loss | undefined> {
-    for (const index of (await findSuccessions()).toReversed()) {
-      const { after, issuedAt = 0 } = (await logState.readEntry(index)).statement;
-      if (after !== undefined && after.size > index) return { index, time: issuedAt };
-    }
-    return undefined;
+  /** The successions are looked up only once, since a successor log records them before the notary starts to serve. */
+  async function readGaps(): Promise<readonly Gap[]> {
+    gaps ??= await Promise.all((await findSuccessions()).map(readSuccession));
+    const update = async (gap: Gap): Promise<Gap> =>
+      gap.isRepeated ? gap : { ...gap, isRepeated: await isGapRepeated(gap.index) };
+    gaps = await Promise.all(gaps.map(update));
+    return gaps;
   }
 
-  /** The lost entries are looked up only once, since a successor log records them before the notary starts to serve. */
-  function findCachedLoss(): Promise<Loss | undefined> {
-    cachedLoss ??= readLoss().catch((error: unknown) => {
-      cachedLoss = undefined;
-      throw error;
-    });
-    return cachedLoss;
+  async function findLoss(): Promise<Loss | undefined> {
+    const gap = (await readGaps()).findLast(
+      ({ index, lastKnownSize, isRepeated }) => lastKnownSize !== index && !isRepeated,
+    );
+    return gap && { index: gap.index, time: gap.time };
   }
 
   return {
@@ -102,10 +117,14 @@ export function createFreshness({
       return continuity.behindReason ?? readProblem;
     },
     readNotaryThumbprints,
-    findLoss: findCachedLoss,
-    listPredecessors: async () => (cachedPredecessors ??= await readPredecessors()),
+    findLoss,
+    readGaps,
+    get gaps(): readonly Gap[] {
+      return gaps ?? [];
+    },
+    listPredecessors: async () => (await readGaps()).flatMap(({ predecessor }) => predecessor ?? []),
     findUnknownReason: async ({ index, statement }) =>
-      precedesLoss(await findCachedLoss(), index, statement) ? lostEntriesMessage : ledgerChecks.checkEntry(statement),
+      precedesLoss(await findLoss(), index, statement) ? lostEntriesMessage : ledgerChecks.checkEntry(statement),
     get ledgerChecks(): LedgerLagChecks {
       return ledgerChecks;
     },

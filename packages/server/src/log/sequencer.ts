@@ -11,6 +11,8 @@ import type { AdmittedEntry, CurrentHead } from "./store/log-store.ts";
 export type { SequencedEntry } from "./log-writer.ts";
 
 export interface SequencerOptions extends LogWriterOptions {
+  /** Refuses new entries by throwing. Unlike `findRefusal` it leaves the notary ready, so that its pages stay reachable. */
+  checkNotPaused?(): void;
   /** The most entries in one write. */
   readonly maxBatchSize?: number;
   /**
@@ -116,6 +118,7 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
       const entries = input instanceof Promise ? await batchWindow.trackIncoming(input) : input;
       if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
       if (entries.length === 0) return [];
+      options.checkNotPaused?.();
       const bytes = entries.reduce((sum, { entry }) => sum + entry.length, 0);
       // A request to an empty queue is accepted whatever its size, since it is in memory already.
       const isFull = queueSize.entries + entries.length > maxQueuedEntries || queueSize.bytes + bytes > maxQueuedBytes;
@@ -132,6 +135,7 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
     },
     async submitNext(createEntry) {
       if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
+      options.checkNotPaused?.();
       return writeLock.run(() => writer.writeNext(createEntry));
     },
     checkWritable: () => writer.checkWritable(),

@@ -25,14 +25,17 @@ import { createMapRoots, type MapRootsOptions } from "../log/status/map-roots.ts
 import { createStatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import { createDataFolder, type DataFolder } from "../platform/folder/data-folder.ts";
+import { readReopeningTime } from "../platform/folder/last-reopening.ts";
 import { warnOfNetworkShare } from "../platform/folder/network-share.ts";
 import { readRetirementReason } from "../platform/folder/restore-markers.ts";
 import { readNotaryKeys } from "../platform/keys/own-keys.ts";
 import { createAnchoring } from "./anchoring/anchoring.ts";
+import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import type { AnchorUpgrade } from "./anchoring/open-anchor-store.ts";
 import { listOtherOrganizations } from "./anchoring/trust-sources.ts";
 import { createClosureWatch } from "./closure/closure.ts";
-import { addLossMark, loadPendingRestores } from "./closure/pending-restores.ts";
+import { createLogPause } from "./closure/log-pause.ts";
+import { addLossMark, isGapRepeated, loadPendingRestores, type PendingRestores } from "./closure/pending-restores.ts";
 import { loadLatencyHistory } from "./metrics/latency-history.ts";
 import { createMetrics } from "./metrics/notary-metrics.ts";
 import { createHistory } from "./metrics/status-history.ts";
@@ -83,7 +86,20 @@ async function assembleNotary(
   const reader = createLogReader(store);
   const mismatches = createMismatchTracker(now, logger);
   const getLogSize = (): number => sequencer.head.size;
-  const continuity = await createContinuityCheck({ store, signer, path: folder.missingCheckpoint, logger });
+  let restores: PendingRestores | undefined; // loaded once the log's state can be read
+  const pause = createLogPause({
+    folder: folder.folder,
+    listRestores: () => restores?.list(),
+    isNextIndexTaken: () => continuity.refusal === undefined && getLogSize() < (continuity.missingHead?.size ?? 0),
+  });
+  const continuity = await createContinuityCheck({
+    store,
+    signer,
+    path: folder.missingCheckpoint,
+    readReopeningTime: () => readReopeningTime(folder.folder),
+    isUndecided: pause.isUndecided,
+    logger,
+  });
   if (options.serveOnly === true)
     continuity.stopRegistration("The notary was started with --serve-only.", serveOnlyHint);
   const retirementReason = readRetirementReason(folder.folder);
@@ -94,6 +110,7 @@ async function assembleNotary(
   const canRegister = (): boolean => continuity.refusal === undefined;
   const peers = await joinPeers(storage, { ...signingDeps, canTakeDuties: canRegister, serveOnly, times }, resources);
   const runBy = new Map(options.runBy); // pairings add to it
+  const sizeByLedger = new Map<LedgerConfig, number>();
   const anchoring = await createAnchoring({
     ...signingDeps,
     storage,
@@ -108,6 +125,7 @@ async function assembleNotary(
     hasHead: (head) => hasSignedHead(store, signer, head),
     checkSeenHead: continuity.check,
     onLedgerAhead: ({ size }) => addLossMark(folder.folder, size, sequencer.head.time),
+    onLedgerAnswer: (config, treeSize) => sizeByLedger.set(config, treeSize),
     isBehind: () => !canRegister(),
   });
   resources.defer(() => anchoring.close());
@@ -125,7 +143,7 @@ async function assembleNotary(
   const onHead = (head: CurrentHead): void => witnesses.client?.publish(head);
   const sequencingDeps = { folder, store, reader, signer, continuity, mismatches, metrics, onHead, logger };
   const { sequencer, logState, digestIndex, getSignedHeads, unconfirmedSeconds } = await startSequencing(
-    sequencingDeps,
+    { ...sequencingDeps, checkNotPaused: pause.check },
     options,
     resources,
   );
@@ -137,6 +155,7 @@ async function assembleNotary(
     logState,
     awaitLedgersQueried,
     readNotaryKeys: () => readNotaryKeys(folder),
+    isGapRepeated: (index) => isGapRepeated(getNotaryState(), index),
   });
   const awaitCosignedHead = async (head: CurrentHead): Promise<CurrentHead> =>
     (await witnesses.client?.awaitCosigned(head.size, witnessTimeoutMs)) ?? head;
@@ -161,7 +180,8 @@ async function assembleNotary(
   let ownKeys = await signNotaryKeys(operator, await readNotaryKeys(folder));
   const getOwnKeys = (): NotaryKeys => ownKeys;
   const getNotaryState = () => ownKeys.notaryState;
-  const restores = await loadPendingRestores({ folder: folder.folder, peers, getNotaryState });
+  restores = await loadPendingRestores({ folder: folder.folder, peers, getNotaryState, now, onRefresh: pause.update });
+  peers?.onHeartbeat(async () => void (await freshness.readGaps()));
   const prover = createEntryProver({
     notaryKeys: getOwnKeys,
     store,
@@ -275,7 +295,30 @@ async function assembleNotary(
       return freshness.behindReason;
     },
     checkBehind: freshness.checkBehind,
-    closure: createClosureWatch({ freshness, restores, awaitLedgersQueried, now, logger }),
+    closure: createClosureWatch({
+      freshness,
+      restores,
+      awaitLedgersQueried,
+      now,
+      closedSince: options.closedSince,
+      logger,
+    }),
+    pause,
+    get missingHead(): Notary["missingHead"] {
+      return continuity.missingHead;
+    },
+    async askOthers() {
+      const [sightings] = await Promise.all([witnesses.askAll(), awaitLedgersQueried()]);
+      for (const config of (options.anchoring ?? []).filter(({ kind, isLocal }) => kind === "ledger" && !isLocal)) {
+        const treeSize = sizeByLedger.get(config);
+        sightings.push({ kind: "ledger", name: config.name, ...(treeSize !== undefined && { treeSize }) });
+      }
+      return sightings;
+    },
+    readGaps: freshness.readGaps,
+    get gaps(): Notary["gaps"] {
+      return freshness.gaps;
+    },
     metrics,
     get status(): NotaryStatus {
       return getStatus();

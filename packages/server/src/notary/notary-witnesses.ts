@@ -7,7 +7,7 @@ import type { ContinuityCheck } from "../log/continuity.ts";
 import type { FurtherCosignedHeads } from "../log/entry-prover.ts";
 import type { HeadSigner } from "../log/head-signer.ts";
 import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
-import type { NotaryOptions, PartnerWitnesses, WitnessOption } from "./notary.ts";
+import type { NotaryOptions, PartnerWitnesses, Sighting, WitnessOption } from "./notary.ts";
 import { leaderDuty, type Peers } from "./peers/peers.ts";
 import { createWitnessComparer } from "./witness/compare-with-witnesses.ts";
 import { createCosignedWriter } from "./witness/merge-cosignatures.ts";
@@ -42,6 +42,8 @@ export interface CurrentWitnesses {
   replace(witnesses: readonly WitnessOption[]): Promise<void>;
   /** As `replace`, for the paired offices. */
   replacePartners(partners: PartnerWitnesses): Promise<void>;
+  /** Asks every witness and partner which head it has seen, and compares the log with it. Waits a few seconds at most. */
+  askAll(): Promise<Sighting[]>;
   /** Asks a witness once, and stores nothing. @throws as `requestCosignature` */
   probe(witness: WitnessOption, head: CurrentHead, signal: AbortSignal): Promise<void>;
   /** As `EntryProverOptions.findFurtherCosigned`. */
@@ -102,7 +104,7 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
             getHead: () => (client === undefined ? getHead() : client.cosignedHead),
           });
     const close = async (): Promise<void> => void (await Promise.all([client?.close(), paced?.close()]));
-    return { configured, partners, trust, comparer, client, paced, close };
+    return { configured, partners, all, trust, comparer, client, paced, close };
   }
 
   let current = connect(options.witnesses ?? [], { current: [], formerKeys: [] });
@@ -146,6 +148,17 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
     },
     replace: (witnesses) => lock.run(() => reconnect(witnesses, current.partners)),
     replacePartners: (partners) => lock.run(() => reconnect(current.configured, partners)),
+    askAll() {
+      const { all, partners, comparer } = current;
+      return Array.fromAsync(
+        all.map(async (target): Promise<Sighting> => {
+          const name = target.keys[0]?.name ?? target.url;
+          const treeSize = await comparer.compare(target);
+          const kind = partners.current.some(({ url }) => url === target.url) ? "partner" : "witness";
+          return { kind, name: partners.runBy?.get(name) ?? name, ...(treeSize !== undefined && { treeSize }) };
+        }),
+      );
+    },
     async probe(witness, head, signal) {
       await requestCosignature(toTarget(witness), head, 0, { consistencyPath, keyChanges, signal });
     },

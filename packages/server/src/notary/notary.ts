@@ -5,11 +5,12 @@ import type { HistorySpan, TrustSources } from "@attestry/core/client";
 import type { WitnessGroup } from "@attestry/core/tlog";
 import type { Logger } from "pino";
 import type { StatementSource } from "../log/admission.ts";
+import type { MissingHead } from "../log/continuity.ts";
 import type { EntitlementOptions } from "../log/entitlement.ts";
 import type { EntryProver } from "../log/entry-prover.ts";
 import type { EntryStatus } from "../log/entry-status.ts";
 import type { EntryPage, EntryQuery, FoundEntry } from "../log/find-entries.ts";
-import type { LedgerLagChecks } from "../log/freshness.ts";
+import type { Gap, LedgerLagChecks } from "../log/freshness.ts";
 import type { HeadRange } from "../log/head-run.ts";
 import type { Issuers } from "../log/issuers/issuers.ts";
 import type { LogState } from "../log/map/log-state.ts";
@@ -26,6 +27,7 @@ import type { AnchoringStatus, AnchorSummary, ChosenAuthorities } from "./anchor
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import type { RunBy } from "./anchoring/trust-sources.ts";
 import type { ClosureWatch } from "./closure/closure.ts";
+import type { LogPause } from "./closure/log-pause.ts";
 import type { Metrics } from "./metrics/notary-metrics.ts";
 import type { StatusHistory } from "./metrics/status-history.ts";
 import type { Peers, PeerTimes } from "./peers/peers.ts";
@@ -54,6 +56,14 @@ export interface PartnerWitnesses {
   readonly formerKeys: readonly string[];
   /** Who runs these witnesses. */
   readonly runBy?: RunBy;
+}
+
+/** What somebody outside has seen of the log. */
+export interface Sighting {
+  readonly kind: "witness" | "partner" | "ledger";
+  readonly name: string;
+  /** The size of the newest head that it has; absent if it gave no answer. */
+  readonly treeSize?: number;
 }
 
 export interface NotaryOptions {
@@ -98,6 +108,8 @@ export interface NotaryOptions {
   readonly clockIsRight?: boolean;
   /** Serves the log, even if it has lost entries, and registers nothing. */
   readonly serveOnly?: boolean | undefined;
+  /** For a notary that starts again within its process: `Closure.since` of its earlier run, so that sessions last. */
+  readonly closedSince?: number | undefined;
   /** The agency that certificates and extracts name. */
   readonly agency?: Letterhead | undefined;
   /** The IANA name of the agency's time zone, for pages, papers and mails. Default: UTC, and in pages the reader's. */
@@ -165,6 +177,16 @@ export interface Notary
   checkBehind(): Promise<string | undefined>;
   /** Whether this copy may lack withdrawals, and so serves only proofs and verdicts. */
   readonly closure: ClosureWatch;
+  /** Whether the log takes no entry, since its next index may have been given out before a restore. */
+  readonly pause: LogPause;
+  /** The largest head that the log once published, and that this copy is known to lack. */
+  readonly missingHead: MissingHead | undefined;
+  /** Asks the witnesses and partners what they have seen, and adds the ledgers' answers. Takes a few seconds at most. */
+  askOthers(): Promise<Sighting[]>;
+  /** Where this log took over from others, the oldest first. @throws as `LogState.read` */
+  readGaps(): Promise<readonly Gap[]>;
+  /** As `readGaps` last found them. */
+  readonly gaps: readonly Gap[];
   /**
    * Sets the function that lists the registers whose steps always name their records in the log. The statements that
    * register the map's root include that list. Default: none.

@@ -19,6 +19,8 @@ export interface SequencingDeps extends Pick<OpenedLog, "store" | "signer"> {
   readonly folder: DataFolder;
   readonly reader: LogReader;
   readonly continuity: ContinuityCheck;
+  /** As `SequencerOptions.checkNotPaused`. */
+  readonly checkNotPaused: () => void;
   readonly mismatches: MismatchTracker;
   readonly metrics: Metrics;
   /** Gets each new head of a log that has entries. */
@@ -53,6 +55,7 @@ export async function startSequencing(
     signHead: (head) => signer.sign(head),
     checkHead: (head) => signer.checkCurrent(head),
     findRefusal: () => continuity.refusal,
+    checkNotPaused: deps.checkNotPaused,
     checkClock: async () => clockCheck?.check(),
     ...(options.clockIsRight === true && {
       createClockCorrection: async (lastHead, time) => {

@@ -51,6 +51,13 @@ async function judgeCopyCode(
   if (pdfs.length > maxCandidates) return incompleteResult("too_many", "reached");
   const behind = connection.status.behind ?? connection.answers?.behind;
   if (behind !== undefined) return incompleteResult("behind", "behind", String(behind));
+  const gap = connection.status.gaps?.at(-1);
+  if (gap !== undefined && issuedAt !== undefined && issuedAt * 1000 <= Date.parse(gap.time))
+    return incompleteResult(
+      "behind",
+      "behind",
+      "The office has since been restored from a backup, which may lack this copy.",
+    );
   return notFound;
 }
 

@@ -138,6 +138,7 @@ async function judgeProof(
     failureReason: reason,
     issuersBasis,
     lostIndex,
+    gap,
     ...recordStatus
   } = proof !== undefined && context.ownIssuers !== undefined
     ? statusFromLocalIssuers(proof, context.ownIssuers)
@@ -190,7 +191,16 @@ async function judgeProof(
   warnings.push(...keysToSave.flatMap((keys) => pinKeys(context.pins, keys, proofItself)));
   if (lostIndex !== undefined) warnings.push({ kind: "entry_lost", index: lostIndex, url: notary.reached?.url ?? "" });
   const ownEntry = await findOwnEntry(report, digest, notary);
-  const details = { ...emptyResultDetails, contact, why: reason, proofFrom, proof: bestProof, ownEntry, warnings };
+  const details = {
+    ...emptyResultDetails,
+    contact,
+    why: reason,
+    proofFrom,
+    proof: bestProof,
+    ownEntry,
+    warnings,
+    ...(gap && { gap }),
+  };
   const result = buildResult(report, anchored ? { ...details, hasNewAnchor: true } : details, {
     hasFile: digest !== undefined,
     issuerRevocation: recordStatus.issuerRevocation,

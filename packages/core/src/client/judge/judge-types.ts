@@ -13,7 +13,7 @@ import type { ReadRowProof } from "../../row/row-proof.ts";
 import type { Trust } from "../../trust/trust-file.ts";
 import type { VerifyOptions } from "../../verify/verify-options.ts";
 import type { Check, IssuedBy, Report, Verdict } from "../../verify/verify-report.ts";
-import type { EnrolledIssuer, PaperStep, RecordStanding } from "../api-types.ts";
+import type { EnrolledIssuer, LogGap, PaperStep, RecordStanding } from "../api-types.ts";
 import type { ConnectResult, NotaryWarning } from "../check-notary.ts";
 import type { Pins } from "../known-logs.ts";
 import type { LedgerNode } from "../ledger-nodes.ts";
@@ -163,6 +163,8 @@ export interface JudgeResult extends Partial<ContainerFindings> {
   /** The same issuer's other entries of the content, which were withdrawn while this one is valid. */
   readonly withdrawn: readonly Report[];
   readonly warnings: readonly NotaryWarning[];
+  /** Set if the entry is from before a restore in which the notary may have lost entries. It is the notary's own word. */
+  readonly gap?: LogGap | undefined;
   /** If a mirror answered: the time of its copy, in whole seconds since 1970. The mirror has no later entries. */
   readonly mirrorAsOf?: number | undefined;
   /**

@@ -110,9 +110,13 @@ function describeFindings(
       warnings,
     };
   }
-  const checks = report.checks.map((check) =>
-    check.name === "later" || check.name === "status" ? appendFailureReason(check, result.why) : check,
-  );
+  const checks = report.checks
+    .map((check) =>
+      check.name === "later" || check.name === "status" ? appendFailureReason(check, result.why) : check,
+    )
+    .map((check) =>
+      check.name === "later" && result.gap ? { ...check, detail: `${check.detail} ${describeGap(result.gap)}` } : check,
+    );
   const claimsText = describeClaims(
     appendSegmentsText(describeVerdict(result, report, serverLabel), verdict, segments, report),
     result,
@@ -310,6 +314,12 @@ function noProofReport(
 ): Omit<FileReport, "warnings" | "standing"> {
   const summary = detail.charAt(0).toUpperCase() + detail.slice(1);
   return { verdict, summary, checks: [{ name: "proof", status, detail: summary, trust }], later: [] };
+}
+
+function describeGap({ time, missingEntries, isRepeated }: NonNullable<JudgeResult["gap"]>): string {
+  const loss = missingEntries === undefined ? "may have lost entries" : `lost entries (at least ${missingEntries})`;
+  const repetition = isRepeated ? "has confirmed" : "has not yet confirmed";
+  return `The notary ${loss} in a restore, and began a successor log at ${time}. Its office ${repetition} that it repeated the lost acts.`;
 }
 
 function describeWarning(

@@ -31,16 +31,19 @@ test("the page lists who would come back, ends them again, and reopens the notar
   const page = await openPage(t, `${copy.url}/`, { signInLink: copy.makePortalLink() });
   assert.ok(page);
   await page.getByRole("link", { name: "Review and reopen" }).click();
-  await page.getByText("Shielded names and blacked-out areas").waitFor();
-  await look(page, "after-a-restore");
+  await page.getByText("Nothing proves that the backup has everything.").waitFor();
+  await look(page, "is-anything-missing");
   async function confirm(label: string, name = ""): Promise<void> {
     await page?.getByRole("button", { name: `${label} ${name}`.trim(), exact: true }).click();
     await page?.locator("form.ask").getByRole("button", { name: label }).click();
   }
+  await confirm("Go on under a new name");
+  await page.getByRole("heading", { name: "What to publish" }).waitFor();
+  await page.getByText("Shielded names and blacked-out areas").waitFor();
+  await look(page, "after-a-restore");
   for (const [label, name] of Object.entries({
     "Has left": "Lee Leaver",
     Revoke: "Old system",
-    Withdraw: "D. Counsel",
   })) {
     await confirm(label, name);
     await page.getByRole("listitem").filter({ hasText: name }).waitFor({ state: "detached" });
@@ -51,11 +54,15 @@ test("the page lists who would come back, ends them again, and reopens the notar
   const statusWith = async (token?: string) =>
     (await copy.fetch("/v1/objects", { headers: { authorization: `Bearer ${token}` } })).status;
   assert.deepEqual(await Promise.all(tokens.map(statusWith)), [401, 200]);
-  await assert.rejects(holderOf(copy.url, link).readLink(), { code: "NOT_FOUND" });
+  await assert.rejects(holderOf(copy.url, link).readLink(), { code: "NOT_FOUND" }); // a successor ends every link
   const search = () => createRegisterClient({ url: copy.url }).search("land", "Oak");
   await assert.rejects(search(), { code: "UNAVAILABLE_LOG" });
 
   await confirm("Open the registers to the public");
   await page.getByText("The notary is open.").waitFor();
   await search();
+
+  await visitor.goto(`${copy.url}/verify?entry=0&lang=en`);
+  await visitor.getByText("Details", { exact: true }).click();
+  await visitor.getByText("It has confirmed that its staff did the lost work again.").waitFor();
 });

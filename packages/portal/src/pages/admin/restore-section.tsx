@@ -1,4 +1,4 @@
-/** After a restore: who would be let in again, what must be repeated, and the two confirmations that reopen the notary. */
+/** After a restore: how the log goes on, who would be let in again, what must be repeated, and the confirmations. */
 
 import type { RestoredGrant, RestoreReview } from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
@@ -14,6 +14,7 @@ import { useReloadable } from "../../use-remote.ts";
 import { ConfirmButton, IsolatedName, SuccessNotice } from "./admin-components.tsx";
 import type { AdminContext } from "./admin-context.ts";
 import { LastNumbers } from "./last-numbers.tsx";
+import { DecisionStep, WhatToPublish } from "./restore-decision.tsx";
 import { RoleTags } from "./tokens.tsx";
 
 const grantKinds = ["person", "token", "issuer", "link"] as const;
@@ -26,15 +27,36 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
   const { value: review, problem, reloads, reload } = useReloadable(client.review);
   if (review === undefined)
     return problem ? <FailureAlert words={context.words} error={problem} /> : <p>{context.words.loading}</p>;
-  const { closed, backupTime, grants } = review;
+  const { closed, backupTime, grants, decision, gap } = review;
+  const intro = backupTime !== undefined && <p>{words.intro(formatTime(new Date(backupTime), language))}</p>;
+  const decisionStep = decision !== undefined && (
+    <>
+      <h3>{words.decision.heading}</h3>
+      <DecisionStep context={context} client={client} decision={decision} isOpen={closed === undefined} />
+    </>
+  );
+  // The log takes no entry before the decision, so no other step could be carried out.
+  if (decision !== undefined && decision.finding !== "whole")
+    return (
+      <>
+        {intro}
+        {decisionStep}
+      </>
+    );
   if (closed === "behind")
     return (
       <p>
-        {words.behind} <a href="/manual/lost-entries">{words.behindLink}</a>
+        {words.behind} <a href="/manual/restore">{words.behindLink}</a>
       </p>
     );
-  if (closed === undefined || backupTime === undefined) return <p role="status">{words.open}</p>;
-  const renderConfirmButton = (scope: "access" | "all", texts: typeof words.access | typeof words.acts): VNode => (
+  if (closed === undefined && gap?.isRepeated !== false)
+    return (
+      <>
+        <p role="status">{words.open}</p>
+        <WhatToPublish context={context} review={review} />
+      </>
+    );
+  const renderConfirmButton = (scope: "access" | "all", texts: typeof words.repeated): VNode => (
     <ConfirmButton
       words={context.words}
       id={`confirm-${scope}`}
@@ -47,7 +69,9 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
   );
   return (
     <>
-      <p>{words.intro(formatTime(new Date(backupTime), language))}</p>
+      {intro}
+      {decisionStep}
+      {decision === undefined && gap?.isRepeated === false && <p>{words.decision.done}</p>}
       {problem && <FailureAlert words={context.words} error={problem} />}
       <SuccessNotice context={context} successCount={reloads} />
       <h3>{words.access.heading}</h3>
@@ -67,6 +91,8 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
       <LastNumbers context={context} />
       <ActsToRepeat context={context} review={review} />
       {closed === "acts-to-repeat" && renderConfirmButton("all", words.acts)}
+      {closed === undefined && renderConfirmButton("all", words.repeated)}
+      <WhatToPublish context={context} review={review} />
     </>
   );
 }
@@ -138,7 +164,7 @@ function ActsToRepeat({ context, review }: { readonly context: AdminContext; rea
   return (
     <>
       <h3>{words.heading}</h3>
-      <p>{words.text}</p>
+      <p>{review.closed === undefined ? words.textWhileOpen : words.text}</p>
       {renderList(words.kinds)}
       {knownActs.size > 0 && (
         <>

@@ -1,6 +1,7 @@
 /** The result of a verification: the verdict, who, when and where, every check, and the next steps. */
 
 import { encodeHex } from "@attestry/core";
+import type { LogGap } from "@attestry/core/client";
 import type { ComponentChildren, Ref, VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { Alert } from "../../parts/alert.tsx";
@@ -135,9 +136,15 @@ export function VerificationDetails({ words, subject, result }: Omit<Verificatio
     <>
       {report?.statement !== undefined && <VerificationFacts words={facts} report={report} record={record} />}
       <ComparedValues words={words} subject={subject} result={result} />
+      {result.gap && <LazyGapNote gap={result.gap} />}
       {report !== undefined && <CheckList words={checks} checks={report.checks} basis={basis} />}
     </>
   );
+}
+
+function LazyGapNote(props: { readonly gap: LogGap }): VNode | undefined {
+  const { value: code } = useRemote(() => import("./gap-note.tsx"), "gap");
+  return code && <code.GapNote {...props} />;
 }
 
 /** Few proofs disclose values, so their view is loaded on demand. */

@@ -9,6 +9,7 @@ const conditions: Record<NonNullable<Pairing["condition"]>, string> = {
   shorter: "Their log lacks entries that you have vouched for. Call their administrator.",
   rewritten:
     "Alarm: their log contradicts what you have vouched for. Tell the head of your office. The evidence is in the record of actions.",
+  successor: "They have begun a log under a new name, as after a restore. You vouch for it only once you pair again.",
   outdated:
     "Your office has new keys, as after a restore, so it no longer vouches for them. Send them a new invitation.",
   "memory-lost":
@@ -45,6 +46,11 @@ export const partners = {
     "Call their administrator, at a number that you already know, and read this code to each other. Also check their name and address above.",
   confirm: "The codes match",
   conditions: conditions as typeof conditions,
+  followsSuccessor: "They have begun a log under a new name. By confirming, you accept it in place of the old one.",
+  missing: (count: number): string =>
+    count === 0
+      ? "Their log has every entry that you have vouched for."
+      : `Their log lacks at least ${count} ${count === 1 ? "entry" : "entries"} that you have vouched for. Ask them what was lost.`,
   witnessSilent: "They have stopped vouching for your new records. Call their administrator.",
   working: "Working",
   attention: "Needs attention",
@@ -85,6 +91,8 @@ export const partners = {
     UNAVAILABLE_LOG: "Your office cannot vouch for them with its present keys. Make new keys, and pair again.",
     VERIFY_CONSISTENCY:
       "Your earlier pairing with this office has an alarm about its records. Find out why. To go on, end that pairing in the list, and then confirm this code.",
+    VERIFY_INCLUSION:
+      "Their log is not as this page showed it. Load the page again, and see how many entries are missing.",
     VERIFY_SIGNATURE: "The answer did not come from the office that made the invitation. Ask for a new one.",
   },
 };

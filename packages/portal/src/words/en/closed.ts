@@ -12,6 +12,14 @@ export const words = {
     heading: "The registers are closed to the public for now.",
     text: "This system was restored from a backup, and the agency is repeating its latest work.",
   },
+  seen: {
+    heading: "A paper has turned up that the last restore lost.",
+    text: "Searches and signing in go on. New registrations may pause until an administrator has acted.",
+  },
+  unrepeated: {
+    heading: "The last restore may have lost some work.",
+    text: "Do again what is missing, such as a shielding or a revocation. Then tell an administrator.",
+  },
   forStaff: (time: string): string =>
     `If you shielded a name, sealed a record, erased, revoked or registered something after ${time}, do it again. Then tell an administrator.`,
   review: "Review and reopen",

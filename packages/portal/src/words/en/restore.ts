@@ -2,10 +2,58 @@
 export const restore = {
   open: "The notary is open. Nothing is left to confirm.",
   behind:
-    "This copy lacks its newest registrations, so it cannot be reopened. Restore a newer backup, or begin a successor log.",
+    "This copy cannot read its newest registrations, so it cannot be reopened now. Check its database, or restore a newer backup.",
   behindLink: "How to go on",
   intro: (time: string): string =>
     `The notary was restored from the backup of ${time}. It knows nothing of what was done since, so ask the staff.`,
+  decision: {
+    heading: "Is anything missing?",
+    whole: "No. The old notary was stopped in good order, and this copy has everything. The log keeps its name.",
+    unknown: "Nothing proves that the backup has everything.",
+    missing: (count: number | undefined): string =>
+      count === undefined
+        ? "Entries are missing."
+        : `At least ${count} ${count === 1 ? "entry is" : "entries are"} missing.`,
+    copyHas: (count: number): string => `Entries in this copy: ${count}.`,
+    kinds: { witness: "The witness", partner: "The partner office", ledger: "The ledger" },
+    seen: (count: number): string => `has seen ${count}.`,
+    noAnswer: "gave no answer, which proves nothing.",
+    whileClosed:
+      "If the old server’s disk or a newer backup still exists, restore that instead. Nothing is registered until you go on.",
+    whileOpen:
+      "Searches, signing in and checking papers go on. New registrations, and opening stored files, pause only if they would get a lost entry’s number.",
+    text: "To be safe, the log goes on under a new name, so that no entry’s number is used twice. It keeps all that this copy has, and every paper stays valid.",
+    label: "Go on under a new name",
+    title: "Is this the only copy that runs?",
+    confirmText:
+      "This cannot be undone. The notary does not answer for a moment, or for some minutes if its log is large.",
+    done: "The log goes on under a new name.",
+    failed: "The last attempt failed, and changed nothing.",
+    obstacles: {
+      "serve-only": "This notary was started only to serve proofs. Have it started in the usual way first.",
+      moved: "This notary was moved to another server. Go on with that one.",
+      "other-notaries": "Other servers use this database. Have them stopped first, and let them join again afterwards.",
+    },
+  },
+  publish: {
+    heading: "What to publish",
+    trustFile:
+      "Publish the new trust file wherever the old one is, and send it to the offices and banks that keep a copy.",
+    trustFileLink: "It is in the checklist.",
+    notice: "Put a notice on your website, such as:",
+    noticeText: (time: string): string =>
+      `We have restored our records from a backup. Every paper from us stays valid. If you filed something around ${time}, please bring us your copy.`,
+    witnesses:
+      "If you have witnesses or a shared ledger, ask those who run them to accept the log’s new name. It is on the status page.",
+    links: "Links that were sent to hand over evidence no longer work. Ask the custodians to send new ones.",
+    partners: "After the last confirmation, call these offices and pair with each again:",
+    partnersLink: "Partner offices",
+  },
+  repeated: {
+    label: "Everything has been done again",
+    title: "Has everything been done again?",
+    confirmText: "From then on, a check of an earlier paper says again whether it was revoked.",
+  },
   access: {
     heading: "1. Who may come back in",
     text: "Nothing below works yet. End whatever was ended after the backup, and whatever you do not recognize.",
@@ -46,6 +94,7 @@ export const restore = {
   acts: {
     heading: "2. What must be done again",
     text: "The registers stay closed to the public until you confirm this. After step 1, their staff can sign in and repeat:",
+    textWhileOpen: "The office is open. Have the staff repeat what the restore lost, and then confirm it:",
     kinds: [
       "Lost documents: the counter records them again from their stamped copies",
       "Shielded names and blacked-out areas",

@@ -13,6 +13,8 @@ export const attention: typeof en = {
     "partner-silent": ({ about }) =>
       `${about} no contesta, así que usted no puede responder por sus nuevos documentos.`,
     "partner-refuses": ({ about }) => `${about} ha visto otro historial de esta bitácora.`,
+    "partner-successor": ({ about }) =>
+      `${about} inició una bitácora con otro nombre. Su oficina ya no responde por ella.`,
     "partner-shorter": ({ about }) => `A la bitácora de ${about} le faltan entradas por las que usted respondió.`,
     "partner-rewritten": ({ about }) => `La bitácora de ${about} contradice aquello por lo que usted respondió.`,
     "partner-outdated": ({ about }) => `Su oficina tiene claves nuevas. Vuelva a asociarse con ${about}.`,
@@ -68,6 +70,9 @@ export const attention: typeof en = {
     "registers-key-missing": () => "Falta la clave que protege los nombres.",
     "notary-unready": () => "No se puede inscribir nada nuevo.",
     "notary-closed": () => "El sistema solo verifica, hasta que se reabra.",
+    "lost-entries-seen": () =>
+      "Un documento muestra trabajo perdido en la última restauración. La bitácora debe continuar con otro nombre.",
+    "lost-entries-unrepeated": () => "Nadie ha confirmado que se repitió el trabajo perdido en la última restauración.",
     "repair-needed": () => "Hay que reparar datos guardados.",
     "guard-alarm": () => "Una base de datos vigilada tiene una alarma abierta.",
     "date-unconfirmed": () => "Nada confirma la fecha de hoy, así que no vence ningún plazo.",

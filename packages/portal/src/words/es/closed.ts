@@ -14,6 +14,14 @@ export const words: typeof en = {
     heading: "Los registros están cerrados al público por ahora.",
     text: "Este sistema se restauró de una copia de seguridad, y la oficina está repitiendo su trabajo más reciente.",
   },
+  seen: {
+    heading: "Apareció un documento que se perdió en la última restauración.",
+    text: "Las búsquedas y el acceso siguen funcionando. Los asientos nuevos pueden quedar en pausa hasta que actúe un administrador.",
+  },
+  unrepeated: {
+    heading: "En la última restauración pudo perderse trabajo.",
+    text: "Repita lo que falte, como ocultar un nombre o revocar algo. Luego avise a un administrador.",
+  },
   forStaff: (time) =>
     `Si ocultó un nombre, reservó una inscripción, o borró, revocó o inscribió algo después del ${time}, hágalo de nuevo. Luego avise a un administrador.`,
   review: "Revisar y reabrir",

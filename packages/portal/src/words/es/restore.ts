@@ -4,10 +4,61 @@ import type { restore as en } from "../en/restore.ts";
 export const restore: typeof en = {
   open: "El servicio está abierto. No queda nada por confirmar.",
   behind:
-    "A esta copia le faltan sus asientos más recientes, así que no se puede reabrir. Restaure una copia más reciente o inicie una bitácora sucesora.",
+    "Esta copia no puede leer sus asientos más recientes, así que ahora no se puede reabrir. Revise su base de datos o restaure una copia más reciente.",
   behindLink: "Cómo continuar",
   intro: (time) =>
     `El servicio se restauró de la copia de seguridad del ${time}. No sabe nada de lo que se hizo después, así que pregunte al personal.`,
+  decision: {
+    heading: "¿Falta algo?",
+    whole:
+      "No. El servicio anterior se detuvo correctamente, y esta copia lo tiene todo. La bitácora conserva su nombre.",
+    unknown: "Nada demuestra que la copia de seguridad lo tenga todo.",
+    missing: (count) => {
+      if (count === undefined) return "Faltan asientos.";
+      return count === 1 ? "Falta al menos 1 asiento." : `Faltan al menos ${count} asientos.`;
+    },
+    copyHas: (count) => `Asientos en esta copia: ${count}.`,
+    kinds: { witness: "El testigo", partner: "La oficina asociada", ledger: "La cadena de bloques" },
+    seen: (count) => `ha visto ${count}.`,
+    noAnswer: "no respondió, lo que no demuestra nada.",
+    whileClosed:
+      "Si aún existe el disco del servidor anterior o una copia más reciente, restaure eso. No se registra nada hasta que usted continúe.",
+    whileOpen:
+      "Las búsquedas, el acceso y la comprobación de documentos siguen funcionando. Los asientos nuevos y la apertura de archivos guardados solo quedan en pausa si recibirían el número de un asiento perdido.",
+    text: "Por seguridad, la bitácora continúa con otro nombre, para que ningún número de asiento se use dos veces. Conserva todo lo que tiene esta copia, y todos los documentos siguen siendo válidos.",
+    label: "Continuar con otro nombre",
+    title: "¿Es esta la única copia en marcha?",
+    confirmText:
+      "No se puede deshacer. El servicio no responde por un momento, o por unos minutos si su bitácora es grande.",
+    done: "La bitácora continúa con otro nombre.",
+    failed: "El último intento falló y no cambió nada.",
+    obstacles: {
+      "serve-only":
+        "Este servicio se inició solo para entregar comprobantes. Pida primero que se inicie de la forma habitual.",
+      moved: "Este servicio se trasladó a otro servidor. Continúe con aquel.",
+      "other-notaries":
+        "Otros servidores usan esta base de datos. Pida que se detengan primero, y que después se unan de nuevo.",
+    },
+  },
+  publish: {
+    heading: "Qué hay que publicar",
+    trustFile:
+      "Publique el nuevo archivo de confianza donde esté el anterior, y envíelo a las oficinas y bancos que guardan una copia.",
+    trustFileLink: "Está en la lista de tareas.",
+    notice: "Ponga un aviso en su sitio web, por ejemplo:",
+    noticeText: (time) =>
+      `Hemos restaurado nuestros datos de una copia de seguridad. Todos nuestros documentos siguen siendo válidos. Si presentó algo alrededor del ${time}, tráiganos su copia.`,
+    witnesses:
+      "Si tiene testigos o una cadena de bloques compartida, pida a quienes los operan que acepten el nuevo nombre de la bitácora. Está en la página de estado.",
+    links: "Los enlaces enviados para entregar pruebas ya no funcionan. Pida a los custodios que envíen otros.",
+    partners: "Tras la última confirmación, llame a estas oficinas y vuelva a asociarse con cada una:",
+    partnersLink: "Oficinas asociadas",
+  },
+  repeated: {
+    label: "Todo se ha hecho de nuevo",
+    title: "¿Se ha hecho todo de nuevo?",
+    confirmText: "Desde entonces, al comprobar un documento anterior se vuelve a indicar si fue revocado.",
+  },
   access: {
     heading: "1. Quién puede volver a entrar",
     text: "Nada de lo siguiente funciona todavía. Termine lo que se terminó después de la copia y lo que no reconozca.",
@@ -48,6 +99,7 @@ export const restore: typeof en = {
   acts: {
     heading: "2. Qué hay que hacer de nuevo",
     text: "Los registros siguen cerrados al público hasta que confirme esto. Tras el paso 1, su personal puede entrar y repetir:",
+    textWhileOpen: "La oficina está abierta. Pida al personal que repita lo que se perdió, y luego confírmelo:",
     kinds: [
       "Documentos perdidos: la ventanilla los vuelve a inscribir a partir de sus copias selladas",
       "Nombres ocultados y partes tachadas",

@@ -141,7 +141,7 @@ function addSessionRoutes(app: FastifyInstance, { sessions, sessionCookie, signI
   });
 
   app.post("/v1/links", {
-    config,
+    config: { ...config, leavesRestoreUndecided: true },
     schema: {
       summary: "Create a one-time link to the portal",
       description: "Requires the data folder's token. The link opens a session with the same rights.",

@@ -8,6 +8,7 @@ import { makeFolder, syncFolderSync } from "@attestry/files";
 import { readUpTo } from "../../features/vault/objects/fs-file.ts";
 import { backupFailureFileName, restoreTrialFileName } from "../../platform/folder/backup-state.ts";
 import { lastBackupFileName } from "../../platform/folder/last-backup.ts";
+import { pendingSuccessorFileName } from "../../platform/folder/restore-markers.ts";
 import { stopNoteFileName } from "./clean-stop.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { knownSnapshotsFileName } from "./known-snapshots.ts";
@@ -36,6 +37,7 @@ const excludedPaths = new Set([
   "told.json",
   "deliveries.json",
   "audit.failed",
+  pendingSuccessorFileName, // a restored copy must choose a name of its own
   lastBackupFileName,
   backupFailureFileName,
   restoreTrialFileName,

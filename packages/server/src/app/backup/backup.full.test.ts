@@ -134,7 +134,9 @@ test("the backups of one notary", async (t) => {
     await createRegisterClient(copy).importRecords("land", { records: [{ number: "T-2", holders }] });
     assert.equal((await copy.notary.entry(3)).registeredAt, (await server.notary.entry(3)).registeredAt);
     assert.deepEqual(await findingsOf(options), []);
-    await assert.rejects(backUp(options), /a separate location/);
+    const ownLocation = at("successor's backup");
+    await backUp({ ...options, location: ownLocation });
+    await assert.rejects(backUp({ data: server.data, location: ownLocation }), /a separate location/);
   });
 
   await t.test("damage at the notary is reported, and no earlier snapshot is removed", async () => {

@@ -1,6 +1,7 @@
 /** Keeps another log, an older copy or a fork from writing to a backup. */
 import { AttestryError, decodeHex, encodeUtf8, isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
+import { listReplacedOrigins } from "../../log/predecessor-archives.ts";
 import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { replacePrivateFile } from "../../platform/system/private-file.ts";
 import type { Snapshot } from "./repository/snapshot.ts";
@@ -13,6 +14,7 @@ export async function checkLogExtendsBackup(
   { data, location }: { readonly data: string; readonly location: string },
 ): Promise<void> {
   if (origin !== log.store.origin) {
+    if (listReplacedOrigins(data).includes(origin)) return;
     const message = `${location} has the backup of the log ${origin}. Use a separate location for ${log.store.origin}.`;
     throw new AttestryError("CONFLICT_EXISTS", message);
   }

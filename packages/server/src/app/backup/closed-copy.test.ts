@@ -11,7 +11,8 @@ import { restore } from "./restore.ts";
 
 test("a restored copy opens to tokens and issuers with the first confirmation, and to the public with the second", async (t) => {
   const [location, data] = [temporaryFolder(t), temporaryFolder(t)];
-  const first = await startTestServer(t, { registers: ["land"] });
+  let elapsedMs = 0;
+  const first = await startTestServer(t, { registers: ["land"], clock: () => Date.now() + elapsedMs });
   const access = createAccessClient({ url: first.url, token: first.token });
   const { token } = await access.addToken({ name: "Clerk", roles: ["registrar"] });
   await backUp({ data: first.data, location });
@@ -33,6 +34,7 @@ test("a restored copy opens to tokens and issuers with the first confirmation, a
   await client.confirm("all");
   assert.deepEqual(await fetchStatuses(), [200, 200, 200, 200]);
 
+  elapsedMs = 2000; // an entry from after the reopening is none that the restore has lost
   await first.batch([await first.issuer.statement()]);
   await copy.notary.compareCheckpoint(first.notary.checkpoint);
   assert.deepEqual(await fetchStatuses(), [200, 503, 503, 503], "behind");

@@ -10,6 +10,7 @@ import { createDataFolder, dataFolder } from "../../platform/folder/data-folder.
 import {
   markAsRestored,
   readRetirementReason,
+  restoredRetirementPrefix,
   restoringFolderName,
   retiredFileName,
   retireFolder,
@@ -158,7 +159,7 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const stoppedAt =
     mayBeWhole && !options.isTrial ? await claimCleanStop(repository, options, newestStateId) : undefined;
   const successor =
-    origin === undefined ? undefined : await beginSuccessor(data, origin, missing.missingHead, passphrase);
+    origin === undefined ? undefined : await beginSuccessor({ data, passphrase }, origin, missing.missingHead);
   const reasonToRetire =
     successor === undefined
       ? (findReasonToRetire(missing, snapshot, unreadableSnapshots.length > 0) ?? retirementReason)
@@ -166,7 +167,14 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   if (reasonToRetire !== undefined) await retireFolder(data, reasonToRetire);
   const isPlannedMove = snapshot.isFinal && successor === undefined && reasonToRetire === undefined;
   const lostSubjects = [...new Set(missing?.lostProofs.map(({ subject }) => subject))];
-  if (!isPlannedMove) await requireConfirmation(options, { backupTime: snapshot.time, erased, lostSubjects });
+  const decision = origin === undefined ? stoppedAt && "clean-stop" : "successor";
+  if (!isPlannedMove)
+    await requireConfirmation(options, {
+      backupTime: snapshot.time,
+      erased,
+      lostSubjects,
+      ...(decision && { decision }),
+    });
   if (database !== undefined) await importTables(data, database);
   cleanup.dispose();
   rmSync(join(data, restoringFolderName), { recursive: true });
@@ -249,7 +257,7 @@ function findReasonToRetire(
   { treeSize }: Snapshot,
   hasUnreadableSnapshots: boolean,
 ): string | undefined {
-  const prefix = `This copy was restored with ${treeSize} entries`;
+  const prefix = `${restoredRetirementPrefix} ${treeSize} entries`;
   if (missingHead !== undefined) return `${prefix}, and lacks the log's checkpoint of size ${missingHead.size}.`;
   const isUncertain = hasUnreadableSnapshots || sourceResponses.some((answer) => "problem" in answer);
   return isUncertain ? `${prefix}, and it is unknown whether the log had more.` : undefined;

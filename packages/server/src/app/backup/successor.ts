@@ -4,35 +4,43 @@
  * administrative actions stay valid.
  */
 
-import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import {
   AttestryError,
+  decodeHex,
   encodeBase64Url,
   encodeHex,
   encodeUtf8,
   keyThumbprint,
-  receiptToBeSigned,
   sha256,
   signStatement,
 } from "@attestry/core";
 import { v } from "@attestry/core/internal/schema";
-import { renameFileSync } from "@attestry/files";
+import { makeFolder, renameFileSync, syncFolderSync } from "@attestry/files";
 import { loadNotaryIssuer, type NotaryIssuer } from "../../access/notary-issuer.ts";
 import { encodeMarker, readNotaryMarker } from "../../access/notary-marker.ts";
-import { createHeadSigner, type LogKeys, openLogKeys } from "../../log/head-signer.ts";
+import { openLogKeys } from "../../log/head-signer.ts";
 import { hashHeadsFile, successionKind } from "../../log/log-succession.ts";
-import { headColumns, toHead } from "../../log/store/log-rows.ts";
+import {
+  announcementName,
+  archivePathOf,
+  listArchiveNumbers,
+  listEarlierOrigins,
+} from "../../log/predecessor-archives.ts";
+import { openHighWaterMark } from "../../log/store/high-water.ts";
 import { createNotary } from "../../notary/create-notary.ts";
 import { type DataFolder, dataFolder } from "../../platform/folder/data-folder.ts";
-import { logDatabasePath } from "../../platform/folder/log-database-path.ts";
-import { restoringFolderName } from "../../platform/folder/restore-markers.ts";
+import { reopeningFileName } from "../../platform/folder/last-reopening.ts";
+import { retiredFileName } from "../../platform/folder/restore-markers.ts";
+import { readUnconfirmedRestores, saveUnconfirmedRestores } from "../../platform/folder/unconfirmed-restores.ts";
 import { createMarkerWriter } from "../../platform/keys/marker-file.ts";
 import { readNotaryKeys } from "../../platform/keys/own-keys.ts";
-import { writePrivateFile } from "../../platform/system/private-file.ts";
+import { replacePrivateFile } from "../../platform/system/private-file.ts";
 import { parseStoredJson } from "../../platform/system/stored-json.ts";
 import { readLegacyNotaryMarker } from "../upgrade/legacy-marker-files.ts";
+import type { CopyLocation } from "./require-confirmation.ts";
+import { archiveHeads, beginLogTransaction, resignHeads } from "./resign-heads.ts";
 import { entriesMatchRoot, type ObservedHead, openStoredLog, type StoredLog } from "./stored-log.ts";
 
 export interface Successor {
@@ -45,105 +53,123 @@ export interface Successor {
   readonly announcement: string;
 }
 
-const announcementName = "succession.json";
-/** Files that are valid only for the old log's origin. */
-const originBoundFiles = ["missing.checkpoint", "ledger/contract", "keys/log.changes"];
+export interface SuccessionPlan {
+  readonly origin: string;
+  /** The number of the predecessor's folder in `predecessors/`. */
+  readonly archive: number;
+  /** The old log's last known head, if the copy lacks it. */
+  readonly missingHead?: ObservedHead | undefined;
+}
 
-/**
- * @param missingHead the old log's last known head, if the restored copy does not reach that far
- * @throws USAGE for an origin that the log has had; FATAL_CORRUPT, VERIFY_SIGNATURE when the copy is damaged
- */
+export interface SuccessionOptions extends CopyLocation {
+  /** Milliseconds of Unix time. Default: this machine's clock. */
+  readonly clock?: (() => number) | undefined;
+}
+
+/** Files that hold only for the old log's origin. */
+const originBoundFiles = [
+  "missing.checkpoint",
+  "ledger/contract",
+  "keys/log.changes",
+  reopeningFileName,
+  retiredFileName,
+];
+
+const lastKnownSchema = v.object({
+  predecessor: v.string(),
+  lastKnown: v.object({ treeSize: v.number(), rootHash: v.string() }),
+});
+
+export function nextArchiveNumber(data: string): number {
+  return (listArchiveNumbers(data).at(-1) ?? 0) + 1;
+}
+
+/** Both steps at once, for a restore. @throws as they do */
 export async function beginSuccessor(
-  data: string,
+  options: SuccessionOptions,
   origin: string,
   missingHead: ObservedHead | undefined,
-  passphrase: string | undefined,
 ): Promise<Successor> {
-  const folder = dataFolder(data);
-  await using oldLog = await openStoredLog(data);
-  const archivePath = createArchive(data, oldLog.store.origin, origin);
+  const plan = { origin, archive: nextArchiveNumber(options.data), missingHead };
+  await renameLog(options, plan);
+  return announceSuccessor(options, plan);
+}
+
+/**
+ * The first step. It fills the archive, and then gives the log its new origin in one transaction. Until that commits, the
+ * old log is unchanged, and the step can be repeated.
+ * @throws USAGE for an origin that the log has had; FATAL_CORRUPT, VERIFY_SIGNATURE when the copy is damaged;
+ *   UNAVAILABLE_STORAGE
+ */
+export async function renameLog({ data, database, passphrase }: CopyLocation, plan: SuccessionPlan): Promise<void> {
+  const { origin, missingHead } = plan;
+  const archivePath = archivePathOf(data, plan.archive);
+  rmSync(archivePath, { recursive: true, force: true });
+  await using oldLog = await openStoredLog(data, database);
+  if ([oldLog.store.origin, ...listEarlierOrigins(data)].includes(origin))
+    throw new AttestryError("USAGE", `The log has already used the origin ${origin}. A successor needs a new one.`);
   if (!(await entriesMatchRoot(oldLog)))
     throw new AttestryError(
       "FATAL_CORRUPT",
       "The snapshot's entries are damaged. Restore an earlier one: --snapshot N.",
     );
-  for (const path of originBoundFiles.map((name) => join(data, name)))
-    if (existsSync(path)) renameFileSync(path, join(archivePath, basename(path)));
-  await resignHeads(data, archivePath, oldLog, origin, await openLogKeys(folder.keys, { passphrase, create: false }));
+  const keys = await openLogKeys(dataFolder(data).keys, { passphrase, create: false });
+  makeFolder(archivePath, 0o700);
+  await using transaction = await beginLogTransaction(data, database);
+  const headsPath = join(archivePath, "heads.db");
+  await archiveHeads(transaction, oldLog, headsPath);
+  const content = encodeAnnouncement(oldLog, origin, missingHead ?? oldLog.head, await hashHeadsFile(headsPath));
+  await replacePrivateFile(join(archivePath, announcementName), content);
+  for (const folder of [dirname(archivePath), data]) syncFolderSync(folder);
+  await resignHeads(transaction, oldLog, origin, keys);
+  await transaction.commit();
+}
+
+/** The second step. It registers the entry that names the predecessor. After an interruption it can be repeated. */
+export async function announceSuccessor(
+  { data, database, passphrase, clock }: SuccessionOptions,
+  { origin, archive }: SuccessionPlan,
+): Promise<Successor> {
+  const folder = dataFolder(data);
+  const archivePath = archivePathOf(data, archive);
+  for (const path of originBoundFiles.map((name) => join(data, name)).filter((file) => existsSync(file))) {
+    renameFileSync(path, join(archivePath, basename(path)));
+    for (const changed of [archivePath, dirname(path)]) syncFolderSync(changed);
+  }
+  const restores = readUnconfirmedRestores(data).map((restore) => ({ ...restore, decision: "successor" as const }));
+  await saveUnconfirmedRestores(data, restores);
+  await resetHighWaterMark(data, database);
 
   await using resources = new AsyncDisposableStack();
   // Use a temporary folder for anchors. Opening the copy's own would migrate them, and then an earlier version could no
   // longer run the restored copy.
-  const options = { data, anchorsFolder: join(data, restoringFolderName), ...(passphrase && { passphrase }) };
-  const notary = resources.adopt(await createNotary(options), (resource) => resource.close());
-  const now = (): number => Math.floor(Date.now() / 1000);
+  const anchorsFolder = join(data, "succession.tmp");
+  makeFolder(anchorsFolder, 0o700);
+  resources.defer(() => rmSync(anchorsFolder, { recursive: true, force: true }));
+  const given = { ...(database && { database }), ...(passphrase && { passphrase }), ...(clock && { clock }) };
+  const notary = resources.adopt(await createNotary({ data, anchorsFolder, ...given }), (resource) => resource.close());
+  const now = (): number => Math.floor((clock ?? Date.now)() / 1000);
   const issuer = await loadNotaryIssuer({ notary, path: folder.custodyKey, passphrase, now });
-  const lastKnownHead = missingHead ?? oldLog.head;
-  const content = encodeAnnouncement(oldLog, origin, lastKnownHead, await hashHeadsFile(join(archivePath, "heads.db")));
-  const after = { origin: oldLog.store.origin, size: lastKnownHead.size, rootHash: lastKnownHead.rootHash };
-  const claims = { ...successionKind, issuer: issuer.name, issuedAt: now(), digest: sha256(content) };
-  const { index } = await issuer.submit(
-    await signStatement({ ...claims, ...(lastKnownHead.size > 0 && { after }) }, issuer.signer),
-  );
   const announcement = join(archivePath, announcementName);
-  await writePrivateFile(announcement, content);
-  await writePrivateFile(`${announcement}.proof`, await notary.proofFile(index));
+  const content = readFileSync(announcement);
+  const { predecessor, lastKnown } = parseStoredJson(content.toString(), lastKnownSchema, announcement);
+  const after = { origin: predecessor, size: lastKnown.treeSize, rootHash: decodeHex(lastKnown.rootHash) };
+  const claims = { ...successionKind, issuer: issuer.name, issuedAt: now(), digest: sha256(content) };
+  const [registered] = (await notary.find({ digest: claims.digest, issuer: issuer.name, limit: 1 })).entries;
+  const { index } =
+    registered ??
+    (await issuer.submit(await signStatement({ ...claims, ...(after.size > 0 && { after }) }, issuer.signer)));
+  await replacePrivateFile(`${announcement}.proof`, await notary.proofFile(index));
   await resetMarkerCounts(folder, issuer);
   return { origin, verifierKeys: notary.verifierKeys, index, announcement };
 }
 
-/** Creates `predecessors/N`. */
-function createArchive(data: string, predecessor: string, origin: string): string {
-  const archivesFolder = join(data, "predecessors");
-  const archiveNames = existsSync(archivesFolder)
-    ? readdirSync(archivesFolder).filter((name) => /^\d+$/.test(name))
-    : [];
-  const originOf = (name: string): string => {
-    const path = join(archivesFolder, name, announcementName);
-    return parseStoredJson(readFileSync(path, "utf8"), v.object({ predecessor: v.string() }), path).predecessor;
-  };
-  if ([predecessor, ...archiveNames.map(originOf)].includes(origin))
-    throw new AttestryError("USAGE", `The log has already used the origin ${origin}. A successor needs a new one.`);
-  const archivePath = join(archivesFolder, String(Math.max(0, ...archiveNames.map(Number)) + 1));
-  mkdirSync(archivePath, { recursive: true, mode: 0o700 });
-  return archivePath;
-}
-
-/**
- * Signs each head under the new origin, after checking its old signatures. The old signatures and the witnesses'
- * cosignatures are saved in the archive.
- */
-async function resignHeads(
-  data: string,
-  archivePath: string,
-  oldLog: StoredLog,
-  origin: string,
-  keys: LogKeys,
-): Promise<void> {
-  const signer = createHeadSigner(origin, keys);
-  using db = new DatabaseSync(logDatabasePath(data));
-  db.prepare("ATTACH ? AS archive").run(join(archivePath, "heads.db"));
-  db.exec("PRAGMA synchronous = FULL; BEGIN");
-  for (const table of ["log", "head", "cosigned"])
-    db.exec(`CREATE TABLE archive.${table} AS SELECT * FROM main.${table}`);
-  const readBelow = db.prepare(`SELECT ${headColumns} FROM head WHERE size < ? ORDER BY size DESC LIMIT 256`);
-  const update = db.prepare("UPDATE head SET time = ?, note_signature = ?, receipt_signature = ? WHERE size = ?");
-  let time = oldLog.head.time;
-  for (let sizeBound = oldLog.head.size + 1; sizeBound > 0; ) {
-    const heads = readBelow.all(sizeBound).map((row) => toHead(Object.values(row)));
-    await Promise.all(heads.map((head) => oldLog.verifier.check(head)));
-    const signedRows = heads.map(async ({ size, rootHash, time: originalTime }) => {
-      time = Math.min(time, originalTime); // times must not go back: a clock correction is valid only for the old origin
-      const head = { size, rootHash, time };
-      const note = await keys.ed25519.sign(encodeUtf8(signer.checkpointTextOf(head)));
-      const receipt = await keys.es256.sign(receiptToBeSigned(signer.receiptHeader(head), rootHash));
-      return [head.time, note, receipt, size];
-    });
-    for (const values of await Promise.all(signedRows)) update.run(...values);
-    sizeBound = heads.at(-1)?.size ?? 0;
-  }
-  db.prepare("UPDATE log SET origin = ?, note = ?").run(origin, (await signer.sign(oldLog.head)).note);
-  db.exec("DELETE FROM cosigned; COMMIT");
+/** The mark may be of a head that only the predecessor had. */
+async function resetHighWaterMark(data: string, database: string | undefined): Promise<void> {
+  await using log = await openStoredLog(data, database);
+  const watermark = openHighWaterMark(data);
+  watermark.write(log.head);
+  watermark.close();
 }
 
 function encodeAnnouncement(

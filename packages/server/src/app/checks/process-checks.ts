@@ -5,6 +5,7 @@ import { isAttestryError } from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import type { LedgerConfig } from "../../notary/anchoring/ledger-config.ts";
 import type { Notary } from "../../notary/notary.ts";
+import { findLostEntries } from "../../notary/routes/status-routes.ts";
 import { isRemoteLocation } from "../backup/repository/open-backup-store.ts";
 import type { PdfSigning } from "../pdf-signing.ts";
 import { checkTls, type TlsSubject } from "./check-tls.ts";
@@ -18,7 +19,7 @@ export interface MissingFile {
 }
 
 export interface ProcessSubject extends TlsSubject {
-  readonly notary: Pick<Notary, "closure" | "unconfirmedSeconds">;
+  readonly notary: Pick<Notary, "closure" | "missingHead" | "gaps" | "unconfirmedSeconds">;
   /** Why the last renewal of its TLS certificate was refused. */
   readonly renewalProblem: string | undefined;
   readonly pdfSigning: Pick<PdfSigning, "expiresAt" | "check"> | undefined;
@@ -82,7 +83,9 @@ export const processChecks: Checks<ProcessSubject> = {
 
   closure({ notary }) {
     const closure = notary.closure.current();
-    return closure === undefined ? [] : { code: "notary-closed", problem: closure.error.message };
+    if (closure !== undefined) return { code: "notary-closed", problem: closure.error.message };
+    const lostEntries = findLostEntries(notary);
+    return lostEntries === undefined ? [] : { code: `lost-entries-${lostEntries}` };
   },
 
   security: ({ lostSecurityLines: count }) =>

@@ -9,7 +9,7 @@ import { addClosureHook } from "./closure-hook.ts";
 async function findPassInHandler(reason: ClosureReason | undefined): Promise<string> {
   const closure = reason && { reason, since: 0, error: new AttestryError("UNAVAILABLE_STOPPING") };
   await using app = Fastify();
-  addClosureHook(app, { check: async () => closure } as ClosureWatch);
+  addClosureHook(app, { check: async () => closure } as ClosureWatch, { keepOldLog: async () => {} });
   app.get("/", { config: { whileClosed: "served" } }, async ({ headers }) => headers["x-attestry-pass"] ?? "none");
   return (await app.inject({ url: "/", headers: { "x-attestry-pass": "a pass" } })).body;
 }

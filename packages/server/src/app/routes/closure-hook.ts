@@ -5,9 +5,10 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { can } from "../../access/roles.ts";
 import type { Closure, ClosureWatch } from "../../notary/closure/closure.ts";
+import type { LogPause } from "../../notary/closure/log-pause.ts";
 
 /** Call it after the access hook, which identifies only those whom a closed copy admits. */
-export function addClosureHook(app: FastifyInstance, watch: ClosureWatch): void {
+export function addClosureHook(app: FastifyInstance, watch: ClosureWatch, pause: Pick<LogPause, "keepOldLog">): void {
   app.addHook("onRequest", async (request) => {
     const { url, config } = request.routeOptions;
     if (url === undefined) return; // no route has this address
@@ -15,10 +16,19 @@ export function addClosureHook(app: FastifyInstance, watch: ClosureWatch): void 
     if (isAlwaysServed && request.headers["x-attestry-pass"] === undefined) return;
     if (config.whileClosed === "served-unless-restored" && watch.restores.list().length === 0) return;
     const closure = await watch.check();
+    if (closure?.reason === "restored" && isScriptsAct(request)) await pause.keepOldLog();
     if (closure === undefined || isAdmitted(request, closure)) return;
     if (!isAlwaysServed) throw closure.error;
     delete request.headers["x-attestry-pass"]; // the key may have lost its office or its right since
   });
+}
+
+/** Scripts end grants with `admin.token` before they confirm. Reading a stored file is logged too. */
+function isScriptsAct({ principal, method, routeOptions: { config } }: FastifyRequest): boolean {
+  if (principal?.kind !== "local" || config.leavesRestoreUndecided) return false;
+  return (
+    !["GET", "HEAD"].includes(method) || config.permission === "object:read" || config.permission === "object:export"
+  );
 }
 
 function isAdmitted({ principal, routeOptions }: FastifyRequest, { reason }: Closure): boolean {

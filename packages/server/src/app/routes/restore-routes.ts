@@ -6,7 +6,13 @@ import { type TSchema, Type } from "typebox";
 import type { AccessControl } from "../../access/access-control.ts";
 import { principalOf } from "../../access/access-hook.ts";
 import type { DisclosureService } from "../../features/evidence/disclosure/disclosure-service.ts";
-import { type ConfirmationScope, earliestBackupTime } from "../../notary/closure/pending-restores.ts";
+import {
+  type ConfirmationScope,
+  createRepeatedFact,
+  earliestBackupTime,
+} from "../../notary/closure/pending-restores.ts";
+import { toGapJson } from "../../notary/routes/status-routes.ts";
+import { gapSchema } from "../../notary/routes/status-schemas.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
@@ -28,9 +34,33 @@ const grantSchema: TSchema = defineResource(
   },
 );
 
+const decisionSchema: TSchema = defineResource("RestoreDecision", "Whether the log can go on under its name", {
+  finding: Type.Enum(["whole", "unknown", "missing"], {
+    description: "Only a clean stop proves a copy whole. With any other finding, a successor must begin.",
+  }),
+  missingEntries: Type.Optional(Type.Integer({ description: "At least this many, if that is known" })),
+  sightings: Type.Array(
+    Type.Object({
+      kind: Type.Enum(["witness", "partner", "ledger"]),
+      name: Type.String(),
+      treeSize: Type.Optional(Type.Integer({ description: "The entries that it has seen; absent without an answer" })),
+    }),
+  ),
+  treeSize: Type.Integer({ description: "The entries that this copy has" }),
+  obstacle: Type.Optional(
+    Type.Enum(["serve-only", "moved", "other-notaries"], { description: "Why no successor can begin now" }),
+  ),
+  problem: Type.Optional(Type.String({ description: "Why the last attempt to begin one failed" })),
+});
+
 const reviewSchema: TSchema = defineResource("RestoreReview", "What an administrator must confirm after a restore", {
   closed: Type.Optional(Type.Enum(["behind", "restored", "acts-to-repeat"], { description: "As in the status" })),
   backupTime: Type.Optional(Type.String({ description: "What was done after this time must be repeated" })),
+  decision: Type.Optional(decisionSchema),
+  gap: Type.Optional(gapSchema),
+  partners: Type.Optional(
+    Type.Array(Type.String(), { description: "The offices that must pair again after a restore or with a successor" }),
+  ),
   grants: Type.Array(grantSchema, { description: "Empty unless `closed` is restored" }),
   erasedFiles: Type.Array(Type.Object({ id: Type.String(), subject: Type.Optional(Type.String()) }), {
     description: "Stored files that are known to have been erased since",
@@ -50,18 +80,26 @@ const confirmationBody = Type.Object(
 );
 
 export async function restoreRoutes(app: FastifyInstance, context: RouteContext): Promise<void> {
-  const { notary, access, disclosing, registers } = context;
+  const { notary, access, disclosing, registers, pairings, succession } = context;
   if (access === undefined) return;
   forbidCaching(app);
   const { restores } = notary.closure;
 
   const describeReview = async (): Promise<RestoreReview> => {
+    const decision = await succession?.assess();
     const closed = (await notary.closure.check())?.reason;
+    const gap = (await notary.readGaps()).at(-1);
+    const partners = ((await pairings?.list())?.pairings ?? [])
+      .filter(({ state }) => state === "confirmed" || state === "active")
+      .flatMap(({ organization }) => organization ?? []);
     const backupTime = earliestBackupTime(restores);
     const erased = restores.list().flatMap((restore) => restore.erased);
     return {
       ...(closed !== undefined && { closed }),
       ...(backupTime !== undefined && { backupTime }),
+      ...(decision !== undefined && { decision }),
+      ...(gap !== undefined && { gap: toGapJson(gap) }),
+      ...(partners.length > 0 && { partners }),
       // Once other administrators can sign in, they must not learn who gets evidence.
       grants: closed === "restored" ? await listGrants(access, disclosing) : [],
       erasedFiles: erased
@@ -77,11 +115,23 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
     handler: describeReview,
   });
 
+  app.post("/v1/restore/decision", {
+    config: { ...config, leavesRestoreUndecided: true },
+    schema: {
+      summary: "Begin a successor log, unless nothing is missing",
+      description:
+        "The notary then starts again, and does not answer meanwhile. It has become the successor once its status has the returned origin. Safe to repeat.",
+      response: { 200: Type.Object({ origin: Type.String({ description: "The name under which the log goes on" }) }) },
+    },
+    handler: async () => ({ origin: (await succession?.decide()) ?? notary.origin }),
+  });
+
   app.post<{ Body: { readonly scope: ConfirmationScope } }>("/v1/restore/confirmation", {
     config,
     schema: {
       summary: "Reopen a restored notary",
-      description: "The first confirmation needs admin.token, or a session from its link. Safe to repeat.",
+      description:
+        "The first confirmation needs admin.token, or a session from its link. It keeps the log's name, unless a successor has begun. Safe to repeat.",
       body: confirmationBody,
       response: { 200: reviewSchema },
     },
@@ -89,13 +139,17 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       const closure = await notary.closure.check();
       if (closure?.reason === "behind") throw closure.error;
       const scope = registers?.allRules().size === 0 ? "all" : request.body.scope;
+      await notary.pause.keepOldLog();
       await registers?.numberGaps.skipLostNumbers(principalOf(request));
-      const statedFacts = restores.prepareConfirmation(scope);
+      // Only the administrator's own word says that the lost acts were repeated.
+      const gaps = request.body.scope === "all" ? (await notary.readGaps()).filter((gap) => !gap.isRepeated) : [];
+      const statedFacts = [...restores.prepareConfirmation(scope), ...gaps.map((gap) => createRepeatedFact(gap.index))];
       const facts = { scope, backupTime: earliestBackupTime(restores) ?? null };
       if (statedFacts.length > 0)
         await access.actions
           .perform(principalOf(request), { action: "restore-confirmed", facts, statedFacts })
           .catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined)); // another request came first
+      if (gaps.length > 0) await notary.registerRoot(); // the last root still tells verifiers and mirrors of the loss
       return describeReview();
     },
   });

@@ -5,6 +5,7 @@ import type { StatusRouteContext } from "../../notary/routes/status-routes.ts";
 import type { NotaryAuthority } from "../../platform/tsa/notary-authority.ts";
 import type { FeatureRouteContext } from "../all-features.ts";
 import type { Auditing } from "../audit/auditing.ts";
+import type { Succession } from "../backup/assess-copy.ts";
 import type { Backups } from "../backup/backups.ts";
 import type { CheckWatch } from "../checks/watch-checks.ts";
 import type { Networks } from "../networks.ts";
@@ -18,6 +19,7 @@ export interface RouteContext extends FeatureRouteContext, StatusRouteContext, N
   readonly backups?: Backups | undefined;
   readonly checks?: CheckWatch | undefined;
   readonly timeStamps?: PublicTimeStamps | undefined;
+  readonly succession?: Succession | undefined;
   /** Plans ledger networks. */
   readonly networks?: Networks | undefined;
 }

@@ -45,6 +45,11 @@ const pairingSchema = defineResource("Pairing", "Another office that vouches for
     Type.Enum(partnerConditions, { description: "What this office has found (docs/witness.md)" }),
   ),
   problem: Type.Optional(Type.String({ description: "An error's own message" })),
+  missingEntries: Type.Optional(
+    Type.Integer({
+      description: "At least this many entries that this office has cosigned are not in the other's log",
+    }),
+  ),
   witnessCondition: Type.Optional(Type.Enum(["silent", "refuses"], { description: "Set if it has stopped cosigning" })),
 });
 const listSchema = defineResource("PairingList", "The office's pairings and open invitations", {
@@ -89,16 +94,26 @@ export async function pairingRoutes(app: FastifyInstance, { pairings }: PairingR
       );
     },
   });
-  app.post<StepRequest<{ code: string }>>("/v1/pairings/:id/confirm", {
+  app.post<StepRequest<{ code: string; missingEntries?: number }>>("/v1/pairings/:id/confirm", {
     config,
     schema: {
       summary: "Confirm that both offices show this code",
       params,
-      body: Type.Object({ code: Type.String({ maxLength: 32 }) }, exact),
+      body: Type.Object(
+        {
+          code: Type.String({ maxLength: 32 }),
+          missingEntries: Type.Optional(
+            Type.Integer({ minimum: 0, description: "Needed for a successor log: the number that the pairing shows" }),
+          ),
+        },
+        exact,
+      ),
       response,
     },
     handler: (request) =>
-      runStep(request, (steps, actor) => steps.confirm(actor, request.params.id, request.body.code)),
+      runStep(request, (steps, actor) =>
+        steps.confirm(actor, request.params.id, request.body.code, request.body.missingEntries),
+      ),
   });
   app.post<StepRequest>("/v1/pairings/:id/end", {
     config,

@@ -119,8 +119,8 @@ test("pairing again never ends an alarm about the partner's log", async (t) => {
   county = await county.restart({ data: temporaryFolder(t), origin: "alder.example/2" });
   await assert.rejects(confirmAgain(), refusal);
   assert.ok((await archive.findings()).includes("partner-rewritten"));
-  const { id: refusedId, code = "" } = await archive.newest();
+  const { id: refusedId, code = "", missingEntries } = await archive.newest();
   await archive.client.end(id);
-  await archive.client.confirm(refusedId, code);
+  await archive.client.confirm(refusedId, code, missingEntries);
   assert.equal((await archive.newest()).state, "active");
 });

@@ -1,4 +1,5 @@
 /** Offices that vouch for each other (docs/witness.md): the notary follows its pairings without a restart. */
+import { isAttestryError } from "@attestry/core";
 import type { Pairing as PairingJson, PairingList } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
@@ -11,6 +12,7 @@ import { witnessNameOf, witnessPrefix } from "../../notary/witness/pairing/pairi
 import type { WitnessService } from "../../notary/witness/witness-routes.ts";
 import { createUntrustedFetch, type PrivateNetworks } from "../../platform/http/public-address.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
+import { findSuccession } from "./find-succession.ts";
 import { createOfficeWitness } from "./office-witness.ts";
 import { canAskMore, createPairingSteps, type PairingSteps } from "./pairing-steps.ts";
 import { createPairingStore, hasPartner, isInForce, type Pairing, type PairingsState } from "./pairing-store.ts";
@@ -91,6 +93,18 @@ export async function loadPairings({
   const visitJob = runEvery("reading the partners' logs", never, watch.visitAll, { logger });
   const endJob = runEvery("telling a partner of an end", never, watch.sendEnds, { logger });
 
+  /** For the administrator who is about to confirm the code. Confirming asks the partner again. */
+  async function describeSuccession(pairing: Pairing, state: PairingsState): Promise<Partial<PartnerHealth>> {
+    if (pairing.state !== "comparing" || !hasPartner(pairing)) return {};
+    try {
+      const succession = await findSuccession(pairing, state, { memory, fetch });
+      return succession === undefined ? {} : { missingEntries: succession.missingEntries };
+    } catch (error) {
+      if (isAttestryError(error)) return { problem: error.message };
+      throw error;
+    }
+  }
+
   async function checkHealth(pairing: Pairing, { getKeys }: PairingsState): Promise<PartnerHealth | undefined> {
     if (!isInForce(pairing))
       return pairing.rewrittenAt !== undefined && pairing.endedBy === "them" ? { condition: "rewritten" } : undefined;
@@ -117,6 +131,7 @@ export async function loadPairings({
         ...(endedBy && { endedBy }),
         ...(witnessCondition && { witnessCondition }),
         ...(await checkHealth(pairing, state)),
+        ...(await describeSuccession(pairing, state)),
       },
     ];
   }

@@ -21,6 +21,7 @@ import type { WitnessMemory } from "./witness-memory.ts";
  * - `silent`: it does not answer, does not cosign, or no longer asks.
  * - `refuses`: it has seen another history of this office's log.
  * - `shorter`, `rewritten`: its log lacks entries, or has other entries, than this office has cosigned.
+ * - `successor`: it has begun a log of another name, which this office cosigns only after pairing again.
  * - `outdated`: this office has new keys, and cosigns only after pairing again.
  * - `memory-lost`: this office's record of the other's log is missing, edited or old, so it needs new keys.
  */
@@ -31,6 +32,7 @@ export const partnerConditions = [
   "refuses",
   "shorter",
   "rewritten",
+  "successor",
   "outdated",
   "memory-lost",
 ] as const;
@@ -38,6 +40,8 @@ export const partnerConditions = [
 export interface PartnerHealth {
   readonly condition: (typeof partnerConditions)[number];
   readonly problem?: string;
+  /** At least this many of the entries that this office has cosigned are missing. */
+  readonly missingEntries?: number;
 }
 
 export interface PartnerWatch {
@@ -99,8 +103,9 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
     if (result.code === "silent") visitById.set(pairing.id, { condition: "silent", problem: result.problem });
     else if (result.code === "grown" && now() - log.cosignedAt > maxUnaskedSeconds)
       visitById.set(pairing.id, { condition: "silent", problem: "Its log grows, but it asks for no cosignature." });
-    else if (result.code === "shorter" || result.code === "rewritten")
-      visitById.set(pairing.id, { condition: result.code });
+    else if (result.code === "shorter" || result.code === "successor")
+      visitById.set(pairing.id, { condition: result.code, missingEntries: result.missingEntries });
+    else if (result.code === "rewritten") visitById.set(pairing.id, { condition: result.code });
     else visitById.delete(pairing.id);
     return result.code === "rewritten" ? result.note : undefined;
   }

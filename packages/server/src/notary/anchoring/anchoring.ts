@@ -43,6 +43,8 @@ export interface AnchoringOptions extends AnchorStoreOptions, TrustSourceOptions
   checkSeenHead(seenHead: SeenHead, source: string): Promise<unknown>;
   /** Called when a ledger has a head that the log lacks. */
   onLedgerAhead?(seenHead: SeenHead): Promise<void>;
+  /** Called once a ledger has named the size of the log's newest head there, and that was compared. */
+  onLedgerAnswer?(config: LedgerConfig, treeSize: number): void;
   /** Whether the log may be an older copy. */
   isBehind(): boolean;
   /** Called for damaged anchors. */

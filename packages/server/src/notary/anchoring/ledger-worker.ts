@@ -42,6 +42,8 @@ export interface LedgerWorkerOptions {
   checkSeenHead(seenHead: SeenHead, source: string): Promise<unknown>;
   /** Called when the ledger has a head that the log lacks. */
   onLedgerAhead?(seenHead: SeenHead): Promise<void>;
+  /** Called once the ledger has named the size of the log's newest head there, and that was compared. */
+  onLedgerAnswer?(config: LedgerConfig, treeSize: number): void;
   /** Whether another worker has opened a ledger of that name. */
   isOpen(name: string): boolean;
   /** Aborting this signal stops the worker. */
@@ -91,9 +93,10 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
   async function compareNewestHead({ name, readNewest }: Ledger): Promise<boolean> {
     try {
       const newestHead = await readNewest?.(origin);
-      if (newestHead === undefined) return true;
-      const isInLog = await options.checkSeenHead(newestHead, describeSource({ ledger: name, kind: "ledger" }));
-      if (isInLog === false) await options.onLedgerAhead?.(newestHead);
+      const source = describeSource({ ledger: name, kind: "ledger" });
+      if (newestHead !== undefined && (await options.checkSeenHead(newestHead, source)) === false)
+        await options.onLedgerAhead?.(newestHead);
+      if (readNewest !== undefined) options.onLedgerAnswer?.(options.config, newestHead?.size ?? 0);
       return true;
     } catch {
       return false; // harmless: tried again; the anchorer's status gives the reason

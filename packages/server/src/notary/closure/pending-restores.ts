@@ -6,6 +6,7 @@
 import { createLock } from "@attestry/core/lock";
 import type { StatedFact } from "@attestry/core/map";
 import { type NotaryState, nextFactVersion } from "../../log/map/notary-state.ts";
+import { saveReopening } from "../../platform/folder/last-reopening.ts";
 import {
   readUnconfirmedRestores,
   saveUnconfirmedRestores,
@@ -36,11 +37,32 @@ export interface PendingRestoresDeps {
   /** Undefined on embedded storage. */
   readonly peers: Pick<Peers, "notes" | "onHeartbeat"> | undefined;
   readonly getNotaryState: () => Pick<NotaryState, "factStore">;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  /** Called after each `refresh`. */
+  readonly onRefresh: () => void;
 }
 
 const notePrefix = "restore ";
 const noSecret = new Uint8Array();
 const factNameOf = (id: string, scope: ConfirmationScope): string => `restore ${id} ${scope}`;
+const gapFactNameOf = (index: number): string => `succession ${index} repeated`;
+
+/** Whether the copy may lack entries, and neither a successor nor a confirmation has settled how it goes on. */
+export function isUndecided({ decision, isAccessConfirmed }: PendingRestore): boolean {
+  return decision === undefined && !isAccessConfirmed;
+}
+
+/** The fact that an action must state to confirm that the acts of the gap at this index were repeated. */
+export function createRepeatedFact(index: number): StatedFact {
+  return nextFactVersion(noSecret, { name: gapFactNameOf(index), version: 0 }, new Uint8Array(32));
+}
+
+/** @throws as `LogState.read` */
+export async function isGapRepeated(state: Pick<NotaryState, "factStore">, index: number): Promise<boolean> {
+  const [fact] = await state.factStore(noSecret).read([gapFactNameOf(index)]);
+  return fact?.value !== undefined;
+}
 
 export function writeRestoreNote(notes: SealedRows, restore: UnconfirmedRestore): Promise<void> {
   return notes.write(notePrefix + restore.id, restore);
@@ -69,6 +91,8 @@ export async function loadPendingRestores({
   folder,
   peers,
   getNotaryState,
+  now,
+  onRefresh,
 }: PendingRestoresDeps): Promise<PendingRestores> {
   const notes = peers?.notes;
   const lock = createLock();
@@ -89,7 +113,12 @@ export async function loadPendingRestores({
 
   async function refresh(): Promise<void> {
     const noted = await readNotes();
-    pending = (await Promise.all(unite(pending, noted).map(withConfirmation))).flat();
+    const known = unite(pending, noted);
+    const updated = (await Promise.all(known.map(withConfirmation))).flat();
+    if (known.length > 0 && updated.every(({ isAccessConfirmed }) => isAccessConfirmed))
+      await saveReopening(folder, known, now());
+    pending = updated;
+    onRefresh();
     const restores = pending.map(({ isAccessConfirmed: _, ...restore }) => restore);
     if (without(restores, saved).length + without(saved, restores).length > 0)
       await saveUnconfirmedRestores(folder, restores);

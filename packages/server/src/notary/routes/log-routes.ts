@@ -16,13 +16,16 @@ export async function logRoutes(app: FastifyInstance, { notary, memoryBudget }: 
         manual: { statuses: [204] },
         summary: "Compare an earlier checkpoint with the log",
         description:
-          "Body: a checkpoint that this log has signed. Response: 204 when the log is consistent with it; otherwise 503, and the notary stops registering, since its copy of the log is old, or a fork.",
+          "Body: a checkpoint that this log has signed. Response: 204 when the log is consistent with it; otherwise 503, since its copy of the log is old, or a fork. The notary then stops registering. If a restore that was confirmed has lost the checkpoint, it raises an alarm instead.",
         consumes: ["application/octet-stream"],
       },
       async handler({ body }, reply) {
         if (!(body instanceof Uint8Array)) throw new AttestryError("MALFORMED_REQUEST", "The body has no checkpoint.");
         if (!(await notary.compareCheckpoint(body)))
-          throw notary.status.blockingError ?? new AttestryError("UNAVAILABLE_LOG");
+          throw (
+            notary.status.blockingError ??
+            new AttestryError("UNAVAILABLE_LOG", "This log was restored from a backup that lacks that checkpoint.")
+          );
         return reply.code(204).send();
       },
     });

@@ -1,8 +1,9 @@
 /** The notary's status: for people and programs, for load balancers, for Prometheus. */
 
 import { AttestryError, encodeBase64, encodeHex, isAttestryError } from "@attestry/core";
-import type { NotaryStatus } from "@attestry/core/client";
+import type { LogGap, NotaryStatus } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { Gap } from "../../log/freshness.ts";
 import { optionalTokenSecurity } from "../../platform/http/common-schemas.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
@@ -84,6 +85,7 @@ export function describeStatus(notary: Notary): NotaryStatus {
   const { head, queued, witnesses, formerWitnessKeys, anchoring } = notary.status;
   const { running, leader } = notary.peers?.status() ?? {};
   const closed = notary.closure.current()?.reason;
+  const lostEntries = findLostEntries(notary);
   const backupTime = earliestBackupTime(notary.closure.restores);
   return {
     origin: notary.origin,
@@ -96,6 +98,8 @@ export function describeStatus(notary: Notary): NotaryStatus {
     ...(notary.behind !== undefined && { behind: notary.behind }),
     ...(closed !== undefined && { closed }),
     ...(backupTime !== undefined && { backupTime }),
+    ...(lostEntries !== undefined && { lostEntries }),
+    ...(notary.gaps.length > 0 && { gaps: notary.gaps.map(toGapJson) }),
     treeSize: head.size,
     rootHash: encodeHex(head.rootHash),
     checkpointTime: toIsoTime(head.time),
@@ -117,6 +121,23 @@ export function describeStatus(notary: Notary): NotaryStatus {
     },
     ...(running !== undefined && { notaries: running }),
     ...(leader !== undefined && { leader }),
+  };
+}
+
+/** What an open office still has to do about entries that a restore lost. */
+export function findLostEntries(notary: Pick<Notary, "closure" | "missingHead" | "gaps">): NotaryStatus["lostEntries"] {
+  if (notary.closure.current() !== undefined) return undefined;
+  if (notary.missingHead !== undefined) return "seen";
+  return notary.gaps.some(({ isRepeated }) => !isRepeated) ? "unrepeated" : undefined;
+}
+
+export function toGapJson({ index, time, predecessor, lastKnownSize, isRepeated }: Gap): LogGap {
+  return {
+    index,
+    time: toIsoTime(time),
+    ...(predecessor !== undefined && { predecessor }),
+    ...(lastKnownSize > index && { missingEntries: lastKnownSize - index }),
+    isRepeated,
   };
 }
 

@@ -82,6 +82,18 @@ export const anchorQuerySchema: TSchema = Type.Object(
   { limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 500, default: 100 })) },
   noExtraProperties,
 );
+export const gapSchema: TSchema = defineResource(
+  "LogGap",
+  "Where this log took over from one that may have lost entries",
+  {
+    index: { ...uintSchema, description: "The entry that names the predecessor. Those before it were taken over." },
+    time: timeSchema,
+    predecessor: Type.Optional(Type.String({ description: "That log's origin" })),
+    missingEntries: Type.Optional({ ...uintSchema, description: "At least this many were lost; absent if unknown" }),
+    isRepeated: Type.Boolean({ description: "Whether the office has confirmed that it repeated the lost acts" }),
+  },
+);
+
 export const statusSchema: TSchema = defineResource("StatusAnswer", "The log's keys, size and health", {
   origin: Type.String(),
   version: Type.String(),
@@ -105,6 +117,13 @@ export const statusSchema: TSchema = defineResource("StatusAnswer", "The log's k
     }),
   ),
   backupTime: Type.Optional(Type.String({ description: "While a restore is unconfirmed: the time of its backup" })),
+  lostEntries: Type.Optional(
+    Type.Enum(["seen", "unrepeated"], {
+      description:
+        "Only while the office is open. seen: a proof has shown entries that its restore lost. unrepeated: it has begun a successor, and not confirmed that the lost acts were repeated.",
+    }),
+  ),
+  gaps: Type.Optional(Type.Array(gapSchema, { description: "One for each log that this one has succeeded" })),
   witnesses: Type.Array(
     defineResource("WitnessSummary", "A witness that the notary asks to cosign", {
       name: Type.String(),

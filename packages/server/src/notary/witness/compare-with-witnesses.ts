@@ -3,7 +3,7 @@
  * single one is enough to stop a log that lacks it. Witnesses that only report another history are believed once a
  * quorum of them does.
  */
-import { isAttestryError } from "@attestry/core";
+import { isAttestryError, parseCheckpoint, parseNote } from "@attestry/core";
 import type { Logger } from "pino";
 import type { ContinuityCheck } from "../../log/continuity.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
@@ -24,6 +24,8 @@ export interface WitnessComparerOptions {
 export interface WitnessComparer {
   /** Asks all witnesses at once. A witness that does not answer in time is ignored. */
   compareAll(): Promise<void>;
+  /** Asks one witness, and returns the size of its checkpoint; undefined when it shows none that the log signed. */
+  compare(target: WitnessTarget): Promise<number | undefined>;
   /** Called when a witness refuses a checkpoint (`WitnessClientOptions.onRefusal`). */
   onRefusal(target: WitnessTarget, size: number | undefined): Promise<void>;
 }
@@ -32,12 +34,13 @@ export function createWitnessComparer(options: WitnessComparerOptions): WitnessC
   const { targets, believedTargets, quorum, store, continuity, logger, timeoutMs } = options;
   const refusingUrls = new Set<string>();
 
-  /** Whether the log has the witness's checkpoint; undefined when there is none that the log signed. */
-  async function hasWitnessCheckpoint(target: WitnessTarget): Promise<boolean | undefined> {
+  async function compare(target: WitnessTarget): Promise<number | undefined> {
     const witnessLabel = `The witness ${nameOf(target)}`;
     try {
       const note = await fetchLatestCheckpoint(target, store.origin, AbortSignal.timeout(timeoutMs));
-      return note && (await continuity.checkNote(note, witnessLabel));
+      if (note === undefined) return undefined;
+      await continuity.checkNote(note, witnessLabel);
+      return parseCheckpoint(parseNote(note).text).size;
     } catch (err) {
       if (!isAttestryError(err) || err.code !== "UNAVAILABLE_SERVER")
         logger.warn({ err }, `${witnessLabel} shows no checkpoint`);
@@ -46,10 +49,11 @@ export function createWitnessComparer(options: WitnessComparerOptions): WitnessC
   }
 
   return {
-    compareAll: async () => void (await Promise.all(targets.map(hasWitnessCheckpoint))),
+    compare,
+    compareAll: async () => void (await Promise.all(targets.map(compare))),
 
     async onRefusal(target: WitnessTarget, size: number | undefined): Promise<void> {
-      if ((await hasWitnessCheckpoint(target)) !== undefined || !believedTargets.includes(target)) return;
+      if ((await compare(target)) !== undefined || !believedTargets.includes(target)) return;
       const localSize = (await store.readHead().catch(() => undefined))?.size; // harmless: tried again
       if (localSize === undefined || (size !== undefined && size <= localSize)) return; // another notary on the database may have sent the witness a newer head
       refusingUrls.add(target.url);

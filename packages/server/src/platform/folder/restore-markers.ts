@@ -10,6 +10,10 @@ import { replacePrivateFile } from "../system/private-file.ts";
 export const restoringFolderName = "restore.tmp";
 /** A file that says why this copy must not register. */
 export const retiredFileName = "retired.txt";
+/** How that file begins if a restore has written it. Only then can the copy become a successor where it is. */
+export const restoredRetirementPrefix = "This copy was restored with";
+/** A file that exists from the decision for a successor until that has begun. */
+export const pendingSuccessorFileName = "successor.pending";
 /** A file with the number of entries that the last restore brought back. */
 const restoredFileName = "restored.txt";
 
@@ -27,6 +31,11 @@ export function readRestoredEntryCount(folder: string): number {
 
 /** @throws USAGE_FILE */
 export function checkRestoreFinished(folder: string): void {
+  if (existsSync(join(folder, pendingSuccessorFileName)))
+    throw new AttestryError(
+      "USAGE_FILE",
+      `A successor log is being begun in ${folder}. Starting the notary finishes that.`,
+    );
   if (!existsSync(join(folder, restoringFolderName))) return;
   throw new AttestryError("USAGE_FILE", `The restore into ${folder} is not finished. Run attestry restore again.`);
 }

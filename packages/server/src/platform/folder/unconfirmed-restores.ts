@@ -17,7 +17,7 @@ export interface UnconfirmedRestore {
   readonly backupTime: string;
   /** The erasures that a later snapshot knew of. */
   readonly erased: readonly LaterErasure[];
-  /** After a `clean-stop`, the copy is proved to lack nothing, so its registers skip no numbers. */
+  /** Absent while it is open how the log goes on. After a `clean-stop`, the copy is proved to lack nothing, so its registers skip no numbers. */
   readonly decision?: "clean-stop" | "successor" | undefined;
   /** The subjects of known proofs whose entries the copy lacks. They may name records' numbers. */
   readonly lostSubjects?: readonly string[] | undefined;

@@ -36,9 +36,16 @@ export function PartnerRow({ words: adminWords, client, pairing, onChange }: Par
           <ActionForm
             words={{ errors: { ...adminWords.errors, ...words.errors } }}
             label={words.confirm}
-            action={() => client.confirm(id, code)}
+            action={() => client.confirm(id, code, pairing.missingEntries)}
             onDone={onChange}
           >
+            {pairing.missingEntries !== undefined && (
+              <p>
+                <strong>
+                  {words.followsSuccessor} {words.missing(pairing.missingEntries)}
+                </strong>
+              </p>
+            )}
             <p>{words.compare}</p>
             <p class="pairing__code">{code}</p>
           </ActionForm>
@@ -76,7 +83,7 @@ function chooseEnding({
 }
 
 function Condition({ words, pairing }: { readonly words: PartnerWords; readonly pairing: Pairing }): VNode | null {
-  const { condition, witnessCondition, problem } = pairing;
+  const { condition, witnessCondition, problem, missingEntries } = pairing;
   if (condition === undefined) return null;
   const isWorking = condition === "working" && witnessCondition === undefined;
   return (
@@ -87,6 +94,7 @@ function Condition({ words, pairing }: { readonly words: PartnerWords; readonly 
           {words.conditions[condition]} {condition === "silent" && <span lang="en">{problem}</span>}
         </p>
       )}
+      {missingEntries !== undefined && <p>{words.missing(missingEntries)}</p>}
       {witnessCondition !== undefined && (
         <p>{witnessCondition === "refuses" ? words.conditions.refuses : words.witnessSilent}</p>
       )}

@@ -26,11 +26,15 @@ export const partnerCodes: Readonly<Record<PartnerCode, CodeDefinition>> = {
   ),
   "partner-refuses": fail("a partner office has seen another history", ({ about }) => [
     `${about} has seen a different history of this log.`,
-    "See docs/lost-entries.md.",
+    "See docs/restore.md.",
   ]),
   "partner-shorter": fail("a partner office has lost entries", ({ about }) => [
     `The log of ${about} lacks entries that this office has cosigned. It was restored from an old copy, or rewritten.`,
     callAdvice,
+  ]),
+  "partner-successor": fail("a partner office has begun a log of another name", ({ about }) => [
+    `${about} has begun a successor log, as after a restore, so this office no longer cosigns for it.`,
+    "Administration, Partner offices shows how many entries are missing. Call its administrator, and pair again.",
   ]),
   "partner-rewritten": fail(
     "a partner office has rewritten its log",

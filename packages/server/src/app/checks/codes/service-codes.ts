@@ -5,6 +5,7 @@ import { afterHalfAnHour, type CodeDefinition, fail, pass, toDo, unknown, warn }
 export type ServiceCode =
   | "not-checked"
   | `notary-${"ready" | "unready" | "closed"}`
+  | `lost-entries-${"seen" | "unrepeated"}`
   | "repair-needed"
   | "guard-alarm"
   | "date-unconfirmed"
@@ -30,6 +31,18 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     'See "When something is wrong" in docs/operate.md.',
   ]),
   "notary-closed": warn("the notary is closed", ({ problem = "" }) => [problem, "See docs/restore.md."]),
+  "lost-entries-seen": fail(
+    "entries that a restore lost have turned up",
+    () => [
+      "A proof shows entries that were lost in the last restore. New entries pause if they would get a lost one's number.",
+      "Go on under a new name: in the portal at /admin/restore, or with attestry reopen --decide (docs/restore.md).",
+    ],
+    { runsBeforeNotice: 1 },
+  ),
+  "lost-entries-unrepeated": warn("lost work may have to be repeated", () => [
+    "This log has succeeded another, and nobody has confirmed that the staff repeated what was lost.",
+    "Confirm it in the portal at /admin/restore, or with attestry reopen --confirm all (docs/restore.md).",
+  ]),
   "repair-needed": fail(
     "stored data needs repair",
     () => [
@@ -81,7 +94,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   ),
   "witness-forked": fail("a witness has seen another history", ({ about }) => [
     `${about} has seen a different history of this log.`,
-    "Do not remove the witness. See docs/lost-entries.md.",
+    "Do not remove the witness. See docs/restore.md.",
   ]),
   "leader-present": pass(({ count, names = [] }) => `Notaries running on this database: ${count}. ${names[0]} leads.`),
   "leader-missing": fail("no notary leads", () => [

@@ -5,17 +5,27 @@
 import {
   AttestryError,
   checkNote,
+  createVerifierKey,
   isAttestryError,
   parseCheckpoint,
   parseNote,
   type VerifierKey,
 } from "@attestry/core";
+import { tryParseJson, v, wholeNumber } from "@attestry/core/internal/schema";
 import { loadTileTree } from "@attestry/core/internal/tile-tree";
 import type { WitnessFetch } from "../witness-requests.ts";
 import type { WitnessedHead } from "../witness-state.ts";
 
 export type VisitResult =
-  | { readonly code: "unchanged" | "grown" | "shorter" }
+  | { readonly code: "unchanged" | "grown" }
+  | { readonly code: "shorter"; readonly missingEntries: number }
+  /** It serves a log of another name. At least `missingEntries` of the cosigned entries are not in `head`'s tree. */
+  | {
+      readonly code: "successor";
+      readonly origin: string;
+      readonly missingEntries: number;
+      readonly head: WitnessedHead;
+    }
   /** `note` is the partner's signed checkpoint, which contradicts the cosigned one. */
   | { readonly code: "rewritten"; readonly note: Uint8Array }
   | { readonly code: "silent"; readonly problem: string };
@@ -23,6 +33,7 @@ export type VisitResult =
 export interface VisitedLog {
   readonly url: string;
   readonly origin: string;
+  /** A log of another name counts as the successor if these keys have signed it. */
   readonly keys: readonly VerifierKey[];
   /** It must have been read before the visit began. */
   readonly cosigned: Pick<WitnessedHead, "size" | "rootHash">;
@@ -39,15 +50,41 @@ export async function visitPartner(log: VisitedLog, fetch: WitnessFetch, signal:
   try {
     const noteBytes = await read({ path: "/log/checkpoint" });
     const note = parseNote(noteBytes);
-    await checkNote(note, keys);
     const head = parseCheckpoint(note.text);
-    if (head.origin !== origin) throw createError("It serves another log.");
-    if (head.size < cosigned.size) return { code: "shorter" };
-    if (cosigned.size > 0 && !(await (await loadTileTree(read, head, createError)).extendsTree(cosigned)))
-      return { code: "rewritten", note: noteBytes };
+    const renamedKeys = keys.map(({ publicKey, type }) => createVerifierKey(head.origin, publicKey, type));
+    await checkNote(note, renamedKeys).catch((error: unknown) => {
+      throw head.origin === origin ? error : createError("It serves another log.");
+    });
+    const hasCosigned =
+      cosigned.size === 0 ||
+      (head.size >= cosigned.size && (await (await loadTileTree(read, head, createError)).extendsTree(cosigned)));
+    if (head.origin !== origin) {
+      // Only this office's own checkpoint shows that nothing is missing. The partner's word can just lower the count to 1.
+      const inheritedSize = hasCosigned
+        ? cosigned.size
+        : parseInheritedSize(await read({ path: "/v1/status" }), origin);
+      const missingEntries = hasCosigned ? 0 : Math.max(1, cosigned.size - Math.min(inheritedSize, head.size));
+      return {
+        code: "successor",
+        origin: head.origin,
+        missingEntries,
+        head: { ...head, note: new TextDecoder().decode(noteBytes) },
+      };
+    }
+    if (head.size < cosigned.size) return { code: "shorter", missingEntries: cosigned.size - head.size };
+    if (!hasCosigned) return { code: "rewritten", note: noteBytes };
     return { code: head.size === cosigned.size ? "unchanged" : "grown" };
   } catch (error) {
     if (isAttestryError(error)) return { code: "silent", problem: error.message };
     throw error;
   }
+}
+
+const statusSchema = v.object({
+  gaps: v.array(v.object({ index: wholeNumber(0), predecessor: v.optional(v.string()) })),
+});
+
+/** How many entries the partner says that it has taken over from that log; 0 if it does not name it. */
+function parseInheritedSize(status: Uint8Array, origin: string): number {
+  return tryParseJson(status, statusSchema)?.gaps.find(({ predecessor }) => predecessor === origin)?.index ?? 0;
 }

@@ -1,0 +1,52 @@
+/**
+ * Decides whether a running copy can go on under its log's name (docs/restore.md).
+ *
+ * Only a clean stop proves that nothing is missing. A witness, a partner or a ledger can prove a loss, and nothing else:
+ * the notary acknowledges an entry even if no witness has cosigned it in time, and anchors it later still.
+ */
+import type { RestoreDecision } from "@attestry/core/client";
+import { isUndecided } from "../../notary/closure/pending-restores.ts";
+import type { Notary, NotaryOptions } from "../../notary/notary.ts";
+import { readRetirementReason, restoredRetirementPrefix } from "../../platform/folder/restore-markers.ts";
+
+export interface Succession {
+  /** As `assessCopy`. */
+  assess(): Promise<RestoreDecision | undefined>;
+  /**
+   * Saves the decision for a successor and begins the switch, unless the log can keep its name.
+   * @returns the origin under which the log goes on
+   * @throws CONFLICT_LOCKED if something stands in the way; UNAVAILABLE_STORAGE
+   */
+  decide(): Promise<string>;
+}
+
+type CopySettings = Pick<NotaryOptions, "data" | "serveOnly">;
+
+/** Undefined if there is nothing to decide. */
+export async function assessCopy(notary: Notary, settings: CopySettings): Promise<RestoreDecision | undefined> {
+  const closure = await notary.closure.check();
+  const restores = notary.closure.restores.list();
+  const isInDoubt = (): boolean =>
+    notary.missingHead !== undefined || notary.status.blockingError?.code === "UNAVAILABLE_LOG";
+  const isFresh = restores.some(({ decision, isAccessConfirmed }) => decision !== "successor" && !isAccessConfirmed);
+  if (!isFresh && notary.missingHead === undefined && !(closure?.reason === "behind" && isInDoubt())) return undefined;
+  const sightings = await notary.askOthers();
+  const { missingHead } = notary;
+  const treeSize = notary.status.head.size;
+  if (!isInDoubt() && !restores.some(isUndecided)) return { finding: "whole", sightings, treeSize };
+  const obstacle = findObstacle(notary, settings);
+  return {
+    finding: missingHead === undefined ? "unknown" : "missing",
+    // Once the copy has registered again, its size no longer tells where the loss began.
+    ...(missingHead !== undefined && missingHead.size > treeSize && { missingEntries: missingHead.size - treeSize }),
+    sightings,
+    treeSize,
+    ...(obstacle !== undefined && { obstacle }),
+  };
+}
+
+function findObstacle({ peers }: Notary, { data, serveOnly }: CopySettings): RestoreDecision["obstacle"] {
+  if (serveOnly === true) return "serve-only";
+  if (readRetirementReason(data)?.startsWith(restoredRetirementPrefix) === false) return "moved";
+  return (peers?.status().running ?? 1) > 1 ? "other-notaries" : undefined;
+}

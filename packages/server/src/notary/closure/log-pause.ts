@@ -1,0 +1,83 @@
+/**
+ * Keeps a restored log from giving out an index that a lost entry may have. The log pauses until somebody has decided how
+ * it goes on. If a script has kept the old log, it pauses again only while a lost proof shows the next index to be taken.
+ */
+import { AttestryError } from "@attestry/core";
+import { readUnconfirmedRestores } from "../../platform/folder/unconfirmed-restores.ts";
+import { isUndecided, type PendingRestore } from "./pending-restores.ts";
+
+export interface LogPause {
+  /** Whether the log pauses because a restore awaits its decision. */
+  isUndecided(): boolean;
+  /** @throws UNAVAILABLE_LOG while the log takes no entry */
+  check(): void;
+  /** Lets the old log go on until the notary stops. Resolves when the work of `onDecided` is done. */
+  keepOldLog(): Promise<void>;
+  /** Sets the work that waits for the decision. It must never reject. */
+  onDecided(work: () => Promise<void>): void;
+  /** Starts that work if another notary of the database has decided. */
+  update(): void;
+  /** For the upgrade of an earlier version's registers, which cannot be read before it. */
+  suspendDuring<T>(work: () => Promise<T>): Promise<T>;
+}
+
+export interface LogPauseDeps {
+  readonly folder: string;
+  /** Undefined until they are loaded. */
+  listRestores(): readonly PendingRestore[] | undefined;
+  isNextIndexTaken(): boolean;
+}
+
+const remedy = "An administrator ends that in the portal, at /admin/restore, or with attestry reopen --decide.";
+
+export function createLogPause({ folder, listRestores, isNextIndexTaken }: LogPauseDeps): LogPause {
+  let keepsOldLog = false;
+  let isSuspended = false;
+  let waitingWork: (() => Promise<void>) | undefined;
+  let startedWork: Promise<void> | undefined;
+
+  function awaitsDecision(): boolean {
+    if (keepsOldLog) return false;
+    const restores =
+      listRestores() ?? readUnconfirmedRestores(folder).map((restore) => ({ ...restore, isAccessConfirmed: false }));
+    return restores.some(isUndecided);
+  }
+
+  function update(): void {
+    if (!awaitsDecision()) startedWork ??= waitingWork?.();
+  }
+
+  return {
+    isUndecided: awaitsDecision,
+    check() {
+      if (awaitsDecision() && !isSuspended)
+        throw new AttestryError(
+          "UNAVAILABLE_LOG",
+          `Registration is paused, since this notary was restored from a backup that may lack entries. ${remedy}`,
+        );
+      if (isNextIndexTaken())
+        throw new AttestryError(
+          "UNAVAILABLE_LOG",
+          `Registration is paused, since the next entry's number was given out before a restore. ${remedy}`,
+        );
+    },
+    async keepOldLog() {
+      keepsOldLog = true;
+      update();
+      await startedWork;
+    },
+    onDecided(work) {
+      waitingWork = work;
+      update();
+    },
+    update,
+    async suspendDuring(work) {
+      isSuspended = true;
+      try {
+        return await work();
+      } finally {
+        isSuspended = false;
+      }
+    },
+  };
+}
