@@ -5,7 +5,7 @@ import type { Command } from "commander";
 const commandsByTask: Readonly<Record<string, string>> = {
   "Set up": "demo init up service install grant",
   "Notarize and check files": "notarize seal container watch verify inspect find revoke proof renew",
-  "Keep records": "register vault custody guard",
+  "Keep records": "register vault custody feed guard",
   "Sign recordings": "record devices clip",
   "Give access": "staff token issuer key",
   "Let others vouch for the log": "trust witness monitor mirror anchors ledger network",

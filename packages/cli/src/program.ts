@@ -78,6 +78,11 @@ export const commands: readonly CommandEntry[] = [
     summary: "keep registers of land, births and court orders",
     load: () => import("./commands/register.ts"),
   },
+  {
+    name: "feed",
+    summary: "follow an office's own system by its nightly export",
+    load: () => import("./commands/feed.ts"),
+  },
   { name: "guard", summary: "guard a database that you already have", load: () => import("./commands/guard.ts") },
   { name: "custody", summary: "show who did what to a record", load: () => import("./commands/custody.ts") },
   { name: "export", summary: "write all data into an open folder", load: () => import("./commands/export.ts") },

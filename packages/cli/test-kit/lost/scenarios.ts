@@ -1,5 +1,6 @@
 /** Every command of the program: with a scenario if it sends a change to a notary, otherwise declared here. */
 import { accessScenarios } from "./access.ts";
+import { feedScenarios } from "./feed.ts";
 import { guardScenarios } from "./guard.ts";
 import { logScenarios } from "./log.ts";
 import { registerScenarios } from "./register.ts";
@@ -13,6 +14,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   ...accessScenarios,
   ...staffScenarios,
   ...vaultScenarios,
+  ...feedScenarios,
   ...guardScenarios,
   ...registerScenarios,
 };
@@ -27,6 +29,7 @@ export const sendingNoChange: readonly string[] = [
   ..."anchors audit backup custody demo doctor find init inspect install join mirror monitor repair restore".split(" "),
   ..."grant status up verify".split(" "),
   ...below("devices", "list"),
+  ...below("feed", "status"),
   ...below("guard", "add changes list release status"),
   ...below("issuer", "list"),
   ...below("key", "accept import list new"),

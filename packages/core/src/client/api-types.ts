@@ -775,7 +775,7 @@ export interface FeedAlarm {
   readonly raisedAt: string;
   /** The start of the last night that had this difference */
   readonly lastSeenAt?: string;
-  /** Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each */
+  /** Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each of 1,000 */
   readonly count?: number;
   /** Absent if the caller may not know it */
   readonly number?: string;

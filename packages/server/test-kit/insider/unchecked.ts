@@ -22,6 +22,7 @@ const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
     "it may be a minute off; the time that counts and is shown is the log's",
   ],
   [/^delete (sessions|invitations)$/, "that is a sign-out, or a code that has expired"],
+  [/^delete feed_details$/, "the night's lists or the alarm's details are then shown as lost; the alarm itself stays"],
   [/^delete packages$/, "the package is then refused, and is made again"],
   [/^delete witnessed_logs$/, "the notary then cosigns no more for that log, and its checks say so"],
   [/^delete request_keys$/, "the key is then forgotten, as when it expires"],

@@ -5,6 +5,7 @@ import type { PublicMailMessage } from "../../src/access/notices/notice-channels
 import type { ServerOptions } from "../../src/app/server.ts";
 import { startBaseServices } from "../../src/app/start-base-services.ts";
 import { startFeatures } from "../../src/app/start-features.ts";
+import type { Feeds } from "../../src/features/feeds/feeds.ts";
 import type { Counter, CounterRequest } from "../../src/features/registers/counter/counter.ts";
 import { anonymousViewer, registrarViewer } from "../../src/features/registers/records/audience/viewer.ts";
 import type { Registers } from "../../src/features/registers/registers.ts";
@@ -18,6 +19,7 @@ export interface TestCounter {
   readonly notary: Notary;
   readonly access: AccessControl;
   readonly vault: Vault;
+  readonly feeds: Feeds;
   /** The mail to the public. */
   readonly letters: readonly PublicMailMessage[];
   /** The fields of a record, as a registrar sees them. */
@@ -37,14 +39,15 @@ export async function openCounter(t: TestContext, settings: Partial<ServerOption
   const letters: PublicMailMessage[] = [];
   const publicMail = { isEnabled: () => true, send: async (letter: PublicMailMessage) => void letters.push(letter) };
   const notices = { ...base.notices, publicMail };
-  const { registers, vault, access } = await startFeatures(options, { ...base, notices }, opening, {
+  const { registers, vault, access, feeds } = await startFeatures(options, { ...base, notices }, opening, {
     reportProgress() {},
   });
-  if (registers === undefined || vault === undefined) throw new Error("The notary has no registers, or no vault.");
+  if (registers === undefined || vault === undefined || feeds === undefined)
+    throw new Error("The notary has no registers, or no vault.");
   const counter = registers.createCounter(vault);
   opening.defer(counter.close);
   return {
-    ...{ counter, registers, vault, access, letters, notary: base.notary },
+    ...{ counter, registers, vault, access, feeds, letters, notary: base.notary },
     async fieldsOf(number) {
       const { fields } = await registers.getRecord(register, number, registrarViewer);
       return Object.fromEntries(fields.map(({ name, value }) => [name, value]));

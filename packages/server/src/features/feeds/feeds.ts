@@ -17,6 +17,7 @@ import { describeFeed, findApproved, toNight, toSettings } from "./describe-feed
 import { type Decision, decideAlarm, reviewAlarm, showAlarm } from "./feed-alarms.ts";
 import { type FeedDefinition, parseFeedDefinition } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";
+import { createNightClaims } from "./night/night-claims.ts";
 import { type NightDeps, planNight, takeNight } from "./night/take-night.ts";
 import { createRegisterTargets } from "./register/register-target.ts";
 import type { ExportSource } from "./sources/export-source.ts";
@@ -108,6 +109,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
     register: registerTargets.open,
   };
   const targetOf = ({ target, name }: Pick<StoredFeed, "target" | "name">): FeedTarget => targets[target](name);
+  const claims = createNightClaims(notary.peers);
   const nightLock = createKeyedLock();
   const decisionLock = createKeyedLock();
   const running = new Set<Promise<unknown>>();
@@ -140,7 +142,9 @@ export function createFeeds(deps: FeedsDeps): Feeds {
             "The earlier versions stay on show. An officer accepts or rejects each difference on the feed's page.",
         });
       const cachePath = join(deps.cacheFolder, `${name}.rows`);
-      return work({ definition, target, store, cachePath, signal: stopping.signal, now, notify });
+      return claims.run(name, () =>
+        work({ definition, target, store, cachePath, signal: stopping.signal, now, notify }),
+      );
     });
     running.add(result);
     return result.finally(() => running.delete(result));

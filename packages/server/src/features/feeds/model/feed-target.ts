@@ -51,6 +51,8 @@ export type Comparison =
       readonly obstacle?: FeedObstacle["code"] | undefined;
       /** Set if the new values break the target's rules. */
       readonly refusal?: FeedRefusal | undefined;
+      /** Whether the change would show more of the record to the public. A mark in the export is not enough for that. */
+      readonly mayDisclose?: boolean;
       /** Whether the record was like the item before. */
       readonly isEarlierVersion: boolean;
     };

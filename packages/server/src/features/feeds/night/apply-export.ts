@@ -47,7 +47,7 @@ export const differenceOf = ({ item, fingerprint, comparison }: ComparedCandidat
 /** A mark in the export excuses changed values only. It cannot undo a later version, or end an alarm. */
 export function mayPassAsCorrection(candidate: ComparedCandidate, isOlder: boolean, alarm?: StoredAlarm): boolean {
   const { isCorrection = false, comparison } = candidate;
-  const isPlain = alarmKindOf(candidate) === "changed" && comparison.obstacle === undefined;
+  const isPlain = alarmKindOf(candidate) === "changed" && comparison.obstacle === undefined && !comparison.mayDisclose;
   const isReturn = comparison.differences.some(({ part }) => part === "record");
   return isCorrection && isPlain && !isReturn && !isOlder && !comparison.isEarlierVersion && alarm === undefined;
 }

@@ -74,23 +74,25 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     return alarm;
   }
 
-  async function raiseOneForAll(kind: AlarmKind): Promise<void> {
+  const listPages = (kind: AlarmKind, firstPage: number) =>
+    Iterator.from(scratch.readPages<Candidate>(kind, pageSize)).drop(firstPage);
+
+  async function raiseOneForAll(kind: AlarmKind, firstPage: number): Promise<void> {
+    const count = scratch.countOf(kind) - firstPage * pageSize;
     const hasher = createHash("sha256");
-    for (const page of scratch.readPages<Candidate>(kind, pageSize))
-      for (const { fingerprint } of page) hasher.update(fingerprint);
+    for (const page of listPages(kind, firstPage)) for (const { fingerprint } of page) hasher.update(fingerprint);
     const difference = hashText(hasher.digest("hex"));
     const details = { differences: [], lastSeenAt: night.startedAt };
     let alarm = alarms.findLast((known) => known.difference === difference && known.state !== "accepted");
-    if (alarm === undefined) await deps.notify(kind, scratch.countOf(kind));
+    if (alarm === undefined) await deps.notify(kind, count);
     else await store.putAlarmDetails(alarm.id, details);
-    alarm ??= await raise(kind, difference, details, scratch.countOf(kind));
-    for (const page of scratch.readPages<Candidate>(kind, pageSize))
-      for (const candidate of page) addLine(alarm, candidate);
+    alarm ??= await raise(kind, difference, details, count);
+    for (const page of listPages(kind, firstPage)) for (const candidate of page) addLine(alarm, candidate);
   }
 
   async function raiseEach(kind: AlarmKind): Promise<void> {
     let hasNotified = false;
-    for (const page of scratch.readPages<Candidate>(kind, pageSize)) {
+    for (const page of listPages(kind, 0).take(1)) {
       const comparisons = await target.compare(page.map(({ item }) => item));
       for (const [index, uncompared] of page.entries()) {
         signal.throwIfAborted();
@@ -120,14 +122,15 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
       );
       addLine(alarm, candidate);
     },
-    raiseAll(kind) {
+    async raiseAll(kind) {
       const isAskedFor = alarms.some(
         ({ count, state, decidedSize = 0, ...alarm }) =>
           count !== undefined && alarm.kind === kind && state === "accepted" && decidedSize > deps.previousStartSize,
       );
-      return isTooMany(scratch.countOf(kind), deps.followedCount) && !isAskedFor
-        ? raiseOneForAll(kind)
-        : raiseEach(kind);
+      if (isTooMany(scratch.countOf(kind), deps.followedCount) && !isAskedFor) return raiseOneForAll(kind, 0);
+      await raiseEach(kind);
+      // Alarms stay for good, so even a person's request raises only a page of them.
+      if (scratch.countOf(kind) > pageSize) await raiseOneForAll(kind, 1);
     },
   };
 }

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import type { OldRecord } from "@attestry/core/client";
-import { type ExportedRecord, findTableFiles, readExport } from "@attestry/intake/feed";
+import { createFileMatcher, type ExportedRecord, findTableFiles, readExport } from "@attestry/intake/feed";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import type { ExportFile } from "../model/feed-target.ts";
 import type { SourceFile } from "../sources/export-source.ts";
@@ -16,6 +16,8 @@ export interface Survey {
   readonly exportedAtMs: number;
   /** When any of its files last changed, in the same unit. */
   readonly changedAtMs: number;
+  /** How many of its records the feed does not follow yet. */
+  readonly unknownCount: number;
   /** Set if a table does not fit the mapping. Nothing was set aside then. */
   readonly missingColumn?: { readonly file: string; readonly column: string };
 }
@@ -50,6 +52,7 @@ export async function surveyExport(context: NightContext): Promise<Survey | Wait
   const digest = createHash("sha256");
   let changedAtMs = 0;
   let count = 0;
+  let unknownCount = 0;
 
   async function describe(path: string): Promise<SourceFile | undefined> {
     const file = await source.describe(path);
@@ -95,8 +98,14 @@ export async function surveyExport(context: NightContext): Promise<Survey | Wait
     tables.set(path, table);
   }
   const exportedAtMs = Math.max(...tables.values().map(({ modifiedAtMs }) => modifiedAtMs));
+  if (mapping.doneFile !== undefined) {
+    const doneFiles = await Array.fromAsync(mappedPaths.filter(createFileMatcher(mapping.doneFile)), source.describe);
+    // In a folder that is written again each night, the last file of the night before is still there.
+    if (!doneFiles.some((file) => file !== undefined && file.modifiedAtMs >= exportedAtMs))
+      return { name: source.name, code: "no_done_file", file: mapping.doneFile };
+  }
   const read = (path: string) => readChecked(source, tables.get(path) as SourceFile);
-  const finish = (): Survey => ({ digest: hashText(digest.digest("hex")), exportedAtMs, changedAtMs });
+  const finish = (): Survey => ({ digest: hashText(digest.digest("hex")), exportedAtMs, changedAtMs, unknownCount });
   try {
     for await (const result of readExport(mapping, { files: tableFiles, read }, scratch.spool)) {
       if (++count % yieldInterval === 0) await yieldToRequests();
@@ -113,10 +122,12 @@ export async function surveyExport(context: NightContext): Promise<Survey | Wait
       }
       const { number } = result.record;
       const isFirst = scratch.markSeen(number);
+      const knownFingerprint = scratch.readFingerprint(number);
+      if (knownFingerprint === undefined) unknownCount += 1;
       const candidate = result.isDeleted ? createRemoval(context, number, result.row) : await toCandidate(result);
       if (candidate === undefined)
         refuse(context, createRemoval(context, number, result.row), { code: "file_unreadable" });
-      else if (isFirst && scratch.readFingerprint(number) === candidate.fingerprint) tally.counts.unchanged += 1;
+      else if (isFirst && knownFingerprint === candidate.fingerprint) tally.counts.unchanged += 1;
       else scratch.push("candidates", candidate);
     }
   } catch (error) {

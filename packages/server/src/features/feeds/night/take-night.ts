@@ -132,7 +132,7 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   if (!past.nights.includes(night)) await store.putNight(definition.name, night);
   const lastTaken = past.nights.findLast(({ state }) => state === "taken");
   const isOlder = isOlderExport(night.exportedAt, survey.digest, past.nights);
-  const isBacklog = lastTaken === undefined || scratch.countOf("candidates") >= minBacklog;
+  const isBacklog = lastTaken === undefined || survey.unknownCount >= minBacklog;
   const knownAlarms = new Map(
     past.alarms.flatMap((alarm) => (alarm.state === "accepted" ? [] : [[alarm.difference, alarm]])),
   );

@@ -29,10 +29,24 @@ export const defaultStateOf = ({ steps }: Rules): string =>
 const unfitError = (problem: string): AttestryError =>
   new AttestryError("MALFORMED_REQUEST", `The mapping does not fit the register: ${problem}.`);
 
-/** The texts that a value can be, if the mapping says so. */
-function listConstants(value: FeedValue): string[] {
-  if (typeof value === "string") return value.includes("{") ? [] : [value];
-  return [...Object.values(value.codes ?? {}), value.otherwise ?? ""].filter((text) => text !== "");
+/** The kinds of entry that an import may add. */
+function listImportedKinds({ entries, steps }: Rules): string[] {
+  const { change = [] } = steps[importStepName] ?? {};
+  return Object.keys(entries).filter((kind) => change.includes("add") || change.includes(`add ${kind}`));
+}
+
+function listMappedKinds(rules: Rules, { tables }: FeedMapping): string[] {
+  const kinds = tables.flatMap(({ entries = [] }) =>
+    entries.flatMap(({ kind }) => listTexts(kind) ?? listImportedKinds(rules)),
+  );
+  return [...new Set(kinds)];
+}
+
+/** The texts that a value can be; undefined if a column decides. */
+function listTexts(value: FeedValue): string[] | undefined {
+  if (typeof value === "string") return value.includes("{") ? undefined : [value];
+  if (value.codes === undefined) return undefined;
+  return [...Object.values(value.codes), value.otherwise ?? ""].filter((text) => text !== "");
 }
 
 /** @throws MALFORMED_REQUEST */
@@ -47,10 +61,11 @@ function checkMapping(rules: Rules, mapping: FeedMapping): void {
   if (ownField !== undefined) throw unfitError(`the notary fills in "${ownField}" itself`);
   if (hasCounterSteps(rules) && "kind" in rules.fields && !fields.includes("kind"))
     throw unfitError('it needs the field "kind", which decides what is public');
-  const kinds = mapping.tables.flatMap(({ entries = [] }) => entries.flatMap(({ kind }) => listConstants(kind)));
-  const unknownKind = kinds.find((kind) => !(kind in rules.entries));
+  const unknownKind = listMappedKinds(rules, mapping).find((kind) => !listImportedKinds(rules).includes(kind));
   if (unknownKind !== undefined)
-    throw unfitError(`"${unknownKind}" is no kind of entry; there are ${Object.keys(rules.entries).join(", ")}`);
+    throw unfitError(
+      `"${unknownKind}" is no kind of entry that it imports; those are: ${listImportedKinds(rules).join(", ")}`,
+    );
   const unknownState = listMappedStates(mapping).find(
     (state) => !rules.states.includes(state) || state === removedState,
   );
@@ -63,7 +78,11 @@ function createSteps(rules: Rules, definition: FeedDefinition): Record<string, o
   const defaultState = rules.steps[importStepName]?.to ?? "";
   const states = [...new Set([defaultState, ...listMappedStates(definition.mapping)])];
   const ownSteps = Object.entries(rules.steps).flatMap(([name, step]) => (feedStepKindOf(name) ? [] : step));
-  const change = ["set", "add", "end", "link", ...(rules.held.length > 0 ? ["move"] : [])];
+  const kinds = listMappedKinds(rules, definition.mapping);
+  const opening = ["open", "set", "link", ...kinds.map((kind) => `add ${kind}`)];
+  // An entry that stops every step ends only with its holder's consent.
+  const endings = kinds.flatMap((kind) => (rules.entries[kind]?.stops === "all" ? [] : `end ${kind}`));
+  const change = [...opening.slice(1), ...endings, ...(rules.held.length > 0 ? ["move"] : [])];
   const steps: Record<string, object> = {};
   function addStep(
     kind: FeedStepKind,
@@ -84,7 +103,7 @@ function createSteps(rules: Rules, definition: FeedDefinition): Record<string, o
     addStep("entry", to === defaultState ? undefined : to, {
       from: ["none"],
       to,
-      change: ["open", "set", "add", "link"],
+      change: opening,
     });
     addStep("correction", to, { from, to, change });
     addStep("change", to, { from: fullStates.includes(to) ? [...from, removedState] : from, to, change });

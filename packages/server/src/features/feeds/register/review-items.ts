@@ -1,10 +1,20 @@
 /** Decides, from a record and its history, whether it is a feed's own, and how an export's item differs from it. */
 import type { FeedDifference, FeedObstacle, FeedRefusal } from "@attestry/core/client";
-import { feedStepKindOf, feedStepNameOf, hasCounterSteps, removedState } from "@attestry/core/internal/register";
+import {
+  feedStepKindOf,
+  feedStepNameOf,
+  hasCounterSteps,
+  kindFields,
+  sealKind,
+  expungementKind,
+  removedState,
+} from "@attestry/core/internal/register";
 import { partyOf, type RecordState, type Rules, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { readComparisons } from "../../registers/applications/compare-dates.ts";
 import { findRecordFault, type ImportRefusal } from "../../registers/import/import-step.ts";
+import { confidentialityOf } from "../../registers/records/audience/confidential.ts";
+import { readAccess } from "../../registers/records/audience/restricted-kinds.ts";
 import { decryptNames } from "../../registers/records/describe-record.ts";
 import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
@@ -47,6 +57,26 @@ function isSignedByParty(context: ReadContext, rules: Rules, history: readonly H
     const isOrdered = registeredStep.orders.length > 0;
     return changesRecord && (isOrdered || registeredStep.approvals.some(({ key }) => !keepers.includes(partyOf(key))));
   });
+}
+
+/** The kinds of entry that seal a record. */
+const sealingKinds: readonly string[] = [sealKind, expungementKind];
+
+/** Whether the differences touch what hides a record, or a part of it, from the public. */
+async function mayShowMore(
+  context: ReadContext,
+  rules: Rules,
+  record: RecordState,
+  differences: readonly FeedDifference[],
+): Promise<boolean> {
+  const changesField = (names: readonly (string | undefined)[]): boolean =>
+    differences.some(({ part, name }) => part === "field" && names.includes(name));
+  if (changesField(kindFields) && (await readAccess(context, record)) !== "public") return true;
+  if (changesField([rules.visibility.confidentialBy]) && (await confidentialityOf(context, record)) !== "no")
+    return true;
+  return differences.some(
+    ({ part, name = "", before }) => part === "entry" && sealingKinds.includes(name) && before !== undefined,
+  );
 }
 
 /** A feed's step names its row's fingerprint first, and then any files that it brings. */
@@ -102,8 +132,9 @@ async function reviewOwn(
   if ((await reader.listWaiting(register, [number])).length > 0) obstacle ??= "pending";
   const isEarlierVersion = rows.includes(item.fingerprint) && (files === "" || fileLists.includes(files));
   const version = String(lastStep.entry);
+  const mayDisclose = await mayShowMore(context, rules, stored.record, differences);
   return {
-    comparison: { kind: "different", version, differences, obstacle, isEarlierVersion },
+    comparison: { kind: "different", version, differences, obstacle, isEarlierVersion, mayDisclose },
     basis: { stored, delta },
   };
 }

@@ -110,7 +110,9 @@ export const alarmSchema: TSchema = defineResource("FeedAlarm", "A difference th
   raisedAt: timeSchema,
   lastSeenAt: Type.Optional({ ...timeSchema, description: "The start of the last night that had this difference" }),
   count: Type.Optional(
-    count("Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each"),
+    count(
+      "Set if it stands for that many records. Accepting it changes none: the next night raises an alarm for each of 1,000",
+    ),
   ),
   number: Type.Optional(Type.String({ description: "Absent if the caller may not know it" })),
   differences: Type.Array(differenceSchema, { description: "With values, if the caller may see them" }),

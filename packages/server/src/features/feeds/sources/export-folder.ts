@@ -17,7 +17,7 @@ import { AttestryError } from "@attestry/core";
 import { describeSystemError } from "../../../platform/system/system-reason.ts";
 import type { ExportSource } from "./export-source.ts";
 
-export type { ExportSource } from "./export-source.ts";
+export type { ExportSource, SourceFile } from "./export-source.ts";
 
 const chunkBytes = 256 * 1024;
 const maxDepth = 8;

@@ -50,18 +50,12 @@ function inspect(folder: string, mapping: FeedMapping): FoundExport {
   const source = openExportFolder(folder, depth);
   const paths = filterMappedFiles(mapping, source.listFiles());
   const stats = [...paths, ".", ...listFolders(folder)].map((path) => ({ path, ...lstatSync(join(folder, path)) }));
-  const isDone = createFileMatcher(mapping.doneFile ?? "");
-  const doneAtMs = stats.findLast(({ path }) => isDone(path))?.mtimeMs ?? Number.POSITIVE_INFINITY;
-  // In a folder that is written again each night, the last file of the night before is still there.
-  const currentPaths = stats.some(({ path, mtimeMs }) => paths.includes(path) && mtimeMs > doneAtMs)
-    ? paths.filter((path) => !isDone(path))
-    : paths;
   const facts = stats.map(({ path, size, mtimeMs }) => [path, size, Math.floor(mtimeMs)]);
   return {
     folder,
     signature: hash("sha256", JSON.stringify([source.name, facts])),
     changedAtMs: Math.max(...stats.map(({ ctimeMs }) => ctimeMs)),
-    waiting: findMissingFile(mapping, source.name, currentPaths),
+    waiting: findMissingFile(mapping, source.name, paths),
   };
 }
 

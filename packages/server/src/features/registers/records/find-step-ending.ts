@@ -1,7 +1,14 @@
 /** Finds the later step that ended what a step brought about: a share, an entry, a value, or the record as a whole. */
 
-import { legalForceOf } from "@attestry/core/internal/register";
-import { type Change, isNameField, type RecordState, type RegisterParty, type Rules } from "@attestry/core/register";
+import { feedStepKindOf, legalForceOf } from "@attestry/core/internal/register";
+import {
+  type Change,
+  type Hash,
+  isNameField,
+  type RecordState,
+  type RegisterParty,
+  type Rules,
+} from "@attestry/core/register";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import { changesOn } from "./mentions.ts";
 
@@ -15,12 +22,14 @@ export interface StepEnding {
  * A split or merge ends nothing, since the rights go on in the successors. Nor does a counter's correction of its
  * index, which says only where a paper is found.
  * @param index the step's position in the record's history
+ * @param document the one of the step's documents that is asked about
  */
 export function findStepEnding(
   rules: Rules,
   record: RecordState,
   history: readonly HistoryStep[],
   index: number,
+  document: Hash,
 ): StepEnding | undefined {
   const changesOf = ({ parsedStep }: HistoryStep) => changesOn(record.number, parsedStep);
   const step = history[index] as HistoryStep;
@@ -30,6 +39,15 @@ export function findStepEnding(
   const hasEnded = legalForceOf(rules, record.state) === "none";
   if (closingStep !== undefined && hasEnded && ruleOf(closingStep)?.opens === undefined)
     return { step: closingStep, isPartial: false };
+
+  if (feedStepKindOf(step.parsedStep.name) !== undefined) {
+    // A feed's step names its row, and then any files that it brings. A corrected row leaves the files in force.
+    const replacement = laterSteps.findLast(
+      ({ parsedStep }) => feedStepKindOf(parsedStep.name) && parsedStep.instruments.length > 1,
+    );
+    if (replacement?.parsedStep.instruments.includes(document) === false)
+      return { step: replacement, isPartial: false };
+  }
 
   const stepChanges = changesOf(step);
   const recipients = new Set(stepChanges.flatMap(([, operation]) => recipientsOf(operation)));
@@ -41,7 +59,7 @@ export function findStepEnding(
   );
   const fields = new Set(recipients.size + entries.size === 0 ? setFields : []);
   let lastEndingStep: HistoryStep | undefined;
-  for (const laterStep of laterSteps.filter(({ parsedStep }) => parsedStep.name !== "correct-index")) {
+  for (const laterStep of laterSteps.filter(({ parsedStep }) => !isIndexCorrection(parsedStep.name))) {
     const changes = changesOf(laterStep);
     const rule = ruleOf(laterStep);
     for (const [, operation] of changes) {
@@ -64,6 +82,8 @@ export function findStepEnding(
   const isPartial = entries.size + fields.size > 0 || record.holders.some(({ party }) => recipients.has(party));
   return lastEndingStep && { step: lastEndingStep, isPartial };
 }
+
+const isIndexCorrection = (name: string): boolean => name === "correct-index" || feedStepKindOf(name) !== undefined;
 
 function recipientsOf(change: Change): RegisterParty[] {
   if (change.verb === "open") return change.holders.map(({ party }) => party);

@@ -122,6 +122,7 @@ async function describeStep(
       view,
       { record, history, index, grants },
       isScan && { hash, saltedHash: scan.saltedHash },
+      hash,
     );
     return {
       register,
@@ -180,6 +181,7 @@ async function describeOutcome(
   view: RegisterView,
   { record, history, index, grants }: StepInRecord,
   scan: { readonly hash: Hash; readonly saltedHash: Hash } | false,
+  document: Hash,
 ): Promise<StepOutcome> {
   const { rules } = view;
   if (hasCounterSteps(rules)) {
@@ -193,7 +195,7 @@ async function describeOutcome(
     const dispute = scan === false ? {} : await findDispute(context, scan.hash);
     return { ...dispute, ...((!isComplete || ending !== undefined) && { incomplete: true }) };
   }
-  const ending = findStepEnding(rules, record, history, index);
+  const ending = findStepEnding(rules, record, history, index, document);
   if (ending === undefined || !isGranted(grants, "step", ending.step.parsedStep.name)) return {};
   const { name } = ending.step.parsedStep;
   const force = forceOf(rules, rules.steps[name]?.to ?? record.state, name);

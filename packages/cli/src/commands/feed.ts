@@ -1,0 +1,20 @@
+/** `attestry feed`: follows an office's own system by its nightly export. */
+import type { Command } from "commander";
+import { configureDecisions, configureSetUp, configureStatus } from "../feed/manage-commands.ts";
+import { configureSend } from "../feed/send-command.ts";
+import { addExamplesHelp } from "../help.ts";
+
+export function configure(command: Command): void {
+  command.description(
+    "A feed takes the nightly export of an office's own system: new rows become records with their images, marked " +
+      "corrections become versions, and every other difference raises an alarm (docs/format/feed.md).",
+  );
+  addExamplesHelp(command, {
+    "attestry feed send instruments /srv/exports/tonight": "from the machine that has the export",
+    "attestry feed status instruments": "the last night, and the open alarms",
+  });
+  configureSetUp(command);
+  configureSend(command);
+  configureStatus(command);
+  configureDecisions(command);
+}

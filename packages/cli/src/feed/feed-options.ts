@@ -1,0 +1,25 @@
+/** The options that the feed's commands share. */
+import type { HttpOptions } from "@attestry/core/client";
+import type { Command } from "commander";
+import { addOptions, serverFlag } from "../option-table.ts";
+import { readBearerToken } from "../settings/administrator-token.ts";
+import { notaryClientOptions } from "../settings/stale-warning.ts";
+
+export interface FeedOptions {
+  readonly server?: string;
+  readonly data?: string;
+  readonly tokenFile?: string;
+}
+
+export function addFeedOptions(command: Command, role: string): Command {
+  return addOptions(command, {
+    "--token-file <file>": `file with a token of the role ${role} (default: $ATTESTRY_TOKEN, or admin.token in the data folder)`,
+    ...serverFlag,
+    "--data <dir>": "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
+    "--json": "print JSON",
+  });
+}
+
+export function httpOptionsOf(options: FeedOptions, role: string): HttpOptions {
+  return { ...notaryClientOptions(options.server), token: readBearerToken(options, `a token with the role ${role}`) };
+}

@@ -1,0 +1,126 @@
+/** `attestry feed set`, `stop`, `take`, `status`, `accept` and `reject`. */
+import { createFeedClient, type FeedSettings, type FeedState } from "@attestry/core/client";
+import { anyObject, fileErrorFactory, parseSettings } from "@attestry/core/internal/schema";
+import type { Command } from "commander";
+import { setAction } from "../command.ts";
+import { addExamplesHelp } from "../help.ts";
+import { checkText, readText } from "../settings/cli-settings.ts";
+import { type Output, sanitize } from "../terminal/output.ts";
+import { addFeedOptions, type FeedOptions, httpOptionsOf } from "./feed-options.ts";
+import { formatAlarm, formatFeed, formatRefusal } from "./format-feed.ts";
+
+const nameHelp = "the feed; a register's feed has the register's name";
+const connect = (options: FeedOptions, role: string) => createFeedClient(httpOptionsOf(options, role));
+
+function printLines(output: Output, lines: readonly string[]): void {
+  for (const line of lines) output.line(sanitize(line));
+}
+
+function printFeed(output: Output, feed: FeedState): 0 {
+  output.printJson(feed);
+  printLines(output, formatFeed(feed));
+  return 0;
+}
+
+export function configureSetUp(feed: Command): void {
+  const role = "administrator";
+  const set = feed
+    .command("set")
+    .summary("set a feed up, or change it")
+    .description(
+      "Proposes the feed's settings. They apply once the register's officers have approved them as a change of its rules.",
+    )
+    .argument("<name>", nameHelp)
+    .argument("<file>", "its settings, as JSON");
+  addExamplesHelp(addFeedOptions(set, role), {
+    "attestry feed set instruments feed.json": "the portal can make the file's content",
+  });
+  setAction<FeedOptions>(set, async ({ output }, options, name, file) => {
+    const settings: object = parseSettings(
+      readText(String(file)),
+      anyObject,
+      fileErrorFactory("USAGE_FILE", String(file)),
+    );
+    return printFeed(output, await connect(options, role).propose(String(name), settings as FeedSettings));
+  });
+
+  const stop = feed
+    .command("stop")
+    .summary("stop a feed")
+    .description("Takes no more exports. Its records and alarms stay.");
+  addExamplesHelp(addFeedOptions(stop.argument("<name>", nameHelp), role), {
+    "attestry feed stop instruments": "until it is set again",
+  });
+  setAction<FeedOptions>(stop, async ({ output }, options, name) =>
+    printFeed(output, await connect(options, role).stop(String(name))),
+  );
+
+  const take = feed
+    .command("take")
+    .summary("take the exports in a feed's folder now")
+    .description("Has the notary look into the feed's folder, without waiting ten minutes for an export to rest.");
+  addExamplesHelp(addFeedOptions(take.argument("<name>", nameHelp), role), {
+    "attestry feed take instruments": "when the export is complete",
+  });
+  setAction<FeedOptions>(take, async ({ output }, options, name) =>
+    printFeed(output, await connect(options, role).takeNow(String(name))),
+  );
+}
+
+export function configureStatus(feed: Command): void {
+  const role = "registrar, auditor or administrator";
+  const status = feed
+    .command("status")
+    .summary("show the feeds, their last nights and their alarms")
+    .description(
+      "Shows each feed. With a name, it also lists refused rows and open alarms. Exits with 1 while an alarm is open, or an export is missing.",
+    )
+    .argument("[name]", nameHelp);
+  addExamplesHelp(addFeedOptions(status, role), { "attestry feed status instruments": "with its lists" });
+  setAction<FeedOptions>(status, async ({ output }, options, name) => {
+    const client = connect(options, role);
+    const feeds = typeof name === "string" ? [await client.get(name)] : (await client.list()).feeds;
+    if (feeds.length === 0) output.note("This notary has no feed.");
+    for (const state of feeds) {
+      if (typeof name !== "string") {
+        printFeed(output, state);
+        continue;
+      }
+      const { lines = [] } = state.lastNight === undefined ? {} : await client.getNight(name, state.lastNight.id);
+      const alarms = await client.listAlarms(name, { state: "open" });
+      output.printJson({ ...state, lines, alarms });
+      printLines(output, [...formatFeed(state), ...lines.flatMap(formatRefusal), ...alarms.flatMap(formatAlarm)]);
+    }
+    return feeds.some(({ openAlarms, overdueSince }) => openAlarms > 0 || overdueSince !== undefined) ? 1 : 0;
+  });
+}
+
+export function configureDecisions(feed: Command): void {
+  const decisions = [
+    { verb: "accept", state: "accepted", effect: "The record gets a new version. This cannot be undone." },
+    {
+      verb: "reject",
+      state: "rejected",
+      effect: "The record stays as it is, and the same difference raises no new alarm.",
+    },
+  ] as const;
+  for (const { verb, state, effect } of decisions) {
+    const command = feed
+      .command(verb)
+      .summary(`${verb} the difference that an alarm names`)
+      .description(effect)
+      .argument("<name>", nameHelp)
+      .argument("<alarm>", "its id, from attestry feed status")
+      .requiredOption("--reason <text>", "staff can read it; the public log has only a hash");
+    addExamplesHelp(addFeedOptions(command, "registrar"), {
+      [`attestry feed ${verb} instruments ID --reason "asked the office"`]: "one alarm",
+    });
+    setAction<FeedOptions & { readonly reason: string }>(command, async ({ output }, options, name, id) => {
+      checkText("--reason", options.reason);
+      const alarm = await connect(options, "registrar").decide(String(name), String(id), state, options.reason);
+      output.printJson(alarm);
+      printLines(output, formatAlarm(alarm));
+      return 0;
+    });
+  }
+}

@@ -1,0 +1,39 @@
+/** `attestry feed send`: sends an export from the machine that has it. The notary reads it, by the approved mapping. */
+import { realpathSync } from "node:fs";
+import type { Command } from "commander";
+import { setAction } from "../command.ts";
+import { withFileErrors } from "../file-errors.ts";
+import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { sanitize } from "../terminal/output.ts";
+import { addFeedOptions, type FeedOptions, httpOptionsOf } from "./feed-options.ts";
+import { formatNight } from "./format-feed.ts";
+
+const role = "creator";
+
+export function configureSend(feed: Command): void {
+  const command = feed
+    .command("send")
+    .summary("send an export to the notary")
+    .description(
+      "Sends the tables, and those files that the notary lacks. Exits with 1 if a row was refused, or a difference waits for a person.",
+    )
+    .argument("<name>", "the feed")
+    .argument("<folder>", "one complete export");
+  addExamplesHelp(addFeedOptions(command, role), {
+    "attestry feed send instruments /srv/exports/tonight --token-file feed.token":
+      "as the last step of the nightly job",
+  });
+  addNotesHelp(command, [
+    'The token must be the feed\'s approved "sender". It can read no record, so the command prints only counts.',
+    "After an error, run it again: what was taken is not taken twice.",
+  ]);
+  setAction<FeedOptions>(command, async ({ output }, options, name, folder) => {
+    const httpOptions = httpOptionsOf(options, role);
+    const path = withFileErrors(String(folder), "read", () => realpathSync.native(String(folder)));
+    const { sendExport } = await import("./send-export.ts");
+    const night = await sendExport(httpOptions, String(name), path);
+    output.printJson(night);
+    output.line(sanitize(formatNight(night)));
+    return night.state === "unreadable" || night.counts.refused + night.counts.alarming > 0 ? 1 : 0;
+  });
+}

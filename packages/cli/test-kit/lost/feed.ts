@@ -1,0 +1,56 @@
+/** The commands of feeds. */
+import { join } from "node:path";
+import { writeExport } from "../../../server/test-kit/feeds.ts";
+import type { Json } from "../program.ts";
+import type { Office, Scenario } from "./trial.ts";
+
+const feed = "births";
+const feedPath = `/v1/feeds/${feed}`;
+const mapping = { scope: "changes", tables: [{ file: "births.csv", number: "{number}", fields: { name: "{name}" } }] };
+
+/** Writes the feed's settings, and returns their file. */
+async function writeSettings(office: Office, id: string): Promise<string> {
+  const sender = await office.once("feed sender", () => office.must("token add feed-sender --role creator"));
+  office.write("feed.token", sender.token);
+  return office.write(`${id}.json`, JSON.stringify({ target: "register", folder: id, sender: sender.id, mapping }));
+}
+
+/** Sets the feed up, and writes an export of one record. Returns the arguments that send it. */
+async function prepareExport(office: Office, id: string, name: string): Promise<string> {
+  await office.must(`feed set ${feed} ${await office.once("feed settings", () => writeSettings(office, "feed"))}`);
+  writeExport(join(office.home, id + name), { "births.csv": `number,name\n${id},${name}\n` });
+  return `${feed} ${id + name} --token-file feed.token`;
+}
+
+const decisionScenario =
+  (state: string): Scenario =>
+  async (office, id) => {
+    for (const name of ["Al", "Bo"]) await office.ask(`feed send ${await prepareExport(office, id, name)}`);
+    const readAlarm = async (): Promise<Json> =>
+      (await office.get(`${feedPath}/alarms`)).alarms.find(({ number }: Json) => number === id);
+    return {
+      args: `${feed} ${(await readAlarm()).id} --reason known`,
+      isDone: async () => (await readAlarm()).state === state,
+    };
+  };
+
+export const feedScenarios: Readonly<Record<string, Scenario>> = {
+  "feed set": async (office, id) => ({
+    args: `${feed} ${await writeSettings(office, id)}`,
+    isDone: async () => (await office.get(feedPath)).settings.folder === id,
+  }),
+  async "feed stop"(office, id) {
+    await prepareExport(office, id, "Al");
+    return { args: feed, isDone: async () => (await office.get(feedPath)).settings === undefined };
+  },
+  async "feed take"(office, id) {
+    await office.must(`feed set ${feed} ${await writeSettings(office, id)}`);
+    return { args: feed, isDone: async () => (await office.get(feedPath)).waiting.name === id };
+  },
+  "feed send": async (office, id) => ({
+    args: await prepareExport(office, id, "Al"),
+    isDone: async () => (await office.get(`/v1/registers/${feed}/records/${id}`)).number === id,
+  }),
+  "feed accept": decisionScenario("accepted"),
+  "feed reject": decisionScenario("rejected"),
+};

@@ -1,0 +1,40 @@
+/**
+ * Keeps two notaries of one database from taking a feed's exports at once. Each announces its work before it looks at
+ * the others', so at least one of two sees the other. A notary that is killed drops its claim with its heartbeat.
+ */
+import { AttestryError } from "@attestry/core";
+import type { Peers } from "../../../notary/peers/peers.ts";
+
+export interface NightClaims {
+  /** @throws PUSHBACK while another notary works on the feed */
+  run<T>(feed: string, work: () => Promise<T>): Promise<T>;
+}
+
+const topic = "feeds";
+
+export function createNightClaims(
+  peers: Pick<Peers, "publish" | "readPublished" | "sendHeartbeat"> | undefined,
+): NightClaims {
+  const claimed = new Set<string>();
+  peers?.publish(topic, () => [...claimed]);
+  return {
+    async run(feed, work) {
+      claimed.add(feed);
+      try {
+        await peers?.sendHeartbeat();
+        // A heartbeat reads the others' rows before it writes, so only the next one reads after the claim.
+        await peers?.sendHeartbeat();
+        if (peers?.readPublished<string[]>(topic).flat().includes(feed))
+          throw new AttestryError(
+            "PUSHBACK",
+            `Another notary is taking an export of the feed ${feed}. Try again later.`,
+          );
+        return await work();
+      } finally {
+        claimed.delete(feed);
+        // harmless: tried again; the next heartbeat ends the claim too.
+        await peers?.sendHeartbeat().catch(() => {});
+      }
+    },
+  };
+}

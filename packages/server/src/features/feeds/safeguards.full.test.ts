@@ -1,0 +1,181 @@
+// What a feed must not do, whatever its export says.
+import assert from "node:assert/strict";
+import { mkdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { createCounterClient, createRegisterDataClient } from "@attestry/core/client";
+import type { FeedMapping } from "@attestry/intake/feed";
+import {
+  type BrowardDocument,
+  browardExport,
+  browardMapping,
+  countsOf,
+  startFeedOffice,
+  tiffOf,
+  writeExport,
+} from "../../../test-kit/feeds.ts";
+import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { openCounter } from "../../../test-kit/registers/open-counter.ts";
+import { localPrincipal } from "../../access/roles.ts";
+import { feedChecks } from "../../app/checks/feed-checks.ts";
+import { runChecks } from "../../app/checks/finding.ts";
+
+const register = "instruments";
+
+async function startRecorder(t: TestContext, mapping: FeedMapping = browardMapping) {
+  const office = await startFeedOffice(t);
+  await office.setUp(register, mapping);
+  return {
+    ...office,
+    send: (documents: readonly BrowardDocument[]) => office.deliver(register, browardExport(documents)),
+  };
+}
+
+test("a feed reads nothing outside its export", async (t) => {
+  const table = { file: "list.csv", number: "{no}", fields: { kind: "deed" }, files: ["{file}"] };
+  const { root, admin, deliver } = await startRecorder(t, { scope: "changes", tables: [table] });
+  const outside = temporaryFolder(t);
+  const secret = join(outside, "secret.tif");
+  writeExport(outside, { "secret.tif": tiffOf("secret"), "list.csv": "no,file\n9,secret.tif" });
+  writeExport(root, { "beside.tif": tiffOf("beside") });
+  const night = join(root, register, "night-1");
+  mkdirSync(night, { recursive: true });
+  symlinkSync(secret, join(night, "link.tif"));
+  symlinkSync(outside, join(night, "linked"));
+  symlinkSync(outside, join(root, register, "night-9"));
+  const paths = [secret, "../../beside.tif", "link.tif", "linked/secret.tif", "own.tif", "text.tif"];
+  const list = `no,file\n${paths.map((path, index) => `${index},${path}`).join("\n")}`;
+  const { lines = [] } = await deliver(register, {
+    "list.csv": list,
+    "own.tif": tiffOf("own"),
+    "text.tif": "No picture",
+  });
+  const outcomes = Object.fromEntries(lines.map(({ number, outcome, refusal }) => [number, refusal?.code ?? outcome]));
+  assert.deepEqual(outcomes, {
+    0: "file_missing",
+    1: "file_missing",
+    2: "file_missing",
+    3: "file_missing",
+    4: "added",
+    5: "file_unreadable",
+  });
+
+  const mapping = { scope: "changes", tables: [table] };
+  for (const folder of ["..", outside, "a/b"])
+    await assert.rejects(admin.propose(register, { target: "register", folder, mapping }), {
+      code: "MALFORMED_REQUEST",
+    });
+  symlinkSync(outside, join(root, "linked"));
+  await admin.propose(register, { target: "register", folder: "linked", mapping });
+  assert.equal((await admin.takeNow(register)).waiting?.code, "no_folder");
+});
+
+test("withheld kinds, protected names and erasures hold", async (t) => {
+  const { server, registrarToken, registrar, anybody, send, findSteps } = await startRecorder(t);
+  const stranger = createCounterClient(register, { url: server.url });
+  const publicText = async (number: string): Promise<string> => JSON.stringify(await anybody.record(register, number));
+  const judge = { number: "101", grantor: "LAMB,AVERY" };
+  const veteran = { number: "102", kind: "DD214", grantor: "VETTER,SAM" };
+  const erased = { number: "103", grantor: "GONE,GAIL" };
+  await send([judge, veteran, erased]);
+  assert.doesNotMatch(await publicText("102"), /VETTER/);
+  assert.deepEqual(await findSteps(tiffOf("102")), []);
+  await send([judge, veteran, { ...erased, price: "5" }]);
+  assert.match(JSON.stringify(await registrar.listAlarms(register)), /"after":"5"/);
+
+  await createCounterClient(register, { url: server.url, token: registrarToken }).shield("101", {
+    version: 1,
+    names: [judge.grantor],
+  });
+  await createRegisterDataClient({ url: server.url, token: server.token }).erase(register, "103", {
+    order: "1".repeat(64),
+    reason: "Ordered",
+  });
+  assert.doesNotMatch(JSON.stringify(await registrar.listAlarms(register)), /GONE|"after"/);
+  const marked = { price: "7", isCorrection: true };
+  const report = await send([
+    { ...judge, ...marked },
+    { ...veteran, ...marked, kind: "D" },
+    { ...erased, ...marked },
+    { ...judge, number: "104" },
+  ]);
+  assert.deepEqual(countsOf(report), { added: 1, alarming: 3 });
+  for (const number of ["101", "102", "103", "104"]) assert.doesNotMatch(await publicText(number), /LAMB|VETTER|GONE/);
+  assert.doesNotMatch(JSON.stringify(await registrar.listAlarms(register)), /LAMB|GONE/);
+  await assert.rejects(stranger.paper("104", "certified-copy"), { code: "POLICY_FORBIDDEN" });
+});
+
+test("a damaged export raises one alarm for each kind of damage, and a lost cache changes no result", async (t) => {
+  const { server, registrar, anybody, deliver, send } = await startRecorder(t, {
+    ...browardMapping,
+    isFileOptional: true,
+  });
+  const documents = Array.from({ length: 50 }, (_, index) => ({ number: String(100 + index), image: "" }));
+  await send(documents);
+  const cut = browardExport(
+    documents.slice(0, 25).map((document, index) => ({ ...document, isCorrection: index === 0 })),
+  );
+  assert.deepEqual(countsOf(await deliver(register, { ...cut, "night-nme.txt": "" })), { alarming: 50 });
+  const alarms = await registrar.listAlarms(register);
+  assert.deepEqual(Object.fromEntries(alarms.map(({ kind, count }) => [kind, count])), { changed: 25, vanished: 25 });
+  assert.equal((await anybody.record(register, "100")).version, 1);
+
+  await registrar.decide(
+    register,
+    alarms.find(({ kind }) => kind === "vanished")?.id ?? "",
+    "accepted",
+    "Show me each",
+  );
+  writeFileSync(join(server.data, "feeds.cache", `${register}.rows`), "100\tedited\n");
+  assert.deepEqual(countsOf(await send(documents.slice(0, 25))), { unchanged: 25, alarming: 25 });
+  assert.equal((await registrar.listAlarms(register)).filter(({ number }) => number !== undefined).length, 25);
+});
+
+test("a correction reaches subscribers, and its mark cannot bring an earlier version back", async (t) => {
+  const { anybody, send } = await startRecorder(t);
+  await send([{ number: "101" }]);
+  await send([{ number: "101", price: "2", isCorrection: true }]);
+  assert.match(JSON.stringify(await anybody.news(register, { record: "101" })), /feed-correction/);
+  assert.deepEqual(countsOf(await send([{ number: "101", isCorrection: true }, { number: "102" }])), {
+    added: 1,
+    alarming: 1,
+  });
+  assert.match(JSON.stringify(await anybody.news(register, { record: "102" })), /feed-entry/);
+});
+
+test("unattended, a half-written export waits, a whole one is taken once, and a missing one is a warning", async (t) => {
+  let aheadMs = 0;
+  const root = temporaryFolder(t);
+  const { feeds } = await openCounter(t, { feedsFolder: root, clock: () => Date.now() + aheadMs });
+  const folder = join(root, "recorder");
+  const setUp = (mapping: FeedMapping) =>
+    feeds.propose(localPrincipal, register, { target: "register", folder: "recorder", mapping });
+  const listCodes = async () => (await runChecks(feedChecks, feeds)).map(({ code }) => code);
+  async function look(): Promise<string | undefined> {
+    await feeds.runDue();
+    return (await feeds.read(register)).waiting?.code;
+  }
+  await setUp(browardMapping);
+  writeExport(folder, browardExport([{ number: "101" }]));
+  assert.equal(await look(), "changing");
+  aheadMs = 11 * 60_000;
+  rmSync(join(folder, "night-nme.txt"));
+  assert.equal(await look(), "no_table");
+  writeExport(folder, browardExport([{ number: "101" }]));
+  assert.equal(await look(), undefined);
+  await look();
+  assert.deepEqual(
+    (await feeds.listNights(register)).map((night) => countsOf({ night })),
+    [{ added: 1 }],
+  );
+  assert.deepEqual(await listCodes(), ["feed-working"]);
+
+  await setUp({ ...browardMapping, doneFile: "done" });
+  writeExport(folder, { ...browardExport([{ number: "101" }, { number: "102" }]), done: "" });
+  utimesSync(join(folder, "done"), 1000, 1000);
+  assert.equal(await look(), "no_done_file");
+  writeExport(folder, { done: "" });
+  assert.equal(await look(), undefined);
+  aheadMs = 37 * 3_600_000;
+  assert.deepEqual(await listCodes(), ["feed-overdue"]);
+});
