@@ -64,12 +64,13 @@ export const vaultScenarios: Readonly<Record<string, Scenario>> = {
     };
   },
 
-  async export(office, id) {
-    await stored(office, id);
-    const isExport = async (): Promise<boolean> =>
-      (await office.get("/v1/entries?subject=export")).entries.length > before;
-    const before: number = (await office.get("/v1/entries?subject=export")).entries.length;
-    return { args: `${id}.export`, isDone: isExport };
+  // All trials share one folder and one file. Otherwise each would add downloads to the next, without end.
+  async export(office) {
+    await office.once("export", () => stored(office, "exported"));
+    const readNewest = async (): Promise<unknown> =>
+      (await office.get("/v1/entries?subject=export&limit=1")).entries[0]?.index;
+    const before = await readNewest();
+    return { args: "exported-folder", isDone: async () => (await readNewest()) !== before };
   },
 
   "vault set-class": async (office, id) => ({
