@@ -1,4 +1,5 @@
 /** Makes a notary issue one of each document that leaves an agency, and its trust file `trust.json`. */
+
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,6 +10,7 @@ import { noOpenssl } from "../../core/test-kit/openssl.ts";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import { startCertificateAuthority } from "../../server/test-kit/certificate-authority.ts";
 import { type Office, officeAt, paper, secretArea, startInstruments } from "../../server/test-kit/registers/counter.ts";
+import { daysAgo } from "../../server/test-kit/registers/vital.ts";
 import { type Json, type RunningNotary, runJson, type Scope } from "./program.ts";
 
 export interface IssuedDocuments {
@@ -134,7 +136,7 @@ async function issueCertificates({ attestry, write }: Agency): Promise<string[]>
     await attestry(`register approve births ${application} --key ${approver}.pem`);
   };
   await attestry("register appoint births clerk=clerk.pem officer=officer.pem");
-  await registerStep("clerk", "declare --set name=Ana date-of-birth=2020-11-02 --key mother.pem");
+  await registerStep("clerk", `declare --set name=Ana date-of-birth=${daysAgo(30)} --key mother.pem`);
   await registerStep("officer", "register --key clerk.pem");
   await registerStep("clerk", "certify --instrument good.txt --key mother.pem");
   await attestry("register certificate births B17 --key mother.pem --out birth.pdf");

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import * as core from "@attestry/core";
 import { createKeyFile } from "@attestry/server/keys";
+import { daysAgo } from "../../../server/test-kit/registers/vital.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 import * as library from "./index.ts";
 
@@ -86,7 +87,7 @@ test("in a closed register, parties apply, read and approve with their keys alon
   const [declarant, mother, stranger] = await Promise.all([newKey("clerk"), newKey("mother"), newKey("stranger")]);
   const officer = await newKey("officer");
   await run(["register", "appoint", "births", "clerk=clerk.pem", "officer=officer.pem", ...notaryArgs], { home });
-  const set = { name: "Ana Diaz", "date-of-birth": "2026-11-02" };
+  const set = { name: "Ana Diaz", "date-of-birth": daysAgo(30) };
   const birth = { ...user, key: declarant, set, add: "entitled", to: mother };
   const declared = await applyForStep("births", "B1", "declare", birth);
   assert.equal(declared.state, "registered", declared.message);

@@ -1,8 +1,10 @@
 // Tests registering a birth on the command line. Each person has only their own key, and is told what to do next.
+
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { daysAgo } from "../../../server/test-kit/registers/vital.ts";
 import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 test("a declared birth stays on the work list until it is registered, and its parent can order the certificate", async (t) => {
@@ -20,11 +22,12 @@ test("a declared birth stays on the work list until it is registered, and its pa
   writeFileSync(join(home, "registrar.token"), values[0]?.token, { mode: 0o600 });
   writeFileSync(join(home, "id.pdf"), "a passport");
 
-  await as("mother", "apply", "births", "B1", "declare", "--set", "name=Ana Diaz", "date-of-birth=2020-11-02");
+  const born = daysAgo(30);
+  await as("mother", "apply", "births", "B1", "declare", "--set", "name=Ana Diaz", `date-of-birth=${born}`);
   assert.match(await as("clerk", "approve", "births", "1"), /now declared.*register apply births B1 register/s);
   assert.match(
     await as("clerk", "work", "births"),
-    /^Declared, and not yet registered.*\n +B1 {2}Ana Diaz {2}2020-11-02\n/m,
+    new RegExp(`^Declared, and not yet registered.*\\n +B1 {2}Ana Diaz {2}${born}\\n`, "m"),
   );
   const token = ["--token-file", "registrar.token"];
   assert.match(await as("officer", "work", "births", ...token), /B1 {2}Ana Diaz/);
@@ -33,7 +36,7 @@ test("a declared birth stays on the work list until it is registered, and its pa
   await as("clerk", "apply", "births", "B1", "register");
   assert.doesNotMatch(await as("clerk", "work", "births"), /Declared/);
   assert.doesNotMatch(await as("clerk", "approve", "births", "2", "--dry-run"), /Ana Diaz/);
-  assert.match(await as("officer", "approve", "births", "2"), /name: Ana Diaz; date-of-birth: 2020-11-02/);
+  assert.match(await as("officer", "approve", "births", "2"), new RegExp(`name: Ana Diaz; date-of-birth: ${born}`));
   assert.doesNotMatch(await as("clerk", "work", "births"), /B1/);
 
   const certify = ["apply", "births", "B1", "certify", "--instrument", "id.pdf"];

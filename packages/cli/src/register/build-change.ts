@@ -3,6 +3,7 @@
 import { AttestryError, tidyText } from "@attestry/core";
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
+import { clearOriginal, lateKind } from "@attestry/core/internal/register";
 import {
   buildSuccession,
   type Change,
@@ -46,7 +47,8 @@ export interface ChangeOptions {
 }
 
 /** The record that a change applies to. Version 0 means that the record does not exist yet. */
-export type CurrentRecord = Pick<RegisterRecord, "number" | "version" | "holders" | "entries" | "parcels">;
+export type CurrentRecord = Pick<RegisterRecord, "number" | "version" | "holders" | "entries" | "parcels"> &
+  Partial<Pick<RegisterRecord, "fields">>;
 
 export interface RequestedChange {
   readonly change: readonly Change[];
@@ -100,7 +102,12 @@ export function buildChange(
       ? []
       : [{ verb: "set", ranks: options.ranks } as const]),
   ];
-  const isEmpty = change.length === 0 && rule.change.some((allowed) => !/^(set|link)/.test(allowed));
+  change.push(...clearOriginal(rule, { fields: [], ...record }, change, draft));
+  // A step such as a late registration has an effect even if the record has no entry for it to end.
+  const isEmpty =
+    change.length === 0 &&
+    !rule.change.includes(`end ${lateKind}`) &&
+    rule.change.some((allowed) => !/^(set|link)/.test(allowed));
   if (!isEmpty) return { change, values: draft.values };
   const allowedChanges = rule.change.join(", ");
   throw new AttestryError(

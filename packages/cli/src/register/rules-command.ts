@@ -132,6 +132,17 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
 }
 
 async function proposeUpdate(register: string, options: RulesOptions, output: Output): Promise<ExitCode> {
+  const client = createRoleClient(options, adminTokenDescription);
+  const [inForce, update] = await Promise.all([client.rules(register), client.rulesUpdate(register)]);
+  if (update === undefined) return proposeRemovedRules(register, options, output);
+  warnIfVerifiersNeedUpgrade(update.text ?? inForce.text, inForce.text, output);
+  for (const { en } of update.changes) output.line(sanitize(en));
+  for (const path of update.kept) output.line(`Your own rule stays: ${sanitize(path.join("."))}`);
+  return printChange(register, await client.proposeRulesUpdate(register), output);
+}
+
+/** The register has had its template's newest rules, so all that it can lack is what the office has taken out. */
+async function proposeRemovedRules(register: string, options: RulesOptions, output: Output): Promise<ExitCode> {
   const shippedRules = (await createReaderClient(options).templates()).find(({ name }) => name === register)?.rules;
   if (shippedRules === undefined)
     throw new AttestryError("USAGE", `Attestry ships no rules for "${register}". Use --propose.`);

@@ -1,5 +1,6 @@
 /** `attestry register steps`: shows what each step of a register may change, and who must approve it. */
 import { AttestryError } from "@attestry/core";
+import { opensOriginal, sealsOriginal } from "@attestry/core/internal/register";
 import { parseRules, type Rules, type StepRule } from "@attestry/core/register";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
@@ -34,7 +35,9 @@ function showSteps({ steps }: Rules, name: string | undefined, output: Output): 
   return 0;
 }
 
-function describeStepRule({ from, to, needs, change, instrument, notice, days, ground }: StepRule): string[] {
+function describeStepRule(rule: StepRule): string[] {
+  const { from, to, needs, change, instrument, notice, days, ground } = rule;
+  const groundLabel = sealsOriginal(rule) || opensOriginal(rule) ? "effect" : "without the adversely affected parties";
   const createsRecord = from.includes("none");
   return [
     `${createsRecord ? "opens a record" : `from ${from.join(" or ")}`}${to === undefined ? "" : `, then ${to}`}`,
@@ -42,7 +45,7 @@ function describeStepRule({ from, to, needs, change, instrument, notice, days, g
     `may: ${change.length === 0 ? "change nothing" : change.join(", ")}`,
     ...(instrument ? ["requires a document: --instrument FILE"] : []),
     ...(notice > 0 ? [`anybody may object for ${notice} working days`] : []),
-    ...(ground === undefined ? [] : [`without the adversely affected parties: ${ground}`]),
+    ...(ground === undefined ? [] : [`${groundLabel}: ${ground}`]),
     `${days} working days to collect the approvals`,
   ];
 }

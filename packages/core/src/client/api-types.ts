@@ -1955,6 +1955,21 @@ export interface RulesProposal {
   readonly until: string;
 }
 
+/** The new rules of a register's template, with the office's own changes kept */
+export interface RulesUpdate {
+  /** In plain words */
+  readonly changes: readonly {
+    readonly en: string;
+    readonly es: string;
+  }[];
+  /** The paths in the rule file where the office's own change stays in place of the template's */
+  readonly kept: readonly (readonly string[])[];
+  /** The next rule file. Absent if the office's own changes contradict the new rules. */
+  readonly text?: string;
+  /** The profile that will apply with those rules */
+  readonly profile?: string;
+}
+
 /** A scan that the counter has stored */
 export interface ScanAnswer {
   /** 32 bytes, lower-case hexadecimal */

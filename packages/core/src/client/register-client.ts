@@ -29,6 +29,7 @@ import type {
   RegisterValue,
   RulesChange,
   RulesProposal,
+  RulesUpdate,
   VersionStatus,
 } from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
@@ -90,6 +91,10 @@ export interface RegisterClient extends CaseworkClient {
    * @param profile is checked against those rules, and used at once
    */
   proposeRules(register: string, text: string, profile?: string): Promise<RulesChange>;
+  /** The new rules of the register's template, with the office's own changes kept; undefined if it has them. */
+  rulesUpdate(register: string): Promise<RulesUpdate | undefined>;
+  /** Proposes those rules. */
+  proposeRulesUpdate(register: string): Promise<RulesChange>;
   profile(register: string): Promise<RegisterProfile>;
   /** Replaces the profile. It needs no approvals, and pending applications go on. */
   proposeProfile(register: string, text: string): Promise<RegisterProfile>;
@@ -260,6 +265,9 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     proposals: (register) => getList(send, registerPath(register, "/rules/proposals"), "proposals"),
     proposeRules: (register, text, profile) =>
       postJson(send, registerPath(register, "/rules/proposals"), { text, profile }),
+    rulesUpdate: async (register) =>
+      (await getJson<{ update?: RulesUpdate }>(send, registerPath(register, "/rules/update"), [])).update,
+    proposeRulesUpdate: (register) => postJson(send, registerPath(register, "/rules/update"), {}),
     profile: (register) => getJson(send, registerPath(register, "/profile"), ["hash", "text"]),
     proposeProfile: (register, text) => postJson(send, registerPath(register, "/profile"), { text }),
     templates: () => getList(send, "/v1/register-templates", "templates"),

@@ -72,6 +72,7 @@ test("updating a rule file appends the missing rules, and preserves the office's
   const old = JSON.stringify({
     ...file,
     visibility: undefined,
+    certificates: undefined,
     entries: { ...file.entries, correction: { stops: ["certify"], own: true } },
     steps: { ...steps, register: { ...steps.register, days: 5 } },
     ledger: { chainId: 1, contract: `0x${"0".repeat(40)}` },

@@ -1,6 +1,7 @@
 /** What a form may promise about a value. It follows from the rule file alone. */
 import type { Rules } from "./register-rules.ts";
 import { type Grants, isGranted } from "./visibility.ts";
+import { isMarkKind } from "./vital-records.ts";
 
 export interface FieldPrivacy {
   /** The widest audience that reads the value once it is registered. */
@@ -21,7 +22,7 @@ export function privacyOf({ visibility, certificates }: Rules, field?: string): 
     isCertified: Object.values(certificates).some(
       (certificate) =>
         certificate.for !== "staff" &&
-        (field === undefined ? certificate.parties.length > 0 : certificate.fields.includes(field)),
+        (field === undefined ? !certificate.parties.every(isMarkKind) : certificate.fields.includes(field)),
     ),
   };
 }

@@ -119,7 +119,6 @@ export {
   allows,
   type CertificateRule,
   type EntryRule,
-  hidesLink,
   type Need,
   type Rules,
   type StepRule,
@@ -159,6 +158,7 @@ export {
   preview,
 } from "./rules-engine.ts";
 export { withAdditions } from "./rules-update.ts";
+export { hidesLink } from "./sealing.ts";
 export type { Share } from "./share.ts";
 export { isCertifyStep, isDeclared } from "./shipped-rule-queries.ts";
 export { recordsOf } from "./step-priority.ts";

@@ -23,6 +23,7 @@ export { describeVoid } from "./describe-void.ts";
 export { readHistory } from "./extract-history.ts";
 export { type FeedStepKind, feedStepKindOf, feedStepNameOf, isImportStepName, removedState } from "./feed-steps.ts";
 export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
+export { countDifferences, type JsonObject, mergeTemplate } from "./merge-template.ts";
 export { needsNewVerifier } from "./needs-new-verifier.ts";
 export {
   type CountRange,
@@ -78,3 +79,13 @@ export { compareFractions, type Fraction, subtractFractions, toFraction, toShare
 export { findSoleHolderWarning, isRequiredForAmendment } from "./sole-holders.ts";
 export { endReasonOfStep } from "./step-end-reasons.ts";
 export { canHideRecords } from "./visibility.ts";
+export {
+  clearOriginal,
+  deceasedKind,
+  isMarkKind,
+  lateKind,
+  opensOriginal,
+  printsMark,
+  removedValue,
+  sealsOriginal,
+} from "./vital-records.ts";

@@ -151,14 +151,6 @@ export function allows({ change }: StepRule, verb: ChangeVerb, target = ""): boo
   );
 }
 
-/**
- * Whether the law hides a record's successor, as after an adoption: a court orders the step, the step closes the
- * record, and the link to the new one is a salted hash.
- */
-export function hidesLink({ change, needs, opens }: StepRule): boolean {
-  return change.includes("close") && change.includes("link") && opens === undefined && needs.flat().includes("order");
-}
-
 /** Whether entries of that kind only block or delay steps. */
 export function isBlockingKind({ entries }: Rules, kind: string): boolean {
   const { burdens, stops = [], reserves } = entries[kind] ?? {};

@@ -29,6 +29,7 @@ import {
   withoutUsedReservations,
 } from "./step-priority.ts";
 import { describeVacancies, findVacancies, stepsToEnd } from "./unapprovable-steps.ts";
+import { checkOriginalCleared } from "./vital-records.ts";
 import { deadline } from "./working-days.ts";
 
 export interface DecisionInput {
@@ -133,6 +134,7 @@ export function evaluateStep({
   checkRequiredFields(rules, rule, outcome.record);
   checkSealing(rules, rule, record, outcome.record);
   checkExtension(rules, rule, step);
+  checkOriginalCleared(rule, outcome.before[0], step.change);
   checkCommitment({ rules, rule, step, outcome });
   const context = createApprovalContext({ rules, rule, step, outcome }, approvals, orders, now, lifts);
   checkRepresented(context);

@@ -32,9 +32,23 @@ export function hasSealing({ visibility }: Pick<Rules, "visibility">): boolean {
   return [recordParties, officers, auditors, ...Object.values(offices)].some(seesSealed);
 }
 
-/** An expunged record is sealed too. */
-export function isSealed(rules: Rules, { entries }: Entries): boolean {
-  return entries.some(({ kind }) => kind === sealKind || kind === expungementKind) && hasSealing(rules);
+/**
+ * Whether the law hides a record's successor, as after an adoption: a court orders the step, the step closes the
+ * record, and the link to the new one is a salted hash.
+ */
+export function hidesLink({ change, needs, opens }: StepRule): boolean {
+  return change.includes("close") && change.includes("link") && opens === undefined && needs.flat().includes("order");
+}
+
+/** An expunged record is sealed too, and so is one that was closed with a hidden link to its successor. */
+export function isSealed(
+  rules: Rules,
+  { entries, state, links }: Pick<RecordState, "entries" | "state" | "links">,
+): boolean {
+  const isReplaced =
+    links.some(({ digest }) => digest !== undefined) &&
+    Object.values(rules.steps).some((step) => step.to === state && hidesLink(step));
+  return (isReplaced || entries.some(({ kind }) => kind === sealKind || kind === expungementKind)) && hasSealing(rules);
 }
 
 export function isExpunged(rules: Rules, record: Entries): boolean {

@@ -16,7 +16,7 @@ type RegisterName = "land" | "births" | "court-orders" | "instruments";
 
 const holdersByRegister: Record<RegisterName, Record<string, readonly CharacterRole[]>> = {
   land: { officer: officers, senior: seniors, court: judges },
-  births: { officer: officers, senior: seniors, clerk: clerks },
+  births: { officer: officers, senior: seniors, clerk: clerks, court: judges },
   "court-orders": { judge: judges, clerk: clerks },
   instruments: { recorder: seniors },
 };

@@ -1,4 +1,4 @@
-/** The register of births: old records, a certificate for Maria Alvarez's wallet, and births that wait for the office. */
+/** The register of births: old records, a certificate for Maria Alvarez's wallet, an adoption, a death, and births that wait. */
 import { writeFileSync } from "node:fs";
 import { createRegisterClient, type OldRecord } from "@attestry/core/client";
 import type { DemoContext } from "../stage/demo-context.ts";
@@ -22,6 +22,9 @@ export async function fillBirths(context: DemoContext): Promise<void> {
   writeFileSync(context.resolvePath(request), `${name} asks for her birth certificate (invented for a demo).\n`);
   await apply(context, "maria", mariasBirth, "certify", "--instrument", request);
   await approveNewest(context, "deputy");
+  await adopt(context, "B-124");
+  await apply(context, "clerk", "B-102", "mark-deceased", "--add", "deceased");
+  await approveNewest(context, "deputy");
   await declareBirth(context, "sam", "Nia Okafor", 9);
   await approveNewest(context, "clerk");
   await declareBirth(context, "parent", "Theo Lindgren", 3);
@@ -42,6 +45,14 @@ function createOldBirth(index: number): OldRecord {
 
 function apply(context: DemoContext, role: CharacterRole, ...args: string[]): Promise<void> {
   return context.runOrThrow("register", "apply", register, ...args, "--key", keyFileOf(role));
+}
+
+async function adopt(context: DemoContext, number: string): Promise<void> {
+  const decree = "files/adoption-decree.txt";
+  writeFileSync(context.resolvePath(decree), "A decree of adoption (invented for a demo).\n");
+  const fields = ["name=June Whitfield", "mother=Carol Whitfield", "father=Owen Whitfield"];
+  await apply(context, "judge", number, "adopt", "--set", ...fields, "--instrument", decree);
+  for (const role of ["deputy", "senior"] as const) await approveNewest(context, role);
 }
 
 async function declareBirth(context: DemoContext, role: CharacterRole, child: string, daysAgo: number): Promise<void> {

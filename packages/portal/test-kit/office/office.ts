@@ -9,7 +9,7 @@ import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { loadTemplates } from "../../../server/src/features/registers/store/state/templates.ts";
 import { type MailServer, startMailServer } from "../../../server/test-kit/mail.ts";
 import { type TestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
-import { hashOf, tokenWith } from "../../../server/test-kit/register.ts";
+import { clientOf, hashOf, tokenWith } from "../../../server/test-kit/register.ts";
 import { startPortal } from "../browser.ts";
 import { type PasskeyHolder, passkeyHolder } from "../passkeys.ts";
 import { startChain } from "./chain.ts";
@@ -99,9 +99,15 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
     JSON.stringify({ ...marriages, comparisons: { "license-term": term } }),
   );
 
+  // A step that seals a birth, or opens it, is then hidden from registrars, and the judge who signed it still sees it.
+  const readApplication = (register: string, application: number): Promise<ApplicationState> =>
+    registrar.application(register, application).catch((error: unknown) => {
+      if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+      return clientOf(server, people.judge).application(register, application);
+    });
   const settled: Office["settled"] = (register, application) =>
     eventually(
-      () => registrar.application(register, application),
+      () => readApplication(register, application),
       ({ state, reason }) => state !== "waiting" || reason !== undefined,
     );
   return {

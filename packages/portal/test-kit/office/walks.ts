@@ -7,6 +7,7 @@
 import { parseProfile } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import { loadTemplates } from "../../../server/src/features/registers/store/state/templates.ts";
+import { daysAgo } from "../../../server/test-kit/registers/vital.ts";
 import { deriveWalk } from "./derived-walk.ts";
 import type { Walk } from "./moves.ts";
 
@@ -68,7 +69,7 @@ const land: Walk = {
   later: [],
 };
 
-const born = (name: string, day = "2020-03-04"): Record<string, string> => ({ name, "date-of-birth": day });
+const born = (name: string, day = daysAgo(30)): Record<string, string> => ({ name, "date-of-birth": day });
 
 const births: Walk = {
   register: "births",
@@ -81,6 +82,8 @@ const births: Walk = {
     { step: "refuse-correction", on: "1", by: ["clerk", "officer"], end: "correction" },
     { step: "correct", on: "1", by: ["deputy", "officer"], set: { note: "Married in 2020" } },
     { step: "correct-identity", on: "1", by: ["mother", "senior"], set: { sex: "female" } },
+    { step: "mark-deceased", on: "1", by: ["clerk", "officer"], add: ["deceased"] },
+    { step: "unmark-deceased", on: "1", by: ["clerk", "officer"], end: "deceased" },
     { step: "revoke", on: "1", by: ["clerk", ...both], set: { note: "Registered twice" } },
     { step: "replace", on: "2", by: ["judge", ...both], successor: "3" },
     { step: "notify", on: "3", by: ["hospital"], set: born("Ana Diaz") },
@@ -88,6 +91,8 @@ const births: Walk = {
     { step: "suspect", on: "3", by: ["clerk"], add: ["suspicion", "clerk"] },
     { step: "decide-other-child", on: "3", by: ["clerk", "officer"], end: "suspicion" },
     { step: "register", on: "3", by: ["deputy", "officer"] },
+    { step: "adopt", on: "3", by: ["judge", ...both], set: { name: "Ana Lund", mother: "Eva Lund" } },
+    { step: "open-original", on: "3", by: ["judge"] },
     { step: "declare-on-paper", on: "4", by: ["clerk"], set: born("Ana Díaz"), add: ["suspicion", "clerk"] },
     { step: "decide-same-child", on: "4", by: ["clerk", "officer"], end: "suspicion" },
     { step: "declare-on-paper", on: "5", by: ["clerk"], set: born("Leo Late", "1999-05-06"), add: ["late"] },

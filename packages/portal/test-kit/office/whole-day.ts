@@ -137,7 +137,10 @@ async function takeSteps(day: Day, chapter: Chapter, { isOnLedger }: Setting, so
 }
 
 /** Uses the birth records created earlier in this test, whose numbers begin with `prefix`. */
-async function administerBirths({ desk, people, anybody, administrator, look }: Day, prefix: string): Promise<void> {
+async function administerBirths(
+  { desk, people, anybody, registrar, administrator, look }: Day,
+  prefix: string,
+): Promise<void> {
   const { page } = desk;
   await desk.open(people.officer, `/registers/births/records/${prefix}1`);
   await sees(page, "Married in 2020");
@@ -147,9 +150,8 @@ async function administerBirths({ desk, people, anybody, administrator, look }: 
     0,
     "the public is told nothing",
   );
-  await desk.open(people.officer, `/registers/births/records/${prefix}2`);
-  await page.getByRole("link", { name: `${prefix}3` }).waitFor();
-  await assert.rejects(anybody.record("births", `${prefix}2`), { code: "NOT_FOUND" });
+  for (const reader of [anybody, registrar])
+    await assert.rejects(reader.record("births", `${prefix}2`), { code: "NOT_FOUND" }, "a replaced record is sealed");
   await desk.open(people.officer, "/registers/births"); // a URL that a user has shortened by hand
   assert.equal(await page.locator("select").first().inputValue(), "births");
 

@@ -1,12 +1,13 @@
 /** The certificate of a record: its facts as the profile lays them out, and who certifies them. */
 
 import { formatDay } from "@attestry/core/internal/format";
-import { choiceLabel, localize, profileLabelOf } from "@attestry/core/internal/register";
+import { choiceLabel, deceasedKind, isMarkKind, localize, profileLabelOf } from "@attestry/core/internal/register";
 import { isDay, type Rules } from "@attestry/core/register";
 import type { ExtractOptions } from "./extract.ts";
 import { buildExtractLink, sortPrintedFields } from "./extract-code.ts";
 import { formatIfDate } from "./localization.ts";
 import { createPaper } from "./paper.ts";
+import type { PaperNotice } from "./paper-heading.ts";
 import { certificationOf } from "./profile-certification.ts";
 import { recordCertificateMessages } from "./record-certificate-messages.ts";
 
@@ -56,13 +57,28 @@ export async function createRecordCertificate(options: RecordCertificateOptions)
     timeZone,
     title: localize(layout?.title, language) ?? messages.title,
     subtitle: [...(isRegisterNamed ? [] : [registerTitle]), messages.number(record.number)].join(" · "),
-    notices: options.isSpecimen ? [{ tone: "bad", ...messages.specimen }] : [],
+    notices: [...(options.isSpecimen ? [{ tone: "bad", ...messages.specimen } as const] : []), ...marksOf(options)],
     lead: { intro: localize(layout?.intro, language) ?? messages.certifies, ...factsOf(options, layout), notes },
     ...certificationOf("certificate", { ...options, number: record.number }),
     officer: certifier && { act: "signed", name: nameWithTitle(options, certifier), signedAt: certifier.approvedAt },
     issuedAt: options.now,
     code: { link: buildExtractLink(base, record, language), fragment },
   });
+}
+
+function markLabelOf({ profile, language }: RecordCertificateOptions, kind: string): string {
+  return profileLabelOf(profile, "entries", kind, language).toLocaleUpperCase(language);
+}
+
+function marksOf(options: RecordCertificateOptions): PaperNotice[] {
+  const { record, profile, language } = options;
+  return record.entries
+    .filter(({ kind }) => isMarkKind(kind))
+    .map(({ kind }) => ({
+      tone: kind === deceasedKind ? "bad" : "warn",
+      heading: markLabelOf(options, kind),
+      text: localize(profile.entries[kind]?.hint, language) ?? "",
+    }));
 }
 
 function nameWithTitle({ profile, language }: RecordCertificateOptions, { name, office }: Certifier): string {
@@ -89,9 +105,14 @@ function factsOf(
     const partyNames = parties.flatMap(({ name }) => name ?? []);
     return partyNames.length === 0 ? [] : [[label, partyNames.join("; ")]];
   };
+  // The banner at the top could be folded away or cut off, so the name has the mark too.
+  const marks = record.entries.some(({ kind }) => kind === deceasedKind) ? [markLabelOf(options, deceasedKind)] : [];
   const entriesByKind = [...Map.groupBy(record.entries, ({ kind }) => kind)];
   return {
-    headline: headline.length === 0 && unnamed !== undefined ? [localize(unnamed, language)] : headline,
+    headline: [
+      ...(headline.length === 0 && unnamed !== undefined ? [localize(unnamed, language)] : headline),
+      ...marks,
+    ],
     facts: [
       ...nameRows(profileLabelOf(profile, "parts", "holders", language), record.holders),
       ...entriesByKind.flatMap(([kind, entries]) =>

@@ -43,6 +43,8 @@ export interface Request {
   readonly set?: Readonly<Record<string, string>>;
   /** Whether the register assigns the record's number. The step must then name the record `new`. */
   readonly assign?: boolean;
+  /** The version of a record that is sealed from staff. */
+  readonly version?: number;
 }
 
 export interface County {
@@ -60,7 +62,14 @@ export function countyAt({ url, token }: Pick<TestServer, "url" | "token">): Cou
     admin,
     anybody,
     async apply(
-      { about: [register, record, name], change = [], set = {}, assign, instrument = "1".repeat(64) },
+      {
+        about: [register, record, name],
+        change = [],
+        set = {},
+        assign,
+        version: sealedVersion = 0,
+        instrument = "1".repeat(64),
+      },
       ...people
     ) {
       const values: RegisterValue[] = [];
@@ -69,7 +78,7 @@ export function countyAt({ url, token }: Pick<TestServer, "url" | "token">): Cou
         values.push({ salt: encodeBase64Url(salt), field, value });
         return { verb: "set", field, digest: fieldDigest(salt, field, value) };
       });
-      const { version } = await admin.record(register, record).catch(() => ({ version: 0 }));
+      const { version } = await admin.record(register, record).catch(() => ({ version: sealedVersion }));
       const about = { register, rules: (await anybody.rules(register)).hash, record, version, name };
       const by = { instruments: [instrument], applicant: people[0].party, at: { number: 0, time: 0 } };
       let state = await anybody.apply(

@@ -1,4 +1,5 @@
 /** Two notaries that start with the same data, and then differ only in confidential data. */
+
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import { cpSync } from "node:fs";
@@ -17,6 +18,7 @@ import { startMailServer } from "../mail.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../notary.ts";
 import { answer, hashOf, type Person } from "../register.ts";
 import { adoption, countyAt, createPeople, opening, type People } from "./county.ts";
+import { daysAgo } from "./vital.ts";
 
 export const people: People = createPeople();
 const { officer, senior, clerk, judge, mother, owner, buyer, otherHospital, otherConveyancer, lender } = people;
@@ -119,8 +121,9 @@ export async function diverge(
     return application;
   };
 
+  const rights = (await admin.record("births", "B1")).entries.map(({ id }): Change => ({ verb: "end", entry: id }));
   const changed = isAdopted
-    ? ({ about: ["births", "B1", "replace"], change: adoption } as const)
+    ? ({ about: ["births", "B1", "adopt"], change: rights, set: { name } } as const)
     : ({ about: ["births", "B1", "correct"], set: { note: name } } as const);
   expect("registered", await apply(changed, judge, senior, officer));
   const entitled: Change = { verb: "add", kind: "entitled", party: mother.party };
@@ -128,7 +131,7 @@ export async function diverge(
   expect(
     "registered",
     await apply(
-      { about: ["births", born, "declare"], change: [opening, entitled], set: { name, "date-of-birth": "2026-03-01" } },
+      { about: ["births", born, "declare"], change: [opening, entitled], set: { name, "date-of-birth": daysAgo(30) } },
       mother,
       clerk,
     ),
@@ -138,6 +141,15 @@ export async function diverge(
   expect("registered", await apply({ about: ["births", born, "register"] }, clerk, officer));
   const [step, set] = isAdopted ? ["correct-identity", { sex: "female" }] : ["correct", { note: name }];
   expect("waiting", await apply({ about: ["births", born, step], set }, clerk));
+
+  // Earlier rules carried out an adoption by replacing the record. A court then opens the original.
+  await admin.importRecords("births", { records: [{ number: "B8", holders: [], fields: { name } }] });
+  const replaced = isAdopted
+    ? ({ about: ["births", "B8", "replace"], change: adoption } as const)
+    : ({ about: ["births", "B8", "correct"], set: { note: name } } as const);
+  expect("registered", await apply(replaced, judge, senior, officer));
+  const opened = isAdopted ? "open-original" : "correct-identity";
+  expect("registered", await apply({ about: ["births", "B1", opened] }, judge));
 
   // All orders are about the same land, so that a leak would show the confidential orders on a public order's map.
   const outline = '{"type":"Polygon","coordinates":[[[7,46],[7.001,46],[7,46.001],[7,46]]]}';

@@ -1,5 +1,6 @@
 /** A record's claims, which can be disclosed separately. */
 import { writeMoney } from "../money.ts";
+import { isMarkKind, removedValue } from "../vital-records.ts";
 import type { CredentialClaim } from "./record-credential.ts";
 
 /** A record together with the names and values that its holder may see. */
@@ -20,7 +21,9 @@ export interface NamedRecord {
 /** @param cutoffDates for "before" claims, which do not reveal the date itself: "2008" or "2008-06-30" */
 export function claimsOf(record: NamedRecord, cutoffDates: readonly string[] = []): CredentialClaim[] {
   const { state, holders, parcels, entries, fields } = record;
-  const visibleFields = fields.flatMap(({ name, value }) => (value === undefined ? [] : [{ name, value }]));
+  const visibleFields = fields.flatMap(({ name, value }) =>
+    value === undefined || value === removedValue ? [] : [{ name, value }],
+  );
   const dates = visibleFields.filter(({ value }) => /^\d{4}-\d\d-\d\d$/.test(value));
   return withUniqueNames([
     { name: "state", value: state },
@@ -32,7 +35,7 @@ export function claimsOf(record: NamedRecord, cutoffDates: readonly string[] = [
       value: area === undefined ? true : `${area} m²`,
     })),
     ...entries.flatMap(({ id, kind, name, amount, currency }): CredentialClaim[] => [
-      { name: `${kind} ${id}`, value: name ?? true },
+      isMarkKind(kind) ? { name: kind, value: true } : { name: `${kind} ${id}`, value: name ?? true },
       ...(amount === undefined
         ? []
         : [

@@ -2,7 +2,8 @@
  * What a rule file means if it lacks the member `visibility`, `certificates` or `ordersFrom`. Rule files from before those members are
  * in logs for good, so `defaults.json` has what they meant, by register.
  */
-import { hidesLink, type Rules } from "../register-rules.ts";
+import type { Rules } from "../register-rules.ts";
+import { hidesLink } from "../sealing.ts";
 import defaults from "./defaults.json" with { type: "json" };
 
 interface RegisterDefaults {

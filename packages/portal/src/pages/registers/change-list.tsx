@@ -8,6 +8,7 @@ import { useShell } from "../../shell.ts";
 import type { DisplayContext } from "./display-context.ts";
 import { PartyName } from "./party-name.tsx";
 import { EntryLine, formatParcels, HolderList } from "./record-state.tsx";
+import { recordHref } from "./register-hrefs.ts";
 import { formatFieldValue, formatTerm } from "./terms.ts";
 
 export interface ChangeListProps extends DisplayContext {
@@ -120,8 +121,22 @@ function ChangeLine({ terms, people, recordBefore, replacesKey, change, historyC
       return (
         <>
           {change.kind === "freeze" ? labels.frozen : labels.linked}:{" "}
-          {change.record ?? people.valueOf(change.digest) ?? labels.hidden}
+          {change.kind === "death" && change.record !== undefined ? (
+            <DeathLink target={change.record} />
+          ) : (
+            (change.record ?? people.valueOf(change.digest) ?? labels.hidden)
+          )}
         </>
       );
   }
+}
+
+/** The death that a proposed mark rests on. @param target like "deaths/D-2026-4" */
+function DeathLink({ target }: { readonly target: string }): VNode {
+  const [, register, number] = /^([^/]+)\/(.+)$/.exec(target) ?? [];
+  return register === undefined || number === undefined ? (
+    <bdi>{target}</bdi>
+  ) : (
+    <a href={recordHref(register, number)}>{number}</a>
+  );
 }

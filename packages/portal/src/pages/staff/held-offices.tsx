@@ -8,6 +8,7 @@ import type { words as en } from "../../words/en/staff.ts";
 import { passkeyHref } from "../registers/register-hrefs.ts";
 import { formatTerm } from "../registers/terms.ts";
 import { ProposalList } from "../registers/work/proposals.tsx";
+import { RulesUpdateOffer } from "../registers/work/rules-update.tsx";
 import { fetchOffices, type RegisterOffices } from "./fetch-offices.ts";
 
 /** @param party the key in registers of the passkey that opened the session; empty for any other session */
@@ -41,6 +42,14 @@ export function HeldOffices({ words, party }: { readonly words: typeof en; reado
           <a href="/staff/approvals">{words.work.proposalTexts.heading}</a>
         </p>
       )}
+      {all.map((register) => (
+        <RulesUpdateOffer
+          key={register.title}
+          words={words.work}
+          {...register}
+          onChange={() => setReloads(reloads + 1)}
+        />
+      ))}
       {held.filter(needsViewerApproval).map((register) => (
         <section key={register.title} aria-label={words.awaitingApproval(register.title)}>
           <h2>{words.awaitingApproval(register.title)}</h2>

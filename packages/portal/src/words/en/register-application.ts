@@ -32,7 +32,14 @@ export const words = {
   changes: "What changes",
   noChange: "Nothing in the record itself.",
   onlyState: "Only the record’s state.",
-  facts: { heading: "What the record says", declaration: "The declaration, with its documents" },
+  facts: {
+    heading: "What the record says",
+    declaration: "The declaration, with its documents",
+    original: "The sealed original",
+    originalText: "You can read this because you signed its opening. The agency keeps a record of each opening.",
+    noOriginal:
+      "There is nothing for you to read. The record has no sealed original, or no opening of yours still holds.",
+  },
   /** Explains why the page shows no names, depending on what the notary discloses to this reader. */
   unnamed: {
     stranger:
@@ -188,6 +195,7 @@ export const words = {
     officials: "For the office",
     number: "Number of the new record",
     numberHint: "Leave it empty, and the office assigns one.",
+    removeValue: (label: string): string => `Remove “${label}” from the record`,
     requiredNote: "It cannot be registered without this.",
     fieldErrors: {
       empty: "Fill this in.",

@@ -55,6 +55,26 @@ export const words = {
       holidays: "Holidays",
       apart: "Offices that one person may not combine",
       amend: "Who must approve rule changes",
+      certificates: "What certificates show",
+      valid: "States in force",
+      expires: "Last day in force",
+    },
+    update: {
+      heading: (register: string): string => `${register}: new rules are available`,
+      intro:
+        "This version of Attestry comes with new rules. The register works as before until its officers approve them.",
+      introWithoutApprovers:
+        "This version of Attestry comes with new rules. No officers are appointed to approve them, so you decide.",
+      newSteps: "The register gets the steps and checks that newer registers have.",
+      consequences:
+        "Your records, your officers and your own changes to the rules stay. Applications that are pending when the rules change must be made again.",
+      kept: (names: string): string => `You have changed these yourself, so your version stays: ${names}.`,
+      contradicts:
+        "Your own changes to the rules do not fit the new ones. Ask your administrator to combine them in the rule file.",
+      propose: "Propose the new rules",
+      apply: "Put the new rules in force",
+      details: "Each change",
+      errors: { NOT_FOUND: "The register has the new rules already. Reload the page." },
     },
     approve: "Approve with your passkey",
     errors: {

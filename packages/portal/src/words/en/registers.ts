@@ -117,6 +117,7 @@ export const words = {
   extract: {
     issue: "Issue an extract",
     busy: "Issuing…",
+    sealed: "An extract shows the whole history, and part of this one is sealed. Order a certificate instead.",
     done: "Issued. The PDF carries its own proof, so it is all that you need to hand over.",
     pdf: "Extract (PDF)",
     proof: "Proof file",

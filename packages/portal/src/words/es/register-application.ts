@@ -33,7 +33,14 @@ export const words: typeof en = {
     "Ningún titular ni funcionario ha firmado esta solicitud; solo quienes tienen parte en ella ven qué cambiaría.",
   noChange: "Nada en la inscripción misma.",
   onlyState: "Solo el estado de la inscripción.",
-  facts: { heading: "Lo que dice la inscripción", declaration: "La declaración, con sus documentos" },
+  facts: {
+    heading: "Lo que dice la inscripción",
+    declaration: "La declaración, con sus documentos",
+    original: "El original sellado",
+    originalText: "Puede leerlo porque usted firmó su apertura. La oficina deja constancia de cada apertura.",
+    noOriginal:
+      "No hay nada que pueda leer. La inscripción no tiene un original sellado, o no sigue vigente ninguna apertura suya.",
+  },
   unnamed: {
     stranger:
       "Los nombres solo se muestran a quienes concierne esta solicitud. Si le concierne, muestre su llave de acceso antes de aprobar.",
@@ -194,6 +201,7 @@ export const words: typeof en = {
     officials: "Para la oficina",
     number: "Número de la nueva inscripción",
     numberHint: "Déjelo vacío y la oficina le asigna uno.",
+    removeValue: (label) => `Quitar «${label}» de la inscripción`,
     requiredNote: "Sin este dato no se puede inscribir.",
     fieldErrors: {
       empty: "Rellene este dato.",

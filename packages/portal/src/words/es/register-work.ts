@@ -59,6 +59,26 @@ export const words: typeof en = {
       holidays: "Días festivos",
       apart: "Cargos que una persona no puede tener a la vez",
       amend: "Quién debe aprobar otras reglas",
+      certificates: "Qué muestran los certificados",
+      valid: "Estados en vigor",
+      expires: "Último día en vigor",
+    },
+    update: {
+      heading: (register) => `${register}: hay reglas nuevas`,
+      intro:
+        "Esta versión de Attestry trae reglas nuevas. El registro funciona como antes hasta que sus funcionarios las aprueben.",
+      introWithoutApprovers:
+        "Esta versión de Attestry trae reglas nuevas. No hay funcionarios nombrados para aprobarlas, así que decide usted.",
+      newSteps: "El registro recibe los trámites y las comprobaciones que tienen los registros más recientes.",
+      consequences:
+        "Se conservan sus inscripciones, sus funcionarios y sus propios cambios en las reglas. Las solicitudes que estén pendientes cuando cambien las reglas deben presentarse de nuevo.",
+      kept: (names) => `Su oficina cambió lo siguiente, así que se conserva su versión: ${names}.`,
+      contradicts:
+        "Sus propios cambios en las reglas no encajan con las nuevas. Pida a su administrador que los combine en el archivo de reglas.",
+      propose: "Proponer las reglas nuevas",
+      apply: "Poner en vigor las reglas nuevas",
+      details: "Cada cambio",
+      errors: { NOT_FOUND: "El registro ya tiene las reglas nuevas. Vuelva a cargar la página." },
     },
     approve: "Aprobar con su llave de acceso",
     errors: {

@@ -116,6 +116,7 @@ export const words: typeof en = {
   },
   extract: {
     issue: "Expedir un extracto",
+    sealed: "Un extracto muestra todo el historial, y parte de este está sellado. Pida un certificado.",
     busy: "Expidiendo…",
     done: "Expedido. El PDF lleva su propia prueba, así que basta con entregarlo.",
     pdf: "Extracto (PDF)",

@@ -2,7 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import type { CourtOrder } from "@attestry/core/client";
-import { checkProfile, expiredState, parseProfile } from "@attestry/core/internal/register";
+import { checkProfile, expiredState, parseProfile, seesSealed } from "@attestry/core/internal/register";
 import {
   type AnswerKind,
   answerHash,
@@ -31,6 +31,7 @@ import { importRecords } from "./import/import-records.ts";
 import { confidentialityOf } from "./records/audience/confidential.ts";
 import { mayHideDamage } from "./records/audience/hide-damage.ts";
 import { anonymousViewer, type Viewer, withParties } from "./records/audience/viewer.ts";
+import { isSealedFrom, viewerGrantsOf } from "./records/audience/viewer-grants.ts";
 import { eraseValues } from "./records/erase-values.ts";
 import { issueRecordCredential } from "./records/extracts/issue-credential.ts";
 import {
@@ -43,7 +44,9 @@ import { findRegisterStaleReason } from "./records/ledger-staleness.ts";
 import { listLostNumbers } from "./records/lost-numbers.ts";
 import { describeRecovery } from "./records/recovery/read-recoveries.ts";
 import { findByHolder } from "./records/search-records.ts";
+import { createRegisterArchive } from "./register-archive.ts";
 import type { ApplicationResponder, ApplicationResult, Registers } from "./registers.ts";
+import { findRulesUpdate, proposeRulesUpdate } from "./rules/offer-update.ts";
 import { acceptRecoveryStatement } from "./rules/recovery/accept-statement.ts";
 import { recoverOffices } from "./rules/recovery/office-recovery.ts";
 import { approveRules, listProposals, proposeOfficials, proposeRules } from "./rules/rule-proposals.ts";
@@ -58,7 +61,6 @@ import { listApplications, listNews } from "./views/list-queries.ts";
 import { createOwnRecordService } from "./views/own-records.ts";
 import { listParcelIndexes, showParcelInstruments } from "./views/parcel-instruments.ts";
 import { showRecordStanding } from "./views/record-standing-view.ts";
-import { createRegisterArchive } from "./register-archive.ts";
 import { createRegisterView, type RegisterView, type Shown } from "./views/register-view.ts";
 import { findLinkingRecords, searchRegister } from "./views/search-register.ts";
 
@@ -134,6 +136,8 @@ export function createRegisters(
   ): Promise<Shown<T>> {
     return viewOf(register, viewer).readWholeRecords(async () => {
       const record = await reader.readRecord(register, number);
+      if (record !== undefined && isSealedFrom(ruleBook.current(register).rules, viewer, record))
+        throw recordNotFoundError(register, number);
       if (record === undefined || (await confidentialityOf(context, record)) !== "existence") return createDocument();
       const message = `That ${number} exists is confidential, and the public log would show this document's number. The court can lift that.`;
       throw new AttestryError("POLICY_FORBIDDEN", message);
@@ -304,7 +308,10 @@ export function createRegisters(
         issueRecordCredential(context, register, number, { ...options, notary }),
       ),
     exportRecords: async (register, viewer, options) =>
-      viewOf(register, viewer).readWholeRecords(() => exportRecords(context, register, options)),
+      viewOf(register, viewer).readWholeRecords(() => {
+        const includesSealed = seesSealed(viewerGrantsOf(ruleBook.current(register).rules, viewer));
+        return exportRecords(context, register, { ...options, includesSealed });
+      }),
     archive: createRegisterArchive(context),
     importRecords: (register, options) => importRecords(context, register, options),
     erase: (register, number, request) => eraseValues(context, register, number, request),
@@ -322,6 +329,8 @@ export function createRegisters(
         await logAction();
       });
     },
+    findRulesUpdate: (register) => findRulesUpdate(context, register),
+    proposeRulesUpdate: (...request) => proposeRulesUpdate(context, ...request),
     getProfile: async (register) => context.profiles.read(ruleBook.current(register).rules.register),
     async proposeProfile(register, text, principal) {
       checkProfile(parseProfile(text), ruleBook.current(register).rules);

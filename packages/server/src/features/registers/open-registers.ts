@@ -19,6 +19,7 @@ import { createCounter } from "./counter/counter.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
 import { createCourt } from "./court/court.ts";
 import { createRegisters } from "./create-registers.ts";
+import { createDeathMatcher } from "./deaths/propose-marks.ts";
 import { createRegisterLedgers } from "./ledger/register-ledgers.ts";
 import { createNumberGaps } from "./numbers/number-gaps.ts";
 import { createExpiryTask } from "./records/extracts/revoke-expired.ts";
@@ -73,6 +74,7 @@ export interface OpenRegistersOptions extends RegistersLocation {
 const reevaluateIntervalMs = 15 * 60_000;
 
 /** The time between checks whether a new day has begun. */
+const deathsIntervalMs = 2000;
 const expiryIntervalMs = 10_000;
 
 /** The time between checks for rule files or a new key from another notary that shares the database. */
@@ -170,7 +172,7 @@ export async function openRegisters({
     followedNames: createFollowedNames(store),
     ledgers,
     ruleBook,
-    profiles: createProfileStore(access),
+    profiles: createProfileStore(access, ruleBook),
     gaps: createGapStore(access),
     checkKeyMayAct: async (id) => access?.principals.checkMayAct({ kind: "key", id }),
     listActions: async () => (await access?.actions.listAll()) ?? [],
@@ -231,6 +233,11 @@ export async function openRegisters({
   const expireIfLeader = (): unknown => peers?.hasDuty(leaderDuty) === false || revokeExpired();
   await revokeExpired().catch((error: unknown) => logger.error({ err: error }, "expired papers could not be revoked"));
   resources.defer(runEvery("revoking expired papers", expiryIntervalMs, expireIfLeader, { logger }).stop);
+  const deathMatcher = createDeathMatcher(context, store);
+  const matchIfLeader = (): unknown =>
+    peers?.hasDuty(leaderDuty) === false || deathMatcher.run(notary.status.head.size);
+  resources.defer(runEvery("matching deaths with births", deathsIntervalMs, matchIfLeader, { logger }).stop);
+  resources.defer(deathMatcher.close);
   // Another notary that has stopped may have been sending steps to a ledger, or alerts to subscribers. Its work is
   // resumed here.
   peers?.onPeerEnded("registers", reevaluateAll);

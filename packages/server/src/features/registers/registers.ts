@@ -27,6 +27,7 @@ import type {
   RegisterValue,
   RulesChange,
   RulesProposal,
+  RulesUpdate,
   SearchFilter,
   StepCounts,
   StepCountsQuery,
@@ -53,6 +54,7 @@ import type { Viewer } from "./records/audience/viewer.ts";
 import type { EraseValuesRequest } from "./records/erase-values.ts";
 import type { IssueCredentialOptions, IssuedCredential } from "./records/extracts/issue-credential.ts";
 import type { IssuedExtract, IssueExtractOptions } from "./records/extracts/issue-extract.ts";
+import type { RegisterArchive } from "./register-archive.ts";
 import type { AcceptedStatement } from "./rules/recovery/accept-statement.ts";
 import type { RecoveryRecorder } from "./rules/recovery/office-recovery.ts";
 import type { RegisterContext } from "./store/state/register-context.ts";
@@ -61,7 +63,6 @@ import type { DocumentSteps } from "./views/find-document-steps.ts";
 import type { ApplicationPage, ApplicationQuery, NewsQuery } from "./views/list-queries.ts";
 import type { OwnRecordService } from "./views/own-records.ts";
 import type { ReadScanHash } from "./views/record-standing-view.ts";
-import type { RegisterArchive } from "./register-archive.ts";
 import type { Shown } from "./views/register-view.ts";
 import type { LinkingRecords, SearchResult } from "./views/search-register.ts";
 
@@ -255,6 +256,10 @@ export interface Registers extends OwnRecordService {
     logAction: LogAction,
     profile?: { readonly text: string; readonly principal: Principal },
   ): Promise<RulesChange>;
+  /** The new rules of the register's template; undefined if the register has them. */
+  findRulesUpdate(register: string): Promise<RulesUpdate | undefined>;
+  /** @throws POLICY_FORBIDDEN, NOT_FOUND, MALFORMED_RULES */
+  proposeRulesUpdate(register: string, editor: TermsEditor, logAction: LogAction): Promise<RulesChange>;
   /** Profiles are public. */
   getProfile(register: string): Promise<RegisterProfile>;
   /** @throws MALFORMED_RULES if it does not fit the rules in force */

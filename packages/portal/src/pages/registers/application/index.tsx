@@ -5,6 +5,7 @@
 
 import { recordStateOf } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
+import { opensOriginal } from "@attestry/core/internal/register";
 import { isForOthers } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -41,7 +42,7 @@ import { DocumentPreview } from "./document-preview.tsx";
 import { InformationRequests, RequestForm } from "./information-requests.tsx";
 import { type ApplicationData, loadApplication, peopleOf } from "./load-application.ts";
 import { Objections } from "./objections.tsx";
-import { RecordFacts } from "./record-facts.tsx";
+import { OriginalFacts, RecordFacts } from "./record-facts.tsx";
 import { RelatedApplications } from "./related-applications.tsx";
 import { SignedData } from "./signed-data.tsx";
 import { findVisibilityBlocker, UnnamedNotice } from "./unnamed-notice.tsx";
@@ -232,6 +233,9 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
         onDone={onChanged}
       />
       {isPending && <RecordFacts words={words} applicationData={applicationData} />}
+      {application.state === "registered" && opensOriginal(rule) && (
+        <OriginalFacts words={words} applicationData={applicationData} />
+      )}
       <h2>{words.changes}</h2>
       <ChangeList
         {...displayContext}

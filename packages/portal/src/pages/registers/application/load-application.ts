@@ -26,7 +26,7 @@ export async function loadApplication(register: string, number: number): Promise
   );
   const [currentRecord, ...joined] = await Promise.all([findRecord(register, step.record), ...joinedLookups]);
   const withApplicationValue = (field: RegisterRecord["fields"][number]): typeof field => ({
-    ...application.facts?.find(({ name }) => name === field.name),
+    ...(application.state === "registered" ? [] : application.facts)?.find(({ name }) => name === field.name),
     ...field,
   });
   const record =

@@ -40,3 +40,25 @@ export function RecordFacts({
     </section>
   );
 }
+
+/** What a record said before it was sealed. The notary sends it only to the court that has opened it. */
+export function OriginalFacts({
+  words,
+  applicationData: { application },
+}: {
+  readonly words: ApplicationWords;
+  readonly applicationData: ApplicationData;
+}): VNode {
+  const { terms, facts: texts } = words;
+  const rows = (application.facts ?? []).map(({ name, value }) => ({
+    label: formatTerm(terms.fields, name),
+    value: <bdi>{formatFieldValue(terms, value)}</bdi>,
+  }));
+  return (
+    <section aria-labelledby="original">
+      <h2 id="original">{texts.original}</h2>
+      <p>{rows.length === 0 ? texts.noOriginal : texts.originalText}</p>
+      {rows.length > 0 && <LabeledRows rows={rows} />}
+    </section>
+  );
+}

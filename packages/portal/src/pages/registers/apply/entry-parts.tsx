@@ -2,7 +2,7 @@
 
 import { recordStateOf } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
-import { sealKind } from "@attestry/core/internal/register";
+import { isMarkKind, sealKind } from "@attestry/core/internal/register";
 import { currencies, mayNameTaker, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Checkbox, toggleItem } from "../../../parts/checkbox.tsx";
@@ -16,7 +16,7 @@ import { PersonFields } from "./person-fields.tsx";
 export function EntryPart({ words, form, rules, draft, errors, updateDraft }: FormPartProps): VNode {
   const { apply, terms } = words;
   const { entryKind } = draft;
-  const rule = rules.entries[entryKind];
+  const rule = isMarkKind(entryKind) ? undefined : rules.entries[entryKind]; // a mark has no holder and no end
   // The form offers no expiry date for a kind of entry whose holder must approve some steps.
   const holderMustApprove = Object.values(rules.steps).some(({ needs }) => needs.flat().includes(entryKind));
   const isAssignment = form.rule.checks.includes("assigns"); // the entry keeps its terms

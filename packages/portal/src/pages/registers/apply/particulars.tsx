@@ -1,16 +1,20 @@
 /** Form parts for a record's particulars and the order of its charges. */
 
 import { recordStateOf } from "@attestry/core/client";
+import { removedValue, sealsOriginal } from "@attestry/core/internal/register";
 import { charges, findFieldProblem } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { timeZone } from "../../../office.ts";
 import { Button } from "../../../parts/button.tsx";
+import { Checkbox } from "../../../parts/checkbox.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { EntryLine } from "../record-state.tsx";
 import { formatTerm, localizeText } from "../terms.ts";
 import type { FormPartProps, PartWithPeopleProps } from "./part-props.ts";
 import { privacyLevelOf } from "./privacy-level.ts";
+
+const removableFields: readonly string[] = ["mother", "father", "parent"];
 
 /** If the step also covers shares and entries, the particulars are collapsed. */
 export function ParticularsPart(props: FormPartProps): VNode {
@@ -53,6 +57,7 @@ export function ParticularsPart(props: FormPartProps): VNode {
 /** The input for one field, chosen by the field's type in the rule file. */
 function ParticularField({
   words,
+  form,
   rules,
   record,
   draft,
@@ -66,7 +71,7 @@ function ParticularField({
   const value = draft.fieldValues[field] ?? "";
   const existingField = record?.fields.find(({ name }) => name === field);
   const problem =
-    rule && (value.trim() === "" ? "empty" : findFieldProblem(rule, value.trim(), Date.now() / 1000, timeZone));
+    value.trim() === "" ? "empty" : rule && findFieldProblem(rule, value.trim(), Date.now() / 1000, timeZone);
   const error = problem && errors.has(`field ${field}`) ? apply.fieldErrors[problem] : undefined;
   const commonProps = { id: `set-${field}`, label: formatTerm(terms.fields, field), value };
   const setValue = (input: string): void => updateDraft({ fieldValues: { ...draft.fieldValues, [field]: input } });
@@ -77,15 +82,27 @@ function ParticularField({
   const hint = [localizeText(term?.hint), privacyNote, valueNote].filter(Boolean).join(" ");
   if (rule?.type !== "choice") {
     const isDay = rule === undefined ? field.startsWith("date") : rule.type === "date";
+    const isRemoved = value === removedValue;
+    const hasValue = existingField !== undefined && existingField.value !== removedValue;
+    // A step that seals the original removes whatever is left empty.
+    const isRemovable =
+      hasValue && removableFields.includes(field) && !rule?.required.length && !sealsOriginal(form.rule);
     return (
-      <TextField
-        {...commonProps}
-        hint={hint}
-        error={error}
-        isDate={isDay}
-        isMultiline={term?.long === true}
-        onInput={setValue}
-      />
+      <>
+        <TextField
+          {...commonProps}
+          hint={hint}
+          error={error}
+          isDate={isDay}
+          isMultiline={term?.long === true}
+          onInput={setValue}
+        />
+        {isRemovable && (
+          <Checkbox isChecked={isRemoved} onChange={(isOn) => setValue(isOn ? removedValue : "")}>
+            {apply.removeValue(commonProps.label)}
+          </Checkbox>
+        )}
+      </>
     );
   }
   const options = rule.of.map(

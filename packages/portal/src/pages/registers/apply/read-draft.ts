@@ -2,7 +2,14 @@
 
 import { tidyText } from "@attestry/core";
 import { createChangeDraft } from "@attestry/core/internal/draft";
-import { isExtension, keepsOrders } from "@attestry/core/internal/register";
+import {
+  clearOriginal,
+  isExtension,
+  keepsOrders,
+  lateKind,
+  removedValue,
+  sealsOriginal,
+} from "@attestry/core/internal/register";
 import { endOfDay } from "@attestry/core/internal/time-zone";
 import {
   type Change,
@@ -46,10 +53,12 @@ export function readDraft(draft: ApplicationDraft, formContext: FormContext): Re
   if (form.canReorderCharges && draft.rankedChargeIds.length > 0)
     change.push({ verb: "set", ranks: draft.rankedChargeIds });
   readLinks(builder);
+  change.push(...clearOriginal(form.rule, builder.record, change, builder));
   // A step that can only set fields or add links may have an empty change, as when registering a birth or sealing an
   // order.
   const mustChange =
-    form.impliedChange === undefined && form.rule.change.some((allowed) => !/^(set(?! ranks)|link)/.test(allowed));
+    form.impliedChange === undefined &&
+    form.rule.change.some((allowed) => !/^(set(?! ranks)|link)/.test(allowed) && allowed !== `end ${lateKind}`);
   if (change.length === 0 && errors.size === 0 && mustChange && !form.closesRecord) errors.add("nothing");
   if (form.succession !== undefined) readSuccession(builder);
   else if (form.closesRecord) change.push({ verb: "close" });
@@ -61,7 +70,8 @@ function readParticulars({ form, draft, rules, record, change, errors, setField 
     const value = tidyText(draft.fieldValues[field] ?? "");
     const rule = rules.fields[field];
     if (value !== "") change.push(setField(field, value));
-    if (rule === undefined) continue;
+    if (field === "name" && value === "" && sealsOriginal(form.rule)) errors.add("field name");
+    if (rule === undefined || value === removedValue) continue;
     const isMissing = rule.required.includes(form.rule.to ?? "") && !record?.fields.some(({ name }) => name === field);
     const isRequired = isMissing || (keepsOrders(rules) && isExtension(rules, form.rule));
     if (value === "" ? isRequired : findFieldProblem(rule, value, Date.now() / 1000, timeZone))

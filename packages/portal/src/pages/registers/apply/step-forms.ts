@@ -1,4 +1,5 @@
 /** Turns a rule file into form options. Every register's form is generated here, from its rule file and profile. */
+
 import type { RegisterRecord } from "@attestry/core/client";
 import { freezesLinks } from "@attestry/core/internal/draft";
 import {
@@ -6,8 +7,10 @@ import {
   impliedEntryOf,
   keepsOrders,
   listProfileFields,
+  opensOriginal,
   type Profile,
   sealKind,
+  sealsOriginal,
 } from "@attestry/core/internal/register";
 import {
   type Change,
@@ -120,9 +123,11 @@ function formOf(
     givers: allowsAny("move") ? giversOf(rule, rule.replaces && record ? findReplaceableParties(record) : holders) : [],
     addableKinds: allowsAny("add") ? Object.keys(rules.entries) : allowedTargetsOf(rule, "add"),
     // Entries that do not pass on to a successor are chosen in the successor's part of the form.
-    endableIds: succession
-      ? []
-      : entries.flatMap(({ id, kind }) => (allowsAny("end") || endableKinds.includes(kind) ? [id] : [])),
+    // A step that seals the original ends all that it may.
+    endableIds:
+      succession || sealsOriginal(rule)
+        ? []
+        : entries.flatMap(({ id, kind }) => (allowsAny("end") || endableKinds.includes(kind) ? [id] : [])),
     settableFields: particularsOf(name, rules, record, profile),
     canReorderCharges: allowsAny("set ranks") && entries.filter(({ rank }) => rank !== undefined).length > 1,
     linkKind: linksOf(rule, rules),
@@ -130,7 +135,7 @@ function formOf(
     // their own application, so parties such as the heirs must be able to apply.
     isForParties:
       rule.needs.flat().some((need) => partyNeeds.includes(need) || need in rules.entries) ||
-      (rule.ground !== undefined && !isRepresented(rule)),
+      (rule.ground !== undefined && !isRepresented(rule) && !sealsOriginal(rule) && !opensOriginal(rule)),
   };
 }
 

@@ -2,12 +2,14 @@
 
 import { formatAmount } from "@attestry/core/internal/amount";
 import { formatExactArea } from "@attestry/core/internal/format";
+import { deceasedKind } from "@attestry/core/internal/register";
 import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { Alert } from "../../../parts/alert.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
-import { formatTerm } from "../terms.ts";
+import { formatTerm, localizeText } from "../terms.ts";
 
 type Words = typeof en;
 
@@ -34,6 +36,14 @@ export function ExtractFacts({ words, facts }: { readonly words: Words; readonly
   );
   return (
     <section class="paper-facts" aria-labelledby="paper-facts">
+      {entries.rows.some(([kind]) => kind === deceasedKind) && (
+        <Alert
+          tone="error"
+          isStatic
+          heading={formatTerm(terms.entries, deceasedKind)}
+          text={localizeText(terms.profile?.entries[deceasedKind]?.hint)}
+        />
+      )}
       <h2 id="paper-facts">{labels.heading}</h2>
       <p>
         {labels.signedOn} <Time at={facts.issuedAt} isDateOnly />. <strong>{labels.compare}</strong>

@@ -32,7 +32,12 @@ export function IssueExtract({ words, record: { register, number }, session }: I
   const name = `${register}-${number}`.replaceAll(/[^\p{L}\p{N}.-]+/gu, "-");
   return (
     <>
-      {error && <FailureAlert words={words} error={error} />}
+      {error && (
+        <FailureAlert
+          words={error.data["reason"] === "sealed" ? { errors: { POLICY_FORBIDDEN: extract.sealed } } : words}
+          error={error}
+        />
+      )}
       <div class="buttons">
         {issuedUrls === undefined ? (
           <Button label={extract.issue} disabled={busy} onClick={issue} />

@@ -1,5 +1,6 @@
 /** Proposed changes of rules or office holders. The office holders approve them with their passkeys, like any step. */
 import type { RulesProposal } from "@attestry/core/client";
+import { parseProfile } from "@attestry/core/internal/register";
 import {
   compareRules,
   parseRules,
@@ -20,7 +21,8 @@ import { useRemote } from "../../../use-remote.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
 import { AddedFields } from "../added-fields.tsx";
 import { fetchRules, registers } from "../register-client.ts";
-import { formatTerm, withRegisterTerms } from "../terms.ts";
+import { formatTerm, withProfile, withRegisterTerms } from "../terms.ts";
+import { isProposalOf, RulesUpdateOffer, reloadProfile, UpdateSummary, useRulesUpdate } from "./rules-update.tsx";
 
 export interface ProposalsProps {
   readonly words: typeof en;
@@ -33,12 +35,18 @@ export function Proposals({ words, register }: ProposalsProps): VNode | null {
     const [proposals, rules] = await Promise.all([registers.proposals(register), fetchRules(register)]);
     return { proposals, rules };
   }, `${register} ${reloads}`);
-  if (value === undefined || value.proposals.length === 0) return null;
+  if (value === undefined) return null;
+  const props = { words, ...value, onChange: () => setReloads(reloads + 1) };
   return (
-    <section aria-labelledby="proposed">
-      <h2 id="proposed">{words.proposalTexts.heading}</h2>
-      <ProposalList words={words} {...value} onChange={() => setReloads(reloads + 1)} />
-    </section>
+    <>
+      <RulesUpdateOffer {...props} />
+      {value.proposals.length > 0 && (
+        <section aria-labelledby="proposed">
+          <h2 id="proposed">{words.proposalTexts.heading}</h2>
+          <ProposalList {...props} />
+        </section>
+      )}
+    </>
   );
 }
 
@@ -54,12 +62,14 @@ export interface ProposalListProps {
 
 export function ProposalList({ words: baseWords, rules, proposals, party, onChange }: ProposalListProps): VNode {
   const words = withRegisterTerms(baseWords, rules.register);
+  const update = useRulesUpdate(rules);
   const { busy, error, run } = useAction();
   const approvers = new Set<RegisterParty>(rules.amend.flat().flatMap((office) => rules.officials[office] ?? []));
   const approve = ({ text }: RulesProposal): Promise<boolean> =>
     run(async () => {
       const { draft } = parseRules(text); // computed here from the text, not taken from the notary
       await registers.approveRules(rules.register, draft, await signWithPasskey(draft, approvers));
+      await reloadProfile(rules.register);
       onChange();
     });
   const { proposalTexts, terms } = words;
@@ -72,13 +82,29 @@ export function ProposalList({ words: baseWords, rules, proposals, party, onChan
         {proposals.map((proposal) => (
           <li key={proposal.id} class="found__one">
             <h3>{proposalTexts.version(proposal.version)}</h3>
-            <AddedFields
-              words={proposalTexts.additions}
-              currentRules={rules}
-              proposedRules={parseRules(proposal.text)}
-              profile={profileOf(rules.register)}
-            />
-            <Differences words={words} currentRules={rules} proposedRules={parseRules(proposal.text)} />
+            {isProposalOf(update, proposal) ? (
+              <>
+                <UpdateSummary words={words} update={update} />
+                <details>
+                  <summary>{proposalTexts.update.details}</summary>
+                  <Differences
+                    words={withProfile(words, update.profile === undefined ? undefined : parseProfile(update.profile))}
+                    currentRules={rules}
+                    proposedRules={parseRules(proposal.text)}
+                  />
+                </details>
+              </>
+            ) : (
+              <>
+                <AddedFields
+                  words={proposalTexts.additions}
+                  currentRules={rules}
+                  proposedRules={parseRules(proposal.text)}
+                  profile={profileOf(rules.register)}
+                />
+                <Differences words={words} currentRules={rules} proposedRules={parseRules(proposal.text)} />
+              </>
+            )}
             <p>
               {words.stillToApprove}: {proposal.missing.map(({ as }) => formatTerm(terms.officeLabels, as)).join(", ")}.{" "}
               {proposalTexts.expiresOn} <Time at={proposal.until} isDateOnly />

@@ -1,5 +1,6 @@
 // Alerts by mail, through a real mail server. A subscriber gets them only after confirming the address, only about what
 // concerns them, and only until they unsubscribe.
+
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,6 +12,7 @@ import { type Mail, startMailServer } from "../../../../test-kit/mail.ts";
 import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
 import { clientOf, hashOf } from "../../../../test-kit/register.ts";
 import { countyAt, createPeople, opening, populate } from "../../../../test-kit/registers/county.ts";
+import { daysAgo } from "../../../../test-kit/registers/vital.ts";
 import { auditData } from "../../../app/audit/audit-data.ts";
 import { createStrangerQuota } from "../store/state/stranger-quota.ts";
 
@@ -137,7 +139,7 @@ test("alerts by mail", async (t) => {
 
   await t.test("a parent is told of each request for more, of the acceptance, and of the registration", async () => {
     const change = [opening, { verb: "add", kind: "entitled", party: mother.party }] as const;
-    const set = { name: "Ana Diaz", "date-of-birth": "2020-01-02" };
+    const set = { name: "Ana Diaz", "date-of-birth": daysAgo(30) };
     const { application } = await county.apply({ about: ["births", "B9", "declare"], change, set }, mother);
     const toMother = async () => (await news())["mother"];
     assert.equal(await toMother(), undefined);

@@ -140,6 +140,7 @@ async function receiveApplication(
     step: draft,
     suppliedValues,
     isRecordHidden: !sender.parties.includes(tx.notaryParty),
+    isFromOfficial: seesAllRecords(rules, sender),
   });
   const evaluator = createEvaluator(tx, rules);
   const accessRecords = await readRecordsForAccessCheck(tx, rules, draft);

@@ -1,7 +1,7 @@
 /** Warnings to check before approving an application. They are advisory: people decide. */
 
 import type { ApplicationWarning } from "@attestry/core/client";
-import { isImportStepName } from "@attestry/core/internal/register";
+import { deceasedKind, isImportStepName, isSealed } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import {
   charges,
@@ -140,14 +140,17 @@ function changeKeyOf({ record, name, change }: Step): string {
   return JSON.stringify([record, name, change], (key, value: unknown) => (key === "digest" ? undefined : value));
 }
 
-/** Warns of possible duplicates, but only for steps that change the record's state, not for each later certificate. */
+/**
+ * Warns of possible duplicates, but not for each later certificate: only for steps that change the record's state, and
+ * for the mark "deceased", which may belong on the other record.
+ */
 async function findDuplicateWarnings(input: WarningInput): Promise<ApplicationWarning[]> {
   const { rules, step, readRecord } = input;
   const record = await readRecord(step.record);
   const targetState = rules.steps[step.name]?.to;
-  return rules.held.length > 0 || targetState === undefined || targetState === record?.state
-    ? []
-    : findDuplicates(input, record);
+  const changesState = targetState !== undefined && targetState !== record?.state;
+  const marksDeath = step.change.some((change) => change.verb === "add" && change.kind === deceasedKind);
+  return rules.held.length === 0 && (changesState || marksDeath) ? findDuplicates(input, record) : [];
 }
 
 /**
@@ -158,9 +161,10 @@ async function findDuplicateWarnings(input: WarningInput): Promise<ApplicationWa
 export async function findDuplicates(
   {
     applicationNumber,
+    rules,
     step,
     ...context
-  }: Pick<WarningInput, "applicationNumber" | "step" | "reader" | "secrets" | "duplicateIndex">,
+  }: Pick<WarningInput, "applicationNumber" | "rules" | "step" | "reader" | "secrets" | "duplicateIndex">,
   record: RecordState | undefined,
 ): Promise<ApplicationWarning[]> {
   const { register } = step;
@@ -181,7 +185,8 @@ export async function findDuplicates(
     : [...matches.knownItems, ...(await reader.findDuplicates(register, step.record, applicationNumber)).knownItems];
   const duplicateNumbers: string[] = [];
   for (const candidate of await reader.readIntactRecords(register, [...new Set(candidateNumbers)].sort())) {
-    if (candidate.number === step.record || duplicateNumbers.length === maxDuplicates) continue;
+    if (candidate.number === step.record || isSealed(rules, candidate)) continue;
+    if (duplicateNumbers.length === maxDuplicates) break;
     const findOpening = await decryptFields(comparedFieldsOf(candidate)).catch(skipMismatch(() => undefined));
     const sharedValues = toComparedValues(comparedFieldsOf(candidate), findOpening).filter((value) =>
       ownValues.some((ownValue) => areAlike(ownValue, value)),

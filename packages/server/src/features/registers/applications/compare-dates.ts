@@ -14,6 +14,7 @@ import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, isDay, type RecordState, type Rules, type Step, valuesIn } from "@attestry/core/register";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { templateComparisonsFor } from "../store/state/templates.ts";
+import { findLateRefusals } from "./late-registration.ts";
 
 export interface NamedComparison extends Comparison {
   readonly name: string;
@@ -53,6 +54,8 @@ export interface ComparedStep {
   readonly suppliedValues?: ReadonlyMap<Hash, string>;
   /** Leaves the record out, since an answer to a stranger would confirm guesses about its dates. */
   readonly isRecordHidden?: boolean;
+  /** The sender decides applications on every record, and is told at once if a registration is late. */
+  readonly isFromOfficial?: boolean;
 }
 
 /**
@@ -72,9 +75,12 @@ export async function findBrokenComparisons(
       rules.valid.includes(nextState) || operandsOf(comparison).some((operand) => changedOperands.includes(operand)),
   );
   const values = await readOperands(context, rules, comparedStep, comparisons.flatMap(operandsOf));
+  const { isRecordHidden, isFromOfficial, suppliedValues } = comparedStep;
+  const lateRefusals =
+    isRecordHidden && !isFromOfficial ? [] : await findLateRefusals(context, rules, step, suppliedValues);
   const broken = comparisons.filter((comparison) => isBroken(comparison, values, context.timeZone));
   return {
-    refusals: broken.filter(({ otherwise }) => otherwise === "refuse"),
+    refusals: [...broken.filter(({ otherwise }) => otherwise === "refuse"), ...lateRefusals],
     questions: broken.filter(({ otherwise }) => otherwise === "ask"),
   };
 }

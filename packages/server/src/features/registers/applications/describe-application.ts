@@ -117,13 +117,14 @@ async function findDeclarationWarnings(
   { reader, ruleBook, profiles, loadSecrets, duplicateIndex }: ReadContext,
   { register, number, state, step }: RegisterApplication,
 ): Promise<Pick<ApplicationSummary, "warnings">> {
-  const rule = ruleBook.current(register).rules.steps[step.name];
+  const { rules } = ruleBook.current(register);
+  const rule = rules.steps[step.name];
   if (state !== "registered" || rule?.to === undefined) return {};
   if ((await profiles.readParsed(register)).states[rule.to]?.next === undefined) return {};
   const [record] = await reader.readIntactRecords(register, [step.record]);
   if (record?.version !== step.version + 1) return {};
   const warnings = await findDuplicates(
-    { applicationNumber: number, step, reader, secrets: loadSecrets, duplicateIndex },
+    { applicationNumber: number, rules, step, reader, secrets: loadSecrets, duplicateIndex },
     record,
   );
   return warnings.length === 0 ? {} : { warnings };

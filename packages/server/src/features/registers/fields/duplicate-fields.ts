@@ -2,6 +2,7 @@
  * The values by which two records of people are flagged as possible duplicates. An official makes the decision, since
  * twins look like one child registered twice.
  */
+import { removedValue } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { compareNames, parseName } from "./names/compare-names.ts";
 import { samePersonKeysOf } from "./names/name-keys.ts";
@@ -56,6 +57,6 @@ export function toComparedValues(
 ): ComparedValue[] {
   return fields.flatMap(({ name, digest }) => {
     const value = isComparedField(name) ? findOpening(digest)?.value : undefined;
-    return value === undefined ? [] : { name, value };
+    return value === undefined || value === removedValue ? [] : { name, value };
   });
 }

@@ -2,8 +2,10 @@
  * Finds record numbers and values that a step or import must not have: the rules forbid them, or they could not be
  * stored or shown.
  */
+
 import { decodeBase64Url, tidyText } from "@attestry/core";
 import type { RegisterValue } from "@attestry/core/client";
+import { removedValue } from "@attestry/core/internal/register";
 import {
   describeFieldProblem,
   fieldDigest,
@@ -86,6 +88,9 @@ export function findFieldFault(
       ({ salt, field, value }) => field === name && fieldDigest(decodeBase64Url(salt), field, value) === digest,
     );
     if (suppliedValue === undefined) return `the value of "${name}" did not come with it`;
+    if (suppliedValue.value === removedValue && rule.required.length > 0)
+      return `"${name}" is required, and cannot be removed`;
+    if (suppliedValue.value === removedValue) continue;
     const problem = findFieldProblem(rule, suppliedValue.value, now, timeZone);
     if (problem !== undefined) return `"${name}" ${describeFieldProblem(rule, problem)}`;
   }

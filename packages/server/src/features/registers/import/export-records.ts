@@ -1,6 +1,8 @@
 /** Exports all records of a register, page by page, in the import format. */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ExportPage, OldRecord } from "@attestry/core/client";
+import { isSealed } from "@attestry/core/internal/register";
 import { type RecordState, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import { decryptNames } from "../records/describe-record.ts";
@@ -19,15 +21,17 @@ export interface ExportOptions {
    * Lists damaged records instead of refusing the page. It is opt-in, since a client could otherwise overlook the list.
    */
   readonly skipDamaged?: boolean | undefined;
+  /** Whether the reader sees sealed records. */
+  readonly includesSealed?: boolean | undefined;
 }
 
 /** @throws NOT_FOUND for an unknown register; UNAVAILABLE_MISMATCH */
 export async function exportRecords(
   context: ReadContext,
   register: string,
-  { after = "", skipDamaged = false }: ExportOptions = {},
+  { after = "", skipDamaged = false, includesSealed = false }: ExportOptions = {},
 ): Promise<ExportPage> {
-  context.ruleBook.current(register);
+  const { rules } = context.ruleBook.current(register);
   const missingCount = after === "" ? await context.reader.countMissingRecords(register) : 0;
   const records: OldRecord[] = [];
   const damaged: string[] = [];
@@ -49,7 +53,8 @@ export async function exportRecords(
     await yieldToRequests();
     const chunk: RecordPage = await context.reader.scanRecords(register, cursor, chunkSize);
     damaged.push(...chunk.damagedNumbers);
-    records.push(...(await toTableRecords(chunk.records.map((state) => withoutExpiredEntries(state, context.now())))));
+    const shownRecords = chunk.records.filter((state) => !isSealed(rules, state) || includesSealed);
+    records.push(...(await toTableRecords(shownRecords.map((state) => withoutExpiredEntries(state, context.now())))));
     cursor = chunk.nextCursor;
   }
   if (!skipDamaged && (damaged.length > 0 || missingCount > 0)) {

@@ -1,7 +1,8 @@
 /** A record in tabular form: the format of imports from older registers, and of exports. */
+
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
-import { referenceLinkKind } from "@attestry/core/internal/register";
+import { referenceLinkKind, removedValue } from "@attestry/core/internal/register";
 import {
   charges,
   isByName,
@@ -26,7 +27,7 @@ export function toTableRecord(record: RecordState, names: RecordNames): OldRecor
   const entries = [...rankedCharges, ...record.entries.filter((entry) => !rankedCharges.includes(entry))];
   const fields = record.fields.flatMap(({ name, digest }) => {
     const value = isNameField(name) ? undefined : names.readValue(digest);
-    return value === undefined ? [] : [[name, value] as const];
+    return value === undefined || value === removedValue ? [] : [[name, value] as const];
   });
   const referencedRecords = record.links.flatMap((link) => (link.kind === referenceLinkKind && link.record) || []);
   return {

@@ -21,6 +21,7 @@ import { isFieldGranted, outlineFieldsOf } from "../fields/place-fields.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import { type ReadContext, recordNotFoundError } from "../store/state/register-context.ts";
+import { readShownSteps } from "./audience/sealed-original.ts";
 import { describeFreezes } from "./freezes.ts";
 import { describeDecidedBy, describeLedgerStatus } from "./ledger-status.ts";
 import { textField } from "./mentions.ts";
@@ -55,7 +56,7 @@ export async function describeRecord(
   const [readField, namesOfRecord, history] = await Promise.all([
     decryptFields(context, record, grants),
     isGranted(grants, "names") ? context.loadSecrets().then((secrets) => decryptNames(secrets, [record])) : undefined,
-    hasHistory ? context.reader.readSteps(register, number) : [],
+    hasHistory ? readShownSteps(context, storedRecord) : [],
   ]);
   const { nameOf, readValue, readText } = namesOfRecord?.(record) ?? noNames;
   const outline = findOutline(readField, record);

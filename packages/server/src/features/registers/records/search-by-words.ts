@@ -13,6 +13,7 @@ import { readProfile } from "../store/state/profile-store.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import { readShownSteps } from "./audience/sealed-original.ts";
 import { createTextMatcher } from "./match-texts.ts";
 import { dayField, kindField } from "./mentions.ts";
 import { decryptMentions, type MentionText } from "./record-history.ts";
@@ -112,9 +113,9 @@ export async function matchRecords(
 }
 
 async function readHistory(context: ReadContext, record: RecordState, search: RecordSearch) {
-  const { register, grants, kind, from, to } = search;
+  const { grants, kind, from, to } = search;
   const needsSteps = isGranted(grants, "step") && (record.version > 1 || (kind ?? from ?? to) !== undefined);
-  return needsSteps ? context.reader.readSteps(register, record.number).catch(skipMismatch([])) : [];
+  return needsSteps ? readShownSteps(context, record).catch(skipMismatch([])) : [];
 }
 
 /** The record's names and searched values, as far as they are granted. @throws UNAVAILABLE_MISMATCH */

@@ -4,6 +4,7 @@ import type { CertificateDraft } from "@attestry/core/client";
 import {
   checkProfile,
   hasCounter,
+  isMarkKind,
   parseProfile,
   profileLabelOf,
   stampSpecimenKind,
@@ -68,7 +69,9 @@ export function previewCertificate(
     fields,
     holders: rule.parties.includes("holders") ? [{ name: placeholderFor("parts", "holders") }] : [],
     entries: rule.parties.flatMap((partyKind) =>
-      partyKind === "holders" ? [] : { kind: partyKind, name: placeholderFor("entries", partyKind) },
+      partyKind === "holders" || isMarkKind(partyKind)
+        ? []
+        : { kind: partyKind, name: placeholderFor("entries", partyKind) },
     ),
   };
   const office = rules.steps[rule.steps[0] ?? ""]?.needs.flat().find((role) => role in rules.officials);

@@ -79,6 +79,21 @@ export const rulesChangeSchema: TSchema = defineResource(
   },
 );
 
+const updateSchema = defineResource(
+  "RulesUpdate",
+  "The new rules of a register's template, with the office's own changes kept",
+  {
+    changes: Type.Array(Type.Object({ en: Type.String(), es: Type.String() }), { description: "In plain words" }),
+    kept: Type.Array(Type.Array(Type.String()), {
+      description: "The paths in the rule file where the office's own change stays in place of the template's",
+    }),
+    text: Type.Optional(
+      Type.String({ description: "The next rule file. Absent if the office's own changes contradict the new rules." }),
+    ),
+    profile: Type.Optional(Type.String({ description: "The profile that will apply with those rules" })),
+  },
+);
+
 const responses = { 200: rulesChangeSchema };
 const config = { permission: "register:appoint" } as const;
 const approvalNote =
@@ -120,6 +135,34 @@ export function addRuleRoutes(app: FastifyInstance, registers: Registers, { acce
       },
     },
   );
+
+  app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules/update", {
+    config: { limit: commonLimits.general },
+    schema: {
+      summary: "Get the new rules of a register's template",
+      description: "There is no `update` if the register has them.",
+      params: registerParams,
+      response: { 200: Type.Object({ update: Type.Optional(updateSchema) }) },
+    },
+    handler: async ({ params }) => ({ update: await registers.findRulesUpdate(params.register) }),
+  });
+
+  app.post<{ Params: RegisterParams }>("/v1/registers/:register/rules/update", {
+    config: { permission: "register:configure" },
+    schema: {
+      summary: "Propose the new rules of a register's template",
+      description: `For an administrator, or a signed-in registrar who holds an office that approves changes of the rules. ${approvalNote}`,
+      params: registerParams,
+      response: responses,
+    },
+    async handler(request) {
+      const { register } = request.params;
+      const principal = principalOf(request);
+      const person = principal.kind === "person" ? await access?.people.read(principal.id) : undefined;
+      const announce = createActionLogger(access, request, "rules-proposed", { register });
+      return registers.proposeRulesUpdate(register, { principal, party: person?.party }, announce);
+    },
+  });
 
   app.post<{ Params: ProposalParams; Body: StoredApproval }>(
     "/v1/registers/:register/rules/proposals/:proposal/approvals",

@@ -25,6 +25,7 @@ import { decidesNextStep } from "../records/audience/next-step.ts";
 import { encodePlaceholderStep, placeholderParty } from "../records/audience/placeholder-step.ts";
 import { readRecordsBeforeStep } from "../records/audience/records-before-step.ts";
 import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
+import { findSealedAccess, type SealedAccess } from "../records/audience/sealed-original.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import {
   hasKnownSigner,
@@ -33,6 +34,7 @@ import {
   isPartyToAllRecords,
   isRecordParty,
   namesAnyParty,
+  seesAllRecords,
   viewerGrantsOf,
 } from "../records/audience/viewer-grants.ts";
 import type { ReasonCode, RegisterApplication } from "../store/state/application-state.ts";
@@ -55,6 +57,8 @@ export interface ViewerRelation {
   readonly knownParties?: ReadonlySet<RegisterParty>;
   /** Set if only strangers have signed the application, so that the values they chose are hidden from the viewer. */
   readonly isWithheld?: boolean;
+  /** Set if a seal covers the application. */
+  readonly sealedAccess?: SealedAccess;
 }
 
 /**
@@ -70,6 +74,25 @@ export async function findRelation(
   viewer: Viewer,
   application: RegisterApplication,
   sentKind?: SentRequestKind,
+): Promise<ViewerRelation | undefined> {
+  const relation = await findUnsealedRelation(context, rules, viewer, application, sentKind);
+  if (relation === undefined || sentKind !== undefined) return relation;
+  const pendingAccess = findSealedAccess(context, rules, viewer, application);
+  // An error would show somebody who has applied on a hidden record that it exists.
+  const sealedAccess = await (seesAllRecords(rules, viewer)
+    ? pendingAccess
+    : pendingAccess.catch(skipMismatch(undefined)));
+  if (sealedAccess === undefined) return relation;
+  if (sealedAccess === "hidden") return undefined;
+  return { ...relation, sealedAccess, ...(sealedAccess === "opened" && { grants: ["all"], readsFreeText: true }) };
+}
+
+async function findUnsealedRelation(
+  context: ReadContext,
+  rules: Rules,
+  viewer: Viewer,
+  application: RegisterApplication,
+  sentKind: SentRequestKind | undefined,
 ): Promise<ViewerRelation | undefined> {
   const { step, state, approvals } = application;
   const records = viewer.parties.length === 0 ? [] : await readRecordsForRights(context, rules, step);

@@ -1,5 +1,7 @@
 /** The data that an application's approvers see beside it: names, the warnings that concern them, and its documents. */
+
 import type { ApplicationState, RegisterRecord } from "@attestry/core/client";
+import { isSealed, opensOriginal } from "@attestry/core/internal/register";
 import {
   charges,
   coversDecisions,
@@ -20,6 +22,7 @@ import { findConfirmedEntries } from "../records/audience/single-official-rights
 import type { Viewer } from "../records/audience/viewer.ts";
 import { hasKnownSigner, isExaminer, isRecordParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { describeCertified } from "../records/extracts/issue-certificate.ts";
+import { readOriginalFacts } from "../records/original-facts.ts";
 import { decryptRecordTexts } from "../records/record-texts.ts";
 import { decryptSuppliedNames } from "../records/supplied-names.ts";
 import type { DocumentNote } from "../store/register-store.ts";
@@ -67,6 +70,8 @@ export async function readVisibleNames(
   const { viewer, grants, isParty } = relation;
   const { step, approvals } = application;
   const seesAllNames = isGranted(grants, "names");
+  if (relation.sealedAccess === "opened" && opensOriginal(rules.steps[step.name]))
+    return { facts: await readOriginalFacts(context, step.register, step.record) };
   if (isDecided(application)) return seesAllNames ? readFormerNames(context, application) : {};
   if (!(isParty || seesAllNames)) return {};
   const certificateFacts = await readCertificateFacts(context, rules, application, relation);
@@ -146,7 +151,7 @@ export async function readCertificateFacts(
   if (!mayKnowNames(rules, relation) || !isExaminer(rules, viewer, step)) return undefined;
   const record = await context.reader.readRecord(step.register, step.record);
   const otherSigners = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
-  if (record === undefined) return undefined;
+  if (record === undefined || isSealed(rules, record)) return undefined;
   const entries = await findConfirmedEntries(context, rules, viewer.parties, record);
   if (!hasKnownSigner(rules, otherSigners, step, [{ ...record, entries }])) return undefined;
   // What every certificate prints: a fact that only some have, such as a cause of death, is not for every official.
@@ -196,7 +201,8 @@ export function documentAccessOf(
   relation: ViewerRelation,
   { by: readers, hash }: DocumentNote,
 ): DocumentAccess {
-  const { viewer, isParty } = relation;
+  const { viewer, isParty, sealedAccess } = relation;
+  if (sealedAccess !== undefined) return sealedAccess === "opened" ? "read" : "none";
   const staffGrants = viewer.roles.flatMap((role) => rules.visibility[role]);
   const isStaff = isGranted(staffGrants, "field") && isGranted(staffGrants, "names");
   if (isStaff || isExaminer(rules, viewer, step) || readers.some((party) => viewer.parties.includes(party)))

@@ -10,6 +10,8 @@ import { endOfDay, formatLocalDay, startOfDay } from "@attestry/core/internal/ti
 import { type Grants, isGranted, type Part, type RecordState, type Rules } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { withholdRestricted } from "../records/audience/restricted-kinds.ts";
+import { readShownSteps } from "../records/audience/sealed-original.ts";
+import { isSealedFrom } from "../records/audience/viewer-grants.ts";
 import { readValueSetBy } from "../records/earlier-fields.ts";
 import { listLostNumbers } from "../records/lost-numbers.ts";
 import { kindField } from "../records/mentions.ts";
@@ -98,13 +100,17 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
     const isComplete = (await searchIndex.checkComplete(start)) && isCaughtUp;
     if (storedSteps.length < page.length) throw new AttestryError("UNAVAILABLE_MISMATCH");
 
-    async function describeLine({ entry, parsedStep: { record: number } }: HistoryStep): Promise<DayBookLine> {
+    async function describeLine({
+      entry,
+      parsedStep: { record: number },
+    }: HistoryStep): Promise<DayBookLine | undefined> {
       const { register } = view.rules;
       const record = await reader.readRecord(register, number);
-      const history = await reader.readSteps(register, number);
+      const history = record === undefined ? [] : await readShownSteps(context, record);
       const index = history.findIndex((step) => step.entry === entry);
       const step = history[index];
       if (record === undefined || step === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
+      if (isSealedFrom(view.rules, view.viewer, record)) return undefined;
       const recordGrants = await withholdRestricted(context, record, grants);
       const changes =
         (await describeChanges(context, record, history, recordGrants, (candidate) => candidate === step))[index] ?? [];
@@ -135,7 +141,7 @@ export function readDayBook(context: ReadContext, view: RegisterView, query: Day
     return {
       ...days,
       ...(lost.length > 0 && { lost }),
-      lines: await Promise.all(storedSteps.map(describeLine)),
+      lines: (await Promise.all(storedSteps.map(describeLine))).filter((line) => line !== undefined),
       ...(entries.length > pageSize && { next: page.at(-1) as number }),
       ...(!isComplete && { incomplete: true }),
     };

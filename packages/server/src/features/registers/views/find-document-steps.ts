@@ -1,4 +1,5 @@
 /** Finds the registered steps that a document supports. A hidden step is treated as if it did not exist. */
+
 import { encodeBase64Url } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
 import { endReasonOfStep, forceOf, hasCounterSteps, keepsOrders } from "@attestry/core/internal/register";
@@ -13,6 +14,7 @@ import {
 } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { isOrderDocumentStep } from "../court/order-status.ts";
+import { readShownSteps } from "../records/audience/sealed-original.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
 import { fieldsSetBy } from "../records/earlier-fields.ts";
@@ -96,7 +98,7 @@ async function describeStep(
   return view.describeRecords(records, async ([grants = [], ...otherGrants]): Promise<PaperStep | undefined> => {
     const [record] = records;
     if (record === undefined || !isGranted(grants, "step", candidate.parsedStep.name)) return undefined;
-    const history = await context.reader.readSteps(register, record.number);
+    const history = await readShownSteps(context, record);
     const index = history.findIndex(({ entry }) => entry === candidate.entry);
     const step = history[index];
     if (step === undefined) return undefined;

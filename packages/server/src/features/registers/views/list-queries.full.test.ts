@@ -1,4 +1,5 @@
 // The public parts of a land register: its rules, records by number and parcel, and pending applications.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeBase64Url, encodeHex, type Signer, sha256 } from "@attestry/core";
@@ -7,6 +8,7 @@ import { type Change, encodeStep, parseRules, partyOf, signApproval } from "@att
 import { createIssuer, startTestServer } from "../../../../test-kit/notary.ts";
 import { createPerson, startRegister } from "../../../../test-kit/register.ts";
 import { countyAt, opening } from "../../../../test-kit/registers/county.ts";
+import { daysAgo } from "../../../../test-kit/registers/vital.ts";
 
 test("anybody finds a title and its applications; only users with a role find a person", async (t) => {
   const server = await startTestServer(t);
@@ -98,7 +100,7 @@ test("an office holder's application appears on the work list of those who must 
   const [clerk, officer, other] = [createPerson(), createPerson(), createPerson()];
   await administrator.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party, other.party] });
   const birth = { register: "births", record: "B17" };
-  const set = { "date-of-birth": "2026-03-01" };
+  const set = { "date-of-birth": daysAgo(30) };
   await countyAt(server).apply({ about: ["births", "B17", "declare"], change: [opening], set }, clerk);
   const awaiting = async ({ party }: typeof clerk): Promise<number[]> =>
     (await registrar.applications("births", { party })).applications.map(({ application }) => application);

@@ -50,7 +50,7 @@ test("a mother declares a birth without an account, follows it and then sees the
   assert.equal((await server.fetch("/v1/registers/births/news")).status, 403);
 });
 
-test("after an adoption officials see the step, the birth mother sees no link, and a certificate reads outdated", async (t) => {
+test("a replaced birth is sealed from its mother and the clerk, and its certificate reads outdated", async (t) => {
   const { server, admin, anybody, apply, as } = await start(t);
   await admin.extract("births", "B1");
   const pending = await apply({ about: ["births", "B1", "replace"], change: adoption }, judge, officer);
@@ -60,21 +60,19 @@ test("after an adoption officials see the step, the birth mother sees no link, a
     (await anybody.approve("births", pending.application, await senior.sign(hashOf(pending)))).state,
     "registered",
   );
-  const look = async (who: typeof mother): Promise<unknown> => {
-    const { steps, links, fields } = await as(who).record("births", "B1");
-    return [steps.at(-1)?.name, links, fields[0]?.value];
-  };
+  for (const reader of [as(mother), as(clerk), admin]) await assert.rejects(reader.record("births", "B1"), notFound);
+  const { links, fields } = await as(judge).record("births", "B1");
   assert.deepEqual(
-    [await look(mother), await look(clerk)],
-    [
-      ["change", undefined, undefined],
-      ["replace", undefined, undefined],
-    ],
+    { links, name: fields[0]?.value },
+    { links: undefined, name: undefined },
+    "until the court opens it",
   );
   assert.deepEqual(await anybody.versionStatus("births", "B1", 1), { standing: "outdated", since: [] });
   await assert.rejects(anybody.versionStatus("births", "B1", 2), notFound);
 
-  const { pdf, proof } = await admin.extract("births", "B1");
+  await assert.rejects(admin.extract("births", "B1"), notFound);
+  await apply({ about: ["births", "B2", "correct"], set: { note: "Misread" } }, clerk, officer);
+  const { pdf, proof } = await admin.extract("births", "B2");
   const { verdict, checks } = await verify({ proof, digest: sha256(pdf), trust: trustIn(server.notary) });
   const replay = checks.find(({ name }) => name === "register");
   assert.deepEqual(
@@ -161,7 +159,7 @@ test("a rule file decides what is shown, and what it does not list is hidden", a
   );
   const auditor = createRegisterClient({ url: server.url, token: await tokenWith(server, "auditor") });
   await assert.rejects(auditor.extract("cars", "1"), { code: "POLICY_FORBIDDEN" });
-  for (const wrong of [["everything"], ["step adopt"], ["record", "application"]])
+  for (const wrong of [["everything"], ["step emigrate"], ["record", "application"]])
     await assert.rejects(create("planes", { public: wrong }), { code: "MALFORMED_RULES" }, wrong.join());
 });
 

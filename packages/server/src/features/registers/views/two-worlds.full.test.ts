@@ -30,7 +30,7 @@ const seed = process.env["ATTESTRY_TEST_SEED"] || "1";
 const secrets = drawSecrets(seed);
 
 const records: Readonly<Record<string, readonly string[]>> = {
-  births: ["B1", "B3", "B5"],
+  births: ["B1", "B3", "B5", "B8"],
   "court-orders": ["JV-17", "JV-17a", "PO-JV-17", "EX-JV-17", "C-1", "C-2"],
   land: ["1", "2"],
 };
@@ -84,7 +84,7 @@ test("adoptions, sealed and confidential orders, names and reasons affect no res
       register: Object.keys(records),
       number: [...new Set([...(records[register] ?? []), "JV-17"])],
       record: records[register],
-      application: register === "births" ? upTo(9, 3) : upTo(register === "land" ? 7 : 10),
+      application: register === "births" ? upTo(11, 3) : upTo(register === "land" ? 7 : 10),
       version: upTo(2),
       q: ["B", "JV", "PO", "EX", "C", secrets[0].name],
       ...(register !== "" && { role: ["holder"], kind: ["replace", "make"], from: ["2020-01-01"] }),

@@ -1,4 +1,5 @@
 // Who is a party to an application depends on the record as the step found it, and on who lodged it.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ApplicationState } from "@attestry/core/client";
@@ -6,6 +7,7 @@ import type { Change } from "@attestry/core/register";
 import { startTestServer } from "../../../../../test-kit/notary.ts";
 import { clientOf, createPerson, hashOf, type Person } from "../../../../../test-kit/register.ts";
 import { countyAt, createPeople, opening, populate } from "../../../../../test-kit/registers/county.ts";
+import { daysAgo } from "../../../../../test-kit/registers/vital.ts";
 
 test("the audience of an application", async (t) => {
   const server = await startTestServer(t);
@@ -94,7 +96,7 @@ test("the audience of an application", async (t) => {
   });
 
   await t.test("nor does an officer who declares a hospital's birth for a second key, and registers it", async () => {
-    const [second, set] = [createPerson(), { name: "Ida Roe", "date-of-birth": "2020-03-04" }];
+    const [second, set] = [createPerson(), { name: "Ida Roe", "date-of-birth": daysAgo(30) }];
     await apply({ about: ["births", "B8", "notify"], change: [opening], set }, hospital);
     const change: Change[] = [{ verb: "add", kind: "entitled", party: second.party }];
     assert.equal((await apply({ about: ["births", "B8", "declare"], change }, second, officer)).state, "registered");

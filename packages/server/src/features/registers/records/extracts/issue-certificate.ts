@@ -6,7 +6,7 @@
 import { AttestryError, defaultSubject, sealPdf, sha256 } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { authorSubjects } from "@attestry/core/internal/proofs";
-import { isImportStepName, legalForceOf } from "@attestry/core/internal/register";
+import { isMarkKind, lateKind, removedValue } from "@attestry/core/internal/register";
 import {
   type CertificateRule,
   partiesOf,
@@ -27,6 +27,7 @@ import { describeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
 import { readPaperSubjects } from "../paper-marks.ts";
 import { checkUnexpired } from "../record-expiry.ts";
+import { findRegistration } from "./find-registration.ts";
 import { checkInForce, type IssueExtractOptions } from "./issue-extract.ts";
 
 const importedDateRule = { fields: ["date-of-registration"], parties: [] };
@@ -45,8 +46,6 @@ export interface Certification {
   readonly recipients: readonly RegisterParty[];
   /** Undefined if the rule needs no step. */
   readonly certifier: Certifier | undefined;
-  /** Seconds of Unix time; undefined for an imported record. */
-  readonly registeredAt: number | undefined;
 }
 
 /** In the order of the rule file. One that needs a step is ready if that is the last, and an official approved it. */
@@ -69,11 +68,6 @@ export async function findCertifications(
     .filter((party) => eligibleSigners.has(party));
   const official = findOfficial(rules, signers, step.parsedStep);
   const name = official && (rules.names[official.party] ?? currentRuleFile.rules.names[official.party]);
-  const registration = steps.find(
-    ({ parsedStep }) => legalForceOf(rules, rules.steps[parsedStep.name]?.to ?? "") === "full",
-  );
-  const { parsedStep, registeredStep } = registration ?? steps[0] ?? step;
-  const registeredAt = isImportStepName(parsedStep.name) ? undefined : registeredStep.entered;
   return kinds.flatMap(([kind, rule]) => {
     const requiresStep = rule.steps.length > 0;
     if (requiresStep && (official === undefined || !rule.steps.includes(step.parsedStep.name))) return [];
@@ -86,7 +80,7 @@ export async function findCertifications(
       parties: [...stepSigners, ...parties],
       anybody: [...stepSigners, ...parties],
     };
-    return { kind, rule, record, step, recipients: recipientsByAudience[rule.for], certifier, registeredAt };
+    return { kind, rule, record, step, recipients: recipientsByAudience[rule.for], certifier };
   });
 }
 
@@ -113,7 +107,7 @@ export function describeMissingCertificate({ register, certificates }: Rules, ki
     : `The register "${register}" has no certificate "${kind}". It has ${kinds.join(", ")}.`;
 }
 
-/** The record's state, and the fields and names that the rule certifies. */
+/** The record's state, and the fields, names and marks that the rule certifies. */
 export async function describeCertified(
   context: ReadContext,
   storedRecord: RecordState,
@@ -122,20 +116,30 @@ export async function describeCertified(
   const record = await describeRecord(
     context,
     storedRecord,
-    parties.length === 0 ? ["state"] : ["state", "holders", "entries", "names"],
+    parties.every(isMarkKind) ? ["state"] : ["state", "holders", "entries", "names"],
   );
-  const selectedFields = storedRecord.fields.filter(({ name }) => certifiedFields.includes(name));
+  // In the rule's order, since the record's own shows which fields were set again.
+  const selectedFields = certifiedFields.flatMap((name) => storedRecord.fields.filter((field) => field.name === name));
   const digests = selectedFields.map(({ digest }) => digest);
   const findOpening = await (await context.loadSecrets()).decryptAll(digests, undefined, [storedRecord]);
   // A step can put the hash of a private value into a certified field, so the field that it was stored for counts.
-  const fields = selectedFields.map((field) => {
+  const fields = selectedFields.flatMap((field) => {
     const opening = findOpening(field.digest);
+    if (opening?.value === removedValue) return [];
     return opening !== undefined && certifiedFields.includes(opening.field)
       ? { ...field, value: opening.value }
       : field;
   });
   const holders = parties.includes("holders") ? record.holders : [];
-  return { ...record, fields, holders, entries: record.entries.filter(({ kind }) => parties.includes(kind)) };
+  const entries = record.entries.filter(({ kind }) => parties.includes(kind) && !isMarkKind(kind));
+  const marks = await findMarks(context, storedRecord, parties.filter(isMarkKind));
+  return { ...record, fields, holders, entries: [...entries, ...marks.map((kind) => ({ id: "", kind }))] };
+}
+
+/** Those of the marks that the record has. The step that registers a birth late ends its entry `late`. */
+async function findMarks(context: ReadContext, record: RecordState, kinds: readonly string[]): Promise<string[]> {
+  const isLate = kinds.includes(lateKind) && (await findRegistration(context, record)).isLate;
+  return kinds.filter((kind) => (kind === lateKind && isLate) || record.entries.some((entry) => entry.kind === kind));
 }
 
 /**
@@ -147,7 +151,7 @@ export async function describeCertified(
  */
 export async function issueCertificate(
   context: RegisterContext,
-  { kind, rule, record: storedRecord, step, certifier, registeredAt }: Certification,
+  { kind, rule, record: storedRecord, step, certifier }: Certification,
   { notary, language, baseUrl }: IssueExtractOptions,
 ): Promise<Uint8Array> {
   const { register, number, version } = storedRecord;
@@ -155,9 +159,10 @@ export async function issueCertificate(
   const record = await describeCertified(context, storedRecord, rule);
   const profile = await readProfile(context, register);
   checkInForce(rules, record, "certificates");
+  const { registeredAt, record: registeredRecord } = await findRegistration(context, storedRecord);
   // An imported record may bring the day of its registration in the older register.
   const importedDateRecord =
-    registeredAt === undefined ? await describeCertified(context, storedRecord, importedDateRule) : undefined;
+    registeredAt === undefined ? await describeCertified(context, registeredRecord, importedDateRule) : undefined;
   const registeredOn = importedDateRecord?.fields[0]?.value;
   const now = context.now();
   const availableLength = remainingQrBytes(buildExtractLink(baseUrl, record, language));

@@ -1,4 +1,5 @@
 /** Credentials for wallets. Like extracts, they are registered, and marked as outdated once the record changes. */
+
 import { AttestryError, type PublicKey } from "@attestry/core";
 import { claimsOf, credentialContentType, issueCredential, signedPart } from "@attestry/core/credential";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
@@ -6,6 +7,7 @@ import { type RecordState, recordSubject } from "@attestry/core/register";
 import type { RegisteredEvent } from "../../../../access/notary-issuer.ts";
 import type { Notary } from "../../../../notary/notary.ts";
 import { type RegisterContext, recordNotFoundError, type WriteLock } from "../../store/state/register-context.ts";
+import { maySealOriginals } from "../audience/sealed-original.ts";
 import { describeWholeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
 import { readPaperSubjects } from "../paper-marks.ts";
@@ -43,7 +45,14 @@ export function issueRecordCredential(
     const { version } = record;
     const metadata = { register, record: number, version, issuer: baseUrl, issuedAt: tx.now(), holderKey };
     const today = formatLocalDay(metadata.issuedAt, context.timeZone ?? "UTC");
-    const claims = [...claimsOf(record, cutoffDates), ...ageClaimsOf(record, listClaimedAges(rules), today)];
+    // The record's own order shows which fields were set again.
+    const fields = maySealOriginals(tx, register)
+      ? record.fields.toSorted((a, b) => a.name.localeCompare(b.name, "en"))
+      : record.fields;
+    const claims = [
+      ...claimsOf({ ...record, fields }, cutoffDates),
+      ...ageClaimsOf(record, listClaimedAges(rules), today),
+    ];
     const credential = await issueCredential({ ...metadata, claims }, tx.issuer.signer);
     const { index } = await registerCredential(tx, record, credential);
     return { credential, proof: await notary.proofFile(index) };

@@ -46,6 +46,7 @@ import {
   recordNotFoundError,
   type WriteLock,
 } from "../../store/state/register-context.ts";
+import { hasSealedOriginal } from "../audience/sealed-original.ts";
 import { describeWholeRecord } from "../describe-record.ts";
 import { checkCurrentOnLedger } from "../ledger-check.ts";
 import { readPaperSubjects } from "../paper-marks.ts";
@@ -221,6 +222,12 @@ async function registerExtract(
   const { register, number, version } = record;
   const lastStep = (await reader.readSteps(register, number)).at(-1);
   if (lastStep === undefined) throw new AttestryError("FATAL_CORRUPT", `${number} has no steps. Run attestry audit.`);
+  if (await hasSealedOriginal(tx, record))
+    throw new AttestryError(
+      "POLICY_FORBIDDEN",
+      `An extract proves a record's whole history, and part of that of ${number} is sealed. Issue a certificate instead.`,
+      { data: { reason: "sealed" } },
+    );
   await checkCurrentOnLedger(tx, record);
   const history = await gatherHistory(tx, record, notary);
   const extract = { register, record: number, version, step: sha256(lastStep.step) };

@@ -11,6 +11,8 @@ import {
   defineDerivedCollection,
 } from "../../../../log/state/derived-collection.ts";
 import { batchCalls } from "../../../../platform/system/batch-calls.ts";
+import type { RuleBook } from "./rule-book.ts";
+import { findTemplateOrigin, withTemplateWords } from "./template-update.ts";
 import { loadTemplatesWithFormerNames } from "./templates.ts";
 
 export const profileRows: DerivedCollection<AccessRow<"profiles">> = defineDerivedCollection({
@@ -22,7 +24,10 @@ export const profileRows: DerivedCollection<AccessRow<"profiles">> = defineDeriv
 });
 
 export interface ProfileStore {
-  /** Until one is set, a register has version 0: that of the template with its name, or an empty one. */
+  /**
+   * Until one is set, a register has version 0: that of the template with its name, or an empty one. A register from an
+   * earlier version of Attestry gets the template's new words once it has the template's new rules.
+   */
   read(register: string): Promise<RegisterProfile>;
   readParsed(register: string): Promise<Profile>;
   /**
@@ -35,15 +40,40 @@ export interface ProfileStore {
 const hashText = (text: string): string => encodeHex(sha256(encodeUtf8(text)));
 
 /** Reading throws UNAVAILABLE_MISMATCH for a row that is not the log's. @param access without it, none can be set */
-export function createProfileStore(access: Pick<AccessControl, "sources" | "actions"> | undefined): ProfileStore {
+export function createProfileStore(
+  access: Pick<AccessControl, "sources" | "actions"> | undefined,
+  ruleBook: RuleBook,
+): ProfileStore {
   const rows = access && createDerivedStore(profileRows, access.sources);
   const cache = new Map<string, { readonly text: string; readonly profile: Profile }>();
+  const textCache = new Map<
+    string,
+    Readonly<Record<"storedText" | "rulesHash", string | undefined>> & { readonly text: string }
+  >();
 
   async function read(register: string): Promise<{ readonly version: number; readonly text: string }> {
-    const defaultText = (): string =>
-      loadTemplatesWithFormerNames().get(register)?.profile ?? `${JSON.stringify({ register })}\n`;
     const row = await rows?.read({ register });
-    return { version: row?.version ?? 0, text: row?.content ?? defaultText() };
+    const rulesHash = ruleBook.registers.includes(register) ? ruleBook.current(register).rules.hash : undefined;
+    const cached = textCache.get(register);
+    const isCached = cached !== undefined && cached.storedText === row?.content && cached.rulesHash === rulesHash;
+    const text = isCached ? cached.text : buildText(register, row?.content);
+    textCache.set(register, { storedText: row?.content, rulesHash, text });
+    return { version: row?.version ?? 0, text };
+  }
+
+  function buildText(register: string, storedText: string | undefined): string {
+    const origin = ruleBook.registers.includes(register) ? findTemplateOrigin(ruleBook, register) : undefined;
+    const namedTemplate = loadTemplatesWithFormerNames().get(register);
+    const releasedText =
+      namedTemplate && origin?.isFromEarlierVersion ? origin.template.releasedProfiles[0] : undefined;
+    const text =
+      storedText ??
+      releasedText?.replace(/"register": "[^"]*"/, `"register": "${register}"`) ??
+      namedTemplate?.profile ??
+      `${JSON.stringify({ register })}\n`;
+    const isOwnText = storedText !== undefined || releasedText !== undefined;
+    if (origin === undefined || origin.pendingRules !== undefined || !isOwnText) return text;
+    return withTemplateWords(origin.template, text, ruleBook.current(register).rules);
   }
 
   async function parseCurrent(register: string): Promise<Profile> {

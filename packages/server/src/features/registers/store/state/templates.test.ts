@@ -37,7 +37,7 @@ test("each template means the same under another name", () => {
 
 test("only the templates that cannot do without newer rules need a new verifier", () => {
   const newer = [...loadTemplates().values()].filter(({ rules }) => needsNewVerifier(rules));
-  assert.equal(newer.map(({ name }) => name).join(), "land,court-orders,deaths,licenses,marriages");
+  assert.equal(newer.map(({ name }) => name).join(), "land,births,court-orders,deaths,licenses,marriages");
 });
 
 test("no source file of core, the server or the command knows a register by its name", () => {

@@ -1,0 +1,126 @@
+/** Decides which proposals a death calls for in a register of births. It reads only, and follows from the records alone. */
+import { deceasedKind, legalForceOf } from "@attestry/core/internal/register";
+import { type Change, type RecordState, type Rules, recordsOf, type Step } from "@attestry/core/register";
+import { areAlike, type ComparedValue, isPersonalField, toComparedValues } from "../fields/duplicate-fields.ts";
+import { exactRange, linkKey } from "../store/index/index-keys.ts";
+import { isPending, type RegisterApplication } from "../store/state/application-state.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+
+export const dateOfDeathField = "date-of-death";
+export const deathLinkKind = "death";
+
+/** The most applications and links of one record that are looked at. */
+const maxItems = 200;
+
+export interface Proposal {
+  readonly birth: RecordState;
+  /** The step, and what it changes besides the link to the death. */
+  readonly name: string;
+  readonly change: Change;
+}
+
+export interface DeathPlan {
+  /** Proposals that are called for, and were neither made nor dismissed. */
+  readonly missing: readonly Proposal[];
+  /** Pending proposals that are no longer called for. */
+  readonly obsolete: readonly RegisterApplication[];
+  /** Whether a registrar will have something to decide once the plan is carried out. */
+  readonly isOpen: boolean;
+}
+
+const findStep = ({ steps }: Rules, change: string): string | undefined =>
+  Object.keys(steps).find((name) => steps[name]?.change.includes(change) && steps[name].change.includes("link"));
+
+export const canMarkDeaths = (rules: Rules): boolean => findStep(rules, `add ${deceasedKind}`) !== undefined;
+
+export const recordsDeaths = ({ fields }: Rules): boolean => dateOfDeathField in fields && "date-of-birth" in fields;
+
+export const linkTargetOf = ({ register, number }: RecordState): string => `${register}/${number}`;
+
+const linksTo = ({ change }: Step, target: string): boolean =>
+  change.some((item) => item.verb === "link" && item.record === target);
+
+async function readIdentity(context: ReadContext, record: RecordState): Promise<ComparedValue[]> {
+  const fields = record.fields.filter(({ name }) => isPersonalField(name));
+  const digests = fields.map(({ digest }) => digest);
+  return toComparedValues(fields, await (await context.loadSecrets()).decryptAll(digests, undefined, [record]));
+}
+
+/**
+ * The register's records that have this record's name and date of birth today. So an adopted person is found by the
+ * new name only, and no proposal leads to a sealed one. `isComplete` is false while the register is still being read.
+ */
+export async function findSamePerson(
+  context: ReadContext,
+  register: string,
+  record: RecordState,
+): Promise<{ readonly records: RecordState[]; readonly isComplete: boolean }> {
+  const identity = await readIdentity(context, record);
+  if (identity.length < 2) return { records: [], isComplete: true };
+  const found = await context.duplicateIndex.find(register, identity);
+  const isComplete = !("knownItems" in found);
+  const records: RecordState[] = [];
+  for (const candidate of await context.reader.readIntactRecords(register, isComplete ? found : found.knownItems)) {
+    const values = await readIdentity(context, candidate);
+    if (identity.every((own) => values.some((value) => areAlike(own, value)))) records.push(candidate);
+  }
+  return { records, isComplete };
+}
+
+/** The births whose mark was made because of this death, each with that entry's id. */
+async function findMarks(context: ReadContext, register: string, target: string) {
+  const { searchIndex, reader } = context;
+  const entries = searchIndex.find([[exactRange(linkKey(target))]], { maxCount: maxItems });
+  const steps = (await searchIndex.readStepsAt(entries)).filter(({ parsedStep }) => parsedStep.register === register);
+  const births = await reader.readIntactRecords(
+    register,
+    steps.flatMap(({ parsedStep }) => recordsOf(parsedStep)),
+  );
+  return births.flatMap((birth) =>
+    birth.entries
+      .filter(({ kind, id }) => kind === deceasedKind && steps.some(({ number }) => id.startsWith(`${number}.`)))
+      .map(({ id }) => ({ birth, id })),
+  );
+}
+
+/**
+ * Call `SearchIndex.catchUpFully` first.
+ * @param matches the births of the same person, from `findSamePerson`
+ * @param pending the register's pending applications
+ */
+export async function planProposals(
+  context: ReadContext,
+  register: string,
+  death: RecordState,
+  matches: readonly RecordState[],
+  pending: readonly RegisterApplication[],
+): Promise<DeathPlan> {
+  const { ruleBook, reader } = context;
+  const { rules } = ruleBook.current(register);
+  const target = linkTargetOf(death);
+  const isInForce = legalForceOf(ruleBook.current(death.register).rules, death.state) === "full";
+  const marks = await findMarks(context, register, target);
+  const unmarkedBirths = matches.filter(({ entries }) => !entries.some(({ kind }) => kind === deceasedKind));
+  const changes: Omit<Proposal, "name">[] = isInForce
+    ? (marks.length > 0 ? [] : unmarkedBirths).map((birth) => ({ birth, change: { verb: "add", kind: deceasedKind } }))
+    : marks.map(({ birth, id }) => ({ birth, change: { verb: "end", entry: id } }));
+  const name = findStep(rules, `${isInForce ? "add" : "end"} ${deceasedKind}`) ?? "";
+  const wanted = changes.filter(({ birth }) => rules.steps[name]?.from.includes(birth.state));
+  const notaryKeys = ruleBook.history(register).flatMap((file) => file.rules.officials["keeper"] ?? []);
+  const isProposal = ({ step }: RegisterApplication): boolean =>
+    notaryKeys.includes(step.applicant) && linksTo(step, target);
+  const missing: Proposal[] = [];
+  let isOpen = false;
+  for (const proposal of wanted) {
+    const { knownItems } = await reader.listApplications(register, { record: proposal.birth.number }, maxItems);
+    const earlier = knownItems.filter((application) => isProposal(application) && application.step.name === name);
+    // A proposal that has lapsed, or that a change of rules has ended, is made again. A registrar's decision stands.
+    if (earlier.some(({ state, code }) => state === "registered" || code.startsWith("REFUSED_BY_"))) continue;
+    isOpen = true;
+    if (!earlier.some(isPending)) missing.push({ ...proposal, name });
+  }
+  const isWanted = ({ step }: RegisterApplication): boolean =>
+    step.name === name && wanted.some(({ birth }) => birth.number === step.record);
+  const obsolete = pending.filter((item) => item.state === "waiting" && isProposal(item) && !isWanted(item));
+  return { missing, obsolete, isOpen };
+}

@@ -1,0 +1,120 @@
+// A registered death proposes the mark "deceased" on the matching birth.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import type { OldRecord } from "@attestry/core/client";
+import { eventually } from "../../../../../ledger/test-kit/chain.ts";
+import { findingsOf } from "../../../../test-kit/backup.ts";
+import { startTestServer } from "../../../../test-kit/notary.ts";
+import { createPeople } from "../../../../test-kit/registers/county.ts";
+import { appointVitalOfficials, vitalOfficeAt } from "../../../../test-kit/registers/vital.ts";
+
+const people = createPeople();
+const { clerk, officer } = people;
+const identityOf = (name: string, born = "1950-04-01") => ({ name, "date-of-birth": born });
+const oldRecord = (number: string, fields: Record<string, string>): OldRecord => ({ number, holders: [], fields });
+const oldDeath = (number: string, name: string, born?: string): OldRecord =>
+  oldRecord(number, { ...identityOf(name, born), "date-of-death": "2020-01-01" });
+
+async function openOffice(t: TestContext, data?: string) {
+  const server = await startTestServer(t, { registers: ["births", "deaths"], ...(data && { data }) });
+  const office = vitalOfficeAt(server, people);
+  if (data === undefined) await appointVitalOfficials(office, people);
+  const listWaiting = async () => (await office.admin.applications("births", { state: "waiting" })).applications;
+  return {
+    ...office,
+    server,
+    listWaiting,
+    /** Waits until exactly these proposals are pending, and returns the number of the first. */
+    async awaitProposals(...expected: string[]): Promise<number> {
+      const describe = ({ name, record }: { name: string; record: string }): string => `${name} ${record}`;
+      const waiting = await eventually(
+        listWaiting,
+        (all) => all.map(describe).sort().join() === expected.toSorted().join(),
+      );
+      return waiting.find((application) => describe(application) === expected[0])?.application ?? 0;
+    },
+    isMarked: async (number: string) =>
+      (await office.admin.record("births", number)).entries.some(({ kind }) => kind === "deceased"),
+  };
+}
+
+test("deaths propose marks, which a registrar confirms or dismisses", async (t) => {
+  let office = await openOffice(t);
+  const names = {
+    B1: "Ana Diaz",
+    B2: "John Smith",
+    B3: "John Smith",
+    B4: "Zelda Quist",
+    B5: "Cy Young",
+    B6: "Di Ross",
+  };
+  const records = Object.entries(names).map(([number, name]) => oldRecord(number, identityOf(name)));
+  await office.admin.importRecords("births", { records });
+
+  await t.test("one match is proposed; another name or another day is none", async () => {
+    await office.registerDeath("D8", identityOf("Nobody Known"));
+    await office.registerDeath("D9", identityOf("Cy Young", "1950-04-02"));
+    await office.registerDeath("D1", identityOf("DIAZ, Ana"));
+    const proposal = await office.awaitProposals("mark-deceased B1");
+    assert.equal(await office.isMarked("B1"), false);
+    await office.approve("births", proposal, officer);
+    assert.equal(await office.isMarked("B1"), true);
+  });
+
+  await t.test("of several matches each names the other, and confirming one withdraws the rest", async () => {
+    await office.registerDeath("D2", identityOf("John Smith"));
+    const proposal = await office.awaitProposals("mark-deceased B3", "mark-deceased B2");
+    const { warnings } = await office.admin.application("births", proposal);
+    assert.deepEqual(
+      warnings?.flatMap((warning) => warning.records),
+      ["B2"],
+    );
+    await office.approve("births", proposal, officer);
+    await office.awaitProposals();
+    assert.equal(await office.isMarked("B2"), false);
+  });
+
+  await t.test("an adopted person is found by the new name, and never by the sealed one", async () => {
+    await office.adopt("B4", { name: "Eva Lund" });
+    await office.registerDeath("D3", identityOf("Zelda Quist"));
+    await office.registerDeath("D4", identityOf("Eva Lund"));
+    const proposal = await office.awaitProposals("mark-deceased B4");
+    await office.admin.refuse("births", proposal, "Somebody else");
+  });
+
+  await t.test("a restart loses no death, and repeats no dismissed proposal", async () => {
+    await office.admin.importRecords("deaths", { records: [oldDeath("D5", "Cy Young")] });
+    await office.server.close();
+    office = await openOffice(t, office.server.data);
+    await office.awaitProposals("mark-deceased B5");
+  });
+
+  await t.test("a revoked death withdraws its proposal, or proposes to remove the mark", async () => {
+    for (const number of ["D5", "D1"]) await office.take({ about: ["deaths", number, "revoke"] }, clerk, officer);
+    await office.approve("births", await office.awaitProposals("unmark-deceased B1"), officer);
+    assert.equal(await office.isMarked("B1"), false);
+  });
+
+  await t.test("a birth that is imported after its death is proposed too", async () => {
+    await office.admin.importRecords("births", { records: [oldRecord("B8", identityOf("Nobody Known"))] });
+    await office.awaitProposals("mark-deceased B8");
+  });
+
+  await office.server.close();
+  assert.deepEqual(await findingsOf({ data: office.server.data }), []);
+});
+
+test("imported deaths come 25 at a time, and today's death does not wait behind them", async (t) => {
+  const office = await openOffice(t);
+  const days = Array.from({ length: 28 }, (_, index) => `1950-01-${String(index + 1).padStart(2, "0")}`);
+  await office.admin.importRecords("births", {
+    records: days.map((day) => oldRecord(day, identityOf("Ana Diaz", day))),
+  });
+  await office.admin.importRecords("deaths", { records: days.slice(1).map((day) => oldDeath(day, "Ana Diaz", day)) });
+  await eventually(office.listWaiting, ({ length }) => length >= 25);
+  await office.registerDeath("D1", identityOf("Ana Diaz", days[0]));
+  const waiting = await eventually(office.listWaiting, (all) => all.some(({ record }) => record === days[0]));
+  assert.equal(waiting.length, 26);
+  for (const { application } of waiting.slice(0, 2)) await office.approve("births", application, officer);
+  await eventually(office.listWaiting, ({ length }) => length === 25);
+});

@@ -1,0 +1,128 @@
+/**
+ * A record's sealed past. An adoption puts new facts under the record's own number, so that to outsiders it looks like a
+ * correction. All that came before is then hidden from everybody, until a court opens it by a step of its own.
+ */
+import { isSealed, opensOriginal, sealsOriginal, seesSealed } from "@attestry/core/internal/register";
+import { deadline, hidesLink, partyOf, type RecordState, type Rules } from "@attestry/core/register";
+import { signersOf } from "../../applications/approvals.ts";
+import type { RegisterApplication } from "../../store/state/application-state.ts";
+import type { HistoryStep } from "../../store/state/prove-history.ts";
+import type { ReadContext } from "../../store/state/register-context.ts";
+import { placeholderParty } from "./placeholder-step.ts";
+import type { Viewer } from "./viewer.ts";
+import { isSealedFrom, namesAnyParty, viewerGrantsOf } from "./viewer-grants.ts";
+
+type SealContext = Pick<ReadContext, "reader" | "ruleBook">;
+
+/** The name under which a step is shown that the viewer may not know. */
+const hiddenStepName = "change";
+
+/** A step is judged by the rules under which it was made, so that no later change of rules opens an original. */
+function ruleOf({ ruleBook }: SealContext, { parsedStep: { register, rules: hash, name } }: HistoryStep) {
+  return ruleBook.history(register).find(({ rules }) => rules.hash === hash)?.rules.steps[name];
+}
+
+/** Whether any record of the register may have a sealed original. */
+export function maySealOriginals({ ruleBook }: SealContext, register: string): boolean {
+  return ruleBook.history(register).some(({ rules }) => Object.values(rules.steps).some(sealsOriginal));
+}
+
+/** The positions of the steps that sealed what came before them. Earlier rules closed the record, and opened another. */
+export function findSeals(context: SealContext, record: RecordState, history: readonly HistoryStep[]): number[] {
+  if (!maySealOriginals(context, record.register)) return [];
+  const isWholeSealed = isSealed(context.ruleBook.current(record.register).rules, record);
+  return history.flatMap((step, index) => {
+    const rule = ruleOf(context, step);
+    return sealsOriginal(rule) || (isWholeSealed && rule !== undefined && hidesLink(rule)) ? index : [];
+  });
+}
+
+/** @throws UNAVAILABLE_MISMATCH */
+export async function hasSealedOriginal(context: SealContext, record: RecordState): Promise<boolean> {
+  if (record.version === 1 || !maySealOriginals(context, record.register)) return false;
+  return findSeals(context, record, await context.reader.readSteps(record.register, record.number)).length > 0;
+}
+
+/**
+ * The record's steps, for showing and searching. A sealed step keeps its place, its times and its name, and has nothing
+ * else. The steps that seal or open lose their names too.
+ * @throws UNAVAILABLE_MISMATCH
+ */
+export async function readShownSteps(context: SealContext, record: RecordState): Promise<readonly HistoryStep[]> {
+  const history = await context.reader.readSteps(record.register, record.number);
+  if (!maySealOriginals(context, record.register)) return history;
+  const seals = findSeals(context, record, history);
+  return history.map((step, index) => {
+    if (seals.includes(index) || opensOriginal(ruleOf(context, step))) return toEmptyStep(step, hiddenStepName);
+    return index < (seals.at(-1) ?? 0) ? toEmptyStep(step, step.parsedStep.name) : step;
+  });
+}
+
+function toEmptyStep({ parsedStep, registeredStep, ...stored }: HistoryStep, name: string): HistoryStep {
+  const { register, rules, record, version, at } = parsedStep;
+  return {
+    ...stored,
+    step: new Uint8Array(),
+    registeredStep: { step: new Uint8Array(), approvals: [], orders: [], entered: registeredStep.entered },
+    parsedStep: {
+      register,
+      rules,
+      record,
+      version,
+      at,
+      name,
+      change: [],
+      instruments: [],
+      applicant: placeholderParty,
+    },
+  };
+}
+
+/**
+ * `hidden`: the application does not exist for the viewer. `signed`: they signed the step that seals or opens, and see it
+ * without its documents. `opened`: they are of a court that has opened the original, and read all of it.
+ */
+export type SealedAccess = "hidden" | "signed" | "opened";
+
+/** Undefined if no seal covers the application. @throws UNAVAILABLE_MISMATCH */
+export async function findSealedAccess(
+  context: SealContext & Pick<ReadContext, "now">,
+  rules: Rules,
+  viewer: Viewer,
+  application: RegisterApplication,
+): Promise<SealedAccess | undefined> {
+  const { register, number, step, state, time, approvals } = application;
+  // Whoever applies on a record that they cannot see must not learn from their own application that it is sealed.
+  const isOwn = namesAnyParty(step, viewer.parties);
+  if (!maySealOriginals(context, register) || (isOwn && state === "received")) return undefined;
+  const record = await context.reader.readRecord(register, step.record);
+  if (record === undefined || record.version === 1) return undefined;
+  const history = await context.reader.readSteps(register, record.number);
+  const seals = findSeals(context, record, history);
+  const position = history.findIndex((candidate) => candidate.number === number);
+  const isOpening = history.some(
+    (candidate) => candidate.number === number && opensOriginal(ruleOf(context, candidate)),
+  );
+  const lastSeal = seals.at(-1) ?? -1;
+  const isBeforeSeal = step.version <= lastSeal && time <= (history[lastSeal]?.registeredStep.entered ?? 0);
+  if (!isOpening && !isBeforeSeal) return !isOwn && isSealedFrom(rules, viewer, record) ? "hidden" : undefined;
+  if (lastSeal >= 0 && hasOpened(context, rules, viewer, history.slice(lastSeal))) return "opened";
+  const hasSigned = signersOf(approvals).some((party) => viewer.parties.includes(party));
+  return hasSigned && (isOpening || seals.includes(position)) ? "signed" : "hidden";
+}
+
+/** An opening holds for the key that signed it, while that key sees sealed records, and for the step's working days. */
+function hasOpened(
+  context: SealContext & Pick<ReadContext, "now">,
+  rules: Rules,
+  viewer: Viewer,
+  stepsSinceSeal: readonly HistoryStep[],
+): boolean {
+  return stepsSinceSeal.some((step) => {
+    const rule = ruleOf(context, step);
+    const { approvals, entered } = step.registeredStep;
+    if (!opensOriginal(rule) || context.now() > deadline(entered, rule?.days ?? 0, rules.holidays)) return false;
+    const parties = approvals.map(({ key }) => partyOf(key)).filter((party) => viewer.parties.includes(party));
+    return seesSealed(viewerGrantsOf(rules, { roles: [], parties }));
+  });
+}

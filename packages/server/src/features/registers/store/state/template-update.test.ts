@@ -1,0 +1,67 @@
+// Every released version of every template, brought up to today's.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { checkProfile, parseProfile, renameRules } from "@attestry/core/internal/register";
+import { checkContinuity, parseRules } from "@attestry/core/register";
+import { omitDefaultMembers } from "./default-members.ts";
+import { loadTemplateHistories } from "./released-templates.ts";
+import { findTemplateOrigin, withTemplateWords } from "./template-update.ts";
+
+/** The origin of a register that has had these rule files. */
+function originOf(...texts: string[]) {
+  const files = texts.map((text, entryIndex) => ({ text, entryIndex, rules: parseRules(text) }));
+  return findTemplateOrigin({ current: () => files.at(-1) ?? assert.fail(), history: () => files }, "any");
+}
+
+const edit = (text: string, members: object): string => JSON.stringify({ ...JSON.parse(text), ...members });
+const ledger = { chainId: 1, contract: `0x${"1".repeat(40)}` };
+
+for (const { shipped, releasedRules, releasedProfiles, changes } of loadTemplateHistories())
+  test(`${shipped.name}: each released rule file becomes today's, under any name and on a ledger`, () => {
+    const today = parseRules(shipped.rules);
+    assert.equal(originOf(omitDefaultMembers(shipped.rules))?.pendingRules, undefined);
+    if (originOf(releasedRules[0] ?? "")?.pendingRules) assert.ok(changes.length > 0, "changes.json says what is new");
+    for (const released of releasedRules) {
+      const logged = omitDefaultMembers(released);
+      // Only the newest release is renamed, since the first ones had no templates to copy.
+      const text = edit(released === releasedRules[0] ? renameRules(logged, "own") : logged, { ledger });
+      const { text: updatedText = text, conflicts = [] } = originOf(text)?.pendingRules ?? {};
+      const updated = parseRules(updatedText);
+      assert.deepEqual(conflicts, []);
+      for (const member of ["steps", "entries", "fields", "visibility", "certificates", "expires"] as const)
+        assert.deepEqual(updated[member], today[member], member);
+      checkContinuity(parseRules(text), updated);
+      assert.equal(originOf(text, updatedText)?.pendingRules, undefined, "it is offered once");
+    }
+    for (const released of releasedProfiles) {
+      const profile = parseProfile(
+        withTemplateWords({ shipped, releasedRules, releasedProfiles, changes }, released, today),
+      );
+      checkProfile(profile, today);
+      assert.deepEqual(profile.steps, parseProfile(shipped.profile).steps);
+      assert.deepEqual(profile.fees, parseProfile(released).fees, "an update charges nothing new");
+    }
+  });
+
+test("the office's own rules stay, also those that it changes after the update", () => {
+  const births = loadTemplateHistories().find(({ shipped }) => shipped.name === "births");
+  const released = births?.releasedRules[0] ?? "";
+  const { steps, officials } = JSON.parse(released);
+  const officer = ["a".repeat(64)];
+  const ownAdoption = { from: ["registered"], needs: ["senior"], change: ["set note"] };
+  const own = edit(released, {
+    days: 5,
+    officials: { ...officials, officer },
+    steps: { ...steps, reinstate: undefined, adopt: ownAdoption },
+  });
+  const { text = "", conflicts } = originOf(released, own)?.pendingRules ?? {};
+  const updated = parseRules(text);
+  assert.deepEqual(conflicts, [["steps", "adopt"]]);
+  assert.equal(updated.days, 5);
+  assert.deepEqual(updated.officials["officer"], officer);
+  assert.equal(updated.steps["reinstate"], undefined);
+  assert.deepEqual(updated.steps["adopt"]?.change, ["set note"]);
+  assert.ok(updated.steps["mark-deceased"]);
+  const trimmed = edit(text, { steps: { ...JSON.parse(text).steps, "mark-deceased": undefined } });
+  assert.equal(originOf(released, own, text, trimmed)?.pendingRules, undefined);
+});

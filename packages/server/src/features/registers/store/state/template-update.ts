@@ -1,0 +1,131 @@
+/**
+ * Compares a register's rules and profile with today's version of the template that it began with. Nothing is stored:
+ * the answer follows from the rule files in the log, and from the files that come with Attestry.
+ */
+import { ifValid } from "@attestry/core/internal/fallback";
+import {
+  checkProfile,
+  countDifferences,
+  type JsonObject,
+  mergeTemplate,
+  parseProfile,
+} from "@attestry/core/internal/register";
+import { parseRules, type Rules } from "@attestry/core/register";
+import { loadTemplateHistories, type TemplateHistory } from "./released-templates.ts";
+import type { RuleBook, RuleFile } from "./rule-book.ts";
+
+/** The template that a register began with. */
+export interface TemplateOrigin {
+  readonly template: TemplateHistory;
+  /** Whether it began with other rules than the template has today. */
+  readonly isFromEarlierVersion: boolean;
+  /** Undefined once the register has had the template's new rules. */
+  readonly pendingRules: MergedRules | undefined;
+}
+
+export interface MergedRules {
+  /** The rule file in force with the template's changes. The office's own changes may make it contradict itself. */
+  readonly text: string;
+  /** The places in which the office's own change stays, though the template has changed them too. */
+  readonly conflicts: readonly (readonly string[])[];
+}
+
+/** The members of a rule file that belong to one register, and never come from a template. */
+const ownRuleMembers: readonly string[] = ["register", "version", "names", "page", "ledger", "approvals"];
+/** The members of a profile that charge, publish, refuse or certify something. Only the office changes these. */
+const ownProfileMembers: readonly string[] = ["register", "fees", "access", "comparisons", "papers", "stamp"];
+
+const omitMembers = (file: JsonObject, names: readonly string[]): JsonObject =>
+  Object.fromEntries(Object.entries(file).filter(([name]) => !names.includes(name)));
+
+/** The rules without their office holders. A notary leaves out members that only state a default, so these are stated. */
+function toComparable(text: string): JsonObject {
+  const { visibility, certificates, officials } = parseRules(text);
+  const offices = Object.fromEntries(Object.keys(officials).map((office) => [office, []]));
+  const stated = JSON.parse(JSON.stringify({ visibility, certificates, officials: offices }));
+  return { ...omitMembers(JSON.parse(text), ownRuleMembers), ...stated };
+}
+
+/** Of equally close candidates, the first. */
+function findClosest<T>(candidates: readonly T[], distanceOf: (candidate: T) => number): T | undefined {
+  const distances = candidates.map(distanceOf);
+  return candidates[distances.indexOf(Math.min(...distances))];
+}
+
+/** Undefined if the template would change nothing. */
+function mergeRules({ shipped, releasedRules }: TemplateHistory, text: string): MergedRules | undefined {
+  const own = toComparable(text);
+  const base = findClosest(releasedRules.map(toComparable), (candidate) => countDifferences(candidate, own));
+  if (base === undefined) return undefined;
+  const { merged, conflicts } = mergeTemplate({ base, shipped: toComparable(shipped.rules), own }, "append");
+  const changedMembers = [...new Set([...Object.keys(own), ...Object.keys(merged)])].filter(
+    (name) => countDifferences(own[name], merged[name]) > 0,
+  );
+  if (changedMembers.length === 0) return undefined;
+  const file = {
+    ...omitMembers(JSON.parse(text), ["approvals"]),
+    ...Object.fromEntries(changedMembers.map((name) => [name, merged[name]])),
+    officials: { ...(merged["officials"] as JsonObject), ...parseRules(text).officials },
+  };
+  return { text: `${JSON.stringify(file, undefined, 2)}\n`, conflicts };
+}
+
+/** A register of any name comes from a template if it began with all of that template's states, and most of its steps. */
+function findOrigin(files: readonly RuleFile[]): TemplateOrigin | undefined {
+  const [firstFile] = files;
+  const currentFile = files.at(-1);
+  if (firstFile === undefined || currentFile === undefined) return undefined;
+  const { states, steps } = firstFile.rules;
+  const isRelated = (text: string): boolean => {
+    const rules = parseRules(text);
+    const stepNames = Object.keys(rules.steps);
+    const sharedSteps = stepNames.filter((name) => Object.hasOwn(steps, name));
+    return rules.states.every((state) => states.includes(state)) && 2 * sharedSteps.length > stepNames.length;
+  };
+  const candidates = loadTemplateHistories().flatMap((template) =>
+    [template.shipped.rules, ...template.releasedRules].filter(isRelated).map((text) => ({ template, text })),
+  );
+  const first = toComparable(firstFile.text);
+  const closest = findClosest(candidates, ({ text }) => countDifferences(toComparable(text), first));
+  if (closest === undefined) return undefined;
+  const { template } = closest;
+  if (closest.text === template.shipped.rules)
+    return { template, isFromEarlierVersion: false, pendingRules: undefined };
+  // What the office takes out after an update is its own change, and is not offered again.
+  const distinctFiles = new Map(files.map(({ rules, text }) => [rules.ownRules, text]));
+  const wasUpdated = [...distinctFiles.values()].some((text) => mergeRules(template, text) === undefined);
+  return {
+    template,
+    isFromEarlierVersion: true,
+    pendingRules: wasUpdated ? undefined : mergeRules(template, currentFile.text),
+  };
+}
+
+const originsByRules = new WeakMap<RuleFile, TemplateOrigin | undefined>();
+
+/** Undefined for a register that began with no template. @throws as `RuleBook.current` */
+export function findTemplateOrigin(
+  ruleBook: Pick<RuleBook, "current" | "history">,
+  register: string,
+): TemplateOrigin | undefined {
+  const currentFile = ruleBook.current(register);
+  if (!originsByRules.has(currentFile)) originsByRules.set(currentFile, findOrigin(ruleBook.history(register)));
+  return originsByRules.get(currentFile);
+}
+
+/** The profile with the template's new words. It stays as it is if it has them, or if they do not fit the rules. */
+export function withTemplateWords({ shipped, releasedProfiles }: TemplateHistory, text: string, rules: Rules): string {
+  const wordsOf = (profile: string): JsonObject => omitMembers(JSON.parse(profile), ownProfileMembers);
+  const own = wordsOf(text);
+  const base = findClosest([shipped.profile, ...releasedProfiles].map(wordsOf), (candidate) =>
+    countDifferences(candidate, own),
+  );
+  const { merged } = mergeTemplate({ base: base ?? own, shipped: wordsOf(shipped.profile), own }, "shipped");
+  if (countDifferences(merged, own) === 0) return text;
+  const mergedText = `${JSON.stringify({ ...omitMembers(JSON.parse(text), Object.keys(own)), ...merged })}\n`;
+  const checkMerged = (): string => {
+    checkProfile(parseProfile(mergedText), rules);
+    return mergedText;
+  };
+  return ifValid(checkMerged) ?? text;
+}
