@@ -69,7 +69,7 @@ async function exportAll({ output }: CommandContext, options: ReadingOptions, fo
       ? sanitize(
           `The export is complete. Open README.html in ${quotePath(folder)} before you pass it on: it holds closed records.`,
         )
-      : "The export is NOT complete. The notary's operator can mend damage with attestry repair. Then run this command again.",
+      : "The export is NOT complete. If anything is damaged or missing, the notary's operator can mend it with attestry repair. Then run this command again.",
   );
   return isComplete ? 0 : 1;
 }

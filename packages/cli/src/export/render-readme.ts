@@ -67,8 +67,8 @@ ${renderStatus(status)}
 
 <h2>What you must not publish</h2>
 <p class="warning">This folder holds records that are closed to the public, and it is not encrypted.</p>
-<p>Publish a row of a table only if its column <code>public</code> says <code>yes</code>. Publish a stored file only if every row that
-names it in <code>images.csv</code> says so. Treat everything else as closed, including every table without that column. The column
+<p>Publish a row of a table only if its column <code>public</code> says <code>yes</code>. Publish a stored file only if <code>images.csv</code>
+names it, and says <code>yes</code> in each row that does. Treat everything else as closed, including every table without that column. The column
 <code>closed</code> in <code>records.csv</code> says why a record is not wholly public:</p>
 <table>
 <tr><th scope="row">register<td>The register's rules close its records, or the names in them.
