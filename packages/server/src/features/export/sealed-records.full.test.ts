@@ -1,19 +1,21 @@
-// Tests what an export has of sealed and imported records.
+// Tests what an export has of sealed and imported records, for ordinary staff and for a court.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startTestServer } from "../../../test-kit/notary.ts";
-import { tokenWith } from "../../../test-kit/register.ts";
-import { countyAt } from "../../../test-kit/registers/county.ts";
+import { type Person, passOf, tokenWith } from "../../../test-kit/register.ts";
+import { createPeople } from "../../../test-kit/registers/county.ts";
 import { openCourt } from "../../../test-kit/registers/court.ts";
+import { appointVitalOfficials, daysAgo, vitalOfficeAt } from "../../../test-kit/registers/vital.ts";
 import type { ExportPart } from "./export-page.ts";
 
 test("an export shows sealed records only to those whom the register's view shows them, and marks them", async (t) => {
   const server = await startTestServer(t);
   const token = await tokenWith(server, "custodian", "registrar");
   /** The texts of the export's files, by their paths. */
-  async function readExport(): Promise<Map<string, string>> {
+  async function readExport(official?: Person): Promise<Map<string, string>> {
     const texts = new Map<string, string>();
-    const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+    const pass = official && { "x-attestry-pass": await passOf(server, official) };
+    const headers = { authorization: `Bearer ${token}`, "content-type": "application/json", ...pass };
     let cursor: string | undefined;
     do {
       const response = await fetch(`${server.url}/v1/export`, {
@@ -34,12 +36,16 @@ test("an export shows sealed records only to those whom the register's view show
   const rowsOf = (texts: ReadonlyMap<string, string>, table: string, text: string): string[] =>
     (texts.get(`tables/${table}.csv`) ?? "").split("\r\n").filter((row) => row.includes(text));
 
-  await countyAt(server).admin.importRecords("land", {
+  const people = createPeople();
+  const office = vitalOfficeAt(server, people);
+  await appointVitalOfficials(office, people);
+  await office.admin.importRecords("land", {
     records: [{ number: "7", holders: [{ name: "Old Owner", share: [1, 1] }], parcels: [{ number: "p7" }] }],
   });
   const court = await openCourt(server);
   await court.enter("PO-1", { petitioner: "Sealed Petitioner" });
   await court.take("PO-1", "seal-record", { change: [{ verb: "add", kind: "seal" }] });
+  await office.registerBirth("B1", { name: "Zelda Quist", "date-of-birth": daysAgo(30), mother: "Yara Quist" });
 
   const before = await readExport();
   assert.deepEqual(rowsOf(before, "problems", "register "), []);
@@ -47,4 +53,18 @@ test("an export shows sealed records only to those whom the register's view show
   assert.match(rowsOf(before, "records", "PO-1")[0] ?? "", /sealed,/);
   assert.match(rowsOf(before, "fields", "Sealed Petitioner").join(), /,no$/);
   assert.match(rowsOf(before, "images", "PO-1")[0] ?? "", /,document,.*\.pdf,no$/);
+
+  await office.adopt("B1", { name: "Ana Diaz", mother: "Ines Diaz" });
+  for (const texts of [await readExport(), await readExport(people.judge)]) {
+    assert.doesNotMatch([...texts.values()].join(), new RegExp(`Quist|${people.mother.party}`));
+    assert.match(rowsOf(texts, "records", "B1")[0] ?? "", /,register[ ,]/);
+    assert.match(rowsOf(texts, "problems", "births").join(), /^sealed,births,,/);
+  }
+
+  await office.take({ about: ["births", "B1", "open-original"] }, people.clerk, people.judge);
+  const opened = await readExport(people.judge);
+  assert.deepEqual(rowsOf(opened, "problems", "births"), []);
+  assert.match(rowsOf(opened, "field-history", "Yara Quist").join(), /,no$/);
+  assert.match(rowsOf(opened, "records", "B1")[0] ?? "", /sealed,/);
+  assert.doesNotMatch([...(await readExport()).values()].join(), /Quist/);
 });
