@@ -3,8 +3,7 @@
  * correction. All that came before is then hidden from everybody, until a court opens it by a step of its own.
  */
 import { isSealed, opensOriginal, sealsOriginal, seesSealed } from "@attestry/core/internal/register";
-import { deadline, hidesLink, partyOf, type RecordState, type Rules } from "@attestry/core/register";
-import { signersOf } from "../../applications/approvals.ts";
+import { deadline, hidesLink, partyOf, type RecordState, type Rules, readApproval } from "@attestry/core/register";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
 import type { HistoryStep } from "../../store/state/prove-history.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
@@ -107,7 +106,7 @@ export async function findSealedAccess(
   const isBeforeSeal = step.version <= lastSeal && time <= (history[lastSeal]?.registeredStep.entered ?? 0);
   if (!isOpening && !isBeforeSeal) return !isOwn && isSealedFrom(rules, viewer, record) ? "hidden" : undefined;
   if (lastSeal >= 0 && hasOpened(context, rules, viewer, history.slice(lastSeal))) return "opened";
-  const hasSigned = signersOf(approvals).some((party) => viewer.parties.includes(party));
+  const hasSigned = approvals.some((approval) => viewer.parties.includes(partyOf(readApproval(approval).key)));
   return hasSigned && (isOpening || seals.includes(position)) ? "signed" : "hidden";
 }
 
