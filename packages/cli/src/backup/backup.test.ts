@@ -75,7 +75,7 @@ test("after a restore from a backup that lacks the newest entries", async (t) =>
       assert.match(await reopen("--confirm", "access"), /^Repeat what was done.*--confirm all/s);
       assert.match(await reopen("--confirm", "all"), /The notary is open/);
       const again = await run(["resubmit", "scans", "--server", url], { home });
-      assert.match(again.stdout, /lost.proof: entry 8\n.*1 registered again, 1 there already, 0 refused/);
+      assert.match(again.stdout, /lost.proof: entry 9\n.*1 registered again, 1 there already, 0 refused/);
       const proof = readProof(join(home, "scans/lost"));
       const relation = relationTo(proof, "revokes", "a mistake");
       await createNotaryClient({ url }).register([await statement({ issuer: "the clerk", relation })]);

@@ -62,7 +62,7 @@ test("the page lists who would come back, ends them again, and reopens the notar
   await page.getByText("The notary is open.").waitFor();
   await search();
 
-  await visitor.goto(`${copy.url}/verify?entry=0&lang=en`);
-  await visitor.getByText("Details", { exact: true }).click();
+  await visitor.goto(`${copy.url}/?entry=0&lang=en`);
+  await visitor.locator(".details > summary").click();
   await visitor.getByText("It has confirmed that its staff did the lost work again.").waitFor();
 });
