@@ -268,6 +268,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
     runDue,
     async close() {
       stopping.abort(new AttestryError("UNAVAILABLE_SERVER", "The notary is stopping. Send the export again."));
+      // harmless: awaited elsewhere; whoever started a night gets its error.
       await Promise.allSettled([...running, ...schedules.map((schedule) => schedule.stop())]);
       await registerTargets.close();
     },

@@ -100,11 +100,13 @@ function createSteps(rules: Rules, definition: FeedDefinition): Record<string, o
     const from = states.filter(
       (state) => state !== to && ownSteps.some((step) => step.to === to && step.from.includes(state)),
     );
-    addStep("entry", to === defaultState ? undefined : to, {
-      from: ["none"],
-      to,
-      change: opening,
-    });
+    // A state in which a record can be opened no longer counts as final.
+    if (to !== rules.states.at(-1) || legalForceOf(rules, to) !== "none" || rules.valid.length > 0)
+      addStep("entry", to === defaultState ? undefined : to, {
+        from: ["none"],
+        to,
+        change: opening,
+      });
     addStep("correction", to, { from, to, change });
     addStep("change", to, { from: fullStates.includes(to) ? [...from, removedState] : from, to, change });
   }

@@ -47,6 +47,7 @@ export async function sentExportRoutes(app: FastifyInstance, { feeds }: FeedRout
         strict,
       ),
       consumes: [exportType],
+      produces: ["application/json"],
     },
     async handler(request, reply) {
       const { params, query } = request;

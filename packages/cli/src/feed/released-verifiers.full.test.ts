@@ -1,0 +1,35 @@
+// Released verifiers accept what a feed has brought, and the papers of its records.
+import assert from "node:assert/strict";
+import { basename } from "node:path";
+import { test } from "node:test";
+import { createCounterClient } from "@attestry/core/client";
+import { findSamples } from "../../../core/test-kit/samples.ts";
+import { browardExport, browardMapping, startFeedOffice, tiffOf, writeExport } from "../../../server/test-kit/feeds.ts";
+import { run, temporaryHome } from "../../test-kit/program.ts";
+import { installVerifier } from "../../test-kit/released-verifier.ts";
+
+const releases = findSamples("released");
+const register = "instruments";
+
+test("released verifiers accept a feed's image, copy and extract", { skip: releases.skip }, async (t) => {
+  const home = temporaryHome(t);
+  const { server, staff, setUp, deliver } = await startFeedOffice(t);
+  await setUp(register, browardMapping);
+  await deliver(register, browardExport([{ number: "101" }]));
+  await deliver(register, browardExport([{ number: "101", grantor: "GALLARDO,DORIS B", isCorrection: true }]));
+  const papers = {
+    "image.tif": tiffOf("101"),
+    "copy.pdf": await createCounterClient(register, { url: server.url }).paper("101", "certified-copy"),
+    "extract.pdf": (await staff.extract(register, "101")).pdf,
+  };
+  writeExport(home, papers);
+  const made = await run(["trust", "new", "--out", "trust.json", "--server", server.url, "--data", server.data], {
+    home,
+  });
+  assert.equal(made.code, 0, made.stderr);
+  const names = Object.keys(papers);
+  for (const archive of releases.list()) {
+    const verdicts = await installVerifier(archive, home)(names, "--server", server.url);
+    assert.deepEqual(verdicts, Object.fromEntries(names.map((name) => [name, "verified"])), basename(archive));
+  }
+});

@@ -1,0 +1,53 @@
+// The conditions under which a night changes a record without a person, or raises one alarm for all.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
+import { alarmKindOf, type ComparedCandidate, type Different, mayPassAsCorrection } from "./apply-export.ts";
+import { isTooMany } from "./raise-alarms.ts";
+import { isOlderExport } from "./take-night.ts";
+
+const item = { record: { number: "1", holders: [] }, files: [], isRemoved: false, fingerprint: "a" };
+const field = { part: "field", name: "price" } as const;
+
+function markedChange(comparison: Partial<Different> = {}): ComparedCandidate {
+  const plain = { kind: "different", version: "1", differences: [field], isEarlierVersion: false } as const;
+  return { item, fingerprint: "a", isCorrection: true, comparison: { ...plain, ...comparison } };
+}
+
+test("a mark excuses changed values, and nothing else", () => {
+  assert.ok(mayPassAsCorrection(markedChange(), false));
+  const others: Record<string, ComparedCandidate> = {
+    "no mark": { ...markedChange(), isCorrection: false },
+    "another file": markedChange({ differences: [field, { part: "file" }] }),
+    "a deletion": { ...markedChange(), item: { ...item, isRemoved: true } },
+    "a removed record that returns": markedChange({ differences: [{ part: "record" }] }),
+    "a signed record": markedChange({ obstacle: "signed" }),
+    "an earlier version": markedChange({ isEarlierVersion: true }),
+    "what shows more": markedChange({ mayDisclose: true }),
+  };
+  for (const [name, candidate] of Object.entries(others)) assert.ok(!mayPassAsCorrection(candidate, false), name);
+  assert.ok(!mayPassAsCorrection(markedChange(), true), "an older export");
+  assert.ok(!mayPassAsCorrection(markedChange(), false, { state: "open" } as StoredAlarm), "an alarm");
+});
+
+test("a changed file names the alarm, whatever else has changed", () => {
+  assert.equal(alarmKindOf(markedChange({ differences: [field, { part: "file" }] })), "file");
+});
+
+test("an export is older by its time, or because it repeats one before the last", () => {
+  const nights = [
+    { state: "taken", digest: "monday", exportedAt: "2026-01-05T02:00:00Z" },
+    { state: "taken", digest: "tuesday", exportedAt: "2026-01-06T02:00:00Z" },
+  ] as StoredNight[];
+  assert.equal(isOlderExport("2026-01-07T02:00:00Z", "wednesday", nights), false);
+  assert.equal(isOlderExport("2026-01-07T02:00:00Z", "tuesday", nights), false);
+  assert.equal(isOlderExport("2026-01-07T02:00:00Z", "monday", nights), true);
+  assert.equal(isOlderExport("2026-01-04T02:00:00Z", "sunday", nights), true);
+});
+
+test("too many differences are more than 200, or more than 20 and a tenth of the records", () => {
+  assert.equal(isTooMany(20, 20), false);
+  assert.equal(isTooMany(21, 200), true);
+  assert.equal(isTooMany(200, 100_000), false);
+  assert.equal(isTooMany(201, 100_000), true);
+});
