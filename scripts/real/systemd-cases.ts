@@ -95,6 +95,8 @@ export const cases: Readonly<Record<string, Case>> = {
   share: {
     title: "it boots without its share, leaves the mount point empty, and uses the share later",
     async run({ guest }) {
+      // A stop that reaches the share leaves a proof there, and the next start then waits for the share.
+      await guest.run("umount /mnt/backup");
       await guest.powerOff();
       await guest.boot();
       await guest.runUntilSuccess(health);
