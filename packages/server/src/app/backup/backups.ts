@@ -95,6 +95,7 @@ export function createBackups({
   const isFollowed = plan?.intervalSeconds !== undefined && notaryOptions.database === undefined;
   let endedJobCount = 0;
   let nextRequestAt = 0;
+  let haveIncrementsFailed = false;
 
   function nextBackupTime(): number | undefined {
     if (plan?.intervalSeconds === undefined || !shouldRunBackups()) return undefined;
@@ -192,12 +193,20 @@ export function createBackups({
         })
       : undefined;
 
-  /** Increments need a snapshot. If they keep failing, a snapshot may succeed, or else its failure raises the alarm. */
+  /**
+   * Asks for a snapshot if increments have none to follow. If they keep failing, a snapshot may succeed, or else its
+   * failure raises the alarm. Once they work again, another snapshot ends that alarm.
+   */
   async function handleIncrement(answer: IncrementAnswer, mayRequestSnapshot: boolean): Promise<void> {
-    const hasFailed = "failure" in answer;
-    if (hasFailed) await onFailure();
-    else if (!answer.needsSnapshot) nextRequestAt = 0;
-    const needsSnapshot = hasFailed ? (increments?.state()?.lagSeconds ?? 0) > maxLagSeconds : answer.needsSnapshot;
+    let needsSnapshot = true;
+    if ("failure" in answer) {
+      await onFailure();
+      needsSnapshot = (increments?.state()?.lagSeconds ?? 0) > maxLagSeconds;
+    } else if (!answer.needsSnapshot) {
+      nextRequestAt = 0;
+      needsSnapshot = haveIncrementsFailed && state().failure !== undefined;
+    }
+    haveIncrementsFailed = "failure" in answer;
     if (!needsSnapshot || !mayRequestSnapshot || now() < nextRequestAt) return;
     nextRequestAt = now() + retryDelaySeconds;
     queuedJobs.add("backup");

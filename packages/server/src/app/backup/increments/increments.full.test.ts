@@ -134,7 +134,8 @@ test("a running notary's changes reach the backup without a new snapshot", async
       assert.equal(existsSync(join(location, "snapshots")), false);
       rmSync(location, { recursive: true });
       renameSync(`${location}.away`, location);
-      await awaitBackup(2);
+      await waitUntil(async () => (await access.backups()).failure === undefined);
+    await awaitBackup(3);
     },
   );
 
@@ -142,14 +143,15 @@ test("a running notary's changes reach the backup without a new snapshot", async
     "nothing is lost if the process that writes increments is killed",
     { skip: skipUnlessLinux },
     async () => {
-      const children = readFileSync(`/proc/${process.pid}/task/${process.pid}/children`, "utf8").trim().split(" ");
+      await waitUntil(async () => (await createAccessClient(server).backups()).running === undefined);
+    const children = readFileSync(`/proc/${process.pid}/task/${process.pid}/children`, "utf8").trim().split(" ");
       const writers = children.filter((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("process"));
       assert.equal(writers.length, 1);
       const stored = await store(3_000_000);
       await waitUntil(() => globSync(`${location}/objects/*/${stored.id}.*`).length > 0);
       process.kill(Number(writers[0]), "SIGKILL");
       await register();
-      const size = await awaitBackup(2);
+      const size = await awaitBackup(3);
       const copy = await restoreCopy();
       assert.deepEqual(copy.problems, []);
       assert.equal(copy.snapshot.treeSize, size);
@@ -161,7 +163,7 @@ test("a running notary's changes reach the backup without a new snapshot", async
     const { size } = server.notary.status.head;
     await server.close();
     assert.deepEqual(globSync("{log,vault,registers}.db-wal", { cwd: data }), []);
-    assert.equal((await restoreCopy({ snapshot: 2 })).stoppedAt, undefined);
+    assert.equal((await restoreCopy({ snapshot: 3 })).stoppedAt, undefined);
     const copy = await restoreCopy();
     assert.equal(copy.snapshot.treeSize, size);
     assert.notEqual(copy.stoppedAt, undefined);
