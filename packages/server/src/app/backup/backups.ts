@@ -95,7 +95,7 @@ export function createBackups({
   const isFollowed = plan?.intervalSeconds !== undefined && notaryOptions.database === undefined;
   let endedJobCount = 0;
   let nextRequestAt = 0;
-  let haveIncrementsFailed = false;
+  let haveIncrementsFailed = true; // they may have, before this start
 
   function nextBackupTime(): number | undefined {
     if (plan?.intervalSeconds === undefined || !shouldRunBackups()) return undefined;
