@@ -37,6 +37,7 @@ test("a running notary's changes reach the backup without a new snapshot", async
   const { server, deed, store, vault } = await startFullNotary(t, { backups });
   const { data } = server;
   await waitUntil(async () => readLastBackupTime(data) !== undefined);
+  const access = createAccessClient({ url: server.url, token: server.token });
   const repository = await openRepository({ location }, "read");
   const awaitBackup = async (snapshot = 1): Promise<number> => {
     const { size } = server.notary.status.head;
@@ -143,7 +144,7 @@ test("a running notary's changes reach the backup without a new snapshot", async
     "nothing is lost if the process that writes increments is killed",
     { skip: skipUnlessLinux },
     async () => {
-      await waitUntil(async () => (await createAccessClient(server).backups()).running === undefined);
+      await waitUntil(async () => (await access.backups()).running === undefined);
     const children = readFileSync(`/proc/${process.pid}/task/${process.pid}/children`, "utf8").trim().split(" ");
       const writers = children.filter((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("process"));
       assert.equal(writers.length, 1);
