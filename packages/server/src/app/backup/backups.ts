@@ -206,7 +206,8 @@ export function createBackups({
       nextRequestAt = 0;
       needsSnapshot = haveIncrementsFailed && state().failure !== undefined;
     }
-    haveIncrementsFailed = "failure" in answer;
+    // While a snapshot runs, its result is not known yet, so the next attempt decides.
+    if (mayRequestSnapshot || "failure" in answer) haveIncrementsFailed = "failure" in answer;
     if (!needsSnapshot || !mayRequestSnapshot || now() < nextRequestAt) return;
     nextRequestAt = now() + retryDelaySeconds;
     queuedJobs.add("backup");
