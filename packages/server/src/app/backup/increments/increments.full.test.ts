@@ -136,7 +136,7 @@ test("a running notary's changes reach the backup without a new snapshot", async
       rmSync(location, { recursive: true });
       renameSync(`${location}.away`, location);
       await waitUntil(async () => (await access.backups()).failure === undefined);
-    await awaitBackup(3);
+      await awaitBackup(3);
     },
   );
 
@@ -145,7 +145,7 @@ test("a running notary's changes reach the backup without a new snapshot", async
     { skip: skipUnlessLinux },
     async () => {
       await waitUntil(async () => (await access.backups()).running === undefined);
-    const children = readFileSync(`/proc/${process.pid}/task/${process.pid}/children`, "utf8").trim().split(" ");
+      const children = readFileSync(`/proc/${process.pid}/task/${process.pid}/children`, "utf8").trim().split(" ");
       const writers = children.filter((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("process"));
       assert.equal(writers.length, 1);
       const stored = await store(3_000_000);
