@@ -16,7 +16,7 @@ export interface IssueExtractProps {
   readonly session: Session;
 }
 
-export function IssueExtract({ words, record: { register, number }, session }: IssueExtractProps): VNode {
+export function IssueExtract({ words, record: { register, number, steps }, session }: IssueExtractProps): VNode {
   const { language } = useShell();
   const { busy, error, run } = useAction();
   const [issuedUrls, setIssuedUrls] = useState<{ readonly pdf: string; readonly proof: string }>();
@@ -29,14 +29,13 @@ export function IssueExtract({ words, record: { register, number }, session }: I
       setIssuedUrls({ pdf: toObjectUrl(pdf, "application/pdf"), proof: toObjectUrl(proof, "application/cose") });
     });
   const { extract } = words;
+  // Staff see every step by its name, unless it is sealed.
+  const hasSealedStep = steps.some((step) => step.name === "change");
   const name = `${register}-${number}`.replaceAll(/[^\p{L}\p{N}.-]+/gu, "-");
   return (
     <>
       {error && (
-        <FailureAlert
-          words={error.data["reason"] === "sealed" ? { errors: { POLICY_FORBIDDEN: extract.sealed } } : words}
-          error={error}
-        />
+        <FailureAlert words={hasSealedStep ? { errors: { POLICY_FORBIDDEN: extract.sealed } } : words} error={error} />
       )}
       <div class="buttons">
         {issuedUrls === undefined ? (

@@ -226,7 +226,6 @@ async function registerExtract(
     throw new AttestryError(
       "POLICY_FORBIDDEN",
       `An extract proves a record's whole history, and part of that of ${number} is sealed. Issue a certificate instead.`,
-      { data: { reason: "sealed" } },
     );
   await checkCurrentOnLedger(tx, record);
   const history = await gatherHistory(tx, record, notary);
