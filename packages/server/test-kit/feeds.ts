@@ -17,16 +17,18 @@ import type { ServerOptions } from "../src/app/server.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "./notary.ts";
 import { tokenWith } from "./register.ts";
 
-/** A page of 16 by 16 dots, which depend on the text. */
-export function tiffOf(text: string): Uint8Array {
-  const tags = Object.entries({ 256: 16, 257: 16, 258: 1, 259: 1, 262: 0, 273: 8, 278: 16, 279: 32 });
-  const file = Buffer.alloc(46 + 12 * tags.length);
+/** A page whose dots depend on the text. Its width is a multiple of 16. */
+export function tiffOf(text: string, { width, height }: { width: number; height: number } = { width: 16, height: 16 }): Uint8Array {
+  const dotBytes = (width * height) / 8;
+  const tags = Object.entries({ 256: width, 257: height, 258: 1, 259: 1, 262: 0, 273: 8, 278: height, 279: dotBytes });
+  const tagsOffset = 8 + dotBytes;
+  const file = Buffer.alloc(tagsOffset + 6 + 12 * tags.length);
   file.write("II*\0");
-  file.writeUInt32LE(40, 4);
-  file.set(sha256(Buffer.from(text)), 8);
-  file.writeUInt16LE(tags.length, 40);
+  file.writeUInt32LE(tagsOffset, 4);
+  file.fill(sha256(Buffer.from(text)), 8, tagsOffset);
+  file.writeUInt16LE(tags.length, tagsOffset);
   for (const [index, [tag, value]] of tags.entries()) {
-    const offset = 42 + 12 * index;
+    const offset = tagsOffset + 2 + 12 * index;
     file.writeUInt16LE(Number(tag), offset);
     file.writeUInt16LE(4, offset + 2);
     file.writeUInt32LE(1, offset + 4);

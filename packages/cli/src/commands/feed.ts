@@ -1,6 +1,6 @@
 /** `attestry feed`: follows an office's own system by its nightly export. */
 import type { Command } from "commander";
-import { configureDecisions, configureSetUp, configureStatus } from "../feed/manage-commands.ts";
+import { configureApproval, configureDecisions, configureSetUp, configureStatus } from "../feed/manage-commands.ts";
 import { configureSend } from "../feed/send-command.ts";
 import { addExamplesHelp } from "../help.ts";
 
@@ -14,6 +14,7 @@ export function configure(command: Command): void {
     "attestry feed status instruments": "the last night, and the open alarms",
   });
   configureSetUp(command);
+  configureApproval(command);
   configureSend(command);
   configureStatus(command);
   configureDecisions(command);

@@ -17,6 +17,7 @@ const refusalTexts: Readonly<Record<FeedRefusal["code"], string>> = {
   value: "a value breaks the rules",
   state: "the feed cannot give a record that state",
   not_own: "a record that the feed did not make has this number",
+  erased: "its recording was erased here, and is not stored again",
   rules: "the rules do not allow it",
 };
 
@@ -71,10 +72,13 @@ export function formatFeed({
   waiting,
 }: FeedState): string[] {
   const inactive = proposed === undefined ? "stopped" : "not approved yet";
-  const approval = proposed?.proposal ?? "which has lapsed; set the feed again";
+  const approval =
+    proposed?.settings.target === "cases"
+      ? `another custodian's approval: attestry feed approve ${name} ${proposed.proposal}`
+      : `the officers' approval of a change of the rules, ${proposed?.proposal ?? "which has lapsed; set the feed again"}.`;
   return [
     `Feed ${name}: ${settings === undefined ? inactive : "approved"}. Open alarms: ${openAlarms}.`,
-    ...(proposed ? [`  Its new settings wait for the officers' approval of a change of the rules, ${approval}.`] : []),
+    ...(proposed ? [`  Its new settings wait for ${approval}`] : []),
     ...(overdueSince ? [`  No export has been written since ${overdueSince}.`] : []),
     ...(waiting
       ? [`  ${waiting.name} waits: ${waitingTexts[waiting.code]}${waiting.file ? `, ${waiting.file}` : ""}.`]

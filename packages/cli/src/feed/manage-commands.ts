@@ -28,7 +28,7 @@ export function configureSetUp(feed: Command): void {
     .command("set")
     .summary("set a feed up, or change it")
     .description(
-      "Proposes the feed's settings. They apply once the register's officers have approved them as a change of its rules.",
+      "Proposes the feed's settings. They apply once the register's officers have approved them as a change of its rules. A custodian approves a feed for cases.",
     )
     .argument("<name>", nameHelp)
     .argument("<file>", "its settings, as JSON");
@@ -67,8 +67,22 @@ export function configureSetUp(feed: Command): void {
   );
 }
 
+export function configureApproval(feed: Command): void {
+  const role = "custodian";
+  const approve = feed
+    .command("approve")
+    .summary("approve a feed for cases")
+    .description("Approves its new settings, which attestry feed status --json shows. Whoever has set them cannot.")
+    .argument("<name>", "the feed")
+    .argument("<proposal>", "the settings' hash, from attestry feed status");
+  addExamplesHelp(addFeedOptions(approve, role), { "attestry feed approve cases HASH": "as a custodian" });
+  setAction<FeedOptions>(approve, async ({ output }, options, name, proposal) =>
+    printFeed(output, await connect(options, role).approve(String(name), String(proposal))),
+  );
+}
+
 export function configureStatus(feed: Command): void {
-  const role = "registrar, auditor or administrator";
+  const role = "registrar, custodian, auditor or administrator";
   const status = feed
     .command("status")
     .summary("show the feeds, their last nights and their alarms")
@@ -112,12 +126,17 @@ export function configureDecisions(feed: Command): void {
       .argument("<name>", nameHelp)
       .argument("<alarm>", "its id, from attestry feed status")
       .requiredOption("--reason <text>", "staff can read it; the public log has only a hash");
-    addExamplesHelp(addFeedOptions(command, "registrar"), {
+    addExamplesHelp(addFeedOptions(command, "registrar or custodian"), {
       [`attestry feed ${verb} instruments ID --reason "asked the office"`]: "one alarm",
     });
     setAction<FeedOptions & { readonly reason: string }>(command, async ({ output }, options, name, id) => {
       checkText("--reason", options.reason);
-      const alarm = await connect(options, "registrar").decide(String(name), String(id), state, options.reason);
+      const alarm = await connect(options, "registrar or custodian").decide(
+        String(name),
+        String(id),
+        state,
+        options.reason,
+      );
       output.printJson(alarm);
       printLines(output, formatAlarm(alarm));
       return 0;

@@ -2,10 +2,10 @@
 import { statSync } from "node:fs";
 import { basename } from "node:path";
 import { AttestryError, encodeHex, type Signer, sha256, tidyText } from "@attestry/core";
+import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { withFileErrors } from "../file-errors.ts";
 import { findProofPathProblem } from "../files/check-writable.ts";
 import { hashFile } from "../files/hash-file.ts";
-import { mediaTypeOf } from "../files/media-type.ts";
 import { relationTo } from "../files/read-proof.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import { checkMayRevoke } from "../notarize/check-may-revoke.ts";

@@ -7,7 +7,7 @@ import {
   type StatementClaims,
   signStatement,
 } from "@attestry/core/signing";
-import { mediaTypeOf } from "../files/media-type.ts";
+import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { defaultProofPath, proofPathsInBags } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import type { Identity } from "../settings/identity.ts";

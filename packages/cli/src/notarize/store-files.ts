@@ -10,10 +10,10 @@ import { AttestryError, decodeBase64, encodeBase64, encodeHex, equalBytes, isAtt
 import type { VaultClient, VaultObject } from "@attestry/core/client";
 import { isTransientUploadError, storeContent } from "@attestry/core/internal/store";
 import { retry } from "@attestry/core/retry";
+import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { asAttestryError, fileError } from "../file-errors.ts";
 import { findProofPathProblem } from "../files/check-writable.ts";
 import { hashFile } from "../files/hash-file.ts";
-import { mediaTypeOf } from "../files/media-type.ts";
 import { openPartReader, type PartReader } from "../files/part-reader.ts";
 import { readProof } from "../files/read-proof.ts";
 import type { FoundFile } from "../files/walk-files.ts";

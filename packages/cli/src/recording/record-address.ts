@@ -14,7 +14,7 @@ import {
 import { AttestryError } from "@attestry/core";
 import { repeatUntilDone } from "@attestry/core/internal/every";
 import { backOff } from "@attestry/core/retry";
-import { mediaTypeOf } from "../files/media-type.ts";
+import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { sanitize } from "../terminal/output.ts";
 import { type SourceContext, splitIntoFragments } from "./source-context.ts";
 

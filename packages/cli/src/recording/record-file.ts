@@ -17,9 +17,9 @@ import {
 } from "@attestry/agent";
 import { containerOf } from "@attestry/core/frames";
 import { isPictureBrand } from "@attestry/core/internal/media";
+import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { fileError } from "../file-errors.ts";
 import { withContent } from "../files/file-content.ts";
-import { mediaTypeOf } from "../files/media-type.ts";
 import { sanitize } from "../terminal/output.ts";
 import { type SourceContext, splitIntoFragments } from "./source-context.ts";
 

@@ -194,6 +194,8 @@ export function printRecord(object: VaultObject, output: Output, notes?: Notes):
     ["held by", object.holds.length === 0 ? undefined : object.holds.join("; ")],
     ["title", notes?.title],
     ["officer", notes?.officer],
+    ["recorded", notes?.recorded],
+    ["category", notes?.category],
     ["notes", notes?.notes?.replaceAll("\n", " ")],
     ["cases", object.cases?.map(({ number, isOpen }) => (isOpen ? number : `${number} (closed)`)).join("; ")],
     ["parts", object.parts?.map(({ subject, privateName }) => privateName ?? subject).join("; ")],

@@ -39,6 +39,18 @@ export const feedScenarios: Readonly<Record<string, Scenario>> = {
     args: `${feed} ${await writeSettings(office, id)}`,
     isDone: async () => (await office.get(feedPath)).settings.folder === id,
   }),
+  async "feed approve"(office, id) {
+    const custodian = await office.once("feed custodian", () =>
+      office.must("token add feed-custodian --role custodian"),
+    );
+    const tables = [{ file: "videos.csv", number: "{file}", files: ["{file}"] }];
+    const settings = JSON.stringify({ target: "cases", folder: id, mapping: { scope: "full", tables } });
+    const { proposed } = await office.must(`feed set cases ${office.write(`${id}.json`, settings)}`);
+    return {
+      args: `cases ${proposed.proposal} --token-file ${office.write("custodian.token", custodian.token)}`,
+      isDone: async () => (await office.get("/v1/feeds/cases")).settings?.folder === id,
+    };
+  },
   async "feed stop"(office, id) {
     await prepareExport(office, id, "Al");
     return { args: feed, isDone: async () => (await office.get(feedPath)).settings === undefined };

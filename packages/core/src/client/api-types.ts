@@ -862,7 +862,7 @@ export interface FeedObstacle {
 
 /** Why a row was not taken. It quotes no value */
 export interface FeedRefusal {
-  readonly code: "width" | "quote" | "encoding" | "date" | "code" | "damaged" | "share" | "no_number" | "no_document" | "twice" | "file_missing" | "file_unreadable" | "value" | "state" | "not_own" | "rules";
+  readonly code: "width" | "quote" | "encoding" | "date" | "code" | "damaged" | "share" | "no_number" | "no_document" | "twice" | "file_missing" | "file_unreadable" | "value" | "state" | "not_own" | "erased" | "rules";
   /** The table's position in the mapping, from 0 */
   readonly table?: number;
   /** The line in that table, from 1 */
@@ -875,8 +875,8 @@ export interface FeedRefusal {
 
 /** Where a feed's exports come from, and how they are read */
 export interface FeedSettings {
-  /** Where its records go */
-  readonly target: "register";
+  /** Where its records go: the register of its name, or the vault's cases */
+  readonly target: "register" | "cases";
   /** The name of a folder in the notary's folder for feeds: letters, digits, hyphens and underscores */
   readonly folder?: string;
   /** The id of the token that may send exports */
@@ -894,7 +894,7 @@ export interface FeedState {
   /** Settings that are not approved yet. Until then, `settings` apply, if there are any */
   readonly proposed?: {
     readonly settings: FeedSettings;
-    /** The change of the register's rules; absent if it has lapsed */
+    /** The change of the register's rules; absent if it has lapsed. For cases, the settings' hash */
     readonly proposal?: string;
   };
   readonly lastNight?: FeedNight;
@@ -1327,6 +1327,10 @@ export interface Notes {
   readonly title?: string;
   readonly officer?: string;
   readonly notes?: string;
+  /** As the office's own system has it */
+  readonly category?: string;
+  /** When it was recorded, according to the office's own system: ISO 8601, in UTC */
+  readonly recorded?: string;
 }
 
 /** What tells objects apart in a list; it is private, and nothing of it is signed */

@@ -12,6 +12,8 @@ export interface FeedClient {
   get(feed: string): Promise<FeedState>;
   /** Sets a feed up, or changes it (role administrator). The register's officers then approve `proposed.proposal`. */
   propose(feed: string, settings: FeedSettings): Promise<FeedState>;
+  /** Approves `proposed.proposal` of a feed for cases (role custodian, and not whoever proposed it). */
+  approve(feed: string, proposal: string): Promise<FeedState>;
   stop(feed: string): Promise<FeedState>;
   /** Takes the exports in the feed's folder, without waiting for them to rest (role administrator). */
   takeNow(feed: string): Promise<FeedState>;
@@ -37,6 +39,7 @@ export function createFeedClient(options: HttpOptions): FeedClient {
       ]);
     },
     stop: async (feed) => readJson(await send({ path: pathOf(feed), method: "DELETE" }), ["name"]),
+    approve: (feed, proposal) => postJson(send, pathOf(feed, "approval"), { proposal }),
     takeNow: (feed) => postJson(send, pathOf(feed, "nights"), {}),
     listNights: (feed, before) => getList(send, `${pathOf(feed, "nights")}?${toSearchParams({ before })}`, "nights"),
     getNight: (feed, id) => getJson(send, pathOf(feed, "nights", id), ["night"]),

@@ -4,5 +4,6 @@ export { type FeedMapping, type FeedTable, listMappedStates, parseFeedMapping } 
 export type { FeedValue } from "./feed-value.ts";
 export { createFileMatcher, sortNaturally, toComparablePath } from "./file-patterns.ts";
 export { createMemorySpool, type ExportTables, findTableFiles, type RowSpool, readExport } from "./read-export.ts";
+export { parseRecordedTime } from "./recorded-time.ts";
 export { type BadRow, badRowCodes, type ExportedRecord } from "./row-parts.ts";
 export { streamRows } from "./stream-rows.ts";

@@ -44,6 +44,7 @@ export type ActionName =
   | "guard-alarm-raised"
   | "guard-alarm-acknowledged"
   | "feed-proposed"
+  | "feed-approved"
   | "feed-stopped"
   | "feed-night-started"
   | "feed-night-ended"

@@ -30,7 +30,7 @@ export function newMember(url: string, page: string = url.replace("127.0.0.1", "
     const headers = new Headers(init?.headers);
     headers.set("accept", "application/json");
     headers.set("origin", url);
-    if (init?.method === "POST") headers.set("x-attestry-csrf", (await session()).csrf ?? "");
+    if ((init?.method ?? "GET") !== "GET") headers.set("x-attestry-csrf", (await session()).csrf ?? "");
     return browser.fetch(String(address), { ...init, headers });
   };
   const approve: Member["approve"] = (hash, said) => approveByPhone(phone, page, hash, said);

@@ -17,6 +17,7 @@ import {
 import { checkClock } from "@attestry/core/client";
 import { chooseSegments, proofOfPart, tracksOf } from "@attestry/core/frames";
 import { formatSpan } from "@attestry/core/internal/report";
+import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import {
   normalizeRecipe,
   openScratchFile,
@@ -26,7 +27,6 @@ import {
 } from "@attestry/server/internal/render";
 import { checkWritable } from "../../files/check-writable.ts";
 import { hashFile } from "../../files/hash-file.ts";
-import { mediaTypeOf } from "../../files/media-type.ts";
 import { writeFileAtomic } from "../../files/write-file.ts";
 import { registerStatement } from "../../notarize/register-statements.ts";
 import { signDigest } from "../../notarize/sign-file.ts";

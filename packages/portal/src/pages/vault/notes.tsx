@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import { ActionForm } from "../../parts/action-form.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { LabeledRows } from "../../parts/labeled-rows.tsx";
+import { Time } from "../../parts/time.tsx";
 import { VaultPanel } from "./vault-action-form.tsx";
 import type { VaultContext } from "./vault-context.ts";
 
@@ -15,14 +16,16 @@ interface NotesProps {
   readonly save: ((changes: Notes) => Promise<void>) | undefined;
 }
 
-const fieldNames = ["title", "officer", "notes"] as const;
+const fieldNames = ["title", "officer", "recorded", "category", "notes"] as const;
 const maxLineLength = 200;
 
 export function NotesSection({ context, notes = {}, save }: NotesProps): VNode | null {
   const words = context.words.notes;
-  const rows = fieldNames.flatMap((name) =>
-    notes[name] ? [{ label: words[name], value: <bdi class="notes">{notes[name]}</bdi> }] : [],
-  );
+  const rows = fieldNames.flatMap((name) => {
+    const text = notes[name];
+    if (!text) return [];
+    return [{ label: words[name], value: name === "recorded" ? <Time at={text} /> : <bdi class="notes">{text}</bdi> }];
+  });
   if (rows.length === 0 && save === undefined) return null;
   return (
     <section aria-labelledby="notes">

@@ -175,6 +175,11 @@ function VaultResultItem({ context, object, selection }: VaultResultItemProps): 
       </td>
       <td>
         {words.results.stored} <Time at={storedAt} isDateOnly />
+        {notes?.recorded && (
+          <p class="found__when">
+            {words.notes.recorded} <Time at={notes.recorded} />
+          </p>
+        )}
         {file?.modifiedAt && (
           <p class="found__when">
             {words.facts.modified} <Time at={file.modifiedAt} />

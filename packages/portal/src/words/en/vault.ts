@@ -80,6 +80,8 @@ export const words = {
     heading: "Description",
     title: "Title",
     officer: "Officer",
+    recorded: "Recorded",
+    category: "Category",
     notes: "Notes",
     change: "Change the description",
     text: "It helps staff to find this. It is encrypted, and never public.",

@@ -82,6 +82,8 @@ export const words: typeof en = {
     heading: "Descripción",
     title: "Título",
     officer: "Agente",
+    recorded: "Grabado",
+    category: "Categoría",
     notes: "Notas",
     change: "Cambiar la descripción",
     text: "Ayuda al personal a encontrarlo. Se cifra y nunca se publica.",

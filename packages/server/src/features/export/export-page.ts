@@ -16,7 +16,7 @@ const columnsByTable = {
   "field-history": "register,record,version,field,value,public",
   images: "register,record,version,kind,file_id,state,file,public",
   files:
-    "file_id,subject,name,state,content_type,size,record_class,stored_at,retain_until,holds,part_of,redacted_copy_of,title,officer,notes,file",
+    "file_id,subject,name,state,content_type,size,record_class,stored_at,retain_until,holds,part_of,redacted_copy_of,title,officer,notes,category,recorded_at,file",
   cases: "case_id,case,state,opened_at,title,officer,notes",
   "case-files": "case,file_id",
   custody: "file_or_case_id,sequence,time,action,who,purpose,order,log_entry",

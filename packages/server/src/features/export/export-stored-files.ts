@@ -82,7 +82,7 @@ export async function addStoredObject(page: ExportPage, deps: StoredFileDeps, ob
   page.addRow("files", [
     ...[id, subject, file?.name, state, contentType, entry?.size ?? size, recordClass, toIsoTime(storedAt)],
     ...[retainUntil > storedAt ? toIsoTime(retainUntil) : "", holds.join(" | "), partOf, exhibit.sourceId],
-    ...[notes?.title, notes?.officer, notes?.notes, entry?.path],
+    ...[notes?.title, notes?.officer, notes?.notes, notes?.category, notes?.recorded, entry?.path],
   ]);
   for (const number of cases) page.addRow("case-files", [number, id]);
   addCustodyRows(page, events);

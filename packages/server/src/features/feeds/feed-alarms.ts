@@ -41,14 +41,15 @@ export async function reviewAlarm({ target, store }: AlarmContext, alarm: Stored
   if (alarm.state === "accepted" || alarm.count !== undefined) return { details };
   if (details?.item === undefined) return { details, obstacle: details?.obstacle?.code ?? "lost" };
   const [comparison] = await target.compare([details.item]);
-  if (comparison?.kind === "same") return { details, comparison };
+  async function withhold(code: FeedObstacle["code"]): Promise<ReviewedAlarm> {
+    const remainder = { ...(details as AlarmDetails), item: undefined, obstacle: { code } };
+    await store.putAlarmDetails(alarm.id, remainder);
+    return { details: remainder, obstacle: code };
+  }
+  if (comparison?.kind === "same") return comparison.isErased ? withhold("erased") : { details, comparison };
   if (comparison?.kind !== "different") return { details, obstacle: "outdated" };
   const { obstacle, version, refusal } = comparison;
-  if (obstacle !== undefined && isWithheld(comparison)) {
-    const remainder = { ...details, item: undefined, obstacle: { code: obstacle } };
-    await store.putAlarmDetails(alarm.id, remainder);
-    return { details: remainder, obstacle };
-  }
+  if (obstacle !== undefined && isWithheld(comparison)) return withhold(obstacle);
   if (version !== details.version) return { details, comparison, obstacle: "outdated" };
   return { details, comparison, obstacle: obstacle ?? (refusal && "rules") };
 }

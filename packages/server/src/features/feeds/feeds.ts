@@ -15,7 +15,8 @@ import type { Registers } from "../registers/registers.ts";
 import type { Vault } from "../vault/vault.ts";
 import { describeFeed, findApproved, toNight, toSettings } from "./describe-feed.ts";
 import { type Decision, decideAlarm, reviewAlarm, showAlarm } from "./feed-alarms.ts";
-import { type FeedDefinition, parseFeedDefinition } from "./model/feed-definition.ts";
+import { createFeedSetUp } from "./feed-set-up.ts";
+import type { FeedDefinition } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";
 import { createNightClaims } from "./night/night-claims.ts";
 import { type NightDeps, planNight, takeNight } from "./night/take-night.ts";
@@ -24,6 +25,7 @@ import type { ExportSource } from "./sources/export-source.ts";
 import type { Waiting } from "./sources/find-exports.ts";
 import { createFeedStore, type StoredFeed } from "./store/feed-store.ts";
 import { takeFolder } from "./take-folder.ts";
+import { createCaseTarget } from "./vault/case-target.ts";
 
 export type { Decision };
 
@@ -34,6 +36,8 @@ export interface Feeds {
   read(name: string): Promise<FeedState>;
   /** @throws MALFORMED_REQUEST, NOT_FOUND */
   propose(principal: Principal, name: string, settings: FeedSettings): Promise<FeedState>;
+  /** @throws as `approveFeed` */
+  approve(principal: Principal, name: string, proposal: string): Promise<FeedState>;
   stop(principal: Principal, name: string): Promise<FeedState>;
   listNights(name: string, before?: string): Promise<FeedNight[]>;
   readNight(principal: Principal, name: string, id: string): Promise<FeedNightReport>;
@@ -66,8 +70,8 @@ export interface FeedsDeps {
   /** The folder that holds the feeds' folders. Only the operator chooses it. */
   readonly folder: string | undefined;
   readonly cacheFolder: string;
-  readonly notary: Pick<Notary, "peers" | "status" | "closure">;
-  readonly access: Pick<AccessControl, "actions" | "sources">;
+  readonly notary: Pick<Notary, "peers" | "status" | "closure" | "timeZone">;
+  readonly access: Pick<AccessControl, "actions" | "sources" | "notaryIssuer">;
   readonly notices: Pick<Notices, "send" | "formatTime">;
   readonly registers: Registers;
   readonly vault: Vault;
@@ -105,8 +109,10 @@ export function createFeeds(deps: FeedsDeps): Feeds {
     readLogSize: () => notary.status.head.size,
   });
   const registerTargets = createRegisterTargets(registers, deps.vault);
+  const isRegister = (name: string): boolean => registers.keeper.context.ruleBook.registers.includes(name);
   const targets: Readonly<Record<FeedDefinition["target"], (name: string) => FeedTarget>> = {
     register: registerTargets.open,
+    cases: (name) => createCaseTarget(name, { ...deps, store, timeZone: notary.timeZone, isRegister }),
   };
   const targetOf = ({ target, name }: Pick<StoredFeed, "target" | "name">): FeedTarget => targets[target](name);
   const claims = createNightClaims(notary.peers);
@@ -119,6 +125,8 @@ export function createFeeds(deps: FeedsDeps): Feeds {
 
   const readFeed = async (name: string): Promise<StoredFeed> =>
     findOrThrow(await store.listFeeds(), (feed) => feed.name === name, `feed "${name}"`);
+
+  const setUp = createFeedSetUp({ access: deps.access, store, now, readFeed, targetOf });
 
   async function describe(feed: StoredFeed): Promise<FeedState> {
     const waiting = waitingByFeed.get(feed.name);
@@ -180,24 +188,10 @@ export function createFeeds(deps: FeedsDeps): Feeds {
     hasFolder: deps.folder !== undefined,
     list: async () => Promise.all((await store.listFeeds()).map(describe)),
     read: async (name) => describe(await readFeed(name)),
-    async propose(principal, name, settings) {
-      const definition = parseFeedDefinition(name, settings);
-      const earlier = (await store.listFeeds()).find((feed) => feed.name === name);
-      if (definition.folder === undefined && definition.sender === undefined)
-        throw new AttestryError("MALFORMED_REQUEST", "A feed needs a folder, or a token that sends its exports.");
-      if (earlier !== undefined && earlier.target !== definition.target)
-        throw new AttestryError("CONFLICT_EXISTS", `The feed "${name}" has another target. Choose another name.`);
-      const target = targetOf(definition);
-      const approved = earlier && (await findApproved(earlier, target));
-      const definitions =
-        approved === undefined || approved.hash === definition.hash ? [definition] : [approved, definition];
-      const feed = { name, target: definition.target, definitions, proposedAt: toIsoTime(now()) };
-      await target.propose(definition, () => store.putFeed(principal, feed));
-      return describe(feed);
-    },
+    propose: async (principal, name, settings) => describe(await setUp.propose(principal, name, settings)),
+    approve: async (principal, name, proposal) => describe(await setUp.approve(principal, name, proposal)),
     async stop(principal, name) {
-      const feed = { ...(await readFeed(name)), definitions: [] };
-      await store.putFeed(principal, feed);
+      const feed = await setUp.stop(principal, name);
       waitingByFeed.delete(name);
       return describe(feed);
     },
@@ -262,6 +256,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
       const looks = runEvery("looking for exports", lookIntervalMs, runDue, { logger });
       const reviews = runEvery("reviewing feeds' alarms", reviewIntervalMs, reviewAll, { logger });
       deps.access.actions.onRecorded(({ action }) => action === "values-erased" && reviews.wake(5000));
+      deps.vault.onErased(async () => void reviews.wake(5000));
       looks.wake(2000);
       schedules.push(looks, reviews);
     },

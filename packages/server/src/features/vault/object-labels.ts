@@ -143,6 +143,7 @@ export function createLabelStore({ catalogue, reader, uploadReader, keys }: Labe
         const texts = Object.entries({ ...notesOf(label), ...changes }).map(([name, text]) => [name, text.trim()]);
         const version = String(Number(olderParts.at(-1)?.split(" ")[1] ?? 0) + 1).padStart(9, "0");
         const notes = Object.fromEntries(texts.filter(([, text]) => text !== ""));
+        if (changes.recorded) await addPart(key, dayPartNameOf(changes.recorded), changes.recorded);
         await addPart(key, `${notesPartPrefix}${version} ${randomBytes(4).toString("hex")}`, notes);
         for (const part of olderParts) await catalogue.removeLabel(id, part);
       }),
@@ -172,7 +173,10 @@ export function createLabelStore({ catalogue, reader, uploadReader, keys }: Labe
     async readSearchTerms(object) {
       const label = object.state === "whole" ? await readStoredLabel(object) : {};
       const notes = notesOf(label);
-      return { dates: datesOf(label), ...(label.file && { file: label.file }), ...(notes && { notes }) };
+      // The day of a time that was corrected stays among the parts.
+      const dates =
+        notes?.recorded === undefined ? datesOf(label) : [notes.recorded, label.file?.modifiedAt ?? []].flat();
+      return { dates, ...(label.file && { file: label.file }), ...(notes && { notes }) };
     },
     readVehicles: async (id) => (await readStoredLabel(await findDataKey(id))).vehicles,
     addVehicles: async (id, vehicles) => addPart(await findDataKey(id), "vehicles", vehicles),

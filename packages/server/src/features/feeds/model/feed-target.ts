@@ -38,6 +38,8 @@ export type Comparison =
       readonly kind: "same";
       /** Whether the record is the feed's, and is not removed. Only such a record can vanish. */
       readonly isFollowed: boolean;
+      /** The record is erased, so an alarm must not keep its item. */
+      readonly isErased?: boolean;
       /** The log entry by which the feed last wrote it without a person. A night that is resumed counts it. */
       readonly written?: { readonly entryIndex: number; readonly as: "added" | "corrected" } | undefined;
     }

@@ -60,12 +60,28 @@ export async function feedRoutes(app: FastifyInstance, { feeds }: FeedRouteConte
     config: settingUp,
     schema: {
       summary: "Set up a feed, or change it",
-      description: "For a register, this proposes a change of its rules. The settings apply once that is approved.",
+      description:
+        "For a register, this proposes a change of its rules. For cases, a custodian approves. The settings apply once they are approved.",
       params: feedParams,
       body: settingsSchema,
       response: { 200: feedSchema },
     },
     handler: (request) => feeds.propose(principalOf(request), request.params.feed, request.body),
+  });
+
+  app.post<{ Params: FeedParams; Body: { readonly proposal: string } }>("/v1/feeds/:feed/approval", {
+    config: { permission: "object:classify" },
+    schema: {
+      summary: "Approve the settings of a feed for cases",
+      description: "The custodian must not be the one who has proposed them.",
+      params: feedParams,
+      body: Type.Object(
+        { proposal: Type.String({ maxLength: 64, description: "The feed's `proposed.proposal`" }) },
+        strict,
+      ),
+      response: { 200: feedSchema },
+    },
+    handler: (request) => feeds.approve(principalOf(request), request.params.feed, request.body.proposal),
   });
 
   app.delete<{ Params: FeedParams }>("/v1/feeds/:feed", {

@@ -21,7 +21,9 @@ export const settingsSchema: TSchema = defineResource(
   "FeedSettings",
   "Where a feed's exports come from, and how they are read",
   {
-    target: Type.Enum(["register"], { description: "Where its records go" }),
+    target: Type.Enum(["register", "cases"], {
+      description: "Where its records go: the register of its name, or the vault's cases",
+    }),
     folder: Type.Optional(
       Type.String({
         pattern: "^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$",
@@ -38,7 +40,7 @@ export const settingsSchema: TSchema = defineResource(
 );
 
 const refusalSchema = defineResource("FeedRefusal", "Why a row was not taken. It quotes no value", {
-  code: Type.Enum([...badRowCodes, "file_missing", "file_unreadable", "value", "state", "not_own", "rules"]),
+  code: Type.Enum([...badRowCodes, "file_missing", "file_unreadable", "value", "state", "not_own", "erased", "rules"]),
   table: Type.Optional(count("The table's position in the mapping, from 0")),
   row: Type.Optional(count("The line in that table, from 1")),
   column: Type.Optional(Type.String()),
@@ -128,7 +130,9 @@ export const feedSchema: TSchema = defineResource("FeedState", "A feed", {
       {
         settings: settingsSchema,
         proposal: Type.Optional(
-          Type.String({ description: "The change of the register's rules; absent if it has lapsed" }),
+          Type.String({
+            description: "The change of the register's rules; absent if it has lapsed. For cases, the settings' hash",
+          }),
         ),
       },
       { description: "Settings that are not approved yet. Until then, `settings` apply, if there are any" },

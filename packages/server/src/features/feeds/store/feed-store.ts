@@ -19,6 +19,9 @@ export interface StoredFeed {
   readonly definitions: readonly FeedDefinition[];
   /** ISO 8601. */
   readonly proposedAt: string;
+  /** For cases: the identities of whoever proposed the last definition, and the one that a custodian has approved. */
+  readonly proposedBy?: readonly string[];
+  readonly approvedHash?: string | undefined;
 }
 
 export interface StoredNight extends FeedNight {
@@ -59,7 +62,7 @@ export interface AlarmDetails {
 /** All methods throw UNAVAILABLE_MISMATCH for a row that was edited. */
 export interface FeedStore {
   listFeeds(): Promise<StoredFeed[]>;
-  putFeed(principal: Principal, feed: StoredFeed): Promise<void>;
+  putFeed(principal: Principal, feed: StoredFeed, action?: "feed-approved"): Promise<void>;
   /** Oldest first. */
   listNights(feed: string): Promise<StoredNight[]>;
   putNight(feed: string, night: StoredNight, lines?: readonly FeedLine[]): Promise<void>;
@@ -130,12 +133,12 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
   return {
     readLogSize,
     listFeeds: async () => (await feeds.list()).map(({ name, definitions }) => ({ name, ...JSON.parse(definitions) })),
-    putFeed(principal, { name, ...rest }) {
+    putFeed(principal, { name, ...rest }, action) {
       const definition = rest.definitions.at(-1)?.hash;
       const prepare = () => feeds.preparePut({ name, definitions: JSON.stringify(rest) });
       return definition === undefined
         ? perform(principal, "feed-stopped", { feed: name }, prepare)
-        : perform(principal, "feed-proposed", { feed: name, definition }, prepare);
+        : perform(principal, action ?? "feed-proposed", { feed: name, definition }, prepare);
     },
     listNights: async (feed) =>
       parseSummaries<StoredNight>(await nights.list(), feed).sort((a, b) => a.startSize - b.startSize),

@@ -48,6 +48,13 @@ export const notesSchema: TSchema = defineResource(
     title: Type.Optional(Type.String({ maxLength: 200 })),
     officer: Type.Optional(Type.String({ maxLength: 200 })),
     notes: Type.Optional(Type.String({ maxLength: 10_000 })),
+    category: Type.Optional(Type.String({ maxLength: 200, description: "As the office's own system has it" })),
+    recorded: Type.Optional(
+      Type.String({
+        pattern: "^(\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])T([01]\\d|2[0-3])(:[0-5]\\d){2}(\\.\\d{3})?Z)?$",
+        description: "When it was recorded, according to the office's own system: ISO 8601, in UTC",
+      }),
+    ),
   },
   strict,
 );

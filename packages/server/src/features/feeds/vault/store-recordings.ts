@@ -1,0 +1,91 @@
+/** Streams a row's files into the vault. They are named as a dock names them, so sidecars join their recording. */
+import { basename } from "node:path/posix";
+import { decodeHex, equalBytes, signStatement } from "@attestry/core";
+import { encodeFileSubject, hideFileName } from "@attestry/core/file-subject";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { sidecarStemOf } from "@attestry/core/internal/sidecars";
+import { mediaTypeOf } from "@attestry/files/internal/media-type";
+import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
+import type { Actor, Vault, VaultObject } from "../../vault/vault.ts";
+import type { ExportFile, FeedItem } from "../model/feed-target.ts";
+
+export interface RecordingStoreDeps {
+  readonly vault: Vault;
+  readonly issuer: Pick<NotaryIssuer, "name" | "signer" | "submit">;
+  /** From `FeedStore.loadHasher`. */
+  readonly hashText: (text: string) => string;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+}
+
+export interface StoreRequest {
+  readonly feed: string;
+  readonly item: FeedItem;
+  readonly actor: Actor;
+  readonly recordClass: string | undefined;
+  read(file: ExportFile): AsyncIterable<Uint8Array>;
+}
+
+/** The feed stands where a subject has the device. */
+export const deviceOf = (feed: string): string => `feed-${feed.replaceAll(" ", ".")}`;
+
+/** The recordings among the files; or all files, if they are photos or documents. */
+export function listMainFiles(files: readonly ExportFile[]): readonly ExportFile[] {
+  const recordings = files.filter(({ path }) => sidecarStemOf(path) !== undefined);
+  return recordings.length > 0 ? recordings : files;
+}
+
+/** Whether the vault had one of these recordings, however it came there, and has erased every copy. */
+export async function hasErasedContent(vault: Vault, files: readonly ExportFile[]): Promise<boolean> {
+  for (const { sha256 } of listMainFiles(files)) {
+    const object = await vault.readObject(sha256).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+    if (object?.state === "erased") return true;
+  }
+  return false;
+}
+
+/**
+ * Returns the files' objects, a main file first. Repeated, it returns the same ones, even if they are erased by then.
+ * No file becomes an object unless all could be read.
+ */
+export async function storeRecordings(deps: RecordingStoreDeps, request: StoreRequest): Promise<VaultObject[]> {
+  const { vault, issuer, hashText } = deps;
+  const { feed, item, actor, recordClass } = request;
+  // Other files get other stems, so that a swapped sidecar does not join the exhibit before a person has accepted it.
+  const identity = JSON.stringify([feed, item.record.number, item.files.map(({ sha256 }) => sha256)]);
+  const uploadIds: string[] = [];
+
+  /** Returns the step that makes the file an object. */
+  async function upload(file: ExportFile): Promise<() => Promise<VaultObject>> {
+    const hiddenName = hideFileName(file.path, (stem) => hashText(identity + stem));
+    const subject = encodeFileSubject({ device: deviceOf(feed), file: hiddenName, version: 1 });
+    const digest = decodeHex(file.sha256);
+    const { objects } = await vault.find({ subject, limit: 100 });
+    const stored = objects.findLast(({ contentHash }) => equalBytes(contentHash, digest));
+    if (stored !== undefined) return async () => stored;
+    const contentType = mediaTypeOf(file.path);
+    const { id } = await vault.beginUpload({ who: actor.who, recordClass, contentType, size: file.size });
+    uploadIds.push(id);
+    await vault.appendToUpload(id, 0, request.read(file));
+    await vault.addLabel(id, { file: { name: basename(file.path) } });
+    return async () => {
+      const claims = {
+        issuer: issuer.name,
+        issuedAt: deps.now(),
+        digest,
+        subject,
+        ...(contentType && { contentType }),
+      };
+      const { index } = await issuer.submit(await signStatement(claims, issuer.signer));
+      return vault.commitUpload(id, { entryIndex: index }, actor);
+    };
+  }
+
+  try {
+    const commits = await Array.fromAsync(new Set([...listMainFiles(item.files), ...item.files]), upload);
+    return await Array.fromAsync(commits, (commit) => commit());
+  } catch (error) {
+    await Promise.allSettled(uploadIds.map((id) => vault.cancelUpload(id))); // harmless: clean-up; the sweep removes the rest
+    throw error;
+  }
+}
