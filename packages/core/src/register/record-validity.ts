@@ -29,7 +29,7 @@ function isFinalState({ steps, certificates }: Rules, state: string): boolean {
   if (certifyingSteps.some((step) => steps[step]?.from.includes(state))) return false;
   // An import may bring a record that has ended already.
   return !Object.entries(steps).some(
-    ([name, { from, to }]) => to === state && from.includes("none") && !name.startsWith("take-over-"),
+    ([name, { from, to }]) => to === state && from.includes("none") && !/^(take-over-|feed-entry to )/.test(name),
   );
 }
 

@@ -37,7 +37,7 @@ test("a deed is known, a former owner is found, and the day book is saved, by co
   ];
   for (const [args, code, said] of [
     [["verify", "first.txt"], 0, /Registered on land 1, on .* has\s+ended\s+its\s+effect/s],
-    [["verify", "order.txt"], 3, /Registered on court-orders C-1/],
+    [["verify", "order.txt"], 0, /Registered on court-orders C-1/],
     [["verify", "order.txt", ...token], 0, /Registered on court-orders C-1/],
     [["register", "find", "land", "Diaz", "--role", "holder", ...token], 0, /^1 .*Ben Diaz \(former holder\)/],
     [["register", "show", "land", "1", ...token], 0, /linked from court-orders C-1.*from A\. Moreau to Ben Diaz/s],

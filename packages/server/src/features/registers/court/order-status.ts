@@ -6,12 +6,13 @@ import {
   isExpiredOn,
   isExtension,
   isImportStepName,
+  sealKind,
   servedOnField,
   serviceKind,
   statesTerms,
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import { allows, type RecordState, type Rules, valuesIn } from "@attestry/core/register";
+import { allows, type Change, type RecordState, type Rules, valuesIn } from "@attestry/core/register";
 import { lastDayOf } from "../records/record-expiry.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -52,13 +53,11 @@ export async function readOrderOutcome(
   const changesTerms = (step: HistoryStep): boolean => {
     const rule = ruleOf(step);
     const { change } = step.parsedStep;
-    const hidesOnly =
-      change.length > 0 && change.every((one) => one.verb === "set" && one.field === rules.visibility.confidentialBy);
-    return rule !== undefined && rule.to === undefined && allows(rule, "set", rules.expires) && !hidesOnly;
+    const leavesTerms = change.length > 0 && change.every((one) => isBesideTerms(rules, one));
+    return rule !== undefined && rule.to === undefined && allows(rule, "set", rules.expires) && !leavesTerms;
   };
   const serves = (step: HistoryStep): boolean =>
-    ruleOf(step)?.change.includes(`add ${serviceKind}`) === true ||
-    (isImportStepName(step.parsedStep.name) && fieldsSetBy([step]).has(servedOnField));
+    ruleOf(step)?.change.includes(`add ${serviceKind}`) === true || fieldsSetBy([step]).has(servedOnField);
 
   const stateStep = history.findLast((step) => ruleOf(step)?.to !== undefined) ?? (history[0] as HistoryStep);
   const lastDay = await lastDayOf(context, record);
@@ -100,6 +99,12 @@ export async function readCaption(
 ): Promise<{ name: string; value: string }[]> {
   const values = await readValues(context, record, history.slice(0, index + 1), captionFields);
   return [...values].map(([name, value]) => ({ name, value }));
+}
+
+/** Whether the change is about service or secrecy alone. */
+function isBesideTerms({ visibility }: Rules, change: Change): boolean {
+  if (change.verb === "add") return change.kind === sealKind || change.kind === serviceKind;
+  return change.verb === "set" && (change.field === visibility.confidentialBy || change.field === servedOnField);
 }
 
 /** The last hash that the steps set for each field. */

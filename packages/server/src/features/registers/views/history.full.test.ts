@@ -192,7 +192,9 @@ test("a paper behind a step is verified, with what ended its effect; of a closed
     ["secret order", bearer],
   ] as const)
     assert.equal((await verify(server, paper, headers)).verdict, "verified", paper);
-  const unproven = await verify(server, "open order");
+  assert.equal((await verify(server, "open order")).verdict, "verified");
+  await take(["court-orders", "C-1", "set-aside"], [], "vacating order", judge);
+  const unproven = await verify(server, "vacating order");
   assert.deepEqual([unproven.verdict, /^Registered on court-orders C-1/.test(unproven.summary)], ["incomplete", true]);
 });
 

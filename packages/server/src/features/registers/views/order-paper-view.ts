@@ -4,7 +4,7 @@
  */
 import { encodeBase64Url } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
-import { isExpunged } from "@attestry/core/internal/register";
+import { isExpunged, isSealed } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, isGranted } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
@@ -33,8 +33,9 @@ export async function showOrderPaper(
   if (step === undefined || !step.parsedStep.instruments.includes(hash)) return undefined;
   const hasCopy = key !== undefined && (await isOrderKey(context, register, hash, key));
   return view.describeRecords([record], async ([grants = []]) => {
-    if (!hasCopy && !isGranted(grants, "state", record.state) && (await isHashPublished(context, hash)))
-      return undefined;
+    // An order that is only confidential was promised to tell nobody, and a published hash proves nothing.
+    const isHidden = !hasCopy && !isGranted(grants, "state", record.state);
+    if (isHidden && (!isSealed(rules, record) || (await isHashPublished(context, hash)))) return undefined;
     const paper = { record, history, index };
     const outcome = await readOrderOutcome(context, paper);
     const ended = describeEnding(context, outcome);

@@ -85,7 +85,9 @@ test("a replaced birth is sealed from its mother and the clerk, and its certific
 test("a court can hide an order's content, or even its existence, and can make it public again", async (t) => {
   const { admin, anybody, apply, as } = await start(t);
   const change: Change[] = [opening, { verb: "add", kind: "party", party: mother.party }];
-  const levels = { A: "no", B: "content", C: "existence", D: "yes please" };
+  const levels = { A: "no", B: "content", C: "existence", D: "n" }; // an unclear value hides everything
+  const unlisted = { about: ["court-orders", "E", "make"], change, set: { confidential: "yes please" } } as const;
+  await assert.rejects(apply(unlisted, judge), { code: "MALFORMED_STEP" });
   for (const [number, confidential] of Object.entries(levels))
     await apply({ about: ["court-orders", number, "make"], change, set: { confidential, minor: "Tim Roe" } }, judge);
   const look = (client: typeof anybody): Promise<unknown[]> =>
