@@ -74,11 +74,11 @@ export { normalizeRecordNumber } from "./record-numbers.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
 export { renameRules } from "./rename-rules.ts";
 export { findRequiredApprovers, previewOutcome } from "./required-approvers.ts";
-export { expungementKind, isExpunged, isSealed, sealKind, seesSealed } from "./sealing.ts";
+export { expungementKind, isExpunged, isSealed, sealKind } from "./sealing.ts";
 export { compareFractions, type Fraction, subtractFractions, toFraction, toShare } from "./share.ts";
 export { findSoleHolderWarning, isRequiredForAmendment } from "./sole-holders.ts";
 export { endReasonOfStep } from "./step-end-reasons.ts";
-export { canHideRecords } from "./visibility.ts";
+export { canHideRecords, seesSealed } from "./visibility.ts";
 export {
   clearOriginal,
   deceasedKind,

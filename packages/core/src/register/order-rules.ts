@@ -2,7 +2,7 @@
 import { refuseStep } from "./refusal-reasons.ts";
 import { allows, type Rules, type StepRule } from "./register-rules.ts";
 import type { Step } from "./register-step.ts";
-import { hasSealing } from "./sealing.ts";
+import { hasSealing } from "./visibility.ts";
 
 /** The kind of entry, and the field with its day, that say that the order was served. */
 export const serviceKind = "service";

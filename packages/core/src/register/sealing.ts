@@ -6,10 +6,7 @@
 import type { RecordState } from "./record-state.ts";
 import { refuseStep } from "./refusal-reasons.ts";
 import type { Rules, StepRule } from "./register-rules.ts";
-import type { Grants } from "./visibility.ts";
-
-/** An audience that lists this grant keeps its grants on a sealed record. "all" does not include it. */
-const sealedGrant = "field under seal";
+import { hasSealing } from "./visibility.ts";
 
 /** The kind of entry that hides a record until the entry ends. */
 export const sealKind = "seal";
@@ -21,16 +18,6 @@ type Entries = Pick<RecordState, "entries">;
 
 const entriesOf = (record: Entries | undefined, kind: string): RecordState["entries"] =>
   record?.entries.filter((entry) => entry.kind === kind) ?? [];
-
-export function seesSealed(grants: Grants): boolean {
-  return grants.includes(sealedGrant);
-}
-
-/** Whether the rules name who sees a sealed record. If they do not, no entry hides anything. */
-export function hasSealing({ visibility }: Pick<Rules, "visibility">): boolean {
-  const { recordParties, officers, auditors, offices } = visibility;
-  return [recordParties, officers, auditors, ...Object.values(offices)].some(seesSealed);
-}
 
 /**
  * Whether the law hides a record's successor, as after an adoption: a court orders the step, the step closes the

@@ -7,7 +7,6 @@
  */
 import { checkJson, exactObject, orUndefined, v } from "../json/json-schema.ts";
 import { namedMembersSchema, nameListSchema, nameSchema, refuseRules, rulesError } from "./rule-schemas.ts";
-import { hasSealing } from "./sealing.ts";
 
 /** The parts of a register that can be shown. */
 const registerParts = [
@@ -75,6 +74,19 @@ export function coversDecisions(grants: Grants): boolean {
 export function isPublicRegister({ visibility }: { readonly visibility: Visibility }): boolean {
   const { public: grants } = visibility;
   return !canHideRecords({ visibility }) && coversDecisions(grants) && isGranted(grants, "application");
+}
+
+/** An audience that lists this grant keeps its grants on a sealed record. "all" does not include it. */
+const sealedGrant = "field under seal";
+
+export function seesSealed(grants: Grants): boolean {
+  return grants.includes(sealedGrant);
+}
+
+/** Whether the rules name who sees a sealed record. If they do not, no entry hides anything. */
+export function hasSealing({ visibility }: { readonly visibility: Visibility }): boolean {
+  const { recordParties, officers, auditors, offices } = visibility;
+  return [recordParties, officers, auditors, ...Object.values(offices)].some(seesSealed);
 }
 
 /** Whether a single record can be sealed or made confidential, so that the public's grants do not hold for all. */

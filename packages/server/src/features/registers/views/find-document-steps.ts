@@ -13,13 +13,13 @@ import {
   recordsOf,
 } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
-import { isOrderDocumentStep } from "../court/order-status.ts";
 import { readShownSteps } from "../records/audience/sealed-original.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { grantsWholeStep } from "../records/audience/viewer-grants.ts";
 import { fieldsSetBy } from "../records/earlier-fields.ts";
 import { findDispute } from "../records/find-dispute.ts";
 import { findStepEnding } from "../records/find-step-ending.ts";
+import { isOrderDocumentStep } from "../records/order-status.ts";
 import { computeScanHashes, maySeeScanHash, type ScanHashes, setsScan } from "../records/scan-hashes.ts";
 import { documentKey, exactRange } from "../store/index/index-keys.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";

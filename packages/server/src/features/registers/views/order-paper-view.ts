@@ -8,9 +8,10 @@ import { isExpunged, isSealed } from "@attestry/core/internal/register";
 import { endOfDay, formatLocalDay } from "@attestry/core/internal/time-zone";
 import { type Hash, isGranted } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
-import { isHashPublished, isOrderKey } from "../court/order-holder.ts";
-import { type OrderOutcome, readCaption, readOrderOutcome } from "../court/order-status.ts";
+import { maySeeLinkedRecord } from "../records/audience/link-visibility.ts";
 import { compareWithLedger, isConfirmedByLedger } from "../records/ledger-check.ts";
+import { isHashPublished, isOrderKey } from "../records/order-holder.ts";
+import { type OrderOutcome, readCaption, readOrderOutcome } from "../records/order-status.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RegisterView, Shown } from "./register-view.ts";
@@ -45,7 +46,7 @@ export async function showOrderPaper(
       record: record.number,
       ...summarizeStep(context, step),
       entryIndex: step.entry,
-      step: encodeBase64Url(step.step),
+      ...((hasCopy || (await seesAllLinks(context, view, step))) && { step: encodeBase64Url(step.step) }),
       order: outcome.status,
       ...(hasCopy && { caption: await readCaption(context, paper) }),
       ...(ended && { ended }),
@@ -53,6 +54,14 @@ export async function showOrderPaper(
       ...((!isConfirmed || outcome.isLastDayErased) && { incomplete: true }),
     };
   });
+}
+
+/** The step's bytes name the records that it links to, and one of those may be hidden. */
+async function seesAllLinks(context: ReadContext, view: RegisterView, { parsedStep }: HistoryStep): Promise<boolean> {
+  if (view.seesInAllRecords(["record", "links"])) return true;
+  const links = parsedStep.change.flatMap((change) => (change.verb === "link" && change.record) || []);
+  const answers = links.map((link) => maySeeLinkedRecord(context, view.viewer, parsedStep.register, link));
+  return (await Promise.all(answers)).every(Boolean);
 }
 
 function summarizeStep({ timeZone = "UTC" }: ReadContext, { number, parsedStep, registeredStep }: HistoryStep) {

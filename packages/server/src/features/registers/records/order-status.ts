@@ -13,9 +13,9 @@ import {
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { allows, type Change, type RecordState, type Rules, valuesIn } from "@attestry/core/register";
-import { lastDayOf } from "../records/record-expiry.ts";
 import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
+import { lastDayOf } from "./record-expiry.ts";
 
 /** One of an order's documents, by the step that it supports. */
 export interface OrderPaper {
