@@ -4,7 +4,7 @@ import { choiceLabel, localize, type Profile, profileLabelOf } from "@attestry/c
 import { formatIfDate, type TimeStyle } from "../../../pdf/localization.ts";
 import type { Paper } from "../../../pdf/paper.ts";
 import { paperMessages } from "../../../pdf/paper-messages.ts";
-import type { OrderOutcome } from "./order-status.ts";
+import type { OrderOutcome } from "../records/order-status.ts";
 
 const messagesByLanguage = {
   en: {

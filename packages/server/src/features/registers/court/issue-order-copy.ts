@@ -14,10 +14,10 @@ import { findCopySources } from "../counter/copy-sources.ts";
 import type { PdfWorker } from "../counter/pdf-worker.ts";
 import { drawPages } from "../counter/redrawn-scans.ts";
 import type { PaperNotary } from "../counter/render-paper.ts";
+import { computeOrderKey } from "../records/order-holder.ts";
+import { isOrderDocumentStep, type OrderPaper, readCaption, readOrderOutcome } from "../records/order-status.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import { describeOrderCopy } from "./describe-order-copy.ts";
-import { computeOrderKey } from "./order-holder.ts";
-import { isOrderDocumentStep, type OrderPaper, readCaption, readOrderOutcome } from "./order-status.ts";
 
 export interface OrderCopyRequest {
   readonly register: string;
