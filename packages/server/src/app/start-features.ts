@@ -5,6 +5,7 @@ import type { Logger } from "pino";
 import { type AccessControl, loadAccessControl } from "../access/access-control.ts";
 import { createDisclosureService, type DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import { createFeeds } from "../features/feeds/feeds.ts";
+import { checkFeedsFolder } from "../features/feeds/sources/find-exports.ts";
 import { loadGuards } from "../features/guards/guards.ts";
 import { loadPairings } from "../features/pairing/pairings.ts";
 import { createPrograms } from "../features/programs/programs.ts";
@@ -182,6 +183,7 @@ export async function startFeatures(
       issuerName: agency?.name ?? notary.origin,
       now,
     });
+  if (options.feedsFolder !== undefined) checkFeedsFolder(options.feedsFolder, folder.folder);
   const feeds =
     registers &&
     createFeeds({

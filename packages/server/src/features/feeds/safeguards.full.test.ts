@@ -70,6 +70,11 @@ test("a feed reads nothing outside its export", async (t) => {
   assert.equal((await admin.takeNow(register)).waiting?.code, "no_folder");
 });
 
+test("the folder for feeds cannot hold the notary's own", async (t) => {
+  const feedsFolder = temporaryFolder(t);
+  await assert.rejects(openCounter(t, { feedsFolder, data: join(feedsFolder, "notary") }), /holds the data folder/);
+});
+
 test("withheld kinds, protected names and erasures hold", async (t) => {
   const { server, registrarToken, registrar, anybody, send, findSteps } = await startRecorder(t);
   const stranger = createCounterClient(register, { url: server.url });
@@ -103,6 +108,19 @@ test("withheld kinds, protected names and erasures hold", async (t) => {
   for (const number of ["101", "102", "103", "104"]) assert.doesNotMatch(await publicText(number), /LAMB|VETTER|GONE/);
   assert.doesNotMatch(JSON.stringify(await registrar.listAlarms(register)), /LAMB|GONE/);
   await assert.rejects(stranger.paper("104", "certified-copy"), { code: "POLICY_FORBIDDEN" });
+});
+
+test("a marked row may seal an order, but only a person unseals it", async (t) => {
+  const { anybody, setUp, deliver } = await startFeedOffice(t, { registers: ["court-orders"] });
+  const table = { file: "orders.csv", number: "{no}", correction: "{mark}", entries: [{ kind: "seal", name: "{sealed}" }] };
+  const send = async (rows: string) => countsOf(await deliver("court-orders", { "orders.csv": `no,sealed,mark\n${rows}` }));
+  const isShown = async (number: string) => (await anybody.record("court-orders", number).catch(() => undefined))?.state === "in force";
+  await setUp("court-orders", { scope: "changes", tables: [table] });
+  assert.deepEqual(await send("1,,\n2,Y,"), { added: 2 });
+  assert.equal(await isShown("1"), true);
+  assert.deepEqual(await send("1,Y,C\n2,,C"), { corrected: 1, alarming: 1 });
+  assert.equal(await isShown("1"), false);
+  assert.equal(await isShown("2"), false);
 });
 
 test("a damaged export raises one alarm for each kind of damage, and a lost cache changes no result", async (t) => {

@@ -1,7 +1,8 @@
 /** Finds the exports in a feed's folder: the folder itself if it has the first table, or else each folder in it. */
 import { hash } from "node:crypto";
-import { lstatSync, readdirSync, realpathSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, lstatSync, readdirSync, realpathSync } from "node:fs";
+import { join, resolve, sep } from "node:path";
+import { AttestryError } from "@attestry/core";
 import type { FeedState } from "@attestry/core/client";
 import { createFileMatcher, type FeedMapping, findTableFiles, sortNaturally } from "@attestry/intake/feed";
 import { openExportFolder } from "./export-folder.ts";
@@ -71,4 +72,11 @@ export function findExports(root: string, name: string, mapping: FeedMapping): I
   return listFolders(folder)
     .values()
     .map((child) => inspect(join(folder, child), mapping));
+}
+
+/** An administrator may name any folder below the root, so none of them may hold the notary's keys. @throws USAGE */
+export function checkFeedsFolder(root: string, dataFolder: string): void {
+  const toPrefix = (path: string): string => join(existsSync(path) ? realpathSync.native(path) : resolve(path), sep);
+  if (toPrefix(dataFolder).startsWith(toPrefix(root)))
+    throw new AttestryError("USAGE", `The folder for feeds, ${root}, holds the data folder. Give the feeds a folder of their own: --feeds DIR.`);
 }
