@@ -1,4 +1,4 @@
-/** An HTTP client for feeds, by which a notary follows an office's own system (docs/feeds.md). */
+/** An HTTP client for feeds, by which a notary follows an office's own system (docs/format/feed.md). */
 import { encodeUtf8 } from "../bytes.ts";
 import type { FeedAlarm, FeedNight, FeedNightReport, FeedSettings, FeedState } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";

@@ -1,4 +1,4 @@
-/** Feeds: the notary follows an office's own system by its nightly exports (docs/feeds.md). */
+/** Feeds: the notary follows an office's own system by its nightly exports (docs/format/feed.md). */
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { FeedAlarm, FeedNight, FeedNightReport, FeedSettings, FeedState } from "@attestry/core/client";

@@ -112,9 +112,16 @@ test("withheld kinds, protected names and erasures hold", async (t) => {
 
 test("a marked row may seal an order, but only a person unseals it", async (t) => {
   const { anybody, setUp, deliver } = await startFeedOffice(t, { registers: ["court-orders"] });
-  const table = { file: "orders.csv", number: "{no}", correction: "{mark}", entries: [{ kind: "seal", name: "{sealed}" }] };
-  const send = async (rows: string) => countsOf(await deliver("court-orders", { "orders.csv": `no,sealed,mark\n${rows}` }));
-  const isShown = async (number: string) => (await anybody.record("court-orders", number).catch(() => undefined))?.state === "in force";
+  const table = {
+    file: "orders.csv",
+    number: "{no}",
+    correction: "{mark}",
+    entries: [{ kind: "seal", name: "{sealed}" }],
+  };
+  const send = async (rows: string) =>
+    countsOf(await deliver("court-orders", { "orders.csv": `no,sealed,mark\n${rows}` }));
+  const isShown = async (number: string) =>
+    (await anybody.record("court-orders", number).catch(() => undefined))?.state === "in force";
   await setUp("court-orders", { scope: "changes", tables: [table] });
   assert.deepEqual(await send("1,,\n2,Y,"), { added: 2 });
   assert.equal(await isShown("1"), true);

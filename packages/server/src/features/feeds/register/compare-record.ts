@@ -1,11 +1,13 @@
 /** Compares an export's item with a register's record, and drafts the change that makes the record like it. */
-import type { FeedDifference, OldRecord } from "@attestry/core/client";
+import type { FeedDifference, OldEntry, OldRecord } from "@attestry/core/client";
 import type { ChangeDraft } from "@attestry/core/internal/draft";
 import {
   compareFractions,
+  expungementKind,
   type Fraction,
   parseWrongReferences,
   referenceLinkKind,
+  sealKind,
   subtractFractions,
   toFraction,
   toShare,
@@ -16,6 +18,13 @@ import type { RecordNames } from "../../registers/records/describe-record.ts";
 
 /** A field cannot be taken out of a record, so one that has become empty gets a dash. */
 export const blankValue = "—";
+
+/** The kinds of entry that seal a record. They name nobody, so a row's text only says that the record has one. */
+export const sealingKinds: readonly string[] = [sealKind, expungementKind];
+const sealedText = "yes";
+
+export const withoutSealNames = (entries: readonly OldEntry[] = []): OldEntry[] =>
+  entries.map((entry) => (sealingKinds.includes(entry.kind) ? { kind: entry.kind } : entry));
 
 export interface RecordDelta {
   /** The values that are new or changed, and the entries and references that are new. */
@@ -76,10 +85,12 @@ export function compareRecord(
     fields[name] = after ?? blankValue;
     differences.push({ part: "field", name, ...(before && { before }), ...(after && { after }) });
   }
-  const oldEntries = record.entries.flatMap(({ id, kind, party }) =>
-    party === undefined ? [] : { id, kind, name: names.nameOf(party) },
-  );
-  const newEntries = (row.entries ?? []).filter(
+  const oldEntries = record.entries.flatMap(({ id, kind, party }) => {
+    if (sealingKinds.includes(kind)) return { id, kind, name: sealedText };
+    return party === undefined ? [] : { id, kind, name: names.nameOf(party) };
+  });
+  const rowEntries = withoutSealNames(row.entries).map((entry) => ({ name: sealedText, ...entry }));
+  const newEntries = rowEntries.filter(
     ({ kind, name }) => isOpen(name) || oldEntries.some((old) => old.kind === kind && old.name === name),
   );
   const isAmong =
@@ -111,7 +122,7 @@ export function compareRecord(
   return {
     additions: {
       fields,
-      entries: newEntries.filter((entry) => !isAmong(oldEntries)(entry)),
+      entries: withoutSealNames(newEntries.filter((entry) => !isAmong(oldEntries)(entry))),
       refers: refers.filter((number) => !oldReferences.includes(number)),
     },
     endedEntryIds: oldEntries.flatMap((entry) => (isAmong(newEntries)(entry) ? [] : entry.id)),

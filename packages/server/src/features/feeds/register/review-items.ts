@@ -5,8 +5,6 @@ import {
   feedStepNameOf,
   hasCounterSteps,
   kindFields,
-  sealKind,
-  expungementKind,
   removedState,
 } from "@attestry/core/internal/register";
 import { partyOf, type RecordState, type Rules, withoutExpiredEntries } from "@attestry/core/register";
@@ -19,7 +17,13 @@ import { decryptNames } from "../../registers/records/describe-record.ts";
 import type { HistoryStep } from "../../registers/store/state/prove-history.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
 import type { Comparison, FeedItem } from "../model/feed-target.ts";
-import { compareRecord, type RecordDelta, readStoredRecord, type StoredRecord } from "./compare-record.ts";
+import {
+  compareRecord,
+  type RecordDelta,
+  readStoredRecord,
+  type StoredRecord,
+  sealingKinds,
+} from "./compare-record.ts";
 import { defaultStateOf } from "./feed-rules.ts";
 import { listFileHashes } from "./stored-files.ts";
 
@@ -58,9 +62,6 @@ function isSignedByParty(context: ReadContext, rules: Rules, history: readonly H
     return changesRecord && (isOrdered || registeredStep.approvals.some(({ key }) => !keepers.includes(partyOf(key))));
   });
 }
-
-/** The kinds of entry that seal a record. */
-const sealingKinds: readonly string[] = [sealKind, expungementKind];
 
 /** Whether the differences touch what hides a record, or a part of it, from the public. */
 async function mayShowMore(

@@ -21,7 +21,7 @@ import { toTableRecord } from "../../registers/import/table-record.ts";
 import type { ApplicationNote } from "../../registers/store/register-store.ts";
 import type { RegisterContext, WriteLock } from "../../registers/store/state/register-context.ts";
 import type { ItemToWrite, TargetChange } from "../model/feed-target.ts";
-import { draftMoves } from "./compare-record.ts";
+import { draftMoves, withoutSealNames } from "./compare-record.ts";
 import { type CounterPolicy, isRestricted, withCounterValues } from "./counter-values.ts";
 import { reviewItems, stepNameFor, toRefusal } from "./review-items.ts";
 import { listFileHashes, parseStoredFiles } from "./stored-files.ts";
@@ -93,7 +93,7 @@ function listPublicNames(
 
 function toRecord({ policy }: Writer, item: ItemToWrite): OldRecord {
   const { parcels = [], ...row } = item.record;
-  const record = parcels.length === 0 ? row : item.record;
+  const record = { ...row, ...(parcels.length > 0 && { parcels }), entries: withoutSealNames(row.entries) };
   return policy === undefined ? record : withCounterValues(policy, record, parseStoredFiles(item).scan);
 }
 

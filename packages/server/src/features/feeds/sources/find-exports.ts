@@ -78,5 +78,8 @@ export function findExports(root: string, name: string, mapping: FeedMapping): I
 export function checkFeedsFolder(root: string, dataFolder: string): void {
   const toPrefix = (path: string): string => join(existsSync(path) ? realpathSync.native(path) : resolve(path), sep);
   if (toPrefix(dataFolder).startsWith(toPrefix(root)))
-    throw new AttestryError("USAGE", `The folder for feeds, ${root}, holds the data folder. Give the feeds a folder of their own: --feeds DIR.`);
+    throw new AttestryError(
+      "USAGE",
+      `The folder for feeds, ${root}, holds the data folder. Give the feeds a folder of their own: --feeds DIR.`,
+    );
 }
