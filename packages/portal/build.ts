@@ -144,6 +144,9 @@ async function bundle(outDir: string, inputs: Set<string>): Promise<void> {
         checks: { pluginTimings: false },
         output: {
           codeSplitting: { groups: [{ name: "start", tags: ["$initial"] }] },
+          // Vite would keep the annotations for a later bundler, as it does for a library.
+          comments: { legal: true, annotation: false, jsdoc: false },
+          minify: true,
           entryFileNames: fileNameOf,
           chunkFileNames: fileNameOf,
         },
