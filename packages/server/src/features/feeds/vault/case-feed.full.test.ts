@@ -89,6 +89,10 @@ test("a camera vendor's nights", async (t) => {
   await owner.setRecordClass({ name: "felony", retention: "forever" });
   await setUp();
   const countObjects = async () => (await vault.find({ limit: 100 })).objects.length;
+  const isLogged = async (content: string) =>
+    (await server.notary.find({ digest: sha256(encodeUtf8(content)), limit: 1 })).entries.length > 0;
+  const listNames = async (name: string) =>
+    (await vault.find({ text: `${name}.mp4` })).objects.map(({ privateName }) => privateName);
   const interview = { name: "Interview_Jane_Roe", case: "26-2", category: "Felony", sidecar: "{}" };
   const first: Row[] = [
     interview,
@@ -102,7 +106,7 @@ test("a camera vendor's nights", async (t) => {
     { ...interview, category: "Test", isEdited: true },
     { name: "mistagged", case: "26-3", category: "Felony", recorded: "12/20/2026 3:05 PM", isEdited: true },
     { name: "retagged", case: "26-4" },
-    { name: "swapped", case: "26-1", content: "another video", isEdited: true },
+    { name: "swapped", case: "26-1", content: "another video", sidecar: "[]", isEdited: true },
     { name: "untagged" },
     { name: "new", case: "26-1" },
     { name: "bad", case: "26-1", recorded: "13/45/2026" },
@@ -142,7 +146,9 @@ test("a camera vendor's nights", async (t) => {
     const findByDay = async (day: string) => (await vault.find({ from: day, to: day })).objects.map(({ hash }) => hash);
     assert.deepEqual(await findByDay("2026-12-20"), [hashOf("mistagged")]);
     for (const name of ["retagged", "swapped", "deleted"]) assert.deepEqual(await casesOf(name), ["26-1"], name);
-    assert.deepEqual(await casesOf("another video"), []);
+    assert.equal(await isLogged("swapped"), true);
+    assert.equal(await isLogged("another video"), false, "so it does not verify");
+    assert.deepEqual(await listNames("swapped"), ["unaccepted-cases/swapped.mp4", "feed-cases/swapped.mp4"]);
     assert.deepEqual((await findAlarm("retagged")).differences, [
       { part: "field", name: "case", before: "26-1", after: "26-4" },
     ]);
@@ -172,6 +178,7 @@ test("a camera vendor's nights", async (t) => {
     for (const content of ["swapped", "another video", "deleted"])
       assert.deepEqual(await casesOf(content), ["26-1"], content);
     assert.equal((await vault.label(hashOf("another video"))).notes?.officer, "R. Diaz");
+    assert.deepEqual(await listNames("swapped"), ["feed-cases/swapped.mp4", "feed-cases/swapped.mp4"]);
     assert.match((await vault.custody(hashOf("retagged"))).events.at(-1)?.who ?? "", /\(token\)$/);
     const third = second.map((row) => (row.name === "bad" ? { name: "bad", case: "26-1" } : row));
     assert.deepEqual(countsOf(await deliver(third)), { added: 1, unchanged: 6 });

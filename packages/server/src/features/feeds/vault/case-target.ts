@@ -1,18 +1,20 @@
 /** The vault's cases as a feed's target: each row's files become an exhibit (docs/format/feed.md, "Cases"). */
 import { AttestryError, decodeHex } from "@attestry/core";
 import type { FeedRefusal } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { AccessControl } from "../../../access/access-control.ts";
 import { listLoggedPeople } from "../../../access/people/logged-people.ts";
 import { can, labelOf } from "../../../access/roles.ts";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import type { Actor, Vault } from "../../vault/vault.ts";
-import type { FeedTarget, ItemToWrite } from "../model/feed-target.ts";
+import type { FeedItem, FeedTarget, ItemToWrite } from "../model/feed-target.ts";
 import { type FeedStore, feedPrincipal } from "../store/feed-store.ts";
 import { compareRecording, hashFileList } from "./compare-recording.ts";
 import { fileBeside, fileRecording } from "./file-recording.ts";
 import { createFollowedRecordings, type FollowedRecording, type RecordingState } from "./followed-recordings.ts";
 import { checkCaseMapping, findRecordClass, parseRecordingValues, type TimeFormat } from "./recording-values.ts";
-import { listMainFiles, storeRecordings } from "./store-recordings.ts";
+import { listMainFiles, type StoreRequest, storeRecordings } from "./store-recordings.ts";
+import { createCopyReader, encodeTrailer, eraseCopies } from "./unaccepted-copies.ts";
 
 export interface CaseTargetDeps {
   readonly vault: Vault;
@@ -51,6 +53,16 @@ export function createCaseTarget(feed: string, deps: CaseTargetDeps): FeedTarget
     (await listLoggedPeople(access.sources)).some(
       ({ roles, left_at }) => left_at === null && roles.split(" ").some((role) => role.endsWith(`:${caseNumber}`)),
     );
+
+  /** Returns the objects' ids, with spaces between them. */
+  async function storeObjects(request: Omit<StoreRequest, "feed">): Promise<string | FeedRefusal> {
+    const hashText = await store.loadHasher();
+    const objects = await storeRecordings({ vault, issuer, hashText, now }, { ...request, feed });
+    return objects.some(({ state }) => state === "erased") ? { code: "erased" } : objects.map(({ id }) => id).join(" ");
+  }
+
+  const storeExhibits = (item: FeedItem, read: StoreRequest["read"], actor: Actor) =>
+    storeObjects({ item, read, actor, recordClass: findRecordClass(vault.recordClasses(), item.record.fields ?? {}) });
 
   /** The exhibits that these objects are, without sidecars and what is erased. */
   async function listExhibitIds(objectIds: readonly string[]): Promise<string[]> {
@@ -120,22 +132,11 @@ export function createCaseTarget(feed: string, deps: CaseTargetDeps): FeedTarget
     async storeFiles(item, read) {
       if (listMainFiles(item.files).some(({ size }) => size === 0))
         return { code: "file_unreadable", detail: "The file is empty." };
-      const isSwap = (await recordings.read(item.record.number)) !== undefined;
-      const objects = await storeRecordings(
-        { vault, issuer, hashText: await store.loadHasher(), now },
-        {
-          feed,
-          item,
-          read,
-          actor: isSwap
-            ? actorFor("taken from the office's own system, where it has replaced an earlier file")
-            : takingActor,
-          recordClass: findRecordClass(vault.recordClasses(), item.record.fields ?? {}),
-        },
-      );
-      return objects.some(({ state }) => state === "erased")
-        ? { code: "erased" }
-        : objects.map(({ id }) => id).join(" ");
+      const followed = await recordings.read(item.record.number);
+      if (followed === undefined) return storeExhibits(item, read, takingActor);
+      const trailer = encodeTrailer((await store.loadHasher())(`the trailer of a swap after ${followed.entryIndex}`));
+      const actor = actorFor("a copy of what has replaced an earlier file in the office's own system");
+      return storeObjects({ item, read, actor, trailer, recordClass: undefined });
     },
     async add(items) {
       const refusals: (FeedRefusal | undefined)[] = [];
@@ -152,14 +153,17 @@ export function createCaseTarget(feed: string, deps: CaseTargetDeps): FeedTarget
     async change({ item, version, acceptedBy }) {
       const previous = await recordings.read(item.record.number);
       if (String(previous?.version) !== version) return { code: "rules", detail: "The feed has changed it meanwhile." };
-      return acceptedBy === undefined
-        ? write(item, previous, actorFor("corrected in the office's own system"), "corrected")
-        : write(
-            item,
-            previous,
-            actorFor("accepted a change in the office's own system", labelOf(acceptedBy)),
-            undefined,
-          );
+      if (acceptedBy === undefined)
+        return write(item, previous, actorFor("corrected in the office's own system"), "corrected");
+      const actor = actorFor("accepted a change in the office's own system", labelOf(acceptedBy));
+      const copyIds = item.storedFiles?.split(" ");
+      if (copyIds === undefined) return write(item, previous, actor, undefined);
+      const storedFiles = await storeExhibits(item, createCopyReader(vault, item.files, copyIds, actor), actor).catch(
+        fallbackIf(hasCode("POLICY_ERASED"), { code: "erased" } as const),
+      );
+      if (typeof storedFiles === "object") return storedFiles;
+      await eraseCopies(vault, copyIds, actor);
+      return write({ ...item, storedFiles }, previous, actor, undefined);
     },
     readInsights: async (principal, numbers) => numbers.map(() => (can(principal, "object:read") ? "values" : "none")),
     mayDecide: (principal) => can(principal, "object:classify"),

@@ -1,6 +1,6 @@
 /** Streams a row's files into the vault. They are named as a dock names them, so sidecars join their recording. */
 import { basename } from "node:path/posix";
-import { decodeHex, equalBytes, signStatement } from "@attestry/core";
+import { decodeHex, encodeHex, signStatement } from "@attestry/core";
 import { encodeFileSubject, hideFileName } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { sidecarStemOf } from "@attestry/core/internal/sidecars";
@@ -23,17 +23,24 @@ export interface StoreRequest {
   readonly item: FeedItem;
   readonly actor: Actor;
   readonly recordClass: string | undefined;
+  /** Set for a copy that awaits a person's decision. It follows each file's content. */
+  readonly trailer?: Uint8Array;
   read(file: ExportFile): AsyncIterable<Uint8Array>;
 }
 
 /** The feed stands where a subject has the device. */
-export const deviceOf = (feed: string): string => `feed-${feed.replaceAll(" ", ".")}`;
+export const deviceOf = (feed: string, prefix = "feed"): string => `${prefix}-${feed.replaceAll(" ", ".")}`;
 
 /** The recordings among the files; or all files, if they are photos or documents. */
 export function listMainFiles(files: readonly ExportFile[]): readonly ExportFile[] {
   const recordings = files.filter(({ path }) => sidecarStemOf(path) !== undefined);
   return recordings.length > 0 ? recordings : files;
 }
+
+/** The order in which files are stored. */
+export const listMainFirst = (files: readonly ExportFile[]): ExportFile[] => [
+  ...new Set([...listMainFiles(files), ...files]),
+];
 
 /** Whether the vault had one of these recordings, however it came there, and has erased every copy. */
 export async function hasErasedContent(vault: Vault, files: readonly ExportFile[]): Promise<boolean> {
@@ -50,23 +57,28 @@ export async function hasErasedContent(vault: Vault, files: readonly ExportFile[
  */
 export async function storeRecordings(deps: RecordingStoreDeps, request: StoreRequest): Promise<VaultObject[]> {
   const { vault, issuer, hashText } = deps;
-  const { feed, item, actor, recordClass } = request;
+  const { feed, item, actor, recordClass, trailer } = request;
+  const device = trailer === undefined ? deviceOf(feed) : deviceOf(feed, "unaccepted");
   // Other files get other stems, so that a swapped sidecar does not join the exhibit before a person has accepted it.
-  const identity = JSON.stringify([feed, item.record.number, item.files.map(({ sha256 }) => sha256)]);
+  const identity = JSON.stringify([feed, item.record.number, item.files.map(({ sha256 }) => sha256), trailer?.join()]);
   const uploadIds: string[] = [];
 
   /** Returns the step that makes the file an object. */
   async function upload(file: ExportFile): Promise<() => Promise<VaultObject>> {
     const hiddenName = hideFileName(file.path, (stem) => hashText(identity + stem));
-    const subject = encodeFileSubject({ device: deviceOf(feed), file: hiddenName, version: 1 });
-    const digest = decodeHex(file.sha256);
+    const subject = encodeFileSubject({ device, file: hiddenName, version: 1 });
     const { objects } = await vault.find({ subject, limit: 100 });
-    const stored = objects.findLast(({ contentHash }) => equalBytes(contentHash, digest));
+    const stored = objects.findLast(
+      ({ contentHash }) => trailer !== undefined || encodeHex(contentHash) === file.sha256,
+    );
     if (stored !== undefined) return async () => stored;
     const contentType = mediaTypeOf(file.path);
-    const { id } = await vault.beginUpload({ who: actor.who, recordClass, contentType, size: file.size });
+    const size = file.size + (trailer?.length ?? 0);
+    const { id } = await vault.beginUpload({ who: actor.who, recordClass, contentType, size });
     uploadIds.push(id);
     await vault.appendToUpload(id, 0, request.read(file));
+    if (trailer !== undefined) await vault.appendToUpload(id, file.size, [trailer]);
+    const digest = trailer === undefined ? decodeHex(file.sha256) : (await vault.completeUpload(id)).content.hash;
     await vault.addLabel(id, { file: { name: basename(file.path) } });
     return async () => {
       const claims = {
@@ -82,7 +94,7 @@ export async function storeRecordings(deps: RecordingStoreDeps, request: StoreRe
   }
 
   try {
-    const commits = await Array.fromAsync(new Set([...listMainFiles(item.files), ...item.files]), upload);
+    const commits = await Array.fromAsync(listMainFirst(item.files), upload);
     return await Array.fromAsync(commits, (commit) => commit());
   } catch (error) {
     await Promise.allSettled(uploadIds.map((id) => vault.cancelUpload(id))); // harmless: clean-up; the sweep removes the rest
