@@ -29,6 +29,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Bench>>> = {
   "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
   papers: async () => (await import("./papers.ts")).benchPapers,
   counter: async () => (await import("./counter.ts")).benchCounter,
+  feed: async () => (await import("./feed.ts")).benchFeed,
   waits: async () => (await import("./waits.ts")).benchWaits,
   busy: async () => (await import("./busy.ts")).benchBusy,
   county: async () => (await import("./county.ts")).benchCounty,
