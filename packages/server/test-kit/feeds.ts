@@ -18,7 +18,10 @@ import { startTestServer, type TestServer, temporaryFolder } from "./notary.ts";
 import { tokenWith } from "./register.ts";
 
 /** A page whose dots depend on the text. Its width is a multiple of 16. */
-export function tiffOf(text: string, { width, height }: { width: number; height: number } = { width: 16, height: 16 }): Uint8Array {
+export function tiffOf(
+  text: string,
+  { width, height }: { width: number; height: number } = { width: 16, height: 16 },
+): Uint8Array {
   const dotBytes = (width * height) / 8;
   const tags = Object.entries({ 256: width, 257: height, 258: 1, 259: 1, 262: 0, 273: 8, 278: height, 279: dotBytes });
   const tagsOffset = 8 + dotBytes;
