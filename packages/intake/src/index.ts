@@ -27,14 +27,13 @@ export {
 export type { DecimalMark } from "./register/parse-number.ts";
 export { chooseMapping, type ImportWarning, planImport, planOptionsOf, readFiles } from "./register/plan-import.ts";
 export type { BookDocument } from "./register/recorder-index/book-references.ts";
-export { listIndexQuestions, listIndexQuestions as askAboutIndex } from "./register/recorder-index/index-questions.ts";
 export {
-  type IndexAnswers,
-  type IndexTables,
-  indexColumns,
+  findChangedNumbers,
+  type IndexTable,
   readIndexTable,
+  toIndexSample,
 } from "./register/recorder-index/index-tables.ts";
-export { type IndexProblem, joinIndex } from "./register/recorder-index/join-index.ts";
+export { type IndexProblem, readIndex } from "./register/recorder-index/read-index.ts";
 export type { RefusedRow } from "./register/row-reader.ts";
 export {
   acceptedRecordsOf,

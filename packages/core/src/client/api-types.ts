@@ -781,6 +781,11 @@ export interface FeedAlarm {
   readonly number?: string;
   /** With values, if the caller may see them */
   readonly differences: readonly FeedDifference[];
+  /** The export's image at a counter, if it differs and the caller may see its pages */
+  readonly newScan?: {
+    readonly id: string;
+    readonly pages: number;
+  };
   readonly obstacle?: FeedObstacle;
   readonly decided?: {
     readonly who: string;

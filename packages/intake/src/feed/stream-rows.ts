@@ -13,7 +13,8 @@ const maxLinesPerRow = 50;
 const maxLineLength = 1_000_000;
 const replacementCharacter = "\ufffd";
 
-function detectEncoding([first, second]: Uint8Array): string | undefined {
+/** The encoding that a byte order mark names. */
+export function detectEncoding([first, second]: Uint8Array): string | undefined {
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";
   return first === 0xef && second === 0xbb ? "utf-8" : undefined;

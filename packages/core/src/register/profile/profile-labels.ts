@@ -27,6 +27,8 @@ const commonLabels: Readonly<Record<string, LocalizedText>> = {
     en: "Removal from the office’s system, accepted after review",
     es: "Retiro del sistema de la oficina, aceptado tras revisión",
   },
+  "fields price": { en: "Price", es: "Precio" },
+  "fields legal-description": { en: "Legal description", es: "Descripción legal" },
   "offices keeper": { en: "The register’s keeper", es: "Quien lleva el registro" },
 };
 

@@ -1,5 +1,4 @@
 /** Finds the document that another cites by book or reel, and page. */
-import type { IndexRow } from "./index-tables.ts";
 
 /** A document that has a book and page: one of the tables, or one that was imported earlier. */
 export interface BookDocument {
@@ -14,14 +13,6 @@ export interface BookDocument {
   readonly parcels?: readonly string[];
 }
 
-/** Exports write 0 for none. */
-export const unlessZero = (text: string | undefined): string | undefined =>
-  /^0*$/.test(text ?? "") ? undefined : text;
-
-export function bookOf({ values }: IndexRow): string {
-  return [values["book"], values["page"]].filter((part) => part && part !== "0").join("/");
-}
-
 /** "0212/017" and "212/17" are one page. */
 const normalize = (text: string): string => text.toUpperCase().replace(/\b0+(?=\d)/g, "");
 const mayBeSame = (first: string | undefined, second: string | undefined): boolean =>
@@ -30,12 +21,10 @@ const mayBeSame = (first: string | undefined, second: string | undefined): boole
 /** Returns a function that lists the numbers of the documents that a reference may mean. */
 export function createBookFinder(
   documents: Iterable<BookDocument>,
-): (reference: IndexRow, citingParcels: readonly string[]) => string[] {
+): (citation: Pick<BookDocument, "book" | "year" | "district">, citingParcels: readonly string[]) => string[] {
   const documentsByBook = Map.groupBy(documents, ({ book }) => normalize(book));
-  return (reference, citingParcels) => {
-    const year = unlessZero(reference.values["bookYear"]);
-    const district = unlessZero(reference.values["district"]);
-    const matches = (documentsByBook.get(normalize(bookOf(reference))) ?? []).filter(
+  return ({ book, year, district }, citingParcels) => {
+    const matches = (documentsByBook.get(normalize(book)) ?? []).filter(
       (document) =>
         mayBeSame(year, document.year) &&
         mayBeSame(district, document.district) &&

@@ -1,79 +1,58 @@
-/** The four tables of a recorder's old index, and their rows by the meaning of each column. */
+/** The tables of a recorder's old index. People have often had them in a spreadsheet, unlike a nightly export. */
 import { tidyText } from "@attestry/core";
+import { type Assignment, listColumns } from "../../feed/draft/table-draft.ts";
+import { findColumn, type TableSample } from "../../feed/draft/table-sample.ts";
 import { readTableFile, type TableFileOptions } from "../../files/read-table-file.ts";
 import type { Table } from "../../table/read-table.ts";
 import { stripControlCharacters } from "../control-characters.ts";
-import { isEmptyPlaceholder, isFormulaError } from "../no-value.ts";
 import { createNumberRestorer } from "./mangled-numbers.ts";
 
-/** What each table's columns can mean, with their names in New York City's ACRIS. The first ones are required. */
-export const indexColumns = {
-  documents: { needs: 3, columns: { id: "DOCUMENT ID", kind: "DOC. TYPE", recorded: "RECORDED / FILED", number: "CRFN", book: "REEL NBR", page: "REEL PAGE", bookYear: "REEL YEAR", district: "BOROUGH" } },
-  parties: { needs: 3, columns: { id: "DOCUMENT ID", role: "PARTY TYPE", name: "NAME" } },
-  parcels: { needs: 2, columns: { id: "DOCUMENT ID", parcel: "BOROUGH", block: "BLOCK", lot: "LOT" } },
-  references: { needs: 1, columns: { id: "DOCUMENT ID", toNumber: "REFERENCE BY CRFN", toId: "REFERENCE BY DOC ID", book: "REFERENCE BY REEL NBR", page: "REFERENCE BY REEL PAGE", bookYear: "REFERENCE BY REEL YEAR", district: "REFERENCE BY REEL BOROUGH" } },
-} as const; // biome-ignore format: one table
-
-export type IndexTableName = keyof typeof indexColumns;
-export type IndexTables = Readonly<Partial<Record<IndexTableName, Table>>>;
-
-/**
- * By question: `documents.kind` is the name of a column, or empty for none; `kind DEED` and `role 1` are what a code
- * means; `dates` is the order of day and month; `numbers documents.id` is `restore` or `keep`.
- */
-export type IndexAnswers = Readonly<Record<string, string>>;
-
-export interface RowLocation {
-  readonly table: IndexTableName;
-  readonly row: number;
-  readonly cells: string;
-}
-
-export interface IndexRow {
-  /** By meaning; empty if the table has no such column. */
-  readonly values: Readonly<Record<string, string>>;
-  readonly location: RowLocation;
-  /** `width`: its cells do not fit the columns. `damaged`: a spreadsheet has lost a value, or its last digits. */
-  readonly fault: "width" | "damaged" | undefined;
-}
-
-const textMeanings: ReadonlySet<string> = new Set(["kind", "recorded", "role", "name"]);
-
-/** The meanings whose columns hold numbers, which a spreadsheet may have changed. */
-export function listNumberMeanings(name: IndexTableName): string[] {
-  return Object.keys(indexColumns[name].columns).filter((meaning) => !textMeanings.has(meaning));
+export interface IndexTable {
+  readonly table: Table;
+  /** Beside a feed's meanings: `book-year`, `book-district`, `refers-id`, `cited-book`, `cited-year`, `cited-district`. */
+  readonly assignments: readonly Assignment[];
+  /** The columns whose numbers a spreadsheet has changed. */
+  readonly restoredColumns?: readonly string[];
 }
 
 /** Finds the header below any title. @throws USAGE, USAGE_FILE */
 export function readIndexTable(bytes: Uint8Array, options: Omit<TableFileOptions, "wanted">): Promise<Table> {
-  return readTableFile(bytes, { ...options, wanted: [indexColumns.documents.columns.id] });
+  return readTableFile(bytes, { ...options, wanted: ["DOCUMENT ID"] });
 }
 
-/** A column's cells, in the order of the table's rows. */
-export function readColumn({ columns, rows }: Table, column: string | undefined): string[] {
-  const position = column ? columns.indexOf(column) : -1;
-  return rows.map(({ cells }) => tidyText(stripControlCharacters(cells[position] ?? "").replace(/\s+/g, " ")));
-}
+/** Its rows, without repeats of the header. */
+export const listIndexRows = ({ rows, repeatedHeads }: Table): Table["rows"] =>
+  rows.filter(({ row }) => !repeatedHeads?.has(row));
 
-export function* readIndexRows(tables: IndexTables, name: IndexTableName, answers: IndexAnswers): Generator<IndexRow> {
-  const table = tables[name];
-  if (table === undefined) return;
-  const columns = Object.keys(indexColumns[name].columns).map((meaning) => {
-    const texts = readColumn(table, answers[`${name}.${meaning}`]);
-    if (textMeanings.has(meaning)) return [meaning, texts] as const;
-    const numbers = texts.map((text) => (isEmptyPlaceholder(text) ? "" : text));
-    const isRestored = answers[`numbers ${name}.${meaning}`] === "restore";
-    return [meaning, isRestored ? numbers.map(createNumberRestorer(numbers)) : numbers] as const;
-  });
-  for (const [index, { row, cells }] of table.rows.entries()) {
-    if (table.repeatedHeads?.has(row)) continue;
-    const isTooWide = table.faults?.has(row) || cells.slice(table.columns.length).some((cell) => cell.trim() !== "");
-    const isDamaged = columns.some(([, texts]) => texts[index] === undefined || isFormulaError(texts[index]));
-    const damage = isDamaged ? "damaged" : undefined;
-    yield {
-      values: Object.fromEntries(columns.map(([meaning, texts]) => [meaning, texts[index] ?? ""])),
-      location: { table: name, row, cells: cells.filter(Boolean).slice(0, 8).join(" · ") },
-      fault: isTooWide ? "width" : damage,
-    };
+/** What a spreadsheet writes for a value that it has lost. The feed's reader refuses it. */
+const lostValue = "#VALUE!";
+
+/** One row for each of `listIndexRows`, with exactly the table's columns. */
+export function toIndexSample(table: Table, restoredColumns: readonly string[] = []): TableSample {
+  const { columns } = table;
+  const rows = listIndexRows(table).map(({ cells }) =>
+    columns.map((_, index) => tidyText(stripControlCharacters(cells[index] ?? "").replace(/\s+/g, " "))),
+  );
+  for (const position of restoredColumns.map((column) => findColumn(table, column)).filter((found) => found >= 0)) {
+    const restore = createNumberRestorer(rows.map((cells) => cells[position] ?? ""));
+    for (const cells of rows) cells[position] = restore(cells[position] ?? "") ?? lostValue;
   }
+  return { columns, rows };
+}
+
+const numberMeanings = /^(number|id|refers|entry parcel|field book$|book-|cited-)/;
+
+/** The columns of numbers that look as if a spreadsheet had changed them, each with one such number. */
+export function findChangedNumbers(
+  sample: TableSample,
+  assignments: readonly Assignment[],
+): { column: string; example: string }[] {
+  const columns = new Set(assignments.filter(({ meaning }) => numberMeanings.test(meaning)).flatMap(listColumns));
+  return [...columns].flatMap((column) => {
+    const position = findColumn(sample, column);
+    const texts = sample.rows.map((cells) => cells[position] ?? "");
+    const restore = createNumberRestorer(texts);
+    const example = texts.find((text) => restore(text) !== text);
+    return example === undefined ? [] : { column, example };
+  });
 }

@@ -94,6 +94,7 @@ function Sections({ words, route, session }: SectionsProps): VNode {
             </a>
           ))}
           {hasPermission(session, "register:appoint") && <a href="/admin/registers">{words.registers}</a>}
+          {hasPermission(session, "feed:read") && <a href="/staff/feeds">{words.feeds}</a>}
         </nav>
         {!sections.some(({ name }) => name === requestedName) && <p>{words.noSection}</p>}
         {sections.some(({ name }) => name === requestedName) && activeSection === undefined && (

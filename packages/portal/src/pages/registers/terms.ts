@@ -1,7 +1,14 @@
 /** Words for the names in rule files. They come from each register's profile; a name that it lacks is shown as it is. */
 
 import type { AttestryError } from "@attestry/core";
-import { type LocalizedText, localize, type Profile, type ProfileTerm } from "@attestry/core/internal/register";
+import {
+  feedStepKindOf,
+  type LocalizedText,
+  localize,
+  type Profile,
+  type ProfileTerm,
+  profileLabelOf,
+} from "@attestry/core/internal/register";
 import { currentLanguage } from "../../language.ts";
 import type { Route } from "../../page-props.ts";
 import { formatIsoDate } from "../../parts/time.tsx";
@@ -14,6 +21,7 @@ export type Terms = typeof terms;
 /** The display text for a name from a rule file, such as "lift-stay". */
 export function formatTerm(labels: Readonly<Record<string, string>>, name: string): string {
   if (Object.hasOwn(labels, name)) return labels[name] as string;
+  if (feedStepKindOf(name) !== undefined) return profileLabelOf(undefined, "steps", name, currentLanguage());
   return name.charAt(0).toUpperCase() + name.slice(1).replaceAll("-", " ");
 }
 

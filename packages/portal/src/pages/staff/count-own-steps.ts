@@ -1,6 +1,9 @@
 import type { StepCounts } from "@attestry/core/client";
+import { feedStepKindOf, isImportStepName } from "@attestry/core/internal/register";
 
-/** The steps that the office has taken itself. Imported records are the work of earlier years. */
+/** The steps that the office has taken itself. Imported records are the work of earlier years, or of another system. */
 export function countOwnSteps(counts: StepCounts["counts"]): number {
-  return counts.filter(({ kind }) => !kind.startsWith("take-over")).reduce((sum, { count }) => sum + count, 0);
+  return counts
+    .filter(({ kind }) => !isImportStepName(kind) && feedStepKindOf(kind) === undefined)
+    .reduce((sum, { count }) => sum + count, 0);
 }

@@ -9,6 +9,7 @@ import { useRegisterTitles } from "../../use-profiles.ts";
 import type { words as en } from "../../words/en/staff.ts";
 import { CounterPart } from "../registers/counter/counter-part.tsx";
 import { dayBookHref, workHref } from "../registers/register-hrefs.ts";
+import { useFeedQueues } from "./feed-queues.ts";
 import { HeldOffices } from "./held-offices.tsx";
 import {
   tallyDueFiles,
@@ -57,6 +58,7 @@ export function Home({ words, session, registers }: HomeProps): VNode {
     ...when(hasNoRole(session), { href: "/notarize", text: commonWords.pages.notarize }),
   ];
   const queues: TallySource[] = [
+    ...useFeedQueues(words, session),
     ...queueRegisters.map((register) => ({
       title: titleOf(register),
       href: workHref(register),
@@ -86,6 +88,7 @@ export function Home({ words, session, registers }: HomeProps): VNode {
       text: words.sentences(titleOf(register)),
     })),
     ...when(may("action:read"), { href: "/admin/actions", text: words.actions }),
+    ...when(may("feed:read"), { href: "/staff/feeds", text: words.feeds }),
     ...when(may("guard:read"), { href: "/guards", text: commonWords.pages.guards }),
     { href: "/notarize", text: commonWords.pages.notarize }, // it takes an enrolled key, and no role
     { href: "/manual", text: commonWords.footer.manual },

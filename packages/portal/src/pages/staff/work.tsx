@@ -5,6 +5,7 @@ import type { PageProps } from "../../page-props.ts";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
 import { SignIn } from "../../parts/sign-in.tsx";
 import { Table } from "../../parts/table.tsx";
+import type { Session } from "../../session.ts";
 import { useRegisterTitles } from "../../use-profiles.ts";
 import { useRemote } from "../../use-remote.ts";
 import { useViewer } from "../../use-viewer.ts";
@@ -12,8 +13,9 @@ import type { words as en } from "../../words/en/staff.ts";
 import { DeclaredRecords } from "../registers/declared-records.tsx";
 import { applicationHref, workHref } from "../registers/register-hrefs.ts";
 import { formatTerm, withRegisterTerms } from "../registers/terms.ts";
+import { useFeedQueues } from "./feed-queues.ts";
 import { listUndecided } from "./queues.ts";
-import { Age } from "./tallies.tsx";
+import { Age, QueueTable } from "./tallies.tsx";
 import "../../style/registers.scss";
 import "../../style/home.scss";
 
@@ -27,13 +29,24 @@ export function Page({ words }: PageProps<Words>): VNode {
       {problem && <ProblemAlert error={problem} />}
       {viewer?.session.signedIn === false && <SignIn text={words.signIn} session={viewer.session} />}
       {viewer?.session.signedIn && (
-        <WorkQueue words={words} registers={listQueueRegisters(viewer.session, viewer.registers)} />
+        <WorkQueue
+          words={words}
+          session={viewer.session}
+          registers={listQueueRegisters(viewer.session, viewer.registers)}
+        />
       )}
     </div>
   );
 }
 
-function WorkQueue({ words, registers }: { readonly words: Words; readonly registers: readonly string[] }): VNode {
+interface WorkQueueProps {
+  readonly words: Words;
+  readonly session: Session;
+  readonly registers: readonly string[];
+}
+
+function WorkQueue({ words, session, registers }: WorkQueueProps): VNode {
+  const feedQueues = useFeedQueues(words, session);
   const titleOf = useRegisterTitles(registers);
   const { value: lists, problem } = useRemote(
     () => Promise.all(registers.map(async (register) => ({ register, ...(await listUndecided(register)) }))),
@@ -70,6 +83,12 @@ function WorkQueue({ words, registers }: { readonly words: Words; readonly regis
         </Table>
       )}
       <DeclaredRecords terms={words.work.terms} />
+      {feedQueues.length > 0 && (
+        <>
+          <h2>{words.feeds}</h2>
+          <QueueTable words={words} sources={feedQueues} />
+        </>
+      )}
       <h2>{words.byRegister}</h2>
       <ul class="home__links">
         {registers.map((register) => (

@@ -96,7 +96,7 @@ function SupportedStep({ words, step }: { words: VerifyWords["step"]; step: Pape
   const formatDay = (isoDay: string): string => formatIsoDate(isoDay, language) ?? isoDay;
   return (
     <p>
-      <strong>{words.registered(record, formatDay(day))}</strong>{" "}
+      <strong>{words.registered(record, formatDay(day))}</strong> {step.name.startsWith("feed-") && `${words.fed} `}
       {ended &&
         !step.order &&
         ended.instrument === undefined &&

@@ -110,7 +110,7 @@ export const terms = {
   amount: (amount: string): string => `${amount} cents`,
   rank: (rank: number): string => `rank ${rank}`,
   until: "until",
-  states: { undisclosed: "Not disclosed", expired: "Expired" } as Names,
+  states: { undisclosed: "Not disclosed", expired: "Expired", removed: "Removed from the office’s system" } as Names,
   steps: { change: "Change", "take-over": "Import from an older register" } as Names,
   /** What a step is for, where its name is not enough. */
   stepDescriptions: {} as Names,

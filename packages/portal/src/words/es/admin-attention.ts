@@ -74,6 +74,13 @@ export const attention: typeof en = {
       "Un documento muestra trabajo perdido en la última restauración. La bitácora debe continuar con otro nombre.",
     "lost-entries-unrepeated": () => "Nadie ha confirmado que se repitió el trabajo perdido en la última restauración.",
     "repair-needed": () => "Hay que reparar datos guardados.",
+    "feed-unapproved": ({ about }) => `La exportación nocturna «${about}» espera aprobación.`,
+    "feed-overdue": ({ about, time }) => `La exportación nocturna «${about}» no llega desde el ${time}.`,
+    "feed-unreadable": ({ about }) =>
+      `La última exportación nocturna «${about}» no se puede leer, así que no se recibió nada.`,
+    "feed-alarm": ({ about, count }) => `Alarmas abiertas de la exportación nocturna «${about}»: ${count}.`,
+    "feed-differs": ({ about, count }) =>
+      `Cambios rechazados que aún tiene la exportación nocturna «${about}»: ${count}.`,
     "guard-alarm": () => "Una base de datos vigilada tiene una alarma abierta.",
     "date-unconfirmed": () => "Nada confirma la fecha de hoy, así que no vence ningún plazo.",
     "file-missing": () => "Falta un archivo que nombra la configuración. Se usa una copia anterior.",

@@ -107,7 +107,7 @@ export const terms: typeof en = {
   amount: (amount) => `${amount} céntimos`,
   rank: (rank) => `rango ${rank}`,
   until: "hasta el",
-  states: { undisclosed: "No se muestra", expired: "Vencida" },
+  states: { undisclosed: "No se muestra", expired: "Vencida", removed: "Retirado del sistema de la oficina" },
   steps: { change: "Cambio", "take-over": "Traslado de un registro anterior" },
   stepDescriptions: {},
   entries: {},

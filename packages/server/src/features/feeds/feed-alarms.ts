@@ -62,7 +62,10 @@ export async function showAlarm(context: AlarmContext, principal: Principal, ala
   const shown = { ...facts, ...(lastSeenAt && { lastSeenAt }), ...(obstacle && { obstacle: { code: obstacle } }) };
   if (number === undefined || insight === "none") return { ...shown, differences: [] };
   const hasValues = insight === "values" && comparison?.kind === "different";
-  return { ...shown, number, differences: hasValues ? comparison.differences : differences };
+  if (!hasValues) return { ...shown, number, differences };
+  const showsScan = comparison.differences.some(({ part }) => part === "file") && context.target.mayDecide(principal);
+  const newScan = showsScan && details?.item && context.target.findScan?.(details.item);
+  return { ...shown, number, differences: comparison.differences, ...(newScan && { newScan }) };
 }
 
 /**

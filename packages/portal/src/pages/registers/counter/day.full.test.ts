@@ -11,6 +11,7 @@ import { look, openBrowser, openPage, startPortal, tabTo } from "../../../../tes
 import { testFile } from "../../../../test-kit/records.ts";
 import { sessionOf } from "../../../../test-kit/staff.ts";
 import { words } from "../../../words/en/register-counter.ts";
+import { mappingWords } from "../../../words/en/register-mapping.ts";
 
 const tiff = readFileSync(new URL("../../../../../server/test-kit/tiff/group4.tif", import.meta.url));
 const timeZone = "America/Los_Angeles";
@@ -192,10 +193,10 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await drop("parties.csv", Buffer.from('DOCUMENT ID,PARTY TYPE,NAME\nA,1,"OAK, BEN"\nB,1,OLD BANK\nC,1,NOBODY'), 1);
     await drop("references.csv", Buffer.from("DOCUMENT ID,REFERENCE BY CRFN \nB,1998000017"), 3);
     await shows(clerk, words.oldIndex.rows(1));
-    await clerk.getByLabel(words.oldIndex.kindOf("MTGE")).selectOption("mortgage");
-    await clerk.getByLabel(words.oldIndex.kindOf("SAT")).selectOption("release");
-    await clerk.getByLabel(words.oldIndex.roleOf("1")).selectOption("grantor");
-    await shows(clerk, words.oldIndex.why.no_document);
+    await clerk.getByLabel(mappingWords.codeMeans("MTGE")).selectOption("mortgage");
+    await clerk.getByLabel(mappingWords.codeMeans("SAT")).selectOption("release");
+    await clerk.getByLabel(mappingWords.codeMeans("1")).selectOption("grantor");
+    await shows(clerk, mappingWords.refusals.no_document);
     for (const imported of [2, 0])
       await press(clerk, words.oldIndex.submit).then(() =>
         shows(clerk, words.oldIndex.done(imported, 2 - imported, 0)),
@@ -208,7 +209,7 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await press(clerk, words.oldIndex.encoding.confirm);
     await drop("references.csv", Buffer.from("DOCUMENT ID,REFERENCE BY REEL NBR,REFERENCE BY REEL PAGE\nD,044,9"), 3);
     await clerk.getByLabel(words.oldIndex.numbers.question("Documents", "CRFN")).selectOption("restore");
-    await clerk.getByText(/^2001000005 .*PEÑA BANK.*1998000017$/).waitFor();
+    await clerk.locator(".feeds__record", { hasText: /number2001000005\D.*PEÑA BANK.*1998000017$/ }).waitFor();
     await look(clerk, "counter-old-index");
   });
 

@@ -163,7 +163,9 @@ function Particulars({
   readonly fieldValues: Partial<Record<string, string>>;
 }): VNode {
   const { language } = useShell();
-  const rows = listProfileFields(rules, profile).flatMap((field) => {
+  // A feed brings fields that no form asks for, such as the price.
+  const fields = new Set([...listProfileFields(rules, profile), ...Object.keys(fieldValues).filter(isTypedField)]);
+  const rows = [...fields].flatMap((field) => {
     const value = fieldValues[field];
     if (value === undefined || counterDataFields.includes(field)) return [];
     const fee = field === "fee" ? parseMoney(value, undefined) : undefined;

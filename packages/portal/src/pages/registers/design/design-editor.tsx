@@ -1,7 +1,7 @@
 /** Adapts one register. Nothing is sent before its form and certificates have been shown. */
 
 import { AttestryError } from "@attestry/core";
-import { hasCounter, needsNewVerifier } from "@attestry/core/internal/register";
+import { feedStepKindOf, hasCounter, isImportStepName, needsNewVerifier } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -83,7 +83,7 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
   };
   const { steps, states, officials, entries } = parseRules(texts.rules);
   const names = {
-    steps: Object.keys(steps).filter((step) => !step.startsWith("take-over")),
+    steps: Object.keys(steps).filter((step) => !isImportStepName(step) && feedStepKindOf(step) === undefined),
     states,
     offices: Object.keys(officials).filter((office) => office !== "keeper"),
     entries: Object.keys(entries),

@@ -28,6 +28,7 @@ import { RecoveryNotice } from "../recovery-notice.tsx";
 import { fetchRules, isLostNumberError, registers } from "../register-client.ts";
 import { applyHref, readRoute, searchHref } from "../register-hrefs.ts";
 import { formatFieldValue, formatTerm, registerTitleOf, withRegisterTerms } from "../terms.ts";
+import { FeedOrigin, isFromFeed } from "./feed-origin.tsx";
 import { FollowRecord } from "./follow-record.tsx";
 import { IndexMap } from "./index-map.tsx";
 import { IssueExtract } from "./issue-extract.tsx";
@@ -74,11 +75,13 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
         </>
       )}
       {!record && !problem && <p role="status">{words.loading}</p>}
+      {record && <FeedOrigin record={record} />}
       {record && hasCounter && (
         <CounterPart register={register} record={record}>
           {isStaff && <IssueExtract words={words} record={record} session={session} />}
         </CounterPart>
       )}
+      {record && hasCounter && isFromFeed(record) && <RecordHistory words={words} record={record} />}
       {record && hasCounter === false && (
         <RecordDetails words={words} record={record} rules={rules} staffSession={isStaff ? session : undefined} />
       )}

@@ -2,6 +2,7 @@
 
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
 import { isNotableChange } from "@attestry/core/internal/day-book";
+import { feedStepKindOf, isImportStepName } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { HashText } from "../../../parts/hash-text.tsx";
 import { Time } from "../../../parts/time.tsx";
@@ -57,12 +58,13 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
     closed = [],
     opened = [],
   } = step;
+  const isFed = feedStepKindOf(name) !== undefined;
   const isFirstVersion = version === 1; // a successor record begins with the step that closed its predecessor
   return (
     <li class="history__step">
       <h3>{formatTerm(terms.steps, name)}</h3>
       <p>
-        <Time at={registeredAt} isDateOnly /> · {labels.version(version)}
+        <Time at={registeredAt} isDateOnly={!isFed} /> · {labels.version(version)}
       </p>
       {changes.length > 0 && (
         <ul class="history__changes">
@@ -94,13 +96,17 @@ function HistoryStep({ words, record, step }: HistoryStepProps): VNode {
         />
       )}
       <p class="registers__small">
-        {labels.application(application)}, {labels.lodged} <Time at={lodgedAt} isDateOnly /> ·{" "}
+        {!isFed && (
+          <>
+            {labels.application(application)}, {labels.lodged} <Time at={lodgedAt} isDateOnly /> ·{" "}
+          </>
+        )}
         <a href={`/entry/${entryIndex}`}>{labels.entry(entryIndex)}</a>
       </p>
       {instruments.length > 0 && (
         <details class="registers__small">
           <summary>{labels.documents(instruments.length)}</summary>
-          {!name.startsWith("take-over") && (
+          {!isImportStepName(name) && !isFed && (
             <p>
               <a href={applicationHref(register, application)}>{labels.storedDocuments}</a>
             </p>

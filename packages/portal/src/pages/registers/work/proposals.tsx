@@ -22,6 +22,7 @@ import type { words as en } from "../../../words/en/register-work.ts";
 import { AddedFields } from "../added-fields.tsx";
 import { fetchRules, registers } from "../register-client.ts";
 import { formatTerm, withProfile, withRegisterTerms } from "../terms.ts";
+import { changesFeed, ProposedFeed, withoutFeed } from "./feed-changes.tsx";
 import { isProposalOf, RulesUpdateOffer, reloadProfile, UpdateSummary, useRulesUpdate } from "./rules-update.tsx";
 
 export interface ProposalsProps {
@@ -96,6 +97,9 @@ export function ProposalList({ words: baseWords, rules, proposals, party, onChan
               </>
             ) : (
               <>
+                {changesFeed(rules, parseRules(proposal.text)) && (
+                  <ProposedFeed register={rules.register} proposal={proposal.id} />
+                )}
                 <AddedFields
                   words={proposalTexts.additions}
                   currentRules={rules}
@@ -133,7 +137,9 @@ interface DifferencesProps {
 }
 
 export function Differences({ words, currentRules, proposedRules }: DifferencesProps): VNode {
-  const differences = compareRules(currentRules, proposedRules);
+  const differences = changesFeed(currentRules, proposedRules)
+    ? compareRules(withoutFeed(currentRules), withoutFeed(proposedRules))
+    : compareRules(currentRules, proposedRules);
   const joiningParties = differences.flatMap((difference) =>
     difference.about === "office" && difference.how === "joins" ? [difference.party] : [],
   );

@@ -1,5 +1,5 @@
 /** Where a feed's records go. The feed decides what may change, and its target compares and writes. */
-import type { FeedDifference, FeedObstacle, FeedRefusal, OldRecord } from "@attestry/core/client";
+import type { FeedAlarm, FeedDifference, FeedObstacle, FeedRefusal, OldRecord } from "@attestry/core/client";
 import type { Principal } from "../../../access/roles.ts";
 import type { FeedDefinition } from "./feed-definition.ts";
 
@@ -97,6 +97,8 @@ export interface FeedTarget {
   change(change: TargetChange): Promise<FeedRefusal | undefined>;
   /** One answer for each number, which may be that of no record. */
   readInsights(principal: Principal, numbers: readonly string[]): Promise<Insight[]>;
+  /** The scan that `storeFiles` has made of the item's files, if the target keeps scans. */
+  findScan?(item: ItemToWrite): FeedAlarm["newScan"];
   /** Whether the principal may accept and reject this target's alarms. */
   mayDecide(principal: Principal): boolean;
 }

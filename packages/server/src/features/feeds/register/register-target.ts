@@ -87,6 +87,7 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
       },
       change: async (change) => changeRecord(await createWriter(), change),
       readInsights: (principal, numbers) => readInsights(accountViewerFor(principal), numbers),
+      findScan: (item) => parseStoredFiles(item).scan,
       mayDecide: (principal: Principal) => can(principal, "register:decide"),
     };
   }

@@ -118,6 +118,12 @@ export const alarmSchema: TSchema = defineResource("FeedAlarm", "A difference th
   ),
   number: Type.Optional(Type.String({ description: "Absent if the caller may not know it" })),
   differences: Type.Array(differenceSchema, { description: "With values, if the caller may see them" }),
+  newScan: Type.Optional(
+    Type.Object(
+      { id: Type.String(), pages: countSchema },
+      { description: "The export's image at a counter, if it differs and the caller may see its pages" },
+    ),
+  ),
   obstacle: Type.Optional(obstacleSchema),
   decided: Type.Optional(Type.Object({ who: Type.String(), reason: Type.String(), time: timeSchema })),
 });

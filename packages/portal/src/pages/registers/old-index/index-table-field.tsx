@@ -9,9 +9,9 @@ import { ChoiceField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
+import type { CounterWords } from "../counter/counter-context.ts";
+import { CounterError } from "../counter/counter-error.tsx";
 import { formatImportReason } from "../import/format-reason.ts";
-import type { CounterWords } from "./counter-context.ts";
-import { CounterError } from "./counter-error.tsx";
 
 interface IndexTableFieldProps {
   readonly words: CounterWords;

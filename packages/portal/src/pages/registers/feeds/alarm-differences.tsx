@@ -1,0 +1,94 @@
+/** What an alarm is about: both values of each part that differs, and both images. */
+import type { FeedAlarm } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { ProblemAlert } from "../../../parts/problem-alert.tsx";
+import { ScanViewer } from "../../../parts/scan-viewer.tsx";
+import { Table } from "../../../parts/table.tsx";
+import { useRemote } from "../../../use-remote.ts";
+import { pageUrlOf, recordedPagesOf } from "../counter/page-arrangement.ts";
+import { registers } from "../register-client.ts";
+import { recordHref } from "../register-hrefs.ts";
+import type { FeedContext, FeedWords } from "./feed-frame.tsx";
+import type { FeedTarget } from "./feed-target.ts";
+
+type AlarmProps = FeedContext & { readonly alarm: FeedAlarm };
+
+/** @param part such as `field kind` or `file` */
+export function describePart(words: FeedWords, target: FeedTarget, part: string): string {
+  if (part === "record") return words.alarm.wholeRecord;
+  return target.labelOf(part === "reference" ? "refers" : part);
+}
+
+export function RecordLink({ target, number }: { readonly target: FeedTarget; readonly number: string }): VNode {
+  const text = <bdi>{number}</bdi>;
+  return target.kind === "register" ? <a href={recordHref(target.name, number)}>{text}</a> : text;
+}
+
+export function AlarmDifferences(props: AlarmProps): VNode {
+  const { words, target, alarm } = props;
+  const { before: beforeLabel, after: afterLabel } = words.alarm;
+  const rows = alarm.differences.map(({ part, name, ...values }) => ({
+    key: name ? `${part} ${name}` : part,
+    ...values,
+  }));
+  const withValues = rows.filter(({ before, after }) => before ?? after);
+  const others = rows.filter((row) => !withValues.includes(row) && !(row.key === "file" && alarm.newScan));
+  const format = (key: string, value: string | undefined): VNode => (
+    <bdi>{value === undefined ? "—" : target.formatValue(key, value)}</bdi>
+  );
+  return (
+    <>
+      {withValues.length > 0 && (
+        <Table columns={[words.alarm.part, beforeLabel, afterLabel]} isStacked>
+          {withValues.map(({ key, before, after }, index) => (
+            <tr key={index}>
+              <th scope="row">{describePart(words, target, key)}</th>
+              <td data-label={beforeLabel}>{format(key, before)}</td>
+              <td data-label={afterLabel}>{format(key, after)}</td>
+            </tr>
+          ))}
+        </Table>
+      )}
+      {others.length > 0 && alarm.kind !== "vanished" && (
+        <p>
+          {words.alarm.part}: {others.map(({ key }) => describePart(words, target, key)).join(", ")}
+        </p>
+      )}
+      {alarm.newScan && <BothScans {...props} newScan={alarm.newScan} />}
+    </>
+  );
+}
+
+function BothScans({
+  words,
+  target,
+  alarm: { number = "" },
+  newScan,
+}: AlarmProps & { readonly newScan: NonNullable<FeedAlarm["newScan"]> }): VNode {
+  const { value: record, problem } = useRemote(() => registers.record(target.name, number), number);
+  const values = Object.fromEntries(record?.fields.map(({ name, value }) => [name, value]) ?? []);
+  const oldScan = values["counter-scan"];
+  const oldPages = recordedPagesOf(values);
+  return (
+    <div class="feeds__scans">
+      <div>
+        <h4>{words.alarm.before}</h4>
+        {problem && <ProblemAlert error={problem} />}
+        {record && oldScan === undefined && <p>{words.alarm.noImage}</p>}
+        {oldScan !== undefined && (
+          <ScanViewer
+            urlOf={(page) => pageUrlOf(target.name, oldScan, oldPages[page - 1] ?? { page, turns: 0 })}
+            pageCount={oldPages.length || undefined}
+          />
+        )}
+      </div>
+      <div>
+        <h4>{words.alarm.after}</h4>
+        <ScanViewer
+          urlOf={(page) => pageUrlOf(target.name, newScan.id, { page, turns: 0 })}
+          pageCount={newScan.pages}
+        />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,150 @@
+/** A feed's alarms. An officer accepts or rejects each, with a reason. */
+import type { FeedAlarm } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useId, useRef, useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
+import { FailureAlert } from "../../../parts/failure-alert.tsx";
+import { TextField } from "../../../parts/field.tsx";
+import { ProblemAlert } from "../../../parts/problem-alert.tsx";
+import { Time } from "../../../parts/time.tsx";
+import { hasPermissionIn } from "../../../session.ts";
+import { useAction } from "../../../use-action.ts";
+import { AlarmDifferences, RecordLink } from "./alarm-differences.tsx";
+import { createFeedsClient } from "./feed-client.ts";
+import type { FeedContext } from "./feed-frame.tsx";
+import { usePages } from "./use-pages.ts";
+
+type Decision = "accepted" | "rejected";
+
+interface AlarmsProps extends FeedContext {
+  /** How many are open. */
+  readonly count: number;
+  /** Changes with the last night. */
+  readonly version: string;
+  onDecided(): void;
+}
+
+interface AlarmListProps extends FeedContext {
+  readonly state: FeedAlarm["state"];
+  readonly version: string;
+  onDecided(decision: Decision): void;
+}
+
+export function Alarms({ count, version, onDecided, ...context }: AlarmsProps): VNode {
+  const words = context.words.alarm;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const [decisions, setDecisions] = useState<readonly Decision[]>([]);
+  const [shownStates, setShownStates] = useState<Partial<Record<Decision, boolean>>>({});
+  const lastDecision = decisions.at(-1);
+  const listProps = {
+    ...context,
+    version: `${version} ${count} ${decisions.length}`,
+    onDecided(decision: Decision): void {
+      setDecisions([...decisions, decision]);
+      heading.current?.focus();
+      onDecided();
+    },
+  };
+  return (
+    <section aria-labelledby="alarms">
+      <h2 id="alarms" tabIndex={-1} ref={heading}>
+        {words.heading}
+      </h2>
+      <p role="status">
+        {lastDecision && words.done[lastDecision]} {count === 0 ? words.none : words.open(count)}
+      </p>
+      <AlarmList {...listProps} state="open" />
+      {(["rejected", "accepted"] as const).map((state) => (
+        <details
+          key={state}
+          onToggle={(event) => setShownStates({ ...shownStates, [state]: event.currentTarget.open })}
+        >
+          <summary>{words.earlier[state]}</summary>
+          {shownStates[state] && <AlarmList {...listProps} state={state} />}
+        </details>
+      ))}
+    </section>
+  );
+}
+
+function AlarmList(props: AlarmListProps): VNode {
+  const { words, target, state, version } = props;
+  const {
+    value: alarms,
+    problem,
+    showMore,
+  } = usePages(
+    (before) => createFeedsClient().listAlarms(target.name, { state, ...(before && { before }) }),
+    10,
+    version,
+  );
+  return (
+    <>
+      {problem && <ProblemAlert error={problem} />}
+      {alarms?.length === 0 && state !== "open" && <p>{words.alarm.noneDecided}</p>}
+      {alarms?.map((alarm) => (
+        <Alarm key={alarm.id} {...props} alarm={alarm} />
+      ))}
+      {showMore && <Button label={words.older} onClick={showMore} />}
+    </>
+  );
+}
+
+function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
+  const { words: allWords, session, target, alarm, onDecided } = props;
+  const words = allWords.alarm;
+  const { kind, state, number, count, raisedAt, obstacle, decided } = alarm;
+  const id = useId();
+  const [reason, setReason] = useState("");
+  const [lacksReason, setLacksReason] = useState(false);
+  const { busy, error, run } = useAction();
+  async function decide(decision: Decision): Promise<void> {
+    setLacksReason(reason.trim() === "");
+    if (reason.trim() === "") return document.getElementById(`${id}-reason`)?.focus();
+    if (await run(() => createFeedsClient(session).decide(target.name, alarm.id, decision, reason.trim())))
+      onDecided(decision);
+  }
+  const mayDecide = state !== "accepted" && hasPermissionIn(session, target.name, "feed:decide");
+  return (
+    <article class={`feeds__alarm feeds__alarm--${state}`} aria-labelledby={id}>
+      <h3 id={id}>
+        {number !== undefined && (
+          <>
+            <RecordLink target={target} number={number} />:{" "}
+          </>
+        )}
+        {words.kinds[kind]}
+      </h3>
+      <p>
+        <Time at={raisedAt} />. {count !== undefined && words.many(count)}{" "}
+        {number === undefined && count === undefined && words.hidden}
+      </p>
+      <AlarmDifferences {...props} />
+      {decided && (
+        <p>
+          {words.decidedBy(decided.who)}, <Time at={decided.time} />: <q>{decided.reason}</q>
+        </p>
+      )}
+      {obstacle && mayDecide && <p>{words.obstacles[obstacle.code]}</p>}
+      {mayDecide && (state === "open" || obstacle === undefined) && (
+        <>
+          <TextField
+            id={`${id}-reason`}
+            label={words.reason}
+            hint={count === undefined ? words.effects[kind] : undefined}
+            error={lacksReason ? words.needsReason : undefined}
+            value={reason}
+            onInput={setReason}
+          />
+          {error && <FailureAlert words={words} error={error} />}
+          <p class="buttons">
+            {obstacle === undefined && (
+              <Button label={words.accept} disabled={busy} onClick={() => decide("accepted")} />
+            )}
+            {state === "open" && <Button label={words.reject} disabled={busy} onClick={() => decide("rejected")} />}
+          </p>
+        </>
+      )}
+    </article>
+  );
+}

@@ -1,0 +1,57 @@
+/** The frame of a feed's pages. It asks who is looking, and what the feed fills. */
+import type { VNode } from "preact";
+import type { Route } from "../../../page-props.ts";
+import { Breadcrumb } from "../../../parts/breadcrumb.tsx";
+import { FailureAlert } from "../../../parts/failure-alert.tsx";
+import { SignIn } from "../../../parts/sign-in.tsx";
+import { ForbiddenNotice } from "../../../parts/staff-only.tsx";
+import { fetchSession, hasPermissionIn, type Session } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
+import { useRemote } from "../../../use-remote.ts";
+import type { words as en } from "../../../words/en/register-feeds.ts";
+import { readRoute } from "../register-hrefs.ts";
+import { feedsHref } from "./feed-client.ts";
+import { type FeedTarget, loadTarget } from "./feed-target.ts";
+import "../../../style/registers.scss";
+import "../../../style/feeds.scss";
+
+export type FeedWords = typeof en;
+
+export interface FeedContext {
+  readonly words: FeedWords;
+  readonly session: Session;
+  readonly target: FeedTarget;
+}
+
+interface FeedFrameProps {
+  readonly words: FeedWords;
+  readonly route: Route;
+  readonly permission: string;
+  headingOf(title: string): string;
+  children(context: FeedContext): VNode;
+}
+
+export function Refusal({ words, session }: Omit<FeedContext, "target">): VNode {
+  return session.signedIn ? (
+    <ForbiddenNotice words={words.forbidden} />
+  ) : (
+    <SignIn text={words.signIn} session={session} />
+  );
+}
+
+export function FeedFrame({ words, route, permission, headingOf, children }: FeedFrameProps): VNode {
+  const { register: name } = readRoute(route);
+  const { value, problem } = useRemote(async () => {
+    const [session, target] = await Promise.all([fetchSession(), loadTarget(words.mapping, name)]);
+    return { words, session, target };
+  }, `${route.path} ${useShell().language}`);
+  return (
+    <div class="registers feeds">
+      <Breadcrumb parents={[{ href: feedsHref, label: words.title }]} />
+      <h1>{headingOf(value?.target.title ?? name)}</h1>
+      {problem && <FailureAlert words={words} error={problem} />}
+      {!value && !problem && <p role="status">{words.loading}</p>}
+      {value && (hasPermissionIn(value.session, name, permission) ? children(value) : <Refusal {...value} />)}
+    </div>
+  );
+}

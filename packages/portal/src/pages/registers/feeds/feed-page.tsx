@@ -1,0 +1,129 @@
+/** One feed: what needs attention, its open alarms, each night, and its settings. */
+import type { FeedState } from "@attestry/core/client";
+import type { VNode } from "preact";
+import type { PageProps } from "../../../page-props.ts";
+import { ActionForm } from "../../../parts/action-form.tsx";
+import { Alert } from "../../../parts/alert.tsx";
+import { FailureAlert } from "../../../parts/failure-alert.tsx";
+import { formatTime } from "../../../parts/time.tsx";
+import { hasPermissionIn } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
+import { useReloadable } from "../../../use-remote.ts";
+import { Alarms } from "./alarms.tsx";
+import { createFeedsClient, setUpHref } from "./feed-client.ts";
+import { type FeedContext, FeedFrame, type FeedWords } from "./feed-frame.tsx";
+import { Delivery, FeedSummary } from "./feed-summary.tsx";
+import { Nights } from "./nights.tsx";
+
+export function Page({ words, route }: PageProps<FeedWords>): VNode {
+  return (
+    <FeedFrame words={words} route={route} permission="feed:read" headingOf={words.heading}>
+      {(context) => <Feed {...context} />}
+    </FeedFrame>
+  );
+}
+
+function listConditions({ conditions }: FeedWords, feed: FeedState, language: string): string[] {
+  const { settings, proposed, overdueSince, waiting, lastNight } = feed;
+  return [
+    settings === undefined && proposed === undefined && conditions.stopped,
+    proposed !== undefined && (proposed.proposal === undefined ? conditions.lapsed : conditions.unapproved),
+    overdueSince !== undefined && conditions.overdue(formatTime(new Date(overdueSince), language)),
+    waiting !== undefined && conditions.waiting[waiting.code](waiting.name, waiting.file ?? ""),
+    Boolean(lastNight?.counts.rejected) && conditions.differs,
+  ].filter((text) => text !== false);
+}
+
+function Feed(context: FeedContext): VNode {
+  const { words, session, target } = context;
+  const { language } = useShell();
+  const client = createFeedsClient(session);
+  const {
+    value: feed,
+    problem,
+    reload,
+  } = useReloadable(
+    () => client.get(target.name),
+    ({ lastNight }) => (lastNight?.state === "running" ? 3000 : 60_000),
+  );
+  if (feed === undefined)
+    return problem ? <FailureAlert words={words} error={problem} /> : <p role="status">{words.loading}</p>;
+  const isAdministrator = hasPermissionIn(session, target.name, "register:appoint");
+  const settings = feed.settings ?? feed.proposed?.settings;
+  const proposal = feed.proposed?.proposal;
+  const version = JSON.stringify(feed.lastNight ?? "");
+  return (
+    <>
+      {problem && <FailureAlert words={words} error={problem} />}
+      {listConditions(words, feed, language).map((text) => (
+        <Alert key={text} tone="warning" isSlim isStatic text={text} />
+      ))}
+      {proposal !== undefined && feed.proposed && target.kind === "cases" && (
+        <section aria-labelledby="approval">
+          <h2 id="approval">{words.approval.heading}</h2>
+          <p>{words.approval.byCustodian}</p>
+          <FeedSummary words={words} target={target} settings={feed.proposed.settings} />
+          {hasPermissionIn(session, undefined, "feed:decide") && (
+            <ActionForm
+              words={words}
+              label={words.approval.approve}
+              action={() => client.approve(target.name, proposal)}
+              onDone={reload}
+            />
+          )}
+        </section>
+      )}
+      {proposal !== undefined && target.kind === "register" && (
+        <p>
+          <a href="/staff/approvals">{words.toApprovals}</a>
+        </p>
+      )}
+      <Alarms {...context} count={feed.openAlarms} version={version} onDecided={reload} />
+      <Nights {...context} settings={settings} version={version} />
+      <section aria-labelledby="settings">
+        <h2 id="settings">{words.settings}</h2>
+        {settings && (
+          <>
+            <Delivery words={words} name={target.name} settings={settings} />
+            <details>
+              <summary>{words.howRead}</summary>
+              <FeedSummary words={words} target={target} settings={settings} />
+            </details>
+          </>
+        )}
+        {isAdministrator && (
+          <>
+            <p>
+              <a href={setUpHref(target.name)}>{words.change}</a>
+            </p>
+            {feed.settings?.folder !== undefined && (
+              <ActionForm
+                words={words}
+                label={words.takeNow}
+                variant="outline"
+                action={() => client.takeNow(target.name)}
+                onDone={reload}
+              >
+                <p>{words.takeNowText}</p>
+              </ActionForm>
+            )}
+            {settings && (
+              <details>
+                <summary>{words.stop}</summary>
+                <ActionForm
+                  words={words}
+                  label={words.stopNow}
+                  variant="secondary"
+                  action={() => client.stop(target.name)}
+                  onDone={reload}
+                >
+                  <p>{words.stopText}</p>
+                </ActionForm>
+              </details>
+            )}
+          </>
+        )}
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,117 @@
+/** What a feed can fill: a register, or the vault's cases. It says what a column can mean there. */
+import type { FeedSettings } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import {
+  choiceLabel,
+  counterFields,
+  hasCounter,
+  listProfileFields,
+  type Profile,
+  profileLabelOf,
+  removedState,
+} from "@attestry/core/internal/register";
+import type { Rules } from "@attestry/core/register";
+import type { Meaning } from "@attestry/intake/feed";
+import { currentLanguage } from "../../../language.ts";
+import { formatIsoDate } from "../../../parts/time.tsx";
+import { loadProfiles } from "../../../profiles.ts";
+import type { mappingWords } from "../../../words/en/register-mapping.ts";
+import { fetchRules } from "../register-client.ts";
+import { registerTitleOf } from "../terms.ts";
+import { casesFeed } from "./feed-client.ts";
+
+export type MappingWords = typeof mappingWords;
+
+export interface FeedTarget {
+  readonly name: string;
+  readonly kind: FeedSettings["target"];
+  readonly title: string;
+  /** Whether its files are scans, whose pages can be shown. */
+  readonly hasScans: boolean;
+  readonly meanings: readonly Meaning[];
+  /** Also for a meaning that is not offered, as in a mapping that was written by hand. */
+  labelOf(meaning: string): string;
+  /** A day, or a choice of that meaning, in the reader's language. */
+  formatValue(meaning: string, value: string): string;
+}
+
+const generalKeys = ["number", "id", "correction", "deleted", "file"] as const;
+/** Recorders' systems have these, although no form at the counter asks for them. */
+const indexFields = ["price", "legal-description"];
+
+function createTarget(
+  words: MappingWords,
+  facts: Omit<FeedTarget, "labelOf" | "formatValue">,
+  profile?: Profile,
+): FeedTarget {
+  const language = currentLanguage();
+  const meanings = [
+    ...generalKeys.map(
+      (key): Meaning => ({ key, label: words.meanings[key], isRequired: key === "file" && facts.kind === "cases" }),
+    ),
+    ...facts.meanings,
+  ];
+  const find = (meaning: string): Meaning | undefined => meanings.find(({ key }) => key === meaning);
+  return {
+    ...facts,
+    meanings,
+    labelOf(meaning) {
+      const [, group, name = meaning] = /^(field|entry) (.*)$/s.exec(meaning) ?? [];
+      return find(meaning)?.label ?? profileLabelOf(profile, group === "entry" ? "entries" : "fields", name, language);
+    },
+    formatValue: (meaning, value) =>
+      find(meaning)?.choices?.find(([choice]) => choice === value)?.[1] ??
+      ((value.length >= 10 && formatIsoDate(value, language)) || value),
+  };
+}
+
+export function createRegisterTarget(words: MappingWords, rules: Rules, profile: Profile | undefined): FeedTarget {
+  const language = currentLanguage();
+  const isCounter = hasCounter(profile);
+  const { change = [] } = rules.steps["take-over"] ?? {};
+  const kinds = Object.keys(rules.entries).filter((kind) => change.includes("add") || change.includes(`add ${kind}`));
+  const roles = kinds.map((kind) => [kind, profileLabelOf(profile, "entries", kind, language)] as const);
+  const fields = [
+    ...new Set([...listProfileFields(rules, profile), ...(isCounter ? ["old-kind", ...indexFields] : [])]),
+  ];
+  const typedFields = fields.filter((field) => !isCounter || field === "recorded" || !counterFields.includes(field));
+  const states = rules.states.filter((state) => state !== removedState);
+  const general = (key: keyof MappingWords["meanings"]): Meaning => ({ key, label: words.meanings[key] });
+  const meanings: Meaning[] = [
+    ...typedFields.map((field) => ({
+      key: `field ${field}`,
+      label: profileLabelOf(profile, "fields", field, language),
+      choices: (rules.fields[field]?.type === "choice" ? rules.fields[field].of : undefined)?.map(
+        (choice) => [choice, choiceLabel(profile, field, choice, language)] as const,
+      ),
+      isDate: rules.fields[field]?.type === "date" || (isCounter && field === "recorded"),
+      isRequired: isCounter && (field === "kind" || field === "recorded"),
+    })),
+    ...(roles.length > 1 ? [{ ...general("party"), choices: roles }] : []),
+    ...roles.map(([kind, label]) => ({ key: `entry ${kind}`, label })),
+    ...(rules.held.length > 0 ? [{ ...general("holder"), isRequired: true }, general("parcel")] : []),
+    ...(change.includes("link") ? [general("refers")] : []),
+    ...(isCounter
+      ? []
+      : [
+          {
+            ...general("state"),
+            choices: states.map((state) => [state, profileLabelOf(profile, "states", state, language)] as const),
+          },
+        ]),
+  ];
+  const title = registerTitleOf({ name: rules.register, title: rules.title });
+  return createTarget(words, { name: rules.register, kind: "register", title, hasScans: isCounter, meanings }, profile);
+}
+
+/** An office with several camera systems has a feed for each, under a name of its own. */
+export const casesTitleOf = (words: MappingWords, name: string): string =>
+  name === casesFeed ? words.cases : `${words.cases} (${name})`;
+
+/** A feed whose name is no register's fills the cases. @throws UNAVAILABLE_SERVER */
+export async function loadTarget(words: MappingWords, name: string): Promise<FeedTarget> {
+  const rules = await fetchRules(name).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+  if (rules !== undefined) return createRegisterTarget(words, rules, (await loadProfiles([name]))[0]);
+  const meanings = Object.entries(words.caseFields).map(([field, label]) => ({ key: `field ${field}`, label }));
+  return createTarget(words, { name, kind: "cases", title: casesTitleOf(words, name), hasScans: false, meanings });
+}

@@ -1,0 +1,189 @@
+// A recorder follows its own system, whose export has Broward County's layout.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import type { Locator, Page } from "playwright-core";
+import { type BrowardDocument, browardExport, tiffOf, writeExport } from "../../../../../server/test-kit/feeds.ts";
+import { temporaryFolder } from "../../../../../server/test-kit/notary.ts";
+import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
+import { dropPaths } from "../../../../test-kit/drag.ts";
+import { acceptInvitation, appoint, goTo, invite } from "../../../../test-kit/people.ts";
+import { sessionOf } from "../../../../test-kit/staff.ts";
+
+const first: BrowardDocument[] = [{ number: "1001" }, { number: "1002", kind: "FJ" }, { number: "1003", kind: "D" }];
+const second: BrowardDocument[] = [
+  { number: "1001", grantor: "GALLARDO,DORIS B", isCorrection: true },
+  { number: "1002", kind: "FJ", price: "9000.00" },
+  { number: "1003", kind: "D", image: "swapped" },
+  { number: "1004" },
+  { number: "1005", day: "13/45/1996" },
+];
+const narrow = { width: 320, height: 740 };
+
+const press = (scope: Page | Locator, name: string) => scope.getByRole("button", { name, exact: true }).press("Enter");
+const follow = (page: Page, name: string | RegExp) => page.locator("main").getByRole("link", { name }).first().click();
+const shows = (scope: Page | Locator, text: string | RegExp) => scope.getByText(text).first().waitFor();
+
+/** The pictures of these pages, once the browser has drawn each. */
+async function readPictures(images: Locator, count: number): Promise<string[]> {
+  await images.nth(count - 1).waitFor();
+  return images.evaluateAll((elements: HTMLImageElement[]) =>
+    Promise.all(
+      elements.map(async (image) => {
+        await image.decode();
+        return new Uint8Array(await (await fetch(image.src)).arrayBuffer()).join();
+      }),
+    ),
+  );
+}
+
+test("a feed is set up, approved and followed in the browser", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const root = temporaryFolder(t);
+  const server = await startPortal(t, { registers: ["instruments", "births"], feedsFolder: root });
+  const admin = await acceptInvitation(t, (await server.inviteAdministrator()).link, { name: "Ana Lee" });
+  const recorder = await acceptInvitation(
+    t,
+    await invite(admin, "Ben Ruiz", ["Registrar, only: Recorded instruments"]),
+  );
+  await appoint(admin, "Recorded instruments", [["Recorder", "Ben Ruiz"]]);
+  const folderOf = (night: string): string => join(root, "instruments", night);
+  let recordedPicture: string | undefined;
+
+  await t.test("the administrator sets it up from a sample night", async () => {
+    const sample = join(temporaryFolder(t), "sample");
+    writeExport(sample, browardExport(first));
+    await follow(admin, "Nightly exports");
+    await follow(admin, "Recorded instruments");
+    await dropPaths(admin.locator(".file-drop"), [sample]);
+    await shows(admin, "They are named like images/1001.tif");
+    await shows(admin, "night-cfn.txt, row 2, Column 4: Nobody has said what its code means.");
+    await admin.getByLabel("“FJ” means").selectOption("lien");
+    await press(admin, "Choose the column that marks a correction");
+    await admin.locator("select:focus").selectOption("11");
+    await admin.getByLabel("The mark is", { exact: true }).fill("C");
+    await shows(admin, "Records: 3. Marked as corrections: 0. Refused rows: 0.");
+    assert.ok(await admin.getByRole("button", { name: "Save" }).isDisabled(), "the scope is not guessed");
+    await admin.getByLabel("What does each export have?").selectOption("full");
+    await admin
+      .locator(".feeds__record", {
+        hasText: /1001.*Mortgage.*January 2, 1996.*1000\.00.*PINE GLEN.*ESPARZA.*images\/1001\.tif/,
+      })
+      .waitFor();
+    assert.doesNotMatch(await admin.locator("main").innerText(), /[{}]/);
+    await look(admin, "feed-set-up");
+    await press(admin, "Save");
+    await shows(admin, "await the officers’ approval");
+    await shows(admin, "into the folder “instruments”");
+  });
+
+  await t.test("the recorder reads it in words, and approves", async () => {
+    await goTo(recorder, "/staff");
+    await shows(recorder, "Column 11 has “C”");
+    await shows(recorder, "“FJ” = Lien");
+    assert.equal(await recorder.locator(".changes__one").count(), 0, "no step of the rules is listed");
+    await look(recorder, "feed-approval");
+    await press(recorder, "Approve with your passkey");
+    await recorder.locator(".feeds__summary").waitFor({ state: "detached" });
+  });
+
+  await t.test("two nights are taken", async () => {
+    await follow(admin, "See the nights and alarms");
+    writeExport(folderOf("night-1"), browardExport(first));
+    await press(admin, "Take the exports now");
+    await shows(admin, "New: 3 · Corrected: 0 · Refused: 0 · Alarming: 0");
+    writeExport(folderOf("night-2"), browardExport(second));
+    await press(admin, "Take the exports now");
+    await shows(admin, "New: 1 · Corrected: 1 · Refused: 1 · Alarming: 2");
+    await shows(admin, "Your role does not show which record it is.");
+    assert.equal(await admin.getByRole("button", { name: "Accept" }).count(), 0);
+  });
+
+  await t.test("the recorder finds the alarms in the waiting work, and rejects the swap", async () => {
+    await recorder.reload();
+    await recorder
+      .getByRole("row", { name: /alarms of the nightly export 2 / })
+      .getByRole("link")
+      .click();
+    await shows(recorder, /1005: Its day cannot be read.*night-cfn\.txt, row 5, Column 2/);
+    await recorder
+      .getByRole("article", { name: /^1002/ })
+      .getByRole("row", { name: "Price 1000.00 9000.00" })
+      .waitFor();
+    const swap = recorder.getByRole("article", { name: /^1003/ });
+    const [before, after] = await readPictures(swap.getByRole("img"), 2);
+    assert.notEqual(before, after);
+    recordedPicture = before;
+    await look(recorder, "feed-nights");
+    await press(swap, "Reject");
+    await shows(swap, "Say why");
+    await recorder.keyboard.type("The paper shows the first image");
+    await press(swap, "Reject");
+    await shows(recorder, "The change is rejected. Open alarms: 1.");
+    await recorder.setViewportSize(narrow);
+    await goTo(recorder, "/staff/feeds/instruments?lang=es");
+    await recorder.getByText("Rechazadas antes", { exact: true }).click();
+    await shows(recorder, "The paper shows the first image");
+    await readPictures(swap.getByRole("img"), 2);
+    await look(recorder, "feed-nights-phone");
+    await follow(recorder, "1003");
+    await shows(recorder, "PINE GLEN LOT 1");
+  });
+
+  await t.test("the public finds the record with its first image, and sees the correction", async () => {
+    const visitor = (await openPage(t, `${server.url}/registers?in=instruments&q=mona+esparza`)) ?? assert.fail();
+    await follow(visitor, "1003");
+    await shows(visitor, "Received from the office’s system:");
+    assert.deepEqual(await readPictures(visitor.locator(".scan-viewer img"), 1), [recordedPicture]);
+    await goTo(visitor, "/registers/instruments/records/1001");
+    await shows(visitor.locator(".history__step", { hasText: "Correction from the office’s system" }), "GALLARDO");
+    await look(visitor, "feed-record");
+    await goTo(visitor, "/");
+    const buffer = Buffer.from(tiffOf("1003"));
+    await visitor
+      .locator("input[type=file]")
+      .first()
+      .setInputFiles({ name: "1003.tif", mimeType: "image/tiff", buffer });
+    await shows(visitor, "It came from the office’s own system on");
+    await look(visitor, "feed-verify");
+  });
+
+  await t.test("a change begins from the saved choices, and can name another computer", async () => {
+    await admin.setViewportSize(narrow);
+    await follow(admin, "Change the settings");
+    assert.equal(await admin.getByLabel("“FJ” means").inputValue(), "lien");
+    assert.equal(await admin.getByLabel("What does each export have?").inputValue(), "full");
+    await admin.getByLabel("The export arrives").selectOption("sender");
+    await look(admin, "feed-change-phone");
+    await press(admin, "Save");
+    await shows(admin, /^attestry feed send instruments EXPORT-FOLDER --server /);
+    await shows(admin, "It is shown only now.");
+    await look(admin, "feed-saved-phone");
+  });
+
+  await t.test("a camera vendor's export needs only its scope, and a custodian approves it", async () => {
+    const night = join(root, "cases", "night-1");
+    const table =
+      "File Name,ID,Title,Owner,Recorded On\nstop.mp4,26-004711,Traffic stop,R. Diaz,2026-12-30T15:05:00-08:00";
+    writeExport(night, { "export.csv": table, "stop.mp4": "a recording" });
+    await goTo(admin, "/staff/feeds");
+    await look(admin, "feed-list-phone");
+    await follow(admin, "Cases and their recordings");
+    await admin.getByLabel("Or choose the whole folder").setInputFiles(night);
+    await admin.getByLabel("What does each export have?").selectOption("changes");
+    await press(admin, "Save");
+    await follow(admin, "See the nights and alarms");
+    const custodian =
+      (await openPage(t, `${server.url}/staff/feeds/cases`, await sessionOf(server, "Cy Diaz", "custodian"))) ??
+      assert.fail();
+    await custodian.getByRole("region", { name: "Awaiting approval" }).getByText("Case number").waitFor();
+    await look(custodian, "feed-cases");
+    await press(custodian, "Approve these settings");
+    await custodian.getByRole("region", { name: "Awaiting approval" }).waitFor({ state: "detached" });
+    await admin.reload();
+    await press(admin, "Take the exports now");
+    await shows(admin, "New: 1 · Corrected: 0 · Refused: 0");
+    await goTo(custodian, "/vault/cases");
+    await shows(custodian, "26-004711");
+  });
+});

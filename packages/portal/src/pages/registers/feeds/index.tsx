@@ -1,0 +1,79 @@
+/** The list of feeds. An administrator also finds here what has no feed yet. */
+import type { FeedState } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { officeRegisters } from "../../../office.ts";
+import type { PageProps } from "../../../page-props.ts";
+import { ProblemAlert } from "../../../parts/problem-alert.tsx";
+import { Table } from "../../../parts/table.tsx";
+import { Time } from "../../../parts/time.tsx";
+import { fetchSession } from "../../../session.ts";
+import { useRegisterTitles } from "../../../use-profiles.ts";
+import { useRemote } from "../../../use-remote.ts";
+import { casesFeed, feedPageHref, listOwnFeeds, setUpHref } from "./feed-client.ts";
+import { type FeedWords, Refusal } from "./feed-frame.tsx";
+import { casesTitleOf } from "./feed-target.ts";
+
+function describeState(
+  { states }: FeedWords,
+  { settings, proposed, openAlarms, overdueSince, lastNight }: FeedState,
+): string {
+  if (openAlarms > 0) return states.alarms(openAlarms);
+  if (settings === undefined) return proposed === undefined ? states.stopped : states.unapproved;
+  if (lastNight?.state === "unreadable") return states.unreadable;
+  return overdueSince === undefined ? states.working : states.overdue;
+}
+
+export function Page({ words }: PageProps<FeedWords>): VNode {
+  const { value, problem } = useRemote(async () => {
+    const session = await fetchSession();
+    return { session, feeds: await listOwnFeeds(session, "feed:read") };
+  }, "feeds");
+  const registerTitleOf = useRegisterTitles(officeRegisters);
+  const titleOf = (name: string): string =>
+    officeRegisters.includes(name) ? registerTitleOf(name) : casesTitleOf(words.mapping, name);
+  const { session, feeds = [] } = value ?? {};
+  const mayRead =
+    session && [session, ...(session.registers ?? [])].some(({ permissions }) => permissions.includes("feed:read"));
+  const unfed = [...new Set([...officeRegisters, casesFeed])].filter(
+    (name) => !feeds.some((feed) => feed.name === name),
+  );
+  return (
+    <div class="registers feeds">
+      <h1>{words.title}</h1>
+      <p class="intro">{words.intro}</p>
+      {problem && <ProblemAlert error={problem} />}
+      {session && !mayRead && <Refusal words={words} session={session} />}
+      <p role="status">
+        {!value && !problem && words.loading}
+        {mayRead && feeds.length === 0 && words.none}
+      </p>
+      {feeds.length > 0 && (
+        <Table columns={[words.columns.target, words.columns.state, words.columns.lastNight]} isStacked>
+          {feeds.map((feed) => (
+            <tr key={feed.name}>
+              <th scope="row">
+                <a href={feedPageHref(feed.name)}>{titleOf(feed.name)}</a>
+              </th>
+              <td data-label={words.columns.state}>{describeState(words, feed)}</td>
+              <td data-label={words.columns.lastNight}>
+                {feed.lastNight ? <Time at={feed.lastNight.exportedAt} /> : "–"}
+              </td>
+            </tr>
+          ))}
+        </Table>
+      )}
+      {session?.permissions.includes("register:appoint") && unfed.length > 0 && (
+        <>
+          <h2>{words.setUpFor}</h2>
+          <ul>
+            {unfed.map((name) => (
+              <li key={name}>
+                <a href={setUpHref(name)}>{titleOf(name)}</a>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,115 @@
+/** The last step of a feed's set-up: how the exports arrive, and saving it all. */
+import { createAccessClient, type FeedSettings, type FeedState } from "@attestry/core/client";
+import type { FeedMapping } from "@attestry/intake/feed";
+import type { VNode } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { Alert } from "../../../../parts/alert.tsx";
+import { Button } from "../../../../parts/button.tsx";
+import { Checkbox } from "../../../../parts/checkbox.tsx";
+import { ChoiceField } from "../../../../parts/field.tsx";
+import { ProblemAlert } from "../../../../parts/problem-alert.tsx";
+import { fetchAs, type Session } from "../../../../session.ts";
+import { useAction } from "../../../../use-action.ts";
+import { createFeedsClient } from "../feed-client.ts";
+import type { FeedWords } from "../feed-frame.tsx";
+import type { FeedTarget } from "../feed-target.ts";
+
+export interface SavedFeed {
+  readonly feed: FeedState;
+  /** The secret of a token that was made for the sending computer. It is shown once. */
+  readonly secret: string | undefined;
+}
+
+interface DeliveryFormProps {
+  readonly words: FeedWords;
+  readonly session: Session;
+  readonly target: FeedTarget;
+  readonly earlier: FeedSettings | undefined;
+  /** Whether the notary has a folder for feeds. */
+  readonly hasFolder: boolean;
+  /** Undefined while a question is open. */
+  readonly mapping: FeedMapping | undefined;
+  onSaved(saved: SavedFeed): void;
+}
+
+const defaultOverdueHours = 36;
+
+export function DeliveryForm({
+  words: { setUp: words },
+  session,
+  target,
+  earlier,
+  hasFolder,
+  mapping,
+  onSaved,
+}: DeliveryFormProps): VNode {
+  const initialWay = (earlier ? earlier.folder !== undefined : hasFolder) ? "folder" : "sender";
+  const [way, setWay] = useState<string>(initialWay);
+  const [hours, setHours] = useState(earlier?.overdueHours ?? defaultOverdueHours);
+  const [wantsNewToken, setWantsNewToken] = useState(false);
+  // A second try after a refusal uses the token of the first.
+  const newToken = useRef<{ readonly id: string; readonly token?: string }>(undefined);
+  const { busy, error, run } = useAction();
+  const lacksFolder = way === "folder" && !hasFolder;
+  async function save(): Promise<void> {
+    if (way === "sender" && (earlier?.sender === undefined || wantsNewToken)) {
+      const access = createAccessClient({ url: location.origin, fetch: fetchAs(session) });
+      newToken.current ??= await access.addToken({
+        name: `Nightly export ${target.name}`.slice(0, 64),
+        roles: ["creator"],
+      });
+    }
+    const made = way === "sender" ? newToken.current : undefined;
+    const sender = made?.id ?? (way === "sender" || way === initialWay ? earlier?.sender : undefined);
+    const feed = await createFeedsClient(session).propose(target.name, {
+      target: target.kind,
+      ...(way === "folder" && { folder: earlier?.folder ?? target.name.replaceAll(" ", "-") }),
+      ...(sender && { sender }),
+      ...(hours !== defaultOverdueHours && { overdueHours: hours }),
+      mapping,
+    });
+    onSaved({ feed, secret: made?.token });
+  }
+  const hourOptions = [...new Set([defaultOverdueHours, 84, 192, hours])];
+  return (
+    <>
+      <div class="feeds__fields">
+        <ChoiceField
+          id="way"
+          label={words.way}
+          error={lacksFolder ? words.noFolder : undefined}
+          options={Object.entries(words.ways)}
+          value={way}
+          onChange={setWay}
+        />
+        <ChoiceField
+          id="overdue"
+          label={words.overdue}
+          hint={words.overdueHint}
+          options={hourOptions.map((option) => [String(option), words.hours(option)])}
+          value={String(hours)}
+          onChange={(value) => setHours(Number(value))}
+        />
+      </div>
+      {way === "sender" && earlier?.sender !== undefined && (
+        <Checkbox label={words.newToken} isChecked={wantsNewToken} onChange={setWantsNewToken} />
+      )}
+      {earlier !== undefined && <p>{words.changeNote}</p>}
+      {error?.code.startsWith("MALFORMED") ? (
+        <Alert tone="warning" isSlim text={words.refused}>
+          <p lang="en">{error.message}</p>
+        </Alert>
+      ) : (
+        error && <ProblemAlert error={error} />
+      )}
+      <p class="buttons">
+        <Button
+          variant="primary"
+          label={words.save}
+          disabled={busy || lacksFolder || mapping === undefined}
+          onClick={() => run(save)}
+        />
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,80 @@
+/** What holds for a whole export: whether it is full, and how it writes days and letters. */
+import { createAssignment, type FeedMapping } from "@attestry/intake/feed";
+import type { VNode } from "preact";
+import { Button } from "../../../../parts/button.tsx";
+import { Checkbox } from "../../../../parts/checkbox.tsx";
+import { ChoiceField, TextField } from "../../../../parts/field.tsx";
+import type { FeedWords } from "../feed-frame.tsx";
+import type { FeedDraft } from "./feed-draft.ts";
+
+interface NightFieldsProps {
+  readonly words: FeedWords;
+  readonly draft: FeedDraft;
+  onChange(draft: FeedDraft): void;
+}
+
+export function NightFields({ words: { setUp: words, summary, mapping }, draft, onChange }: NightFieldsProps): VNode {
+  const { scope = "", dates = "month-day-year", encoding = "utf-8", doneFile = "", tables } = draft;
+  const update = (change: Partial<FeedDraft>): void => onChange({ ...draft, ...change });
+  const has = (key: string): boolean =>
+    tables.some(({ assignments }) => assignments.some(({ meaning }) => meaning === key));
+  const askForMark = (): void => {
+    const mark = createAssignment({ key: "correction", label: "" });
+    update({
+      tables: tables.map((table, index) =>
+        index === 0 ? { ...table, assignments: [...table.assignments, mark] } : table,
+      ),
+    });
+    requestAnimationFrame(() =>
+      document.querySelector<HTMLElement>(".feeds__table fieldset:last-child select")?.focus(),
+    );
+  };
+  return (
+    <>
+      {!has("correction") && (
+        <>
+          <p>{summary.noCorrections}</p>
+          <Button label={words.askForMark} onClick={askForMark} />
+        </>
+      )}
+      <ChoiceField
+        id="scope"
+        label={words.scope}
+        hint={scope === "" ? undefined : summary.scopes[scope]}
+        options={[["", mapping.choose], ...Object.entries(words.scopes)]}
+        value={scope}
+        onChange={(value) => update({ scope: (value || undefined) as FeedDraft["scope"] })}
+      />
+      <div class="feeds__fields">
+        <ChoiceField
+          id="dates"
+          label={mapping.dates}
+          options={Object.entries(mapping.dateOrders)}
+          value={dates}
+          onChange={(value) => update({ dates: value as NonNullable<FeedMapping["dates"]> })}
+        />
+        <ChoiceField
+          id="encoding"
+          label={words.encoding}
+          options={Object.entries({ [encoding]: encoding, ...words.encodings })}
+          value={encoding}
+          onChange={(value) => update({ encoding: value })}
+        />
+      </div>
+      <TextField
+        id="done-file"
+        label={words.doneFile}
+        hint={words.doneFileHint}
+        value={doneFile}
+        onInput={(value) => update({ doneFile: value })}
+      />
+      {has("file") && (
+        <Checkbox
+          label={summary.fileOptional}
+          isChecked={draft.isFileOptional === true}
+          onChange={(isFileOptional) => update({ isFileOptional })}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+/** What the sample night would become under the choices. */
+import type { FeedMapping } from "@attestry/intake/feed";
+import type { VNode } from "preact";
+import { Alert } from "../../../../parts/alert.tsx";
+import { useRemote } from "../../../../use-remote.ts";
+import type { FeedWords } from "../feed-frame.tsx";
+import type { FeedTarget } from "../feed-target.ts";
+import { describePlace, RecordPreview, ShortList } from "../mapping/record-preview.tsx";
+import { previewSample, type SampleNight } from "./sample-night.ts";
+
+interface SampleResultProps {
+  readonly words: FeedWords;
+  readonly target: FeedTarget;
+  readonly mapping: FeedMapping;
+  readonly night: SampleNight;
+  /** Changes with the sample. */
+  readonly sampleCount: number;
+}
+
+export function SampleResult({ words, target, mapping, night, sampleCount }: SampleResultProps): VNode {
+  const { value, problem } = useRemote(() => previewSample(mapping, night), JSON.stringify([mapping, sampleCount]));
+  if (problem !== undefined) {
+    const { file, column } = problem.data;
+    return (
+      <Alert
+        tone="warning"
+        isSlim
+        text={column ? words.night.missingColumn(String(file), String(column)) : words.setUp.unreadable}
+      />
+    );
+  }
+  if (value === undefined) return <p role="status">{words.loading}</p>;
+  const { records, badRows, tableNames } = value;
+  const hasFiles = mapping.tables.some(({ files }) => files !== undefined);
+  const withoutFile = hasFiles ? records.filter(({ files, isDeleted }) => files.length === 0 && !isDeleted) : [];
+  const corrections = records.filter(({ isCorrection }) => isCorrection).length;
+  return (
+    <>
+      <p role="status">
+        {words.setUp.result(records.length, corrections, badRows.length)}{" "}
+        {night.tables.some(({ isCut }) => isCut) && words.setUp.onlyStart}
+      </p>
+      {withoutFile.length > 0 && (
+        <Alert
+          tone="warning"
+          isSlim
+          isStatic
+          text={words.setUp.withoutFile(withoutFile.length, withoutFile[0]?.filePatterns[0] ?? "—")}
+        />
+      )}
+      <ShortList
+        words={words.mapping}
+        lines={badRows.map(
+          (bad) => `${describePlace(words.mapping, bad, tableNames)}: ${words.mapping.refusals[bad.code]}`,
+        )}
+      />
+      {records.slice(0, 3).map(({ record, files }) => (
+        <RecordPreview key={record.number} target={target} record={record} files={files} />
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,29 @@
+/** Says that a record came from the office's own system, and when that system last changed it. */
+import type { RegisterRecord } from "@attestry/core/client";
+import { feedStepKindOf, profileLabelOf, removedState } from "@attestry/core/internal/register";
+import type { VNode } from "preact";
+import { Alert } from "../../../parts/alert.tsx";
+import { Time } from "../../../parts/time.tsx";
+import { useShell } from "../../../shell.ts";
+
+export const isFromFeed = ({ steps }: RegisterRecord): boolean => steps.some(({ name }) => feedStepKindOf(name));
+
+export function FeedOrigin({ record }: { readonly record: RegisterRecord }): VNode {
+  const { language } = useShell();
+  const [first, ...later] = record.steps.filter(({ name }) => feedStepKindOf(name) !== undefined);
+  return (
+    <>
+      {record.state === removedState && first && (
+        <Alert tone="warning" isSlim isStatic text={profileLabelOf(undefined, "states", removedState, language)} />
+      )}
+      {[first, later.at(-1)].map(
+        (step) =>
+          step && (
+            <p key={step.version} class="registers__small">
+              {profileLabelOf(undefined, "steps", step.name, language)}: <Time at={step.registeredAt} />
+            </p>
+          ),
+      )}
+    </>
+  );
+}
