@@ -3,6 +3,14 @@
 export { encodeCell } from "@attestry/core/internal/cell";
 export type { SqliteDatabase, SqliteDatabase as Database } from "./files/geopackage.ts";
 export { readTableFile, readTableFile as openTable } from "./files/read-table-file.ts";
+export type { BookDocument } from "./recorder-index/book-references.ts";
+export {
+  findChangedNumbers,
+  type IndexTable,
+  readIndexTable,
+  toIndexSample,
+} from "./recorder-index/index-tables.ts";
+export { type IndexProblem, readIndex } from "./recorder-index/read-index.ts";
 export {
   type ExportRow,
   type ExportRow as OwnRow,
@@ -26,14 +34,6 @@ export {
 } from "./register/mapping-question.ts";
 export type { DecimalMark } from "./register/parse-number.ts";
 export { chooseMapping, type ImportWarning, planImport, planOptionsOf, readFiles } from "./register/plan-import.ts";
-export type { BookDocument } from "./register/recorder-index/book-references.ts";
-export {
-  findChangedNumbers,
-  type IndexTable,
-  readIndexTable,
-  toIndexSample,
-} from "./register/recorder-index/index-tables.ts";
-export { type IndexProblem, readIndex } from "./register/recorder-index/read-index.ts";
 export type { RefusedRow } from "./register/row-reader.ts";
 export {
   acceptedRecordsOf,

@@ -3,11 +3,11 @@
  * lack, and it links the documents that are cited by their id, or by book and page.
  */
 import type { OldRecord } from "@attestry/core/client";
-import { toFeedTable } from "../../feed/draft/table-draft.ts";
-import { readSampleValues, type TableSample } from "../../feed/draft/table-sample.ts";
-import { createMemorySpool, readExport } from "../../feed/read-export.ts";
-import type { BadRow } from "../../feed/row-parts.ts";
-import type { DayOrder } from "../parse-day.ts";
+import { toFeedTable } from "../feed/draft/table-draft.ts";
+import { readSampleValues, type TableSample } from "../feed/draft/table-sample.ts";
+import { createMemorySpool, readExport } from "../feed/read-export.ts";
+import type { BadRow } from "../feed/row-parts.ts";
+import type { DayOrder } from "../register/parse-day.ts";
 import { type BookDocument, createBookFinder } from "./book-references.ts";
 import { type IndexTable, listIndexRows, toIndexSample } from "./index-tables.ts";
 

@@ -1,9 +1,9 @@
 // Tables in the layout of ACRIS, with invented people.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { guessAssignments, listCodes } from "../../feed/draft/guess-table.ts";
-import { type Assignment, listUnanswered, type Meaning, templateOf } from "../../feed/draft/table-draft.ts";
-import { readTable, type Table } from "../../table/read-table.ts";
+import { guessAssignments, listCodes } from "../feed/draft/guess-table.ts";
+import { type Assignment, listUnanswered, type Meaning, templateOf } from "../feed/draft/table-draft.ts";
+import { readTable, type Table } from "../table/read-table.ts";
 import type { BookDocument } from "./book-references.ts";
 import { findChangedNumbers, readIndexTable, toIndexSample } from "./index-tables.ts";
 import { createNumberRestorer } from "./mangled-numbers.ts";

@@ -1,10 +1,10 @@
 /** The tables of a recorder's old index. People have often had them in a spreadsheet, unlike a nightly export. */
 import { tidyText } from "@attestry/core";
-import { type Assignment, listColumns } from "../../feed/draft/table-draft.ts";
-import { findColumn, type TableSample } from "../../feed/draft/table-sample.ts";
-import { readTableFile, type TableFileOptions } from "../../files/read-table-file.ts";
-import type { Table } from "../../table/read-table.ts";
-import { stripControlCharacters } from "../control-characters.ts";
+import { type Assignment, listColumns } from "../feed/draft/table-draft.ts";
+import { findColumn, type TableSample } from "../feed/draft/table-sample.ts";
+import { readTableFile, type TableFileOptions } from "../files/read-table-file.ts";
+import { stripControlCharacters } from "../register/control-characters.ts";
+import type { Table } from "../table/read-table.ts";
 import { createNumberRestorer } from "./mangled-numbers.ts";
 
 export interface IndexTable {
