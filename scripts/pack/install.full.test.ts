@@ -3,6 +3,7 @@ import { type ChildProcess, execFileSync, type SpawnSyncReturns, spawn, spawnSyn
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
+import { createRequire } from "node:module";
 import { delimiter, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { suite, test } from "node:test";
@@ -92,6 +93,9 @@ async function works(folder: string, env = environment(folder)): Promise<void> {
   assert.match(await (await fetch(`${server}/manual/files/pages.json`)).text(), /"name":"install","title":"Install"/);
   for (const name of ["docs/README.md", "docs/pictures/register.png", "CHANGELOG.md"])
     assert.ok(existsSync(join(folder, "node_modules/attestry", name)), name);
+  const { resolve } = createRequire(join(folder, "package.json"));
+  for (const name of ["Attestry.sol", "library/LogEntries.sol", "AttestryRegister.sol", "AttestryAnchors.json"])
+    assert.ok(existsSync(resolve(`attestry/contracts/${name}`)), name);
   writeFileSync(join(folder, "deed.txt"), "deed 4711\n");
   const notarized = attestry(folder, ["notarize", "--store", "deed.txt", "--server", server], env);
   assert.equal(notarized.status, 0, notarized.stderr);

@@ -95,7 +95,8 @@ function formatMembers(body: string): string {
 function formatEntryPoints(): string[] {
   const core = join(root, "packages/core");
   const { exports } = readManifest(core);
-  return Object.keys(manifest.exports).map((path) => {
+  const modulePaths = Object.keys(manifest.exports).filter((path) => !path.startsWith("./contracts/"));
+  return modulePaths.map((path) => {
     const exportNames = exportsOf(join(core, String(exports[path])))
       .toSorted()
       .map((name) => `\`${name}\``);

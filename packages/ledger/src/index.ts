@@ -14,7 +14,15 @@ export type {
   LedgerKind,
 } from "./anchor-store.ts";
 export { type Anchorer, type AnchorerOptions, type AnchorerStatus, createAnchorer } from "./anchorer.ts";
-export { type Anvil, type AnvilOptions, anvilAccountKey, anvilChainId, fundOnAnvil, startAnvil } from "./evm/anvil.ts";
+export {
+  type Anvil,
+  type AnvilOptions,
+  anvilAccountKey,
+  anvilChainId,
+  anvilEvmVersion,
+  fundOnAnvil,
+  startAnvil,
+} from "./evm/anvil.ts";
 export type {
   AnchorPosition,
   AnchorTarget,

@@ -11,6 +11,8 @@ import { asAttestryError } from "../file-errors.ts";
 import type {
   Application,
   ApproveOptions,
+  ContractProof,
+  ContractProofOptions,
   FileVerification,
   FolderVerification,
   KeyOptions,
@@ -124,6 +126,17 @@ export function readApplication(register: string, number: number, options: ReadO
  */
 export function approveStep(application: Application, options: ApproveOptions): Promise<Application> {
   return runLibraryCall(async () => (await import("./register-calls.ts")).approveStep(application, options));
+}
+
+/**
+ * Turns a proof into the arguments with which your own contract checks a file. Give the path of the file or its proof, or
+ * the bytes of a proof or a sealed PDF. It asks no notary, so the proof must have an anchor already. This is no verdict.
+ */
+export function readContractProof(
+  proof: string | Uint8Array,
+  options: ContractProofOptions = {},
+): Promise<ContractProof> {
+  return runLibraryCall(async () => (await import("./read-contract-proof.ts")).readContractProof(proof, options));
 }
 
 /**

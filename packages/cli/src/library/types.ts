@@ -373,3 +373,37 @@ export interface VouchOptions {
   /** Milliseconds to wait for the guard. Default 10,000. */
   readonly timeout?: number | undefined;
 }
+
+/** Bytes as Ethereum's libraries take them. */
+export type Hex = `0x${string}`;
+
+/** Which anchor to use, if the log is anchored in several places. Default: the first one on an Ethereum chain. */
+export interface ContractProofOptions {
+  /** The chain that your contract is on. */
+  readonly chainId?: number | undefined;
+  /** The address of the anchors' contract that your contract asks. */
+  readonly anchors?: string | undefined;
+}
+
+/** The arguments of `AttestryFiles.isAnchored` and `isAnchoredBy` in Solidity. */
+export interface ContractProof {
+  readonly chainId: number;
+  /** The address of the contract that has the anchor. */
+  readonly anchors: Hex;
+  /** The SHA-256 of the log's origin. */
+  readonly originHash: Hex;
+  /** The SHA-256 of the file that was notarized. For a sealed PDF, that is the PDF before it was sealed. */
+  readonly fileHash: Hex;
+  /** The thumbprint of the signer's key, or the SHA-256 of its certificate. */
+  readonly signer: Hex;
+  /** Solidity's `FileProof`. */
+  readonly proof: FileProof;
+}
+
+/** Shows that an entry is among the first `size` entries of its log. */
+export interface FileProof {
+  readonly entry: Hex;
+  readonly index: bigint;
+  readonly size: bigint;
+  readonly path: readonly Hex[];
+}

@@ -1628,6 +1628,8 @@ export interface RecordOnLedger {
   readonly block?: number;
   /** The ledger's step that approvals of the next step build on */
   readonly made?: string;
+  /** For your own contract: the ABI encoding of the contract's Record, in hexadecimal after 0x. Only while it is in force there */
+  readonly encoded?: string;
 }
 
 /** What has become of a record */

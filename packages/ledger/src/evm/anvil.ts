@@ -42,6 +42,9 @@ export interface Anvil {
 
 export const anvilChainId = 31337;
 
+/** The fork that this version of anvil runs by default, by solc's name for it. */
+export const anvilEvmVersion = "osaka";
+
 /**
  * Key of the first account that anvil funds, 32 bytes: public and the same on every machine, so only suitable for a
  * chain on this machine.

@@ -57,7 +57,8 @@ test("a sale counts once the ledger has taken it, and its extract proves that of
   assert.equal(record.version, 3);
   const [, contract] = /contract (0x[0-9a-f]{40})\): in force there, block \d+$/.exec(record.decidedBy) ?? [];
   assert.ok(contract, record.decidedBy);
-  const { made, ...there } = record.ledger ?? {};
+  const { made, encoded, ...there } = record.ledger ?? {};
+  assert.match(encoded ?? "", new RegExp(`^0x[0-9a-f]*${record.holders[0]?.party}`));
   assert.match(made ?? "", /^[0-9a-f]{64}$/);
   assert.deepEqual({ ...there, block: 0 }, { chainId: 31337, contract, state: "in force", block: 0 });
 

@@ -100,7 +100,7 @@ export async function describeRecord(
     steps,
     rules: rules.hash,
     ...(hasHistory
-      ? await describeLedgerStatus(context, rules, storedRecord)
+      ? await describeLedgerStatus(context, rules, storedRecord, grants)
       : { decidedBy: describeDecidedBy(rules) }),
   };
 }

@@ -1,7 +1,16 @@
 /** Says whether the notary alone or a ledger decides a register's steps. Every page and proof states that. */
+import { encodeHex } from "@attestry/core";
 import type { RecordOnLedger } from "@attestry/core/client";
-import { isSameAddress, ledgerRecord, type RecordState, type Rules } from "@attestry/core/register";
+import {
+  encodeLedgerRecord,
+  type Grants,
+  isSameAddress,
+  ledgerRecord,
+  type RecordState,
+  type Rules,
+} from "@attestry/core/register";
 import type { ReadContext } from "../store/state/register-context.ts";
+import { grantsWholeRecord } from "./audience/viewer-grants.ts";
 import { compareWithLedger } from "./ledger-check.ts";
 
 export function describeDecidedBy({ ledger }: Rules): string {
@@ -22,6 +31,7 @@ export async function describeLedgerStatus(
   context: ReadContext,
   rules: Rules,
   record: RecordState,
+  grants: Grants,
 ): Promise<{ readonly decidedBy: string; readonly ledger?: RecordOnLedger }> {
   const authority = describeDecidedBy(rules);
   if (rules.ledger === undefined) return { decidedBy: authority };
@@ -29,6 +39,8 @@ export async function describeLedgerStatus(
   const made = isSameAddress(record.ledger, rules.ledger) ? record.ledger?.made : undefined;
   const { state = "unreachable" } = (await compareWithLedger(context, record)) ?? {};
   const block = state === "in force" ? await findBlock(context, rules, record) : undefined;
+  // The encoding has the record's state, holders and entries.
+  const mayEncode = state === "in force" && grantsWholeRecord(grants);
   return {
     decidedBy: `${authority}${statusSuffixes[state]}${block === undefined ? "" : `, block ${block}`}`,
     ledger: {
@@ -37,6 +49,7 @@ export async function describeLedgerStatus(
       state,
       ...(block !== undefined && { block }),
       ...(made !== undefined && { made }),
+      ...(mayEncode && { encoded: `0x${encodeHex(encodeLedgerRecord(ledgerRecord(rules, record)))}` }),
     },
   };
 }

@@ -268,6 +268,12 @@ export const recordSchema: TSchema = defineResource(
             ...hashSchema,
             description: "The ledger's step that approvals of the next step build on",
           }),
+          encoded: Type.Optional(
+            Type.String({
+              description:
+                "For your own contract: the ABI encoding of the contract's Record, in hexadecimal after 0x. Only while it is in force there",
+            }),
+          ),
         },
       ),
     ),

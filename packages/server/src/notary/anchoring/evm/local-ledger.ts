@@ -9,7 +9,7 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
-import { type Anvil, anvilAccountKey, anvilChainId, fundOnAnvil, startAnvil } from "@attestry/ledger";
+import { type Anvil, anvilAccountKey, anvilChainId, anvilEvmVersion, fundOnAnvil, startAnvil } from "@attestry/ledger";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import { writePrivateFile } from "../../../platform/system/private-file.ts";
 import type { AnchoredLog, LedgerConfig, OpenLedger, RegisterHost } from "../ledger-config.ts";
@@ -66,7 +66,8 @@ async function openLocalLedger(
     );
     onHostReady(createSavingHost(registerHost, anvil.save));
     const ledger = evm.createEvmLedger({ name: "local", ...connection, account, finality: 0 });
-    return { ledger, about: { ...connection, account: account.address }, close: () => anvil.close() };
+    const about = { ...connection, account: account.address, evmVersion: anvilEvmVersion };
+    return { ledger, about, close: () => anvil.close() };
   } catch (error) {
     await anvil.close();
     throw error;
