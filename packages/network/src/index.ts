@@ -6,6 +6,7 @@ export {
   standaloneNotaryFiles,
   standaloneNotaryFiles as notaryOnAzure,
 } from "./deploy/azure/standalone-notary.ts";
+export { connectToChain } from "./evm/connect-evm-program.ts";
 export { installProgram, type ProgramName } from "./install/install-program.ts";
 export { listKinds } from "./kind-registry.ts";
 export {
@@ -22,19 +23,23 @@ export {
 export { checkEmpty } from "./network-folder.ts";
 export {
   type ChainAccess,
+  type ChainDescription,
   type ChannelAccess,
   type LedgerAccess,
   type LogRegistration,
   type LogRegistration as Registration,
   type MemberAccess,
+  type ProgramConnection,
   type StartedNetwork,
   targetNames,
 } from "./network-kind.ts";
 export {
+  connectProgram,
   createNetwork,
   loadNetworkFolder,
   loadNetworkFolder as openFolder,
   openMember,
+  readChainDescription,
   startNetwork,
   stopNetwork,
 } from "./network-operations.ts";

@@ -55,6 +55,14 @@ export interface NetworkKind extends Membership {
    * @throws USAGE, UNAVAILABLE_LEDGER
    */
   openMember(network: NetworkFolder, member?: string): Promise<MemberAccess>;
+  /** Only the kinds of the Ethereum family have it. */
+  describeChain?(network: NetworkFolder): Promise<ChainDescription>;
+  /**
+   * Gives somebody's own program an account or identity that may send, and writes how it reaches the network. A second
+   * call keeps the program's key.
+   * @throws USAGE, UNAVAILABLE_LEDGER
+   */
+  connectProgram?(network: NetworkFolder, options: ProgramOptions): Promise<ProgramConnection>;
   /** The names under which a member signs anchors, as a trust file's `runBy` lists them. */
   readSigners(network: NetworkFolder, member: PlanMember): Promise<string[]>;
 
@@ -157,6 +165,30 @@ export interface StartedNetwork {
   readonly next?: string | undefined;
   /** A warning about the nodes' program, or about how this start has affected the existing blocks. */
   readonly warning?: string | undefined;
+}
+
+export interface ChainDescription {
+  readonly chainId: number;
+  /** The newest version that the chain runs, by solc's name for it. */
+  readonly evmVersion: string;
+  /** The address of the anchors' contract, once it is deployed. */
+  readonly anchors: string | undefined;
+}
+
+export interface ProgramOptions {
+  /** Where the program's files are written. */
+  readonly folder: string;
+  /** Default: the first member whose keys are in the network's folder. */
+  readonly member?: string | undefined;
+}
+
+export interface ProgramConnection {
+  /** The account's address, or on Fabric the identity's organization and channel. */
+  readonly account: string;
+  readonly chain?: ChainDescription & { readonly url: string };
+  readonly files: readonly string[];
+  /** What must still happen before the program can send. */
+  readonly next?: string | undefined;
 }
 
 export interface NodeObservation {

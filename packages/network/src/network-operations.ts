@@ -1,10 +1,17 @@
 /** The operations of `attestry network` for any kind of network: create, open, start and stop. */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import { join, sep } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";
 import { kindForPlan } from "./kind-registry.ts";
 import { createNetworkFolder, listNodeFolders, type NetworkFolder, networkPathsOf } from "./network-folder.ts";
-import type { MemberAccess, StartedNetwork } from "./network-kind.ts";
+import type {
+  ChainDescription,
+  MemberAccess,
+  ProgramConnection,
+  ProgramOptions,
+  StartedNetwork,
+} from "./network-kind.ts";
 import { hasRemoteNodes, type NetworkPlan } from "./network-plan.ts";
 import { stopProcess } from "./node-process.ts";
 import { checkClock, checkDisk } from "./preflight-checks.ts";
@@ -53,4 +60,20 @@ export async function stopNetwork(path: string): Promise<string[]> {
 export async function openMember(path: string, member?: string): Promise<MemberAccess> {
   const network = await loadNetworkFolder(path);
   return kindForPlan(network.plan).openMember(network, member);
+}
+
+/** Undefined unless the network is of the Ethereum family. @throws NOT_FOUND, USAGE_FILE */
+export async function readChainDescription(path: string): Promise<ChainDescription | undefined> {
+  const network = await loadNetworkFolder(path);
+  return kindForPlan(network.plan).describeChain?.(network);
+}
+
+/** See `NetworkKind.connectProgram`. @throws USAGE, NOT_FOUND, UNAVAILABLE_LEDGER */
+export async function connectProgram(path: string, options: ProgramOptions): Promise<ProgramConnection> {
+  const network = await loadNetworkFolder(path);
+  if (join(options.folder, sep).startsWith(join(path, "keys", sep)))
+    throw new AttestryError("USAGE", `${options.folder} is for the members' own keys. Name another folder.`);
+  const { connectProgram: connect } = kindForPlan(network.plan);
+  if (connect !== undefined) return connect(network, options);
+  throw new AttestryError("USAGE", "On Corda, your code runs inside the nodes. See docs/contracts.md.");
 }

@@ -22,6 +22,8 @@ export interface StartedBesu {
   readonly dials: readonly string[];
   /** The hosts that it accepts connections from. It compares address and port, not keys (EnodeURLImpl.sameListeningEndpoint). */
   readonly admits: readonly string[];
+  /** The accounts whose transactions it takes; undefined for any. */
+  readonly senders: readonly string[] | undefined;
 }
 
 const hostOf = (enode: string): string => /@\[?(.*?)\]?:\d+$/.exec(enode)?.[1] ?? "";
@@ -55,5 +57,17 @@ export function startBesu(read: (name: string) => string): StartedBesu {
   };
   const { qbft } = JSON.parse(read("genesis.json")).config;
   const idlePeriod = Math.max(qbft.blockperiodseconds, qbft.emptyblockperiodseconds ?? 0);
-  return { limits, idlePeriod, dials, admits };
+  return { limits, idlePeriod, dials, admits, senders: readSenders(settings, read) };
+}
+
+/** AccountLocalConfigPermissioningController writes the list back as it reads it. Only the data folder is writable. */
+function readSenders(settings: Record<string, unknown>, read: (name: string) => string): string[] | undefined {
+  if (settings["permissions-accounts-config-file-enabled"] !== true) return undefined;
+  const file = String(settings["permissions-accounts-config-file"]);
+  if (!file.startsWith(`${settings["data-path"]}/`)) throw new Error("ERROR_ALLOWLIST_PERSIST_FAIL");
+  if (!read("start.sh").includes(`>${file}`)) throw new Error(`Configuration file does not exist: ${file}`);
+  const senders = parseToml(read("allowed-accounts.toml"))["accounts-allowlist"] as string[];
+  if (new Set(senders.map((sender) => sender.toLowerCase())).size < senders.length)
+    throw new Error("ERROR_DUPLICATED_ENTRY");
+  return senders;
 }

@@ -29,6 +29,8 @@ export interface QbftChain {
   readonly faults: { dropsTransactions: boolean };
   /** Methods whose result is replaced, as a proxy in front of a node might do. */
   readonly replaced: Map<string, unknown>;
+  /** The accounts on the list of senders, which all nodes share here. It is not enforced. */
+  readonly senders: string[];
   /** Methods that were called, in order. */
   readonly called: string[];
   /** The node forgets its votes, which Besu 26.8.0 keeps only in memory (VoteProposer). */
@@ -69,6 +71,7 @@ export async function startQbft(
   const leavesOut = new Set<string>();
   const faults = { dropsTransactions: false };
   const called: string[] = [];
+  const senders = cards.map(({ account }) => account.toLowerCase());
   const replaced = new Map<string, unknown>();
   const proposals = new Map<string, Record<string, boolean>>();
 
@@ -105,6 +108,11 @@ export async function startQbft(
       const tally = open.map(({ subject, join }) => [subject, { authorize: join, votes: count(subject) }]);
       return { tally: Object.fromEntries(tally), validators };
     },
+    senders: () => senders,
+    addSenders(_, [accounts]) {
+      senders.push(...(accounts as string[]));
+      return "Success";
+    },
     peers: () => [...connected].map((id) => ({ enode: `enode://${id}@10.1.1.1:30303`, id: `0x${id}` })),
   };
   const names: Record<string, string> =
@@ -113,6 +121,8 @@ export async function startQbft(
           qbft_getValidatorsByBlockNumber: "validators",
           qbft_proposeValidatorVote: "propose",
           qbft_getPendingVotes: "pending",
+          perm_getAccountsAllowlist: "senders",
+          perm_addAccountsToAllowlist: "addSenders",
           admin_peers: "peers",
         }
       : {
@@ -185,6 +195,7 @@ export async function startQbft(
     leavesOut,
     faults,
     replaced,
+    senders,
     called,
     restart: (validator) => void proposals.delete(validator),
     stop,

@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { addChaincode } from "../ledger/chaincode.ts";
+import { addConnect } from "../ledger/connect.ts";
 import { parseProposalId } from "../ledger/consortium-changes.ts";
 import {
   approveChange,
@@ -130,6 +131,7 @@ export function configure(command: Command): void {
   addExamplesHelp(rotateCommand, { [rotateExample]: "the present key consents" });
   setAction<ContractOptions>(rotateCommand, rotateLogKey);
 
+  addConnect(command);
   addChaincode(command);
   addCordapp(command);
   const trustCommand = command

@@ -1,9 +1,10 @@
 /** `attestry network`: a ledger network of several organizations. */
 import { join, resolve } from "node:path";
-import type { NodeStatus } from "@attestry/network";
+import type { ChainDescription, NodeStatus } from "@attestry/network";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { describeForTools } from "../ledger/chain-for-tools.ts";
 import { withInstallPrompt } from "../network/install-program.ts";
 import { addMembership } from "../network/membership-commands.ts";
 import { addFolderCommand, loadNetworkModule } from "../network/network-command.ts";
@@ -98,7 +99,7 @@ async function warnOfPlan(output: CommandContext["output"], dir: string): Promis
 
 async function startNodes(context: CommandContext, _options: object, dir: string): Promise<ExitCode> {
   const { output } = context;
-  const { startNetwork } = await loadNetworkModule();
+  const { readChainDescription, startNetwork } = await loadNetworkModule();
   await warnOfPlan(output, dir);
   const {
     contract,
@@ -106,8 +107,10 @@ async function startNodes(context: CommandContext, _options: object, dir: string
     next: nextStep,
     warning,
   } = await withInstallPrompt(context, () => startNetwork(resolve(dir)));
-  output.printJson({ contract, nodes, next: nextStep, warning });
+  const chain = await readChainDescription(resolve(dir));
+  output.printJson({ contract, nodes, chain, next: nextStep, warning });
   for (const { name, url } of nodes) output.line(`${name}  ${url}`);
+  noteForTools(output, chain, nodes[0]?.url, dir);
   if (warning !== undefined) output.note(warning);
   output.note(nextStep ?? `The network runs. Stop this machine's nodes with attestry network down ${quotePath(dir)}.`);
   output.note(`Anchor on it: attestry up --network ${quotePath(dir)}`);
@@ -119,11 +122,25 @@ async function showStatus(
   { anchor }: { readonly anchor?: boolean },
   dir: string,
 ): Promise<ExitCode> {
-  const { readStatus } = await loadNetworkModule();
+  const { readChainDescription, readStatus } = await loadNetworkModule();
   const nodes = await readStatus(resolve(dir), { sendsAnchors: anchor !== false });
-  output.printJson({ nodes });
+  const chain = await readChainDescription(resolve(dir));
+  output.printJson({ nodes, chain });
   for (const node of nodes) output.line(describeNode(node));
+  noteForTools(output, chain, nodes.find(({ healthy, url }) => healthy && url !== null)?.url ?? undefined, dir);
   return nodes.every(({ healthy }) => healthy) ? 0 : 1;
+}
+
+/** It is a note, so that standard output keeps one line for each node. */
+function noteForTools(
+  output: CommandContext["output"],
+  chain: ChainDescription | undefined,
+  url: string | undefined,
+  dir: string,
+): void {
+  if (chain === undefined || url === undefined) return;
+  output.note(sanitize(`For your tools: ${describeForTools({ url, ...chain })}.`));
+  output.note(`Give your own program an account: attestry ledger connect FOLDER --network ${quotePath(dir)}`);
 }
 
 function describeNode({ name, height, behind, peers, disk, problem }: NodeStatus): string {

@@ -17,6 +17,7 @@ import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { formatGuardLines } from "../guard/format-guard-status.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { describeForTools, findBuiltInChain } from "../ledger/chain-for-tools.ts";
 import { type AdministratorOptions, addAdministratorOptions } from "../settings/administrator-token.ts";
 import { isLoopback, serverUrl } from "../settings/cli-settings.ts";
 import { optionalTokenOptions } from "../settings/optional-token.ts";
@@ -185,6 +186,9 @@ function formatStatusLines(status: NotaryStatus, output: Output): [string, strin
       target.kind === "ledger" ? "ledger" : "stamps",
       `${statusSymbol(target.problem === undefined)} ${sanitize(describeAnchorTarget(target))}`,
     ]),
+    ...(anchoring?.places ?? [])
+      .flatMap((target) => findBuiltInChain(target) ?? [])
+      .map((chain): [string, string] => ["for tools", sanitize(describeForTools(chain))]),
     ...(problem === undefined
       ? []
       : ([["anchoring", `${statusSymbol(false)} ${sanitize(problem)}`]] as [string, string][])),

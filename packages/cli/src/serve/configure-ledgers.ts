@@ -140,5 +140,5 @@ export async function loadAccount(path: string, createIfMissing: boolean): Promi
 /** Describes a ledger or time stamp authority in one line. */
 export function describeLedger({ kind, name }: LedgerConfig): string {
   if (kind === "authority") return `stamps    ${name}`;
-  return `ledger    ${name === "local" ? "a local Ethereum chain, in the data folder" : name}`;
+  return `ledger    ${name === "local" ? "a local Ethereum chain, in the data folder (attestry status shows its address)" : name}`;
 }

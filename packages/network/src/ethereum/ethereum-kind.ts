@@ -3,6 +3,8 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { AttestryError } from "@attestry/core";
 import { createTestAnchorSender, findAnchoringProblem } from "../evm/anchoring-health.ts";
+import { createProgramConnector } from "../evm/connect-evm-program.ts";
+import { describeChain } from "../evm/describe-chain.ts";
 import { createChain } from "../evm/evm-keys.ts";
 import {
   acceptEvmMember,
@@ -31,7 +33,7 @@ import { findRunningProcess, type ProcessRecord, stopProcess } from "../node-pro
 import { createCliqueVoter } from "./clique-voter.ts";
 import { checkGenesis, createCliqueGenesis } from "./ethereum-genesis.ts";
 import { ethereumSettings } from "./ethereum-settings.ts";
-import { fundAccount } from "./fund-account.ts";
+import { fundAccount, fundProgram } from "./fund-account.ts";
 import { findGeth, gethWarningOf, readPeers, startGethNodes, startSigning } from "./geth.ts";
 import { productionTargets } from "./production-targets.ts";
 import { addPeerAddresses, connectToRequestPeers } from "./trial-peers.ts";
@@ -50,6 +52,8 @@ export const ethereum: NetworkKind = {
     maxBlocksToFinality: 2 * nodesOf(plan).length,
   })),
   openMember: openMemberAccess,
+  describeChain,
+  connectProgram: createProgramConnector(fundProgram),
   readSigners: readValidators,
   async invite(folder) {
     const { network, contract } = await openMemberAccess(folder);

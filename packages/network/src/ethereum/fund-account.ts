@@ -1,8 +1,12 @@
 /** Fees on a trial chain are tiny, but accounts still need funds to pay them. */
 
+import { AttestryError } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import { callRpc, countSchema, hexSchema, quantitySchema } from "@attestry/ledger/internal/answers";
 import { createRpcClient } from "@attestry/ledger/rpc";
+import { evmSettingsOf } from "../evm/evm-network.ts";
+import type { EvmAccess } from "../evm/open-chain-access.ts";
 
 const fundingWei = 10n ** 24n;
 
@@ -25,4 +29,15 @@ export async function fundAccount({ url, account }: { url: string; account: EvmA
     value: fundingWei,
   });
   await callRpc(rpc, hexSchema, "eth_sendRawTransaction", signedTransaction);
+}
+
+/** As `fundAccount`, and resolves once the account can spend the funds. @throws UNAVAILABLE_LEDGER */
+export async function fundProgram(access: EvmAccess, to: string): Promise<undefined> {
+  await fundAccount(access, to);
+  const rpc = createRpcClient(access.url);
+  const hasFunds = async (): Promise<boolean> =>
+    (await callRpc(rpc, quantitySchema, "eth_getBalance", to, "latest")) > 0n;
+  if (await waitFor(hasFunds, 60_000 + 5000 * evmSettingsOf(access.network.plan).blockPeriod, 200)) return;
+  const message = `No block has funded the account yet. See attestry network status ${access.network.path}, and run this again.`;
+  throw new AttestryError("UNAVAILABLE_LEDGER", message);
 }

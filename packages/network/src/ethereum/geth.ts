@@ -213,7 +213,7 @@ function argumentsOf({ configPath, ipc, keyPath, httpPort }: GethArguments): str
   return [
     ...["--config", configPath, "--nodekey", keyPath, "--nat", "none", "--syncmode", "full", "--cache", "64"],
     // The HTTP port serves no admin calls; they go through the IPC socket.
-    ...["--http", "--http.addr", "127.0.0.1", "--http.port", httpPort, "--http.api", "eth,net", "--ipcpath", ipc],
+    ...["--http", "--http.addr", "127.0.0.1", "--http.port", httpPort, "--http.api", "eth,net,web3", "--ipcpath", ipc],
     ...["--authrpc.addr", "127.0.0.1", "--authrpc.port", "0"],
   ];
 }

@@ -45,7 +45,8 @@ async function ensureProductionChain(trial: NetworkFolder): Promise<{ relativePa
     throw new AttestryError("USAGE", message);
   }
   const chainId = evmSettingsOf(trial.plan).chainId + 1; // so that the trial's transactions cannot be replayed there
-  const plan = { ...trial.plan, kind: "quorum", settings: { ...evmSettingsOf(trial.plan), chainId } } as const;
+  const settings = { ...evmSettingsOf(trial.plan), chainId, maySend: "members" };
+  const plan = { ...trial.plan, kind: "quorum", settings } as const;
   const names = JSON.stringify(plan.members.map(({ name, nodes }) => [name, nodes.map((node) => node.name)]));
   const relativePath = `keys/.for-real-${createHash("sha256").update(names).digest("hex").slice(0, 8)}`;
   const chain = { path: join(trial.path, relativePath), plan };

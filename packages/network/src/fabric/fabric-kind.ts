@@ -4,6 +4,7 @@ import { parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
 import { createDeploymentTargets } from "../deploy/deployment-targets.ts";
 import { networkPathsOf } from "../network-folder.ts";
 import type { NetworkKind } from "../network-kind.ts";
+import { connectFabricProgram } from "./connect-fabric-program.ts";
 import { createMemberKeys, mspIdOf } from "./fabric-members.ts";
 import { blockFileOf, loadFabricNetwork, writeBlockFile } from "./fabric-network.ts";
 import { ordererQuorumOf } from "./orderer-quorum.ts";
@@ -48,6 +49,7 @@ export const fabric: NetworkKind = {
   sendTestAnchor: async (folder, node, timeoutMs) => (await loadRuntime()).sendTestAnchor(folder, node, timeoutMs),
   findAnchoringProblem: async (folder, node) => (await loadRuntime()).findAnchoringProblem(folder, node),
   openMember: async (...args) => (await loadRuntime()).openMember(...args),
+  connectProgram: connectFabricProgram,
   readSigners: async (_network, { name }) => [mspIdOf(name)],
   invite: async (...args) => (await loadMembership()).invite(...args),
   join: async (...args) => (await loadMembership()).join(...args),

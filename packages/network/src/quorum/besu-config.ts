@@ -31,7 +31,20 @@ export interface BesuNode {
   readonly peers: readonly string[];
   /** Further `formatEnode` URLs to allow: the nodes of `peers` at the other addresses that their connections come from. */
   readonly extraAllowedPeers?: readonly string[];
+  /** Undefined if anyone may send transactions. */
+  readonly senders?: AllowedSenders | undefined;
 }
+
+export interface AllowedSenders {
+  readonly accounts: readonly string[];
+  /**
+   * Where Besu finds `sendersFileName`. Besu rewrites that file whenever it reads it, and does not start if it cannot
+   * (AccountLocalConfigPermissioningController). So the folder must be writable.
+   */
+  readonly folder: string;
+}
+
+export const sendersFileName = "allowed-accounts.toml";
 
 /**
  * The files in the node's folder `configFolder`. The ports for administrators and notaries are for its own machine or cluster
@@ -41,7 +54,7 @@ export function generateBesuFiles(
   node: BesuNode,
   { configFolder, dataFolder, listenAddress, inContainer }: ProgramLayout,
 ): Record<string, string> {
-  const { host, ports, peers, extraAllowedPeers = [] } = node;
+  const { host, ports, peers, extraAllowedPeers = [], senders } = node;
   const isTrial = host === "127.0.0.1";
   const hasHostNames = peers.some((peer) => !/@(\[.*\]|[\d.]+):\d+$/.test(peer));
   const settings = {
@@ -54,6 +67,10 @@ export function generateBesuFiles(
     "static-nodes-file": `${configFolder}/static-nodes.json`,
     "permissions-nodes-config-file-enabled": !isTrial,
     "permissions-nodes-config-file": `${configFolder}/allowed-nodes.toml`,
+    ...(senders && {
+      "permissions-accounts-config-file-enabled": true,
+      "permissions-accounts-config-file": `${senders.folder}/${sendersFileName}`,
+    }),
     // All peers are static, so a node need not advertise itself. Besu refuses to start with a name as `p2p-host`.
     ...(isIP(host) !== 0 && { "p2p-host": host }),
     "p2p-port": ports.peers,
@@ -66,7 +83,7 @@ export function generateBesuFiles(
     "rpc-http-enabled": true,
     "rpc-http-host": listenAddress,
     "rpc-http-port": ports.rpc,
-    "rpc-http-api": ["ETH", "NET", "QBFT", "ADMIN", "PERM"],
+    "rpc-http-api": ["ETH", "NET", "WEB3", "QBFT", "ADMIN", "PERM"],
     "rpc-http-authentication-enabled": true,
     "rpc-http-authentication-jwt-public-key-file": `${configFolder}/operator.pem`,
     "rpc-http-authentication-jwt-algorithm": "ES256",
@@ -86,5 +103,6 @@ export function generateBesuFiles(
     "operator.pem": node.operatorPublicKey ?? placeholderOperatorKey,
     "static-nodes.json": toJson(peers),
     "allowed-nodes.toml": `nodes-allowlist=${JSON.stringify([...peers, ...extraAllowedPeers])}\n`,
+    ...(senders && { [sendersFileName]: `accounts-allowlist=${JSON.stringify(senders.accounts)}\n` }),
   };
 }

@@ -8,7 +8,15 @@ import { type EvmNetwork, evmSettingsOf, findGenesisContract } from "../evm/evm-
 import { besuReleaseOf, programVersions } from "../install/releases.ts";
 import { formatPlan, nodesOf, withNodes } from "../network-plan.ts";
 import { isVersionAtLeast } from "../preflight-checks.ts";
-import { type BesuNode, formatEnode, generateBesuFiles, minBesuVersion, defaultPorts as ports } from "./besu-config.ts";
+import { listAllowedSenders } from "./allowed-senders.ts";
+import {
+  type BesuNode,
+  formatEnode,
+  generateBesuFiles,
+  minBesuVersion,
+  defaultPorts as ports,
+  sendersFileName,
+} from "./besu-config.ts";
 
 type ChainDefinition = Omit<EvmNetwork, "path">;
 
@@ -30,7 +38,12 @@ export function describeBesu(
     id: String(evmSettingsOf(plan).chainId),
     nodes: nodesOf(plan),
     programsOf: (node, allNodes) => [
-      programOf(node, allNodes, { genesis, operatorPublicKey: operators.get(node.name) }, enodeOf),
+      programOf(
+        node,
+        allNodes,
+        { genesis, operatorPublicKey: operators.get(node.name), accounts: listAllowedSenders(chain) },
+        enodeOf,
+      ),
     ],
     metrics: {
       heightQuery: heightMetric,
@@ -51,10 +64,15 @@ const ledgerStoppedAlert: AlertRule = {
     "No new block for five minutes: more than a third of the validators are away. Start them, then restart all validators.",
 };
 
+interface SharedConfig extends Pick<BesuNode, "genesis" | "operatorPublicKey"> {
+  /** The accounts that may send; undefined if anyone may. */
+  readonly accounts: readonly string[] | undefined;
+}
+
 function programOf(
   node: PlacedNode,
   allNodes: readonly PlacedNode[],
-  sharedConfig: Pick<BesuNode, "genesis" | "operatorPublicKey">,
+  { accounts, ...sharedConfig }: SharedConfig,
   enodeOf: (name: string, host: string) => string,
 ): NodeProgram {
   const { name, member, host, version = programVersions.besu } = node;
@@ -83,15 +101,21 @@ function programOf(
     resources: { cpus: 1, memoryGib: 6, maxMemoryGib: 8, diskGib: 128 },
     keys: [{ name, sourcePath: `keys/${member}/${name}.key`, path: "node.key", isHex: true }],
     configure(layout) {
+      const senders = accounts && { accounts, folder: layout.dataFolder };
       const files = generateBesuFiles(
-        { host, ports, keyFile: `${layout.configFolder}/node.key`, ...sharedConfig, peers, extraAllowedPeers },
+        { host, ports, keyFile: `${layout.configFolder}/node.key`, ...sharedConfig, peers, extraAllowedPeers, senders },
         layout,
       );
       const option = `--config-file=${layout.configFolder}/besu.toml`;
-      if (peerHostNames.length === 0)
+      if (peerHostNames.length === 0 && senders === undefined)
         return { files, command: layout.inContainer ? undefined : "/opt/besu/bin/besu", arguments: [option] };
+      const copySenders = `cat ${layout.configFolder}/${sendersFileName} >${layout.dataFolder}/${sendersFileName} || exit`;
+      const script = renderShellScript("besu-start.sh", {
+        NAMES: peerHostNames.join(" "),
+        COPY_SENDERS: senders === undefined ? "" : copySenders,
+      });
       return {
-        files: { ...files, "start.sh": renderShellScript("besu-start.sh", { NAMES: peerHostNames.join(" ") }) },
+        files: { ...files, "start.sh": script },
         command: "/bin/bash",
         arguments: [`${layout.configFolder}/start.sh`, option],
       };

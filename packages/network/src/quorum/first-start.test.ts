@@ -100,12 +100,13 @@ test("every call of the driver is open without a token, and no vote is", () => {
   const sources = globSync("{ledger,network}/src/evm/**/*.ts", { cwd, exclude: ["**/*.test.ts"] });
   const used = sources.flatMap((file) => readFileSync(join(cwd, file), "utf8").match(/(?<=")(eth|net)_\w+/g) ?? []);
   assert.ok(used.includes("eth_getProof"));
+  assert.ok(publicMethods.includes("web3_clientVersion"), "by which tools test a connection");
   assert.deepEqual(
     used.filter((method) => !publicMethods.includes(method)),
     [],
   );
   assert.deepEqual(
-    publicMethods.filter((method) => !/^(eth|net)_/.test(method)),
+    publicMethods.filter((method) => !/^(eth|net|web3)_/.test(method) || /_(sign|sendTransaction|enode)/.test(method)),
     [],
   );
 });

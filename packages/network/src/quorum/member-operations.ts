@@ -12,6 +12,7 @@ import { createInstallHintOptions } from "../install/install-program.ts";
 import { type NetworkFolder, networkPathsOf } from "../network-folder.ts";
 import type { Ballot, JsonFields, NodeObservation, StartedNetwork } from "../network-kind.ts";
 import { hasRemoteNodes, nodesOf, type PlanMember, type PlannedNode } from "../network-plan.ts";
+import { updateTrialSenders } from "./allowed-senders.ts";
 import { createOperatorRpc } from "./operator-auth.ts";
 import { emptyBlockPeriodSeconds } from "./qbft-genesis.ts";
 import { createQbftVoter } from "./qbft-voter.ts";
@@ -81,9 +82,12 @@ export async function acceptMember(folder: NetworkFolder, member: PlanMember, re
   const connectHint =
     `Write your nodes' files again (attestry network files), install them, and check that the nodes of ${member.name} are running. ` +
     "Then run this again to vote.";
-  return acceptEvmMember(network, member, request, async () =>
-    createVotingContext(network, await openAccessViaAnyNode(network), connectHint),
-  );
+  return acceptEvmMember(network, member, request, async () => {
+    const voting = await createVotingContext(network, await openAccessViaAnyNode(network), connectHint);
+    // The newcomer's card is saved by now, but the plan names the newcomer only after the vote.
+    await updateTrialSenders({ ...network, cards: [...network.cards, await readCard(network.path, member.name)] });
+    return voting;
+  });
 }
 
 export async function removeMember(folder: NetworkFolder, member: string): Promise<Ballot> {

@@ -6,15 +6,23 @@ import { type EvmNetwork, evmPathsOf } from "../evm/evm-network.ts";
 import type { EvmNodeAddress } from "../evm/node-addresses.ts";
 import { deriveOperatorKey } from "../evm/operator-key.ts";
 
-/** The calls that need no token. */
+/**
+ * The calls that need no token: those that read, and sending a transaction that is already signed. Besu holds no
+ * account's key, so `eth_accounts` is always empty. The lists of peers and of waiting transactions need a token.
+ */
 export const publicMethods: readonly string[] = [
-  ...`blockNumber call chainId estimateGas feeHistory gasPrice getBalance getBlockByHash getBlockByNumber getCode getLogs
-    getProof getStorageAt getTransactionByHash getTransactionCount getTransactionReceipt maxPriorityFeePerGas
-    sendRawTransaction syncing`
+  ...`accounts blobBaseFee blockNumber call chainId createAccessList estimateGas feeHistory gasPrice getBalance
+    getBlockByHash getBlockByNumber getBlockReceipts getBlockTransactionCountByHash getBlockTransactionCountByNumber
+    getCode getFilterChanges getFilterLogs getLogs getProof getStorageAt getTransactionByBlockHashAndIndex
+    getTransactionByBlockNumberAndIndex getTransactionByHash getTransactionCount getTransactionReceipt
+    maxPriorityFeePerGas newBlockFilter newFilter sendRawTransaction syncing uninstallFilter`
     .split(/\s+/)
     .map((name) => `eth_${name}`),
+  "net_listening",
   "net_peerCount",
   "net_version",
+  "web3_clientVersion",
+  "web3_sha3",
 ];
 
 const tokenTtlSeconds = 3600;

@@ -15,7 +15,7 @@ import { startQbft } from "../../test-kit/qbft.ts";
 import { loadEvmNetwork } from "../evm/evm-network.ts";
 import { acceptMember, joinNetwork, removeMember, writeInvitation } from "../membership.ts";
 import { networkPathsOf, writePlan } from "../network-folder.ts";
-import { createNetwork, loadNetworkFolder, startNetwork, stopNetwork } from "../network-operations.ts";
+import { connectProgram, createNetwork, loadNetworkFolder, startNetwork, stopNetwork } from "../network-operations.ts";
 import { withNodes } from "../network-plan.ts";
 import { readStatus } from "../network-status.ts";
 import { findRunningProcess, stopProcess } from "../node-process.ts";
@@ -91,6 +91,14 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
     await once(taken, "listening");
     await assert.rejects(startNetwork(path), /Port \d+ of court-1 is taken/).finally(() => taken.close());
     assert.deepEqual(await startNetwork(path), started);
+  });
+
+  await t.test("a program's account is added to the running nodes, once", async () => {
+    const folder = join(home, "program");
+    const { account, next } = await connectProgram(path, { folder });
+    await connectProgram(path, { folder });
+    assert.equal(next, undefined);
+    assert.deepEqual(chain.senders.slice(cards.length), [account.toLowerCase()]);
   });
 
   await t.test("a new version is rolled out node by node, and one that is too old stops no node", async () => {

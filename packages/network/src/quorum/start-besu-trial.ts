@@ -9,6 +9,7 @@ import { findJson, networkPathsOf, writeFileAtomic, writeJson } from "../network
 import { hasRemoteNodes } from "../network-plan.ts";
 import { awaitAllStarts, findRunningProcess, startProcess } from "../node-process.ts";
 import { checkPorts, checkProgram } from "../preflight-checks.ts";
+import { listAllowedSenders } from "./allowed-senders.ts";
 import { type BesuPorts, formatEnode, generateBesuFiles, minBesuVersion } from "./besu-config.ts";
 import { readOperatorKeys } from "./operator-auth.ts";
 
@@ -65,6 +66,7 @@ export async function startTrial(network: EvmNetwork): Promise<void> {
   const stoppedNodes = nodes.filter((_, index) => processes[index] === undefined);
   for (const { name, ports } of stoppedNodes) await checkPorts(name, Object.values(ports));
   const peers = await listTrialPeers(network);
+  const accounts = listAllowedSenders(network);
   await awaitAllStarts(
     stoppedNodes.map(async ({ name, member, ports }) => {
       const folder = networkPathsOf(path).nodeFolder(name);
@@ -81,6 +83,7 @@ export async function startTrial(network: EvmNetwork): Promise<void> {
           keyFile: evmPathsOf(path).nodeKeyFile(member, name),
           genesis,
           peers,
+          senders: accounts && { accounts, folder },
           operatorPublicKey: readOperatorKeys(network).get(name),
         },
         layout,

@@ -16,4 +16,6 @@ stop_when_found() {
   done
 }
 [ ${#unknown[@]} -eq 0 ] || stop_when_found &
+# Besu must be able to write to its list of senders, if it has one. So it gets a copy in its data folder.
+@COPY_SENDERS@
 exec /opt/besu/bin/besu "$@"

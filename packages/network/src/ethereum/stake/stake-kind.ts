@@ -1,6 +1,8 @@
 /** The kind `ethereum` with `consensus: stake`: geth and Lodestar, whose beacon chain finalizes the blocks. For trials on one machine. */
 import { AttestryError } from "@attestry/core";
 import { createTestAnchorSender, findAnchoringProblem } from "../../evm/anchoring-health.ts";
+import { createProgramConnector } from "../../evm/connect-evm-program.ts";
+import { describeChain } from "../../evm/describe-chain.ts";
 import { createChain } from "../../evm/evm-keys.ts";
 import { loadEvmNetwork } from "../../evm/evm-network.ts";
 import { observeProcess } from "../../evm/observe-evm-node.ts";
@@ -11,6 +13,7 @@ import type { MemberNode } from "../../network-plan.ts";
 import { findRunningProcess } from "../../node-process.ts";
 import { checkGenesis, createStakeGenesis } from "../ethereum-genesis.ts";
 import { ethereumSettings } from "../ethereum-settings.ts";
+import { fundProgram } from "../fund-account.ts";
 import { productionTargets } from "../production-targets.ts";
 import { isSynced } from "./beacon-api.ts";
 import { beaconFolderOf, readBlock, slotsPerEpoch, startStakeNetwork } from "./start-stake-network.ts";
@@ -31,6 +34,8 @@ export const stake: NetworkKind = {
   findAnchoringProblem,
   sendTestAnchor: createTestAnchorSender(() => ({ finality: "finalized", maxBlocksToFinality: maxUnfinalizedBlocks })),
   openMember: async (folder, member) => openChainAccess(await loadEvmNetwork(folder), member),
+  describeChain,
+  connectProgram: createProgramConnector(fundProgram),
   readSigners: async () => [], // its validators sign the beacon chain, which anchors do not carry
   invite: rejectMembershipChange,
   join: rejectMembershipChange,

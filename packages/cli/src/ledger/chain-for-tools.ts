@@ -1,0 +1,19 @@
+/** What a developer's tool, such as Hardhat, must know of a chain. */
+import type { AnchorTargetSummary } from "@attestry/core/client";
+import type { ChainDescription } from "@attestry/network";
+import { isLoopback } from "../settings/cli-settings.ts";
+
+type ReachableChain = ChainDescription & { readonly url: string };
+
+export function describeForTools({ url, chainId, evmVersion, anchors }: ReachableChain): string {
+  const contract = anchors === undefined ? "" : `, anchors' contract ${anchors}`;
+  return `address ${url}, chain id ${chainId}, EVM version ${evmVersion}${contract}`;
+}
+
+/** Undefined for any other ledger, and until the built-in chain has started. */
+export function findBuiltInChain({ name, about }: AnchorTargetSummary): ReachableChain | undefined {
+  const { url, chainId, evmVersion, contract } = about ?? {};
+  if (name !== "local" || typeof url !== "string" || !URL.canParse(url) || !isLoopback(url)) return undefined;
+  if (typeof chainId !== "number" || typeof evmVersion !== "string" || typeof contract !== "string") return undefined;
+  return { url, chainId, evmVersion, anchors: contract };
+}
