@@ -33,6 +33,7 @@ const config: KnipConfig = {
         "scripts/mutate/preload.cjs", // loaded by --require
         "scripts/pack/{consumer,core-manifest}.ts", // copied into a test's project; run by npm pack
       ],
+      ignore: ["examples/contract/**"], // a project of its own
       ignoreDependencies: [
         "@biomejs/biome", // run by its path
         /^@attestry\//, // npm links the workspaces here

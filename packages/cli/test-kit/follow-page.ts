@@ -11,8 +11,15 @@ import { promisify } from "node:util";
 const root = join(import.meta.dirname, "../../..");
 const separator = "--- next block ---\n";
 
-/** The pages run one after the other in one shell. In expected output, `…` stands for any text within a line. */
-export async function followPages(pages: readonly string[], env: NodeJS.ProcessEnv): Promise<void> {
+/**
+ * The pages run one after the other in one shell. In expected output, `…` stands for any text within a line.
+ * @param notes All that the commands print on standard error.
+ */
+export async function followPages(
+  pages: readonly string[],
+  env: NodeJS.ProcessEnv,
+  notes: RegExp = /^$/,
+): Promise<void> {
   const steps = pages.flatMap((page) => {
     const found = [...readPage(page).matchAll(/^```sh\n(.*?)^```\n(?:\n```text\n(.*?)^```)?/gms)];
     assert.ok(found.length > 0, `${page} has no commands`);
@@ -20,7 +27,7 @@ export async function followPages(pages: readonly string[], env: NodeJS.ProcessE
   });
   const script = steps.map(({ commands }) => `${commands}printf -- '${separator}'\n`).join("");
   const { stdout, stderr } = await promisify(execFile)("sh", ["-c", script], { cwd: env["HOME"], env });
-  assert.equal(stderr, "");
+  assert.match(stderr, notes);
   const outputs = stdout.split(separator);
   for (const [at, { commands, expected }] of steps.entries()) {
     const lines = expected.split("\n").filter(Boolean);
