@@ -140,7 +140,9 @@ test("Besu is stopped for a restart when a name that was unknown at its start be
   program("besu", 'echo "started $1"; exec cat');
   const { files } = generateSystemdFiles(named);
   assert.match(String(files["county/county-1/besu.service"]), /ExecStart=\/bin\/bash \/etc\/besu\/start\.sh /);
-  const script = String(files["county/county-1/etc/besu/start.sh"]).replace("/opt/besu/bin/", "");
+  const script = String(files["county/county-1/etc/besu/start.sh"])
+    .replace("/opt/besu/bin/", "")
+    .replace(/^cat .*allowed-accounts\.toml.*$/m, ""); // connect-program.test.ts runs that line
   const env = { PATH: `${folder}:${process.env["PATH"]}` };
   const node = spawn("bash", ["--norc", "-c", script, "start.sh", "--config-file=besu.toml"], { env });
   t.after(() => node.kill());
