@@ -44,7 +44,8 @@ async function startTokenServer(t: TestContext) {
   const server = createServer(async (request, response) => {
     const form = Object.fromEntries(new URLSearchParams(await text(request)));
     entra.forms.push(form);
-    const error = { error: "invalid_client", error_description: form.client_secret, error_codes: [7000222] };
+    const description = `The key ${form.client_secret} is expired.\r\nTrace ID: 1`;
+    const error = { error: "invalid_client", error_description: description, error_codes: [7000222] };
     const token = { token_type: "Bearer", expires_in: 3599, access_token: `token ${entra.forms.length}` };
     const isValid = form.client_secret === entra.secret;
     response.writeHead(isValid ? 200 : 401).end(JSON.stringify(isValid ? token : error));
@@ -84,6 +85,7 @@ test("with passwords turned off, the advice is OAuth; a token is reused, and a n
   writeFileSync(join(data, "mail.secret"), "an old secret");
   await notices.probeMail();
   assert.match(failureOf(notices), /AADSTS7000222\)\. The secret has expired/);
+  assert.match(failureOf(notices), /It said: "The key \[hidden\] is expired\. Trace ID: 1"$/);
   assert.doesNotMatch(readFileSync(dataFolder(data).deliveries, "utf8"), /an old secret/);
   entra.secret = "a new secret";
   writeFileSync(join(data, "mail.secret"), entra.secret);
@@ -194,7 +196,7 @@ test("a login that works does not end the failure of a refused sender, and a los
   smtp.configure(data);
   await problemOf(notices);
   await notices.probeMail();
-  assert.match(failureOf(notices), /550 5\.7\.60\. This login may not send as "from"/);
+  assert.match(failureOf(notices), /550 5\.7\.60\. This login may not send as "from".* It said: "No"$/);
 });
 
 test("every mail names the agency and its contact; at the limit the public waits, and an alarm does not", async (t) => {
@@ -235,4 +237,53 @@ test("somebody who was taken off duty gets no notice that was waiting for them",
   assert.notDeepEqual(notices.listPending(), []);
   while (notices.listPending().length > 0 && failureOf(notices) === "") await pause(5);
   assert.deepEqual([failureOf(notices), notices.listPending()], ["", []]);
+});
+
+test("a refusal has the server's own words, and advice only where they leave no doubt", async (t) => {
+  const data = temporaryFolder(t);
+  let answer = reply(554, "");
+  const smtp = await startMailServer(t, {
+    onData: (stream, _session, done) => void stream.resume().on("end", () => done(answer)),
+  });
+  smtp.configure(data, { alerts: true });
+  const notices = await open(data);
+  for (const [code, words, expected] of [
+    [
+      554,
+      "5.2.0 STOREDRV.Submission.Exception:SendAsDeniedException",
+      /may not send as "from".*SendAsDeniedException"$/,
+    ],
+    [430, "4.2.0 STOREDRV; mailbox logon failure", /Add-MailboxPermission.*"STOREDRV; mailbox logon failure"$/],
+    [554, "5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException", /One of its limits is reached/],
+    [554, "5.2.0 Something new", /status 554 5\.2\.0\. It said: "Something new"$/],
+    [550, "5.7.1 Looks like spam", /status 550 5\.7\.1\. It said: "Looks like spam"$/],
+  ] as const) {
+    answer = reply(code, words);
+    assert.match(await problemOf(notices), expected);
+  }
+
+  answer = reply(554, `5.2.0 SendAsDenied for ${letter.to}`);
+  await assert.rejects(notices.publicMail.send(letter), /may not send as "from"[^@]*$/);
+  assert.doesNotMatch(failureOf(notices), /owner/);
+});
+
+test("the server's words are one line of limited length, without any form of the password", async (t) => {
+  const data = temporaryFolder(t);
+  const plainLogin = btoa(`\0notary\0${mailPassword}`);
+  const words = `5.7.8 ${mailPassword}, ${mailPassword.slice(0, 12)}, ${plainLogin} \u001b[31m${"x".repeat(900)}`;
+  const smtp = await startMailServer(t, { onAuth: (_login, _session, done) => done(reply(535, words)) });
+  smtp.configure(data);
+  assert.match(await problemOf(await open(data)), /It said: "\[hidden\], \[hidden\], \[hidden\] +\[31mx{200,300}…"$/);
+});
+
+test("the server's authority is trusted even if its file was pasted into a box of one line", async (t) => {
+  const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
+  smtp.configure(data);
+  const caFile = String(readNoticeSettings(dataFolder(data).notices).mail?.caFile);
+  const pem = readFileSync(caFile, "utf8");
+  const notices = await open(data);
+  for (const separator of ["", " "]) {
+    writeFileSync(caFile, pem.replaceAll("\n", separator));
+    assert.equal(await problemOf(notices), "");
+  }
 });

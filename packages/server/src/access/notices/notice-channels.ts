@@ -6,7 +6,6 @@ import type { MailConfig } from "./mail/mail-config.ts";
 import { frameMail, type MailContent, type MailSender, toSingleLine } from "./mail/mail-frame.ts";
 import { createMailLimiter, type MailAudience } from "./mail/mail-limiter.ts";
 import { createSmtpClient, type RecipientResult } from "./mail/smtp-client.ts";
-import { hintFor } from "./mail/smtp-errors.ts";
 import type { NoticeChannel, NoticeConfig } from "./notice-config.ts";
 
 export type { NoticeChannel };
@@ -67,8 +66,8 @@ export function channelsOf({ mail, webhook }: NoticeConfig): NoticeChannel[] {
   return [...(mail ? (["mail"] as const) : []), ...(webhook ? (["webhook"] as const) : [])];
 }
 
-export function describeRefusal({ address, status }: RecipientResult): string {
-  return `The mail server refused ${address} with status ${status}. ${hintFor(status)}`;
+export function describeRefusal({ address, status, explanation = "" }: RecipientResult): string {
+  return `The mail server refused ${address} with status ${status}.${explanation}`;
 }
 
 export function createNoticeSender({ getConfig, sender, host, recorder }: NoticeSenderDeps): NoticeSender {
@@ -101,7 +100,9 @@ export function createNoticeSender({ getConfig, sender, host, recorder }: Notice
       recorder?.endFailures("mail", (scope) => scope === "sending" || scope === ownScope);
     } else if (isOnDuty) recorder?.noteFailure("mail", ownScope, describeRefusal(result));
     else if (relayRefusalPattern.test(result.status)) {
-      const refusal = describeRefusal({ ...result, address: "an address outside the agency" });
+      // The server's words may repeat the address, which must not be stored.
+      const explanation = " Ask its administrator to allow this machine to send there.";
+      const refusal = describeRefusal({ ...result, address: "an address outside the agency", explanation });
       recorder?.noteFailure("mail", ownScope, `${refusal} Then run: attestry notices test --to ADDRESS`);
     }
   }
@@ -113,7 +114,12 @@ export function createNoticeSender({ getConfig, sender, host, recorder }: Notice
     headers: Readonly<Record<string, string>> = {},
   ): Promise<RecipientResult[]> {
     const config = requireChannel("mail");
-    const mail = { ...frameMail(sender, content), to: to === undefined ? config.to : [to], headers };
+    const mail = {
+      ...frameMail(sender, content),
+      to: to === undefined ? config.to : [to],
+      headers,
+      isPrivate: audience !== "duty",
+    };
     const results = await limiter.run(audience, config.limits, () => recordAttempt("mail", smtp.send(config, mail)));
     for (const result of results) recordRecipient(config, result);
     return results;

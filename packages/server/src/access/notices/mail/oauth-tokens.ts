@@ -4,6 +4,7 @@ import { readBodyUpTo } from "@attestry/core/internal/body";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import type { OauthLogin } from "./mail-config.ts";
+import { quoteServerWords } from "./server-words.ts";
 
 export interface TokenCache {
   /** @throws UNAVAILABLE_SERVER */
@@ -18,7 +19,10 @@ const maxResponseBytes = 65_536;
 const marginMs = 300_000;
 
 const tokenSchema = v.object({ access_token: v.string(), expires_in: v.optional(v.number(), 0) });
-const refusalSchema = v.object({ error_codes: v.array(v.number()) });
+const refusalSchema = v.object({
+  error_codes: v.optional(v.array(v.number()), []),
+  error_description: v.optional(v.string(), ""),
+});
 
 /** By Microsoft Entra's error codes. */
 const hints: Readonly<Record<number, string>> = {
@@ -62,7 +66,10 @@ async function requestToken(
   });
   const token = status === 200 ? tryParseJson(text, tokenSchema) : undefined;
   if (token !== undefined) return token;
-  const code = tryParseJson(text, refusalSchema)?.error_codes[0];
-  if (code === undefined) throw toError(`gave no token (status ${status}). Check "oauth".`);
-  throw toError(`gave no token (AADSTS${code}). ${hints[code] ?? 'Check "oauth".'}`);
+  const refusal = tryParseJson(text, refusalSchema);
+  const code = refusal?.error_codes[0];
+  const secret = form["client_secret"] ?? "";
+  const words = quoteServerWords(refusal?.error_description ?? "", [secret, encodeURIComponent(secret)]);
+  if (code === undefined) throw toError(`gave no token (status ${status}). Check "oauth".${words}`);
+  throw toError(`gave no token (AADSTS${code}). ${hints[code] ?? 'Check "oauth".'}${words}`);
 }

@@ -1,4 +1,4 @@
-/** Sends mail over SMTP, one connection for each mail. Error messages never contain a secret or a recipient. */
+/** Sends mail over SMTP, one connection for each mail. Error messages never contain a secret or a citizen's address. */
 import { readFile } from "node:fs/promises";
 import { AttestryError, decodeSavedText } from "@attestry/core";
 import type { Transporter } from "nodemailer";
@@ -6,11 +6,13 @@ import { readSecretFile } from "../../../platform/system/private-file.ts";
 import type { MailConfig } from "./mail-config.ts";
 import type { FramedMail } from "./mail-frame.ts";
 import { createTokenCache } from "./oauth-tokens.ts";
-import { describeSmtpError, type SmtpError, statusOf } from "./smtp-errors.ts";
+import { describeSmtpError, explainReply, type ReplyContext, type SmtpError, statusOf } from "./smtp-errors.ts";
 
 export interface OutgoingMail extends FramedMail {
   readonly to: readonly string[];
   readonly headers?: Readonly<Record<string, string>>;
+  /** Whether it is for a member of the public. */
+  readonly isPrivate: boolean;
 }
 
 export interface RecipientResult {
@@ -18,6 +20,8 @@ export interface RecipientResult {
   readonly isAccepted: boolean;
   /** The server's own codes, such as "550 5.7.54". */
   readonly status: string;
+  /** For a refusal: advice and the server's words, with a space before them. */
+  readonly explanation?: string;
 }
 
 export interface SmtpClient {
@@ -49,27 +53,37 @@ export async function readMailFiles({ login, caFile }: MailConfig): Promise<{ se
   };
 }
 
+/** The password or token, also in the forms in which SASL's LOGIN, PLAIN (RFC 4616) and XOAUTH2 send it. */
+function listSecretForms(user: string, secret: string): string[] {
+  const messages = [secret, `\0${user}\0${secret}`, `user=${user}\x01auth=Bearer ${secret}\x01\x01`];
+  return [secret, ...messages.map((message) => Buffer.from(message).toString("base64"))];
+}
+
+/** A certificate that was pasted into a form's box of one line has lost the line breaks that OpenSSL needs. */
+const restorePemLines = (pem: string): string => pem.replace(/\s*(-----(?:BEGIN|END) [A-Z ]+-----)\s*/g, "\n$1\n");
+
 /** @param greeting the host name that the server is greeted with; by default this machine's */
 export function createSmtpClient(greeting: string | undefined): SmtpClient {
   const tokens = createTokenCache();
 
-  async function createTransporter(config: MailConfig): Promise<Transporter> {
+  async function createTransporter(config: MailConfig): Promise<{ transporter: Transporter; secrets: string[] }> {
     const { host, port, tls, login } = config;
     const { secret = "", ca } = await readMailFiles(config).catch((cause: Error) => {
       throw new AttestryError("UNAVAILABLE_SERVER", `No mail can be sent: ${cause.message}`, { cause });
     });
     const { createTransport } = await import("nodemailer");
-    return createTransport({
+    const credential = login?.kind === "oauth" ? await tokens.get(login, secret) : secret;
+    const transporter = createTransport({
       host,
       port,
       ...(greeting !== undefined && { name: greeting }),
       secure: tls === "implicit",
       requireTLS: tls === "starttls",
       ignoreTLS: tls === "none",
-      tls: { minVersion: "TLSv1.2", ...(ca !== undefined && { ca }) },
+      tls: { minVersion: "TLSv1.2", ...(ca !== undefined && { ca: restorePemLines(ca) }) },
       ...(login?.kind === "password" && { auth: { user: login.user, pass: secret } }),
       ...(login?.kind === "oauth" && {
-        auth: { type: "OAuth2", user: login.user, accessToken: await tokens.get(login, secret) },
+        auth: { type: "OAuth2", user: login.user, accessToken: credential },
       }),
       connectionTimeout: timeoutMs,
       greetingTimeout: timeoutMs,
@@ -77,16 +91,22 @@ export function createSmtpClient(greeting: string | undefined): SmtpClient {
       disableFileAccess: true,
       disableUrlAccess: true,
     });
+    return { transporter, secrets: login === undefined ? [] : listSecretForms(login.user, credential) };
   }
 
-  async function connect<T>(config: MailConfig, use: (transporter: Transporter) => Promise<T>): Promise<T> {
-    const transporter = await createTransporter(config);
+  async function connect<T>(
+    config: MailConfig,
+    isPrivate: boolean,
+    use: (transporter: Transporter, context: ReplyContext) => Promise<T>,
+  ): Promise<T> {
+    const { transporter, secrets } = await createTransporter(config);
+    const context = { login: config.login, secrets, isPrivate };
     try {
-      return await use(transporter);
+      return await use(transporter, context);
     } catch (error) {
       const { code } = error as SmtpError;
       if (code === "EAUTH") tokens.clear();
-      const message = `The mail server ${config.host}:${config.port} ${describeSmtpError(error as SmtpError, config)}`;
+      const message = `The mail server ${config.host}:${config.port} ${describeSmtpError(error as SmtpError, context)}`;
       const isConnected = code === "EENVELOPE" || code === "EMESSAGE";
       throw new AttestryError("UNAVAILABLE_SERVER", message, { data: { isConnected } });
     } finally {
@@ -95,8 +115,8 @@ export function createSmtpClient(greeting: string | undefined): SmtpClient {
   }
 
   return {
-    send: (config, { to, senderName, subject, text, headers }) =>
-      connect(config, async (transporter) => {
+    send: (config, { to, senderName, subject, text, headers, isPrivate }) =>
+      connect(config, isPrivate, async (transporter, context) => {
         const reply: SmtpError = await transporter
           .sendMail({
             from: { name: senderName, address: config.from },
@@ -115,9 +135,14 @@ export function createSmtpClient(greeting: string | undefined): SmtpClient {
             ({ recipient }) => recipient?.toLowerCase() === address.toLowerCase(),
           );
           const status = statusOf(refusal ?? reply) ?? "";
-          return { address, isAccepted: status.startsWith("2"), status };
+          return {
+            address,
+            isAccepted: status.startsWith("2"),
+            status,
+            ...(refusal && { explanation: explainReply(refusal, context) }),
+          };
         });
       }),
-    probe: (config) => connect(config, async (transporter) => void (await transporter.verify())),
+    probe: (config) => connect(config, false, async (transporter) => void (await transporter.verify())),
   };
 }
