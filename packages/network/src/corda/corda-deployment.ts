@@ -95,7 +95,11 @@ function programOf(
     name: node.name,
     product: "corda",
     container: { image: javaImage, dataFolder: "/data", user: 1000 },
-    installation: { user: "corda", configFolder: "/etc/corda" },
+    installation: {
+      user: "corda",
+      configFolder: "/etc/corda",
+      runtimes: [{ command: "javac", minVersion: 11, isExact: true }],
+    },
     ports: [
       ...hostedNodes.map((card) => ({ name: roleOf(card), number: portOf(card), reachableBy: "members" }) as const),
       { name: "bridge", number: bridgePort, reachableBy: "own" },

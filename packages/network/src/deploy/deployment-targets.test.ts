@@ -72,10 +72,11 @@ test("in a cluster a node's orderer and peer share one address", () => {
   ]);
 });
 
-test("install.sh refuses a Java that is too old for Besu before it changes anything", () => {
+test("install.sh refuses a Java that is too old for Besu before it stops anything", () => {
   const script = read("quorum/systemd/court/court-1/install.sh");
-  const check = /^java_home=.*?JAVA_HOME in .*?$/ms.exec(script)?.[0] ?? "";
-  assert.ok(script.indexOf(check) < script.indexOf("systemctl stop"));
+  const [definition = "", call = ""] = script.match(/^check_runtime(\(\).*?^\}| [^\n]*)/gms) ?? [];
+  assert.ok(script.indexOf(call) < script.indexOf("systemctl stop"));
+  const check = `as_unit() { "$@"; }\n${definition}\n${call}`;
   const withJava = (version: string): string =>
     run("sh", "-c", `fail() { echo "$*"; }; java() { echo 'openjdk version "${version}" 2026-01-20' >&2; }\n${check}`);
   assert.match(withJava("17.0.18"), /needs Java 25 or later, and finds 17/);

@@ -60,8 +60,10 @@ export interface NodeProgram {
     /** A folder below /etc. */
     readonly configFolder: string;
     readonly distribution?: Distribution;
-    /** The oldest version of Java that it runs on, if it needs one. */
-    readonly minJavaVersion?: number;
+    /** What the machine must have installed. */
+    readonly runtimes?: readonly Runtime[];
+    /** A program of the distribution, by its path there, with arguments that make it print its version and end. */
+    readonly versionCommand?: string;
   };
   readonly ports: readonly ProgramPort[];
   /** Without HTTP paths, a port that accepts connections counts as healthy. */
@@ -75,6 +77,14 @@ export interface NodeProgram {
   };
   readonly keys: readonly KeyFile[];
   configure(layout: ProgramLayout): ProgramConfiguration;
+}
+
+export interface Runtime {
+  readonly command: "java" | "javac" | "node" | "npm";
+  /** The oldest major version that will do. */
+  readonly minVersion: number;
+  /** Whether later major versions will not do. */
+  readonly isExact?: boolean;
 }
 
 /** The vendor's download. A .tar.gz is unpacked into `folder`; any other file is put there as it is. */

@@ -6,6 +6,7 @@ import { generateTimerFiles } from "./backup/backup-timer.ts";
 import type { NetworkDeployment, NodeProgram, ProgramLayout } from "./deployment.ts";
 import { generateFirewallFiles } from "./firewall.ts";
 import { formatInstallScript } from "./install-script.ts";
+import { formatJavaVariable, javaFolderOf } from "./java-folder.ts";
 import {
   aliasesOf,
   assignMachines,
@@ -70,7 +71,17 @@ function generateProgramFiles(program: NodeProgram, machine: Machine): Generated
 const quoteUnitArgument = (text: string): string =>
   /^[\w=:,./-]+$/.test(text) ? text : JSON.stringify(text).replace(/[$%]/g, "$&$&");
 
-function unitOf({ product, installation }: NodeProgram, { name, member }: Machine, command: readonly string[]): string {
+function formatJavaSettings(program: NodeProgram): string {
+  const folder = javaFolderOf(program);
+  if (folder === undefined) return "";
+  return `# Java loads libraries from its temporary folder, which /tmp may forbid.
+Environment=${quoteUnitArgument(formatJavaVariable(folder))}
+ExecStartPre=/bin/sh -c "rm -rf ${folder} && mkdir ${folder}"
+`;
+}
+
+function unitOf(program: NodeProgram, { name, member }: Machine, command: readonly string[]): string {
+  const { product, installation } = program;
   return `[Unit]
 Description=Ledger node ${name} of ${member}: ${product}
 # A clock that is wrong makes blocks that the others refuse.
@@ -79,7 +90,7 @@ Requires=ledger-firewall.service
 After=network-online.target time-sync.target ledger-firewall.service ledger-names.service
 
 [Service]
-ExecStart=${command.map(quoteUnitArgument).join(" ")}
+${formatJavaSettings(program)}ExecStart=${command.map(quoteUnitArgument).join(" ")}
 EnvironmentFile=-${installation.configFolder}.env
 User=${installation.user}
 StateDirectory=${product}

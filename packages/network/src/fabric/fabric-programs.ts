@@ -41,6 +41,7 @@ function describeFabricProgram(
       user: "fabric",
       configFolder: `/etc/fabric/${role}`,
       distribution: { url, ...knownChecksum, folder: home },
+      versionCommand: `bin/${role} version`,
     },
     ports: [
       { name: "members", number: ports[role], reachableBy: "members" },
@@ -81,7 +82,14 @@ function describeChaincodeProgram(
     name: hostNameOf("chaincode", name),
     product: "fabric-chaincode",
     container: { image: "node:26.10.0-slim", dataFolder: "/data", user: 1000 },
-    installation: { user: "chaincode", configFolder: "/etc/fabric/chaincode" },
+    installation: {
+      user: "chaincode",
+      configFolder: "/etc/fabric/chaincode",
+      runtimes: [
+        { command: "node", minVersion: 24 },
+        { command: "npm", minVersion: 7 },
+      ],
+    },
     ports: [{ name: "chaincode", number: ports.chaincode, reachableBy: "node" }],
     health: { port: ports.chaincode },
     resources: { cpus: 0.1, memoryGib: 0.25, maxMemoryGib: 1, diskGib: 1 },

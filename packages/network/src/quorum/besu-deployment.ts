@@ -91,7 +91,13 @@ function programOf(
     name,
     product: "besu",
     container: { image: `hyperledger/besu:${version}`, dataFolder: "/var/lib/besu", user: 1000 },
-    installation: { user: "besu", configFolder: "/etc/besu", distribution, minJavaVersion: 25 },
+    installation: {
+      user: "besu",
+      configFolder: "/etc/besu",
+      distribution,
+      runtimes: [{ command: "java", minVersion: 25 }],
+      versionCommand: "bin/besu --version",
+    },
     ports: [
       { name: "peers", number: ports.peers, reachableBy: "members", checksSource: true },
       { name: "rpc", number: ports.rpc, reachableBy: "own" },
