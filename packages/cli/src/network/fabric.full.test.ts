@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { X509Certificate } from "node:crypto";
+import { createHash, X509Certificate } from "node:crypto";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -26,6 +26,8 @@ import {
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { lacksFabric } from "../../../ledger/test-kit/fabric/setting.ts";
 import { findAdminClients, queryPeer } from "../../../network/src/fabric/admin-client.ts";
+import { readChaincode } from "../../../network/src/fabric/chaincode.ts";
+import { approveChaincode, installChaincode } from "../../../network/src/fabric/chaincode-lifecycle.ts";
 import { readChannelState } from "../../../network/src/fabric/channel-vote.ts";
 import { loadCard, saveCard } from "../../../network/src/fabric/fabric-members.ts";
 import { blockFileOf, loadFabricNetwork, writeBlockFile } from "../../../network/src/fabric/fabric-network.ts";
@@ -108,6 +110,20 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     ]);
     assert.match(Buffer.from(committed).toString(), /attestry-anchors/);
     assert.deepEqual((await startNetwork(at("county"))).nodes, started.nodes, "a second time nothing is done twice");
+    await allWell("county");
+  });
+
+  test("up mends the approval of the package that an earlier version made on Windows", async () => {
+    const chaincode = await readChaincode();
+    const windowsCode = 10;
+    const packageBytes = Buffer.from(chaincode.packageBytes).fill(windowsCode, 9, 10);
+    const id = `attestry-anchors_1:${createHash("sha256").update(packageBytes).digest("hex")}`;
+    const { client } = await channel();
+    await installChaincode(client, { ...chaincode, id, packageBytes });
+    await approveChaincode([client], { ...chaincode, id });
+    assert.match((await problems("county")).join(), /approved another package.*attestry network up/);
+    assert.match((await startNetwork(at("county"))).next ?? "", /had approved another package/);
+    assert.equal((await startNetwork(at("county"))).next, undefined);
     await allWell("county");
   });
 

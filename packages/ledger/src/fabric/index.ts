@@ -1,6 +1,6 @@
 /** `@attestry/ledger/fabric`: the driver for Hyperledger Fabric. Its chaincode is in `packages/ledger/chaincode`. */
 
-export { type WrittenChaincode, writeChaincode } from "./chaincode-package.ts";
+export { addressPlaceholder, type WrittenChaincode, writeChaincode } from "./chaincode-package.ts";
 export {
   type ChannelOptions,
   type FabricChannel,

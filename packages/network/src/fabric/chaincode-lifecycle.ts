@@ -27,8 +27,14 @@ export async function installChaincode(client: AdminClient, chaincode: Chaincode
   await queryPeer(client, "", createLifecycleCall("InstallChaincode", message));
 }
 
+const replacedPackageAdvice =
+  "Your organization had approved another package of the chaincode, and has now approved this version's. If attestry " +
+  "network status says that the chaincode does not answer, install the nodes again from new files (attestry network " +
+  "files), or stop and start a trial.";
+
 /**
  * Approves the chaincode for each of these members, and commits it once more than half of all members have approved it.
+ * A member that has approved another package approves this one instead, which needs no other member.
  * @returns the remaining steps, if any
  */
 export async function approveChaincode(
@@ -42,13 +48,16 @@ export async function approveChaincode(
   const localPackage = buildMessage(lifecycle.ChaincodeSource.Local, { packageId: id });
   const source = buildMessage(lifecycle.ChaincodeSource, { localPackage });
   const approval = encodeMessage(lifecycle.ApproveChaincodeDefinitionForMyOrgArgs, { ...definition, source });
+  let hasReplacedPackage = false;
   for (const client of clients) {
-    if (await hasApproved(client, definition)) continue;
+    const approvedId = await readApprovedPackageId(client, definition);
+    if (approvedId === id) continue;
+    hasReplacedPackage ||= approvedId !== undefined;
     await transact(client, createLifecycleCall("ApproveChaincodeDefinitionForMyOrg", approval), [
       client.administrator.organisation,
     ]);
   }
-  if (committedDefinition !== undefined) return undefined;
+  if (committedDefinition !== undefined) return hasReplacedPackage ? replacedPackageAdvice : undefined;
   const lastClient = clients.at(-1) ?? firstClient; // this client's peer already has the block with the last approval
   const readinessCall = createLifecycleCall(
     "CheckCommitReadiness",
@@ -72,12 +81,12 @@ export async function approveChaincode(
  * Why this peer endorses no anchors and who must act, as text that the caller completes with a command. Undefined if
  * the peer endorses anchors.
  */
-export async function findMissingApproval(client: AdminClient): Promise<string | undefined> {
+export async function findMissingApproval(client: AdminClient, { id }: ChaincodePackage): Promise<string | undefined> {
   const committedDefinition = await readDefinition(client);
   if (committedDefinition === undefined) return "the chaincode is not committed. More than half of the members run";
-  return (await hasApproved(client, committedDefinition))
-    ? undefined
-    : "its member has not approved the chaincode. Run";
+  const approvedId = await readApprovedPackageId(client, committedDefinition);
+  if (approvedId === undefined) return "its member has not approved the chaincode. Run";
+  return approvedId === id ? undefined : "its member has approved another package of the chaincode. Run";
 }
 
 /** The chaincode definition that the members committed, through this module or by hand. */
@@ -101,12 +110,19 @@ async function readDefinition(client: AdminClient): Promise<ChaincodeDefinition 
   };
 }
 
-async function hasApproved(client: AdminClient, { name, sequence }: ChaincodeDefinition): Promise<boolean> {
+/** Undefined if the client's organization has not approved the definition, and empty if it did so without a package. */
+async function readApprovedPackageId(
+  client: AdminClient,
+  { name, sequence }: ChaincodeDefinition,
+): Promise<string | undefined> {
   const queryArguments = encodeMessage(lifecycle.QueryApprovedChaincodeDefinitionArgs, { name, sequence });
   const queryPromise = queryPeer(
     client,
     client.channel,
     createLifecycleCall("QueryApprovedChaincodeDefinition", queryArguments),
   );
-  return queryPromise.then(() => true, fallbackIf(hasCode("POLICY_LEDGER"), false));
+  const responseBytes = await queryPromise.catch(fallbackIf(hasCode("POLICY_LEDGER"), undefined));
+  if (responseBytes === undefined) return undefined;
+  const approval = decodeMessage(lifecycle.QueryApprovedChaincodeDefinitionResult, responseBytes);
+  return approval.getSource()?.getLocalPackage()?.getPackageId() ?? "";
 }

@@ -2,7 +2,7 @@
 import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { writeChaincode } from "@attestry/ledger/fabric";
+import { addressPlaceholder, writeChaincode } from "@attestry/ledger/fabric";
 
 export const chaincodeName = "attestry-anchors";
 
@@ -14,14 +14,11 @@ export interface ChaincodePackage {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/**
- * Builds the chaincode's package with a placeholder for its address. An organization approves one package for all its
- * peers, so each peer fills in the address itself.
- */
+/** The chaincode's package, which is the same on every computer, and its program. */
 export async function readChaincode(): Promise<ChaincodePackage> {
   const folder = await mkdtemp(join(tmpdir(), "attestry-chaincode-"));
   try {
-    const chaincodeOutput = await writeChaincode(folder, "{{.address}}");
+    const chaincodeOutput = await writeChaincode(folder, addressPlaceholder);
     const names = (await readdir(chaincodeOutput.program)).sort();
     const files = await Promise.all(
       names.map(async (name) => [name, await readFile(join(chaincodeOutput.program, name), "utf8")]),

@@ -123,7 +123,7 @@ export async function findAnchoringProblem(folder: NetworkFolder, { name }: Memb
   const client = (await findAdminClients(await loadFabricNetwork(folder))).find(({ node }) => node.name === name);
   if (client === undefined) return undefined;
   try {
-    const missingApproval = await findMissingApproval(client);
+    const missingApproval = await findMissingApproval(client, await readChaincode());
     if (missingApproval !== undefined)
       return `It follows the channel, but ${missingApproval}: attestry network up ${folder.path}`;
     // Every chaincode that is built on fabric-contract-api has this function.

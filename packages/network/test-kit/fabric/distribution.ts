@@ -275,6 +275,7 @@ function execute(channel: Channel, node: Node, signed: Message, endorsers: reado
   if (given?.getName !== undefined) assert.deepEqual([given.getName(), given.getSequence()], ["attestry-anchors", 1]);
   const result = given && new lifecycle[`${text(name)}Result`]();
   const installed = join(node.disk, "installed");
+  const installedIds = existsSync(installed) ? readFileSync(installed, "utf8").split("\n") : [];
   const functions: Record<string, () => Message> = {
     "cscc GetChannels": () =>
       new peer.ChannelQueryResponse()
@@ -289,21 +290,29 @@ function execute(channel: Channel, node: Node, signed: Message, endorsers: reado
     "qscc GetBlockByNumber": () => channel.blocks[Number(text(number))],
     "attestry-anchors anchor": () => assert.ok(channel.isCommitted),
     "_lifecycle QueryInstalledChaincodes": () =>
-      existsSync(installed) && result.addInstalledChaincodes().setPackageId(readFileSync(installed, "utf8")),
+      installedIds.map((id) => result.addInstalledChaincodes().setPackageId(id)),
     "_lifecycle InstallChaincode"() {
       const hash = createHash("sha256").update(given.getChaincodeInstallPackage_asU8()).digest("hex");
-      writeFileSync(installed, `attestry-anchors_1:${hash}`, { flag: "wx" });
+      const id = `attestry-anchors_1:${hash}`;
+      assert.ok(!installedIds.includes(id), "chaincode already successfully installed");
+      writeFileSync(installed, [...installedIds, id].join("\n"));
     },
     "_lifecycle QueryChaincodeDefinitions": () =>
       channel.isCommitted &&
       result.addChaincodeDefinitions().setName("attestry-anchors").setSequence(1).setVersion("1"),
-    "_lifecycle QueryApprovedChaincodeDefinition": () => assert.ok(channel.approvals.has(node.organisation)),
+    "_lifecycle QueryApprovedChaincodeDefinition"() {
+      const localPackage = new lifecycle.ChaincodeSource.Local().setPackageId(
+        channel.approvals.get(node.organisation) ?? assert.fail("could not fetch approved chaincode definition"),
+      );
+      result.setSource(new lifecycle.ChaincodeSource().setLocalPackage(localPackage));
+    },
     "_lifecycle ApproveChaincodeDefinitionForMyOrg"() {
       const id = given.getSource().getLocalPackage().getPackageId();
-      assert.deepEqual(
-        [endorsers, id, given.getVersion(), channel.approvals.has(signer.organisation)],
-        [[signer.organisation], readFileSync(installed, "utf8"), "1", false],
-      );
+      assert.deepEqual(endorsers, [signer.organisation]);
+      assert.ok(installedIds.includes(id), "the package is not installed");
+      assert.equal(given.getVersion(), "1");
+      // Fabric's `isAttemptToRedefine` refuses a second approval only if its package is the same too.
+      assert.notEqual(channel.approvals.get(signer.organisation), id, "attempted to redefine the sequence");
       channel.approvals.set(signer.organisation, id);
     },
     "_lifecycle CheckCommitReadiness": () =>
