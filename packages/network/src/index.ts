@@ -1,5 +1,6 @@
 /** `@attestry/network`: ledger networks of several organizations, from a plan to running nodes. */
 
+export { listNoticeSecrets } from "./deploy/azure/notice-secrets.ts";
 export { portalLink } from "./deploy/azure/portal-link.ts";
 export {
   formatParameterFile,

@@ -2,6 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { EventEmitter, once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -111,4 +112,29 @@ export async function startMailServer(t: TestContext, options: SMTPServerOptions
     },
   };
   return server;
+}
+
+export interface TokenServer {
+  url: string;
+  /** The client secret that it accepts. */
+  secret: string;
+  readonly forms: Record<string, string>[];
+}
+
+/** Answers as Microsoft Entra does to client credentials. */
+export async function startTokenServer(t: TestContext): Promise<TokenServer> {
+  const entra: TokenServer = { url: "", secret: mailPassword, forms: [] };
+  const server = createServer(async (request, response) => {
+    const form = Object.fromEntries(new URLSearchParams(await text(request)));
+    entra.forms.push(form);
+    const description = `The key ${form.client_secret} is expired.\r\nTrace ID: 1`;
+    const error = { error: "invalid_client", error_description: description, error_codes: [7000222] };
+    const token = { token_type: "Bearer", expires_in: 3599, access_token: `token ${entra.forms.length}` };
+    const isValid = form.client_secret === entra.secret;
+    response.writeHead(isValid ? 200 : 401).end(JSON.stringify(isValid ? token : error));
+  }).listen(0, "127.0.0.1");
+  t.after(() => void server.close().closeAllConnections());
+  await once(server, "listening");
+  entra.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/token`;
+  return entra;
 }

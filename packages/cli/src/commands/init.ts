@@ -60,6 +60,10 @@ export function configure(command: Command): void {
     .option("--out <dir>", "with --for: the folder for those files (default: attestry-PLACE)")
     .option("--region <name>", "with --for azure (default: usgovvirginia)")
     .option("--files-url <url>", "with --for azure: where you will put the files, so that the portal shows their form")
+    .option(
+      "--notices <file>",
+      "with --for: a YAML file with the whole section notices, as for Microsoft 365's OAuth (docs/notices.md)",
+    )
     .option("--name <text>", "the agency's name")
     .option("--mail-server <host:port>", "the server that sends notices of failures")
     .option("--mail-to <address>", "who gets them")
@@ -102,6 +106,8 @@ async function init({ output }: CommandContext, options: Options, cliValues: Cli
     return 0;
   }
   if (options.out !== undefined) throw new AttestryError("USAGE", "--out requires --for. The data folder is --data.");
+  if (options.notices !== undefined)
+    throw new AttestryError("USAGE", "--notices requires --for. On this machine, put the section into settings.yaml.");
   const data = dataFolder(options.data);
   checkNoWitness(pathsOf(data));
   checkNoDemo(pathsOf(data));

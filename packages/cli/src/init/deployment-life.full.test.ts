@@ -12,6 +12,7 @@ import { missing, startBlobEmulator } from "../../../azure/test-kit/emulators.ts
 import { skipUnlessRelease } from "../../../core/test-kit/runs.ts";
 import { findSamples } from "../../../core/test-kit/samples.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { mailPassword, startMailServer, startTokenServer } from "../../../server/test-kit/mail.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
 import { issueAgencyCertificate } from "../../test-kit/agency-certificate.ts";
 import { type PlayedAzure, playAzure } from "../../test-kit/deployments/azure.ts";
@@ -279,6 +280,33 @@ test("a notary's life on Azure", { skip: noAzure }, async (t) => {
       assertOk(await attestry("audit"));
     },
   );
+});
+
+test("on Azure, a notary changes from a password to OAuth, and keeps it through a reboot", {
+  skip: skipUnlessRelease() || noAzure,
+}, async (t) => {
+  const { azure, init, deploy, attestry } = await operateAzure(t, "oauth");
+  const entra = await startTokenServer(t);
+  const smtp = await startMailServer(t, {
+    authMethods: ["XOAUTH2"],
+    onAuth: ({ accessToken }, _session, done) => done(null, { user: accessToken }),
+  });
+  smtp.configure(azure.root);
+  const { server, caFile } = JSON.parse(azure.read("notices.json")).mail;
+  await init("--yes", "--out", "files", "--mail-server", server, "--mail-to", "a@example.gov", "--mail-user", "notary");
+  const packageUrl = azure.publish("attestry.tgz", programs.first);
+  assertOk(await deploy({ ...(await enterSecrets()), packageUrl, mailPassword: "an old password" }));
+
+  const oauth = { clientId: "app", secretFile: "mail.secret", tokenUrl: entra.url, scope: "smtp" };
+  const mail = { server, from: "notary@example.gov", to: "duty@example.gov", caFile: "mail-ca.secret", oauth };
+  azure.write("mine.yaml", JSON.stringify({ notices: { mail } }));
+  await init("--yes", "--out", "files", "--notices", "mine.yaml");
+  assertFails(await deploy({ mailPassword }), /Give noticesMailCa.*left as it was/);
+  assertOk(await deploy({ noticesMailCa: readFileSync(caFile, "utf8").replaceAll("\n", "") }));
+  await azure.reboot();
+  await eventually(() => azure.get("/readyz"), Boolean, 120_000);
+  assert.match(assertOk(await attestry("notices", "test")), /accepted for duty@example\.gov/);
+  assert.equal(entra.forms.at(-1)?.["client_secret"], mailPassword);
 });
 
 /** A program that only makes keys and answers requests, for tests of the scripts alone. It has nothing to back up. */

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { gunzipSync } from "node:zlib";
+import { readNoticeSettings } from "../../../server/src/access/notices/notice-config.ts";
 import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 const root = join(import.meta.dirname, "../../../..");
@@ -69,6 +70,93 @@ test("a second run for Azure changes only what it is told to, names no log, and 
   assert.equal((await init("--yes", "--mail-server", "none")).code, 0);
   assert.doesNotMatch(read("mainTemplate.json"), /mailPassword/);
   assert.match((await init("--yes", "--region", "eastus")).stderr, /cannot move a notary/);
+});
+
+const microsoftNotices = `---
+# The secret is hunter2.
+notices:
+  mail:
+    server: smtp://smtp.office365.com
+    from: notary@example.gov
+    to: [duty@example.gov, night@example.gov]
+    perMinute: 15
+    alerts: true
+    caFile: mail-ca.secret
+    oauth: { tenant: example.gov, clientId: 1234, secretFile: mail.secret, secretExpires: 2028-12-01 }
+  webhook: !file webhook.secret
+`;
+
+/** Checks that a notary would read `microsoftNotices` from this text. It starts none, since the hosts are real. */
+function assertMicrosoftMail(home: string, settings: string): void {
+  writeFileSync(join(home, "settings.yaml"), settings);
+  writeFileSync(join(home, "webhook.secret"), "https://chat.invalid/hook");
+  const { login, limits, to, sendsAlerts, caFile } =
+    readNoticeSettings(join(home, "notices.json")).mail ?? assert.fail();
+  assert.deepEqual(
+    { kind: login?.kind, secretFile: login?.secretFile, perMinute: limits.perMinute, to, sendsAlerts, caFile },
+    {
+      kind: "oauth",
+      secretFile: join(home, "mail.secret"),
+      perMinute: 15,
+      to: ["duty@example.gov", "night@example.gov"],
+      sendsAlerts: true,
+      caFile: join(home, "mail-ca.secret"),
+    },
+  );
+  assert.doesNotMatch(settings, /hunter2/);
+}
+
+test("Azure takes the whole section for notices in place of earlier answers, and later runs keep it", async (t) => {
+  const home = temporaryHome(t);
+  const init = (...args: string[]) => run(["init", "--for", "azure", "--out", "a", ...args], { home });
+  const first = await init(...office, ...mail.with(1, "smtp.office365.com:587"));
+  assert.match(first.stdout + first.stderr, /For OAuth, use --notices/);
+  writeFileSync(join(home, "mine.yaml"), microsoftNotices);
+  const { stdout } = await init("--yes", "--notices", "mine.yaml");
+  assert.match(stdout, /noticesMailCa \(for mail-ca\.secret\), mailPassword \(for mail\.secret\), alertWebhook/);
+  assert.equal((await init("--yes", "--time-zone", "America/Denver")).code, 0);
+  const { parameters, variables } = JSON.parse(readFileSync(join(home, "a/mainTemplate.json"), "utf8"));
+  const unpack = (file: string): string => {
+    const [, packed = ""] =
+      new RegExp(`echo (\\S+) . base64 -d . gunzip > \\S+${file}`).exec(variables.notaryScript) ?? [];
+    return gunzipSync(Buffer.from(packed, "base64")).toString();
+  };
+  assertMicrosoftMail(home, unpack("settings.yaml"));
+  assert.doesNotMatch(unpack("settings.yaml"), /^ +webhook/m, "alertWebhook would be a second one");
+  assert.deepEqual(JSON.parse(unpack("notices.json")), {});
+  for (const parameter of ["mailPassword", "noticesMailCa"]) assert.equal(parameters[parameter].type, "secureString");
+  assert.match((await init("--yes", "--mail-to", "b@example.gov")).stderr, /notices\.yaml has the settings/);
+});
+
+test("the chart's values take the whole section for notices, and its files become keys of the secret", async (t) => {
+  const home = temporaryHome(t);
+  writeFileSync(join(home, "mine.yaml"), microsoftNotices);
+  const { stdout } = await run(["init", "--for", "kubernetes", "--out", "k", ...office, "--notices", "mine.yaml"], {
+    home,
+  });
+  assert.deepEqual(stdout.match(/[\w-]+\.secret(?==)/g), ["mail-ca.secret", "mail.secret", "webhook.secret"]);
+  const [, settings = ""] = readFileSync(join(home, "k/values.yaml"), "utf8").split("settings: |\n");
+  assertMicrosoftMail(home, settings.replace(/^ {2}/gm, ""));
+  assert.equal(readNoticeSettings(join(home, "notices.json")).webhook?.host, "chat.invalid");
+});
+
+test("a section for notices that is wrong, or has a secret in it, is refused with its line", async (t) => {
+  const home = temporaryHome(t);
+  for (const [from, to, message] of [
+    ["!file webhook.secret", "https://chat.invalid/hunter2", /line 12: a webhook's address is a secret/],
+    ["mail-ca.secret", "/etc/ca.pem", /line 10: there, each file is a secret/],
+    ["mail.secret", "'$(id).secret'", /line 11: there, each file is a secret/],
+    ["mail.secret", "entra.secret", /line 11: there, each file is a secret/],
+    ["perMinute", "password", /line 8: .*unknown member "password"/],
+    ["notices:", "port: 1\nnotices:", /line 3: the file must have the section "notices:"/],
+  ] as const) {
+    writeFileSync(join(home, "mine.yaml"), microsoftNotices.replace(from, to));
+    const { code, stderr } = await run(["init", "--for", "azure", ...office, "--notices", "mine.yaml"], { home });
+    assert.match(stderr, message);
+    assert.doesNotMatch(stderr, /hunter2/);
+    assert.equal(code, 2);
+    assert.deepEqual(readdirSync(home), ["mine.yaml"]);
+  }
 });
 
 test("Azure keeps as many snapshots as asked for, and its parameter file has no place for a secret", async (t) => {

@@ -10,6 +10,7 @@ import { withFileErrors } from "../file-errors.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import type { Prompt } from "../terminal/prompts.ts";
+import { type DeploymentNotices, findNotices, findPasswordWarning, noticesFileName } from "./deployment-notices.ts";
 import { readEarlierRun, saveRun } from "./earlier-run.ts";
 import { type CliValues, completeAnswers, deriveSettings, flagOf, memberOptions } from "./init-questions.ts";
 
@@ -18,6 +19,7 @@ export interface DeploymentOptions {
   readonly out?: string;
   readonly region?: string;
   readonly filesUrl?: string;
+  readonly notices?: string;
 }
 
 type Answers = Readonly<Record<string, SettingValue>>;
@@ -40,7 +42,8 @@ export async function initDeployment(
 ): Promise<void> {
   const { for: target, out = `attestry-${target}` } = options;
   const earlier = readEarlierRun(target, out);
-  if (earlier !== undefined && target === "kubernetes") return renewChart(out, cliValues, output);
+  if (earlier !== undefined && target === "kubernetes")
+    return renewChart(out, Object.keys(cliValues).length > 0 || options.notices !== undefined, output);
   for (const [name, value] of Object.entries(cliValues)) {
     const isRemote = target === "kubernetes" && /^backup(To|Keys)$/.test(name) && String(value).includes("://");
     if (deploymentSettings.includes(name) || (settingsByName.get(name)?.path !== undefined && !isRemote))
@@ -49,8 +52,9 @@ export async function initDeployment(
         `${flagOf(name)} is about this machine, so it does not go with --for. See docs/${docPages[target]}.`,
       );
   }
+  const notices = findNotices(options, out, cliValues);
   const answers = await completeAnswers(
-    { backupTo: "none", ...cliValues, trustProxy: "none" },
+    { backupTo: "none", ...cliValues, trustProxy: "none", ...(notices && { mailServer: "none" }) },
     out,
     true,
     prompt,
@@ -64,7 +68,7 @@ export async function initDeployment(
     );
   // The log's name is not among them: the notary makes it at its first start, so no later run can contradict it.
   const { trustProxy: _, ...derivedSettings } = deriveSettings(answers, false);
-  const allSettings = { ledger: false, ...derivedSettings, ...answers };
+  const allSettings = withPasswordFile({ ledger: false, ...derivedSettings, ...answers });
   const region = options.region ?? earlier?.region ?? "usgovvirginia";
   if (earlier?.region !== undefined && region !== earlier.region)
     throw new AttestryError(
@@ -72,13 +76,15 @@ export async function initDeployment(
       `${out} is for ${earlier.region}, and Azure cannot move a notary. For another notary, name another folder with --out.`,
     );
   const { files, steps, link } = await (target === "azure"
-    ? buildAzureFiles(allSettings, out, { ...options, region }, earlier !== undefined)
-    : buildKubernetesFiles(allSettings, out));
+    ? buildAzureFiles(allSettings, notices, out, { ...options, region }, earlier !== undefined)
+    : buildKubernetesFiles(allSettings, notices, out));
   withFileErrors(out, "written", () => makeFolder(out, 0o755));
   if (target === "kubernetes") copyChart(out);
   else saveRun(out, { region, answers });
   for (const [name, text] of Object.entries(files))
     writeFileAtomic(join(out, name), Buffer.from(text), { durable: true });
+  const warning = findPasswordWarning(answers);
+  if (warning !== undefined) output.note(warning);
   output.printJson({ folder: out, files: Object.keys(files), address: address.origin, link });
   const lines = [
     `✓ The files are in ${out}. They hold no password or key.`,
@@ -99,9 +105,9 @@ function copyChart(out: string): void {
 }
 
 /** The values are the operator's own by now. */
-function renewChart(out: string, cliValues: CliValues, output: Output): void {
+function renewChart(out: string, hasSettings: boolean, output: Output): void {
   const values = join(out, "values.yaml");
-  if (Object.keys(cliValues).length > 0)
+  if (hasSettings)
     throw new AttestryError(
       "CONFLICT_EXISTS",
       `${values} is never overwritten, and nothing was changed. Edit the settings there. Without options, this renews only the chart.`,
@@ -117,20 +123,32 @@ const formatHelmCommand = (action: string, out: string): string =>
 
 const docPages = { azure: "azure-notary.md", kubernetes: "kubernetes.md" } as const;
 
-function renderSettings(answers: Answers, members: readonly string[]): string {
+function renderSettings(answers: Answers, members: readonly string[], notices?: DeploymentNotices): string {
   return formatSettings({
     values: Object.fromEntries(Object.entries(answers).filter(([name]) => settingsByName.has(name))),
     sectionValues: Object.fromEntries(members.map((name) => [memberOptions[name], answers[name]?.toString()])),
+    sectionTexts: { notices: notices?.text },
   });
+}
+
+/** The answers, with the file that a mail user's password will be in. */
+const withPasswordFile = (answers: Answers): Answers =>
+  answers["mailUser"] === undefined ? answers : { ...answers, mailPasswordFile: "mail.secret" };
+
+function listSecretFiles({ mailPasswordFile }: Answers, notices: DeploymentNotices | undefined): readonly string[] {
+  return notices?.secretFiles ?? (mailPasswordFile === undefined ? [] : [String(mailPasswordFile)]);
 }
 
 async function buildAzureFiles(
   answers: Answers,
+  notices: DeploymentNotices | undefined,
   out: string,
   { region, filesUrl }: DeploymentOptions & { readonly region: string },
   hasRunBefore: boolean,
 ): Promise<DeploymentFiles> {
-  const { formatParameterFile, standaloneNotaryFiles, portalLink } = await import("@attestry/network");
+  const { formatParameterFile, listNoticeSecrets, standaloneNotaryFiles, portalLink } = await import(
+    "@attestry/network"
+  );
   const mail = Object.entries(memberOptions).flatMap(([name, memberPath]) =>
     memberPath.startsWith("notices.mail.") && answers[name] !== undefined
       ? [[memberPath.split(".")[2], String(answers[name])]]
@@ -138,14 +156,22 @@ async function buildAzureFiles(
   );
   const office = {
     publicUrl: String(answers["publicUrl"]),
-    settings: renderSettings(answers, ["name"]),
+    settings: renderSettings(answers, ["name"], notices),
     backupKeep: answers["backupKeep"] === undefined ? undefined : Number(answers["backupKeep"]),
     mail: mail.length === 0 ? undefined : Object.fromEntries(mail),
+    secretFiles: listSecretFiles(answers, notices),
   };
+  const noticeParameters = [
+    ...listNoticeSecrets(office.secretFiles).map(({ parameter, file }) => `${parameter} (for ${file})`),
+    ...(notices?.hasWebhook ? ["alertWebhook (the webhook's address)"] : []),
+  ];
+  const noticeAdvice = noticeParameters.length === 0 ? "" : `\n     The notices need ${noticeParameters.join(", ")}.`;
+  const alertMail = notices?.firstRecipient ?? answers["mailTo"]?.toString();
   const parameters = join(out, "parameters.json");
   const files = {
     ...standaloneNotaryFiles(office, region),
-    ...(!existsSync(parameters) && { "parameters.json": formatParameterFile(office) }),
+    ...(!existsSync(parameters) && { "parameters.json": formatParameterFile(alertMail) }),
+    ...(notices?.textToKeep !== undefined && { [noticesFileName]: notices.textToKeep }),
   };
   const link = portalLink(region, filesUrl);
   const loadStep = `Open ${portalLink(region)} as Owner of the resource group.
@@ -167,7 +193,7 @@ async function buildAzureFiles(
     `Complete ${parameters}, and keep it for later deployments:
      notaryName (3 to 20 lower-case letters and digits, unique across Azure) and adminPublicKey (for SSH).`,
     loadStep,
-    `Enter packageUrl, passphrase, databasePassword and tlsCertificate (paste the PEM file with chain and key)${office.mail?.["user"] ? ", and mailPassword" : ""}.
+    `Enter packageUrl, passphrase, databasePassword and tlsCertificate (paste the PEM file with chain and key).${noticeAdvice}
      ${passphraseAdvice}`,
     lastStep,
   ];
@@ -175,26 +201,30 @@ async function buildAzureFiles(
   return {
     files,
     link,
-    steps: [loadStep, "Enter new secrets, and packageUrl for an upgrade. What you leave empty stays as it is."],
+    steps: [
+      loadStep,
+      `Enter new secrets, and packageUrl for an upgrade. What you leave empty stays as it is.${noticeAdvice}`,
+    ],
   };
 }
 
-function buildKubernetesFiles(answers: Answers, out: string): DeploymentFiles {
-  const hasPassword = answers["mailUser"] !== undefined;
+function buildKubernetesFiles(answers: Answers, notices: DeploymentNotices | undefined, out: string): DeploymentFiles {
+  const secretOptions = listSecretFiles(answers, notices).map(
+    (file) => ` --from-file=${file}=${file.toUpperCase().replace(/\W/g, "_")}_FILE`,
+  );
   const allSettings = {
     backupTo: "/backups/notary",
     backupKeep: "168",
     ...answers,
-    ...(hasPassword && { mailPasswordFile: "mail.secret" }),
   };
   const values = [
     "# The values of the chart; chart/values.schema.json describes all.",
     `host: ${new URL(String(answers["publicUrl"])).hostname}`,
     ...(answers["backupTo"] === undefined ? [] : ["backups: null"]),
-    `settings: |\n${renderSettings(allSettings, Object.keys(memberOptions)).replaceAll(/^(?=.)/gm, "  ")}`,
+    `settings: |\n${renderSettings(allSettings, Object.keys(memberOptions), notices).replaceAll(/^(?=.)/gm, "  ")}`,
   ];
   const steps = [
-    `Choose a passphrase, and keep it in a safe: without it the keys are lost.\n     tr -d '\\r\\n' < FILE | kubectl create secret generic notary --from-file=passphrase=/dev/stdin${hasPassword ? " --from-file=mail.secret=PASSWORD_FILE" : ""}`,
+    `Choose a passphrase, and keep it in a safe: without it the keys are lost.\n     tr -d '\\r\\n' < FILE | kubectl create secret generic notary --from-file=passphrase=/dev/stdin${secretOptions.join("")}`,
     "kubectl create secret tls notary-tls --cert=CHAIN_FILE --key=KEY_FILE",
     formatHelmCommand("install", out),
   ];

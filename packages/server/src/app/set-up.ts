@@ -4,6 +4,7 @@ import { checkJson, type Schema } from "@attestry/core/internal/schema";
 import { noticeFileSchema } from "../access/notices/notice-config.ts";
 import { agencyFileSchema } from "./agency.ts";
 
+export { findMailProvider } from "../access/notices/mail/mail-providers.ts";
 export { loadTemplates } from "../features/registers/store/state/templates.ts";
 export { checkNoDemo, checkNoWitness, createDataFolder, dataFolder } from "../platform/folder/data-folder.ts";
 export { checkTlsDates, findNameProblem, toTlsOptions } from "../platform/http/tls.ts";
@@ -13,6 +14,7 @@ export { findMountPoint, type MountTable, readMountTable } from "../platform/sys
 export { writePrivateFile } from "../platform/system/private-file.ts";
 export { checkOutsideDataFolder } from "./backup/check-location.ts";
 export { checkSharesMounted, describeMissingShare } from "./backup/missing-share.ts";
+export { type NoticeSection, readNoticeSection } from "./notice-section.ts";
 export { parseRegisters, parseTimeZone } from "./office.ts";
 
 const sampleMail = { server: "smtp://example.gov", from: "a@example.gov", to: "a@example.gov" };

@@ -14,7 +14,11 @@ import { nodeImage } from "./notary-image.ts";
 import { portalLink } from "./portal-link.ts";
 import { standaloneNotaryFiles } from "./standalone-notary.ts";
 
-const office = { publicUrl: "https://records.example.gov", settings: "timeZone: UTC\n", mail: { user: "notary" } };
+const office = {
+  publicUrl: "https://records.example.gov",
+  settings: "timeZone: UTC\n",
+  secretFiles: ["mail.secret", "mail-ca.secret"],
+};
 /** A notary alone, as if it were a member. */
 const alone: ReturnType<typeof makeFiles> = Object.fromEntries(
   Object.entries(standaloneNotaryFiles(office, "usgovtexas")).flatMap(([name, text]) =>
@@ -231,4 +235,17 @@ test("the data disk is found on a machine with NVMe, and without it nothing star
   };
   assert.deepEqual(attach("data/by-lun/0"), [0, "dev/disk/azure/data/by-lun/0"]);
   assert.deepEqual(attach("data/by-lun/1"), [1, "The data disk is not mounted at srv"]);
+});
+
+test("the guides name each size that a template bills by default", () => {
+  for (const [page, files] of [
+    ["azure-notary.md", alone],
+    ["network-machines.md", makeFiles()],
+  ] as const) {
+    const guide = readFileSync(new URL(`../../../../../docs/${page}`, import.meta.url), "utf8");
+    const sizes =
+      JSON.stringify(files["county/mainTemplate.json"]).match(/(?<=")(Standard_D|GP_)\w+(?=")/g) ?? assert.fail();
+    for (const size of sizes) assert.ok(guide.includes(size), `${page} lacks ${size}`);
+  }
+  assert.equal(alone["county/mainTemplate.json"]?.parameters.vmSize.defaultValue, "Standard_D2s_v5");
 });

@@ -29,9 +29,10 @@ import { createNotaryParameters } from "./notary-parameters.ts";
 import { createNotaryResources, createNotarySubnet, notaryOutputs } from "./notary-resources.ts";
 import {
   cloudInitConfig,
+  createMachineParameters,
   createMachineResources,
   identityPlaceholder,
-  machineParameters,
+  machineSizes,
   scriptIdOf,
   vaultPlaceholder,
 } from "./virtual-machine.ts";
@@ -60,7 +61,7 @@ const memberParameters = {
     maxLength: 24,
     metadata: { description: "Name of a new key vault. Must be unique across Azure." },
   },
-  ...machineParameters,
+  ...createMachineParameters(machineSizes.withNodes),
   ...alertParameters,
   nodeKeys: {
     type: "secureObject",

@@ -4,6 +4,7 @@ import { mergeIntoFolder, toJson, toPublicFiles } from "../machines.ts";
 import { renderShellScript } from "../shell-script.ts";
 import { formatFetchKeyCommands } from "./node-machine.ts";
 import { dockerfileOf } from "./notary-image.ts";
+import { listNoticeSecrets } from "./notice-secrets.ts";
 import {
   formatConfigureScript,
   formatSecretsScript,
@@ -14,12 +15,14 @@ import {
 /** The settings that were given to `attestry init`. */
 export interface OfficeSettings {
   readonly publicUrl: string;
-  /** The text of `settings.yaml`, without the notices. */
+  /** The text of `settings.yaml`. */
   readonly settings: string;
   /** How many snapshots to keep. Default: those of a week. */
   readonly backupKeep?: number | undefined;
-  /** The members of the notices' `mail`, without a password. */
+  /** The members of the notices' `mail`, unless `settings` has them. */
   readonly mail?: Readonly<Record<string, string>> | undefined;
+  /** The files that the settings for notices name, such as `mail.secret`. */
+  readonly secretFiles?: readonly string[];
 }
 
 export interface NotaryOnAzure {
@@ -77,10 +80,7 @@ export function createNotarySettings({ ledgerAccess, officeSettings }: NotaryOnA
       "Attestry.Admin": ["administrator"],
     },
   };
-  const mail = officeSettings?.mail && {
-    ...officeSettings.mail,
-    ...(officeSettings.mail["user"] && { passwordFile: "mail.secret" }),
-  };
+  const mail = officeSettings?.mail;
   function ledgerArguments(folder: string, shouldAnchor: boolean): readonly string[] {
     if (ledgerAccess === undefined) return [];
     return shouldAnchor ? ledgerAccess.argumentsOf(folder) : ["--no-ledger"];
@@ -136,7 +136,9 @@ export function formatNotaryScript(notary: NotaryOnAzure): string {
       REGISTRY: placeholders.registry,
       MANAGER: placeholders.manager,
     }),
-    REQUIRE_MAIL: officeSettings?.mail?.["user"] ? "require_secret mail mailPassword" : "",
+    REQUIRE_NOTICE_SECRETS: listNoticeSecrets(officeSettings?.secretFiles)
+      .map(({ vaultName, parameter }) => `require_secret ${vaultName} ${parameter}`)
+      .join("\n"),
     APPLICATION: placeholders.application,
     BACKUPS_URL: placeholders.backups,
     DATABASE_NAME: placeholders.databaseName,
@@ -171,7 +173,9 @@ function formatStartScript(settings: NotarySettings, notary: NotaryOnAzure): str
     ...(ledgerAccess
       ? [formatFetchKeyCommands({ ...ledgerAccess.key, name: "account" }, `$data/${ledgerAccess.key.path}`)]
       : []),
-    ...(officeSettings?.mail?.["user"] ? ['secret mail > "$data/mail.secret"\n'] : []),
+    ...listNoticeSecrets(officeSettings?.secretFiles).map(
+      ({ vaultName, file }) => `secret ${vaultName} > "$data/${file}"\n`,
+    ),
   ];
   const formatArguments = (shouldAnchor: boolean) =>
     settings.argumentsOf("/data", "/run/notary", shouldAnchor).join(" ");

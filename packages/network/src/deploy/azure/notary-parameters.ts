@@ -1,6 +1,7 @@
 /** The template's parameters for a notary. Their descriptions are what Azure's plain form shows. */
 import type { NotaryOnAzure } from "./notary-machine.ts";
 import { storageRedundancyOf } from "./notary-storage.ts";
+import { listNoticeSecrets } from "./notice-secrets.ts";
 
 const stringParameter = (description: string, extra: object = {}): object => ({
   type: "string",
@@ -30,9 +31,12 @@ export function createNotaryParameters({
         ...(officeSettings && { defaultValue: officeSettings.publicUrl }),
       },
     ),
-    ...(officeSettings?.mail?.["user"] && {
-      mailPassword: keptSecretParameter("The password of the notary's user at the mail server."),
-    }),
+    ...Object.fromEntries(
+      listNoticeSecrets(officeSettings?.secretFiles).map(({ parameter, description }) => [
+        parameter,
+        keptSecretParameter(description),
+      ]),
+    ),
     ...(ledgerAccess && { accountKey: secretParameter("The key that the notary anchors with, as keys.sh prints it.") }),
     storageRedundancy: stringParameter(
       "Of the records' storage. Standard_ZRS needs a region with availability zones.",
@@ -78,6 +82,11 @@ const commonParameters = {
   }),
   databaseName: stringParameter("Change it only for a restore, which needs an empty database.", {
     defaultValue: "attestry",
+  }),
+  // Parameter files of earlier versions lack it, and their servers must keep their standby.
+  databaseStandby: stringParameter("For postgresql: a second server that takes over, and is billed like the first.", {
+    defaultValue: "yes",
+    allowedValues: ["yes", "no"],
   }),
   databasePassword: keptSecretParameter("For postgresql: the password of its administrator. Azure SQL needs none."),
   passphrase: keptSecretParameter("Encrypts the notary's keys: 12 characters or more. Without a copy they are lost."),

@@ -31,6 +31,7 @@ import {
   postgresId,
   storageIdOf,
 } from "./notary-storage.ts";
+import { listNoticeSecrets } from "./notice-secrets.ts";
 import { createMachineResources } from "./virtual-machine.ts";
 
 const notaryNameExpression = "parameters('notaryName')";
@@ -117,7 +118,9 @@ function parameterBySecretOf({ ledgerAccess, officeSettings }: NotaryOnAzure): R
     tls: "tlsCertificate",
     entra: "entraSecret",
     alerts: "alertWebhook",
-    ...(officeSettings?.mail?.["user"] && { mail: "mailPassword" }),
+    ...Object.fromEntries(
+      listNoticeSecrets(officeSettings?.secretFiles).map(({ vaultName, parameter }) => [vaultName, parameter]),
+    ),
     ...(ledgerAccess && { account: "accountKey" }),
   };
 }

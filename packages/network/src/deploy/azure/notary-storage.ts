@@ -162,7 +162,9 @@ export function createDatabaseResources(region: string): object[] {
           "[if(empty(parameters('databasePassword')), null(), parameters('databasePassword'))]",
         storage: { storageSizeGB: 128 },
         // Only the Virginia region offers a standby in another zone. Both kinds of standby are synchronous.
-        highAvailability: { mode: region === "usgovvirginia" ? "ZoneRedundant" : "SameZone" },
+        highAvailability: {
+          mode: `[if(equals(parameters('databaseStandby'), 'yes'), '${region === "usgovvirginia" ? "ZoneRedundant" : "SameZone"}', 'Disabled')]`,
+        },
       },
     },
     {

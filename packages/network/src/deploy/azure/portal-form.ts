@@ -2,6 +2,8 @@
 import type { KeyFile } from "../deployment.ts";
 import type { NotaryOnAzure } from "./notary-machine.ts";
 import { storageRedundancyOf } from "./notary-storage.ts";
+import { listNoticeSecrets } from "./notice-secrets.ts";
+import { machineSizes } from "./virtual-machine.ts";
 
 /** @param keys of the nodes; none for a notary alone */
 export function createPortalForm(
@@ -35,7 +37,7 @@ export function createPortalForm(
               type: "Microsoft.Compute.SizeSelector",
               label: "Size of each machine",
               toolTip: "It needs 8 GiB of memory and an SSD.",
-              recommendedSizes: ["Standard_D4s_v5"],
+              recommendedSizes: [hasNodes ? machineSizes.withNodes : machineSizes.notary],
               osPlatform: "Linux",
               count: machineCount,
             },
@@ -193,9 +195,9 @@ const createNotaryStep = ({ ledgerAccess, officeSettings }: NotaryOnAzure): obje
       "From the application's certificates and secrets.",
       false,
     ),
-    ...(officeSettings?.mail?.["user"]
-      ? [createSecretBox("mailPassword", "Password at the mail server", "Of the notary's user there.", false)]
-      : []),
+    ...listNoticeSecrets(officeSettings?.secretFiles).map(({ parameter, file, description }) =>
+      createSecretBox(parameter, `Secret for notices: ${file}`, description, false),
+    ),
     ...(ledgerAccess ? [createKeyField("account", "The key that the notary anchors with", ledgerAccess.key)] : []),
     ...(ledgerAccess?.contractFile === undefined ? [] : [createContractBox()]),
   ],
@@ -219,6 +221,7 @@ const createNotaryFormOutputs = ({ region, ledgerAccess, officeSettings }: Notar
   publicUrl: "[steps('notary').url]",
   database: "[steps('notary').database]",
   databaseName: "attestry",
+  databaseStandby: ledgerAccess ? "yes" : "no",
   startOptions: "",
   restore: "no",
   restoreOptions: "",
@@ -230,7 +233,9 @@ const createNotaryFormOutputs = ({ region, ledgerAccess, officeSettings }: Notar
   entraApplication: notaryFieldOrEmpty("application"),
   entraSecret: notaryFieldOrEmpty("applicationSecret"),
   storageRedundancy: storageRedundancyOf(region),
-  ...(officeSettings?.mail?.["user"] && { mailPassword: notaryFieldOrEmpty("mailPassword") }),
+  ...Object.fromEntries(
+    listNoticeSecrets(officeSettings?.secretFiles).map(({ parameter }) => [parameter, notaryFieldOrEmpty(parameter)]),
+  ),
   ...(ledgerAccess && { accountKey: "[steps('notary').account]" }),
   ...(ledgerAccess?.contractFile !== undefined && { contract: notaryFieldOrEmpty("contract") }),
 });

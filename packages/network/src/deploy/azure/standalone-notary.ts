@@ -6,7 +6,7 @@ import { formatNotaryScript, type OfficeSettings } from "./notary-machine.ts";
 import { createNotaryParameters } from "./notary-parameters.ts";
 import { createNotaryResources, createNotarySubnet, notaryOutputs } from "./notary-resources.ts";
 import { createPortalForm } from "./portal-form.ts";
-import { cloudInitConfig, machineParameters } from "./virtual-machine.ts";
+import { cloudInitConfig, createMachineParameters, machineSizes } from "./virtual-machine.ts";
 
 /** By their names. @throws USAGE for an unknown region */
 export function standaloneNotaryFiles(officeSettings: OfficeSettings, region: string): Record<string, string> {
@@ -14,7 +14,11 @@ export function standaloneNotaryFiles(officeSettings: OfficeSettings, region: st
   const notary = { region, officeSettings };
   const range = "10.0.200.0/28";
   const template = createArmTemplate({
-    parameters: { ...machineParameters, ...alertParameters, ...createNotaryParameters(notary) },
+    parameters: {
+      ...createMachineParameters(machineSizes.notary),
+      ...alertParameters,
+      ...createNotaryParameters(notary),
+    },
     variables: { firstStart: cloudInitConfig, notaryScript: formatNotaryScript(notary) },
     resources: [
       createNetworkResource(region, [range], [createNotarySubnet(range)]),
@@ -30,16 +34,17 @@ export function standaloneNotaryFiles(officeSettings: OfficeSettings, region: st
  * The parameter file that the operator completes once, and loads for every deployment. It is for no secret,
  * and so not for `packageUrl`, whose signature also expires.
  */
-export function formatParameterFile({ mail }: Pick<OfficeSettings, "mail">): string {
+export function formatParameterFile(alertMail = ""): string {
   const values = {
     notaryName: "",
     adminUsername: "attestry",
     adminPublicKey: "",
     database: "postgresql",
     databaseName: "attestry",
+    databaseStandby: "no",
     entraApplication: "",
     operatorAddress: "",
-    alertMail: mail?.["to"] ?? "",
+    alertMail,
   };
   return toJson({
     $schema: "https://schema.management.azure.com/schemas/2019-04-01/deploymentParameters.json#",

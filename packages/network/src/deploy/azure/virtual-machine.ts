@@ -41,7 +41,13 @@ export interface VirtualMachine {
   readonly dependsOn: readonly string[];
 }
 
-export const machineParameters: Readonly<Record<string, object>> = {
+/**
+ * The default sizes (docs/sizing.md). A notary needs 2 cores, and 6 GiB while it redacts a video. A node's programs may
+ * take 9 GiB, beside their monitoring.
+ */
+export const machineSizes = { notary: "Standard_D2s_v5", withNodes: "Standard_D4s_v5" } as const;
+
+export const createMachineParameters = (defaultSize: string): Readonly<Record<string, object>> => ({
   adminUsername: { type: "string", metadata: { description: "Who may sign in to the machines." } },
   adminPublicKey: { type: "string", metadata: { description: "That person's public SSH key." } },
   operatorAddress: {
@@ -51,7 +57,7 @@ export const machineParameters: Readonly<Record<string, object>> = {
   },
   vmSize: {
     type: "string",
-    defaultValue: "Standard_D4s_v5",
+    defaultValue: defaultSize,
     metadata: { description: "Size of each machine. It needs 8 GiB of memory and an SSD." },
   },
   earlierMachines: {
@@ -62,7 +68,7 @@ export const machineParameters: Readonly<Record<string, object>> = {
         "Names of machines whose customData Azure refuses to change. They are kept, with their disks, and get the new settings.",
     },
   },
-};
+});
 
 export const scriptIdOf = (machine: string): string =>
   resourceIdOf("Microsoft.Compute/virtualMachines/runCommands", machine, "configure");

@@ -60,7 +60,7 @@ require_secret() {
 require_secret passphrase passphrase
 require_secret tls tlsCertificate
 require_secret database databasePassword
-@REQUIRE_MAIL@
+@REQUIRE_NOTICE_SECRETS@
 [ -z "$application" ] || require_secret entra entraSecret
 for name in passphrase database; do newest "$name" > "$release/$name.version"; done
 echo '@DATABASE_NAME@' > "$release/database.name"

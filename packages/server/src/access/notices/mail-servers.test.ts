@@ -1,14 +1,10 @@
 // Mail servers as agencies have them: Microsoft 365 with OAuth, and relays. All are stand-ins on loopback.
 import assert from "node:assert/strict";
-import { once } from "node:events";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { text } from "node:stream/consumers";
-import { afterEach, type TestContext, test } from "node:test";
+import { afterEach, test } from "node:test";
 import { pause } from "@attestry/core/retry";
-import { mailPassword, startMailServer } from "../../../test-kit/mail.ts";
+import { mailPassword, startMailServer, startTokenServer } from "../../../test-kit/mail.ts";
 import { refusal, temporaryFolder } from "../../../test-kit/notary.ts";
 import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { readDeliveryRecord } from "./delivery-record.ts";
@@ -37,24 +33,6 @@ async function open(data: string, deps: Partial<NoticeDeps> = {}): Promise<Notic
 
 const problemOf = async (notices: Notices) => (await notices.sendTest("a test"))[0]?.problem ?? "";
 const failureOf = (notices: Notices) => notices.getDeliveryRecord().mail.failure?.problem ?? "";
-
-/** Answers as Microsoft Entra does to client credentials. */
-async function startTokenServer(t: TestContext) {
-  const entra = { url: "", secret: mailPassword, forms: [] as Record<string, string>[] };
-  const server = createServer(async (request, response) => {
-    const form = Object.fromEntries(new URLSearchParams(await text(request)));
-    entra.forms.push(form);
-    const description = `The key ${form.client_secret} is expired.\r\nTrace ID: 1`;
-    const error = { error: "invalid_client", error_description: description, error_codes: [7000222] };
-    const token = { token_type: "Bearer", expires_in: 3599, access_token: `token ${entra.forms.length}` };
-    const isValid = form.client_secret === entra.secret;
-    response.writeHead(isValid ? 200 : 401).end(JSON.stringify(isValid ? token : error));
-  }).listen(0, "127.0.0.1");
-  t.after(() => void server.close().closeAllConnections());
-  await once(server, "listening");
-  entra.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/token`;
-  return entra;
-}
 
 test("with passwords turned off, the advice is OAuth; a token is reused, and a new secret needs no restart", async (t) => {
   const [entra, data] = [await startTokenServer(t), temporaryFolder(t)];

@@ -33,7 +33,7 @@ interface ExternalMembers {
   toError(keyPath: string, problem: string): Error;
 }
 
-const fileTag = "!file";
+export const fileTag = "!file";
 const quoteHint = "Put the value into 'single quotes'.";
 const layoutHint =
   "Write `name: value` with a space after the colon, and indent the lines of a section equally, by spaces. An indented line, here or below, needs its section's heading without a #.";
@@ -49,8 +49,15 @@ const hintByYamlErrorCode: Readonly<Record<string, string>> = {
 
 /** Undefined when the file does not exist. @throws USAGE for text that is not YAML; USAGE_FILE */
 export function loadSettingsDocument(path: string): SettingsDocument | undefined {
-  const text = readText(path);
-  if (text === undefined) return undefined;
+  const text = readSettingsText(path);
+  return text === undefined ? undefined : parseSettingsDocument(text, path);
+}
+
+/**
+ * @param omitsFileValues leaves out the members with `!file`, for settings whose files are on another machine
+ * @throws USAGE for text that is not YAML
+ */
+export function parseSettingsDocument(text: string, path: string, { omitsFileValues = false } = {}): SettingsDocument {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, {
     schema: "failsafe",
@@ -75,7 +82,8 @@ export function loadSettingsDocument(path: string): SettingsDocument | undefined
   function toPlainValue(node: unknown, typedNodes: ReadonlySet<unknown>): unknown {
     if (isSeq(node)) return node.items.map((item) => toPlainValue(item, typedNodes));
     if (isMap(node)) {
-      const presentItems = node.items.filter(({ value }) => !isEmpty(value));
+      const isOmitted = (value: unknown): boolean => omitsFileValues && isScalar(value) && value.tag === fileTag;
+      const presentItems = node.items.filter(({ value }) => !isEmpty(value) && !isOmitted(value));
       return Object.fromEntries(presentItems.map(({ key, value }) => [String(key), toPlainValue(value, typedNodes)]));
     }
     if (!isScalar(node)) return undefined;
@@ -132,7 +140,8 @@ export function loadSettingsDocument(path: string): SettingsDocument | undefined
   };
 }
 
-function readText(path: string): string | undefined {
+/** Undefined when the file does not exist. @throws USAGE, USAGE_FILE */
+export function readSettingsText(path: string): string | undefined {
   try {
     // Text that is copied from a web page or a mail has no-break spaces, which YAML would take for letters.
     return decodeSavedText(readFileSync(path), "guess").replace(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
@@ -144,7 +153,7 @@ function readText(path: string): string | undefined {
 }
 
 function readValueFile(path: string, location: string): string {
-  const text = readText(path)?.trim();
+  const text = readSettingsText(path)?.trim();
   if (text) return text;
   throw new AttestryError("USAGE_FILE", `${location}: ${path} is missing or empty. Put the setting's value into it.`);
 }

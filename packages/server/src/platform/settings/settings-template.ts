@@ -11,6 +11,8 @@ export interface NewSettings {
   readonly values: Readonly<Record<string, SettingValue | FileReference>>;
   /** Members of sections, by key paths like `notices.mail.server`. */
   readonly sectionValues: Readonly<Record<string, string | undefined>>;
+  /** Whole sections as YAML, by their names. Each takes the place of its `sectionValues`. */
+  readonly sectionTexts?: Readonly<Record<string, string | undefined>>;
 }
 
 const heading = `# The settings of this notary (docs/settings.md). Restart it after a change.
@@ -54,7 +56,7 @@ const furtherSections = `
 # "vault": how long stored records are kept, where, and under which keys (docs/storage.md).
 `;
 
-export function formatSettings({ values, sectionValues }: NewSettings): string {
+export function formatSettings({ values, sectionValues, sectionTexts = {} }: NewSettings): string {
   const [officeText = "", ...groupTexts] = Object.values(settingGroups).map(({ title, settingsByName }) => {
     const lines = Object.entries(settingsByName).map(
       ([name, { description, example, defaultValue, offDescription }]) => {
@@ -66,7 +68,8 @@ export function formatSettings({ values, sectionValues }: NewSettings): string {
     );
     return `\n# === ${title} ===\n${lines.join("")}`;
   });
-  const sectionTexts = sections.map(([title, examples]) => {
+  const formattedSections = sections.map(([title, examples]) => {
+    const [sectionName = ""] = Object.keys(examples);
     const lines = Object.entries(examples).map(([keyPath, example]) => {
       const isUsed = Object.entries(sectionValues).some(
         ([memberKeyPath, value]) => value && `${memberKeyPath}.`.startsWith(`${keyPath}.`),
@@ -76,9 +79,9 @@ export function formatSettings({ values, sectionValues }: NewSettings): string {
       const line = `${"  ".repeat(segments.length - 1)}${segments.at(-1)}: ${value ? toYamlValue(value) : example}`;
       return `${isUsed ? "" : "#"}${line.trimEnd()}\n`;
     });
-    return `\n# === ${title} ===\n\n${lines.join("")}`;
+    return `\n# === ${title} ===\n\n${sectionTexts[sectionName] ?? lines.join("")}`;
   });
-  return [heading, officeText, ...sectionTexts, ...groupTexts, furtherSections].join("");
+  return [heading, officeText, ...formattedSections, ...groupTexts, furtherSections].join("");
 }
 
 function toYamlValue(value: SettingValue | FileReference): string {
