@@ -159,18 +159,17 @@ async function buildAzureFiles(
     settings: renderSettings(answers, ["name"], notices),
     backupKeep: answers["backupKeep"] === undefined ? undefined : Number(answers["backupKeep"]),
     mail: mail.length === 0 ? undefined : Object.fromEntries(mail),
-    secretFiles: listSecretFiles(answers, notices),
+    secretFiles: notices?.secretFiles,
   };
   const noticeParameters = [
-    ...listNoticeSecrets(office.secretFiles).map(({ parameter, file }) => `${parameter} (for ${file})`),
+    ...listNoticeSecrets(office).map(({ parameter, file }) => `${parameter} (for ${file})`),
     ...(notices?.hasWebhook ? ["alertWebhook (the webhook's address)"] : []),
   ];
   const noticeAdvice = noticeParameters.length === 0 ? "" : `\n     The notices need ${noticeParameters.join(", ")}.`;
-  const alertMail = notices?.firstRecipient ?? answers["mailTo"]?.toString();
   const parameters = join(out, "parameters.json");
   const files = {
     ...standaloneNotaryFiles(office, region),
-    ...(!existsSync(parameters) && { "parameters.json": formatParameterFile(alertMail) }),
+    ...(!existsSync(parameters) && { "parameters.json": formatParameterFile(office, notices?.firstRecipient) }),
     ...(notices?.textToKeep !== undefined && { [noticesFileName]: notices.textToKeep }),
   };
   const link = portalLink(region, filesUrl);

@@ -4,7 +4,7 @@ import { mergeIntoFolder, toJson, toPublicFiles } from "../machines.ts";
 import { renderShellScript } from "../shell-script.ts";
 import { formatFetchKeyCommands } from "./node-machine.ts";
 import { dockerfileOf } from "./notary-image.ts";
-import { listNoticeSecrets } from "./notice-secrets.ts";
+import { listNoticeSecrets, type NoticeSettings } from "./notice-secrets.ts";
 import {
   formatConfigureScript,
   formatSecretsScript,
@@ -13,16 +13,12 @@ import {
 } from "./virtual-machine.ts";
 
 /** The settings that were given to `attestry init`. */
-export interface OfficeSettings {
+export interface OfficeSettings extends NoticeSettings {
   readonly publicUrl: string;
   /** The text of `settings.yaml`. */
   readonly settings: string;
   /** How many snapshots to keep. Default: those of a week. */
   readonly backupKeep?: number | undefined;
-  /** The members of the notices' `mail`, unless `settings` has them. */
-  readonly mail?: Readonly<Record<string, string>> | undefined;
-  /** The files that the settings for notices name, such as `mail.secret`. */
-  readonly secretFiles?: readonly string[];
 }
 
 export interface NotaryOnAzure {
@@ -80,7 +76,10 @@ export function createNotarySettings({ ledgerAccess, officeSettings }: NotaryOnA
       "Attestry.Admin": ["administrator"],
     },
   };
-  const mail = officeSettings?.mail;
+  const mail = officeSettings?.mail && {
+    ...officeSettings.mail,
+    ...(officeSettings.mail["user"] && { passwordFile: "mail.secret" }),
+  };
   function ledgerArguments(folder: string, shouldAnchor: boolean): readonly string[] {
     if (ledgerAccess === undefined) return [];
     return shouldAnchor ? ledgerAccess.argumentsOf(folder) : ["--no-ledger"];
@@ -136,7 +135,7 @@ export function formatNotaryScript(notary: NotaryOnAzure): string {
       REGISTRY: placeholders.registry,
       MANAGER: placeholders.manager,
     }),
-    REQUIRE_NOTICE_SECRETS: listNoticeSecrets(officeSettings?.secretFiles)
+    REQUIRE_NOTICE_SECRETS: listNoticeSecrets(officeSettings)
       .map(({ vaultName, parameter }) => `require_secret ${vaultName} ${parameter}`)
       .join("\n"),
     APPLICATION: placeholders.application,
@@ -173,9 +172,7 @@ function formatStartScript(settings: NotarySettings, notary: NotaryOnAzure): str
     ...(ledgerAccess
       ? [formatFetchKeyCommands({ ...ledgerAccess.key, name: "account" }, `$data/${ledgerAccess.key.path}`)]
       : []),
-    ...listNoticeSecrets(officeSettings?.secretFiles).map(
-      ({ vaultName, file }) => `secret ${vaultName} > "$data/${file}"\n`,
-    ),
+    ...listNoticeSecrets(officeSettings).map(({ vaultName, file }) => `secret ${vaultName} > "$data/${file}"\n`),
   ];
   const formatArguments = (shouldAnchor: boolean) =>
     settings.argumentsOf("/data", "/run/notary", shouldAnchor).join(" ");

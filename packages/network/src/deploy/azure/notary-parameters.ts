@@ -32,7 +32,7 @@ export function createNotaryParameters({
       },
     ),
     ...Object.fromEntries(
-      listNoticeSecrets(officeSettings?.secretFiles).map(({ parameter, description }) => [
+      listNoticeSecrets(officeSettings).map(({ parameter, description }) => [
         parameter,
         keptSecretParameter(description),
       ]),

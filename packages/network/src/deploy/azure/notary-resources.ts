@@ -118,9 +118,7 @@ function parameterBySecretOf({ ledgerAccess, officeSettings }: NotaryOnAzure): R
     tls: "tlsCertificate",
     entra: "entraSecret",
     alerts: "alertWebhook",
-    ...Object.fromEntries(
-      listNoticeSecrets(officeSettings?.secretFiles).map(({ vaultName, parameter }) => [vaultName, parameter]),
-    ),
+    ...Object.fromEntries(listNoticeSecrets(officeSettings).map(({ vaultName, parameter }) => [vaultName, parameter])),
     ...(ledgerAccess && { account: "accountKey" }),
   };
 }

@@ -14,8 +14,15 @@ const mailSecret: NoticeSecret = {
   description: "The password at the mail server, or with OAuth the application's client secret.",
 };
 
-/** @param files names like `mail-ca.secret`, whose parameter is `noticesMailCa` */
-export function listNoticeSecrets(files: readonly string[] = []): NoticeSecret[] {
+export interface NoticeSettings {
+  /** The members of the notices' `mail`, without a password. Left out if `settings.yaml` has them. */
+  readonly mail?: Readonly<Record<string, string>> | undefined;
+  /** The files that the section `notices` of `settings.yaml` names. The parameter for `mail-ca.secret` is `noticesMailCa`. */
+  readonly secretFiles?: readonly string[] | undefined;
+}
+
+export function listNoticeSecrets({ mail, secretFiles = [] }: NoticeSettings = {}): NoticeSecret[] {
+  const files = mail?.["user"] ? [mailSecret.file] : secretFiles;
   return files.map((file) => {
     if (file === mailSecret.file) return mailSecret;
     const vaultName = `notices-${file.replace(/\.secret$/, "")}`;

@@ -195,7 +195,7 @@ const createNotaryStep = ({ ledgerAccess, officeSettings }: NotaryOnAzure): obje
       "From the application's certificates and secrets.",
       false,
     ),
-    ...listNoticeSecrets(officeSettings?.secretFiles).map(({ parameter, file, description }) =>
+    ...listNoticeSecrets(officeSettings).map(({ parameter, file, description }) =>
       createSecretBox(parameter, `Secret for notices: ${file}`, description, false),
     ),
     ...(ledgerAccess ? [createKeyField("account", "The key that the notary anchors with", ledgerAccess.key)] : []),
@@ -234,7 +234,7 @@ const createNotaryFormOutputs = ({ region, ledgerAccess, officeSettings }: Notar
   entraSecret: notaryFieldOrEmpty("applicationSecret"),
   storageRedundancy: storageRedundancyOf(region),
   ...Object.fromEntries(
-    listNoticeSecrets(officeSettings?.secretFiles).map(({ parameter }) => [parameter, notaryFieldOrEmpty(parameter)]),
+    listNoticeSecrets(officeSettings).map(({ parameter }) => [parameter, notaryFieldOrEmpty(parameter)]),
   ),
   ...(ledgerAccess && { accountKey: "[steps('notary').account]" }),
   ...(ledgerAccess?.contractFile !== undefined && { contract: notaryFieldOrEmpty("contract") }),

@@ -34,7 +34,10 @@ export function standaloneNotaryFiles(officeSettings: OfficeSettings, region: st
  * The parameter file that the operator completes once, and loads for every deployment. It is for no secret,
  * and so not for `packageUrl`, whose signature also expires.
  */
-export function formatParameterFile(alertMail = ""): string {
+export function formatParameterFile(
+  { mail }: Pick<OfficeSettings, "mail">,
+  alertMail: string = mail?.["to"] ?? "",
+): string {
   const values = {
     notaryName: "",
     adminUsername: "attestry",
