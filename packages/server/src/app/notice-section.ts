@@ -26,7 +26,10 @@ const takenFiles = ["database.secret", "entra.secret"];
  * @param omitsWebhook for a place that has its own way for the webhook
  * @throws USAGE with the line, and without the value; USAGE_FILE
  */
-export function readNoticeSection(path: string, { omitsWebhook = false } = {}): NoticeSection {
+export function readNoticeSection(
+  path: string,
+  { omitsWebhook = false }: { omitsWebhook?: boolean } = {},
+): NoticeSection {
   const text = readSettingsText(path);
   if (text === undefined) throw new AttestryError("USAGE_FILE", `${path} does not exist. See docs/notices.md.`);
   const settings = parseSettingsDocument(text, path, { omitsFileValues: true });

@@ -57,7 +57,11 @@ export function loadSettingsDocument(path: string): SettingsDocument | undefined
  * @param omitsFileValues leaves out the members with `!file`, for settings whose files are on another machine
  * @throws USAGE for text that is not YAML
  */
-export function parseSettingsDocument(text: string, path: string, { omitsFileValues = false } = {}): SettingsDocument {
+export function parseSettingsDocument(
+  text: string,
+  path: string,
+  { omitsFileValues = false }: { omitsFileValues?: boolean } = {},
+): SettingsDocument {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, {
     schema: "failsafe",
