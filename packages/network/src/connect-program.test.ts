@@ -29,7 +29,11 @@ async function createFolder(kind: string, options: Partial<PlanOptions> = {}): P
 async function createBesu(maySend?: string): Promise<string> {
   const path = await createFolder("quorum");
   const network = await loadNetworkFolder(path);
-  const plan = withNodes(network.plan, (node) => ({ ...node, host: node.name === "county-1" ? "192.0.2.1" : "192.0.2.2", rpc: "http://node.invalid" }));
+  const plan = withNodes(network.plan, (node) => ({
+    ...node,
+    host: node.name === "county-1" ? "192.0.2.1" : "192.0.2.2",
+    rpc: "http://node.invalid",
+  }));
   const text = formatPlan(plan);
   assert.match(text, /^maySend: members$/m);
   await writePlan(network, parsePlan(maySend === undefined ? text : text.replace("maySend: members", maySend), "plan"));
