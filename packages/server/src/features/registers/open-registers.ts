@@ -18,6 +18,7 @@ import { advanceInIsolation, reevaluatePending, reevaluateWaiting } from "./appl
 import { createCounter } from "./counter/counter.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
 import { createCourt } from "./court/court.ts";
+import { createClosingProposer } from "./court/propose-closing.ts";
 import { createRegisters } from "./create-registers.ts";
 import { createDeathMatcher } from "./deaths/propose-marks.ts";
 import { createRegisterLedgers } from "./ledger/register-ledgers.ts";
@@ -233,6 +234,9 @@ export async function openRegisters({
   const expireIfLeader = (): unknown => peers?.hasDuty(leaderDuty) === false || revokeExpired();
   await revokeExpired().catch((error: unknown) => logger.error({ err: error }, "expired papers could not be revoked"));
   resources.defer(runEvery("revoking expired papers", expiryIntervalMs, expireIfLeader, { logger }).stop);
+  const proposeClosings = createClosingProposer(context);
+  const proposeIfLeader = (): unknown => peers?.hasDuty(leaderDuty) === false || proposeClosings();
+  resources.defer(runEvery("proposing to close expired orders", expiryIntervalMs, proposeIfLeader, { logger }).stop);
   const deathMatcher = createDeathMatcher(context, store);
   const matchIfLeader = (): unknown =>
     peers?.hasDuty(leaderDuty) === false || deathMatcher.run(notary.status.head.size);

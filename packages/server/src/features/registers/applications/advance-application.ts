@@ -170,7 +170,7 @@ async function registerStep(
   const body = encodeRegisteredStep({
     step: bytes,
     approvals,
-    orders: await findSupportingOrders(tx, step),
+    orders: await findSupportingOrders({ ...tx, now: () => enteredAt }, step),
     entered: enteredAt,
   });
   const voiding = await findOutdatedCopies(tx, application, decision.record);
@@ -218,8 +218,7 @@ async function evaluateWithNotary(
 ): Promise<Evaluation> {
   const { step, approvals } = application;
   const approvalInput = toApprovalInput(approvals);
-  const { reader, ruleBook } = context;
-  const evaluator = createEvaluator({ reader, ruleBook, now: () => enteredAt }, rules);
+  const evaluator = createEvaluator({ ...context, now: () => enteredAt }, rules);
   const decision = await evaluator.evaluate(step, approvalInput);
   const needsNotary = decision.decision === "wait" && decision.missing.some(({ as }) => as === "keeper");
   if (!needsNotary) return { approvals, decision, enteredAt };

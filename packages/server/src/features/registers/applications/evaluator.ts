@@ -56,10 +56,8 @@ export interface Evaluator {
 }
 
 /** @param currentRules the register's rules */
-export function createEvaluator(
-  { reader, ruleBook, now }: Pick<ReadContext, "reader" | "ruleBook" | "now">,
-  currentRules: Rules,
-): Evaluator {
+export function createEvaluator(context: ReadContext, currentRules: Rules): Evaluator {
+  const { reader, ruleBook, now } = context;
   const { register, hash } = currentRules;
   const records = new Map<string, RecordState | undefined>();
   const titlesByParcel = new Map<string, Set<string>>(); // by parcel
@@ -137,7 +135,7 @@ export function createEvaluator(
     const record = records.get(step.record);
     numbers.delete(step.record);
     const others = [...numbers].flatMap((number) => records.get(number) ?? []);
-    const orders = record === undefined ? [] : await listOrdersOn({ reader, ruleBook }, register, step.record);
+    const orders = record === undefined ? [] : await listOrdersOn(context, register, step.record);
     const approvalInput = "approvals" in signed ? signed : { approvals: signed };
     const input = { rules: rulesOf(step), record, others, step, ...approvalInput, now: now(), orders };
     return wasAllowed

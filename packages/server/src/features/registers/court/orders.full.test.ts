@@ -4,10 +4,10 @@ import { readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { concatBytes, encodeHex, encodeUtf8, sealPdf, sha256 } from "@attestry/core";
 import { createRegisterDataClient, createVaultClient, type Standing } from "@attestry/core/client";
-import { appoint, type Change, courtOrderRules } from "@attestry/core/register";
+import { appoint, type Change, courtOrderRules, orderHash } from "@attestry/core/register";
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
 import { startTestServer, type TestServer } from "../../../../test-kit/notary.ts";
-import { createPerson } from "../../../../test-kit/register.ts";
+import { createPerson, hashOf } from "../../../../test-kit/register.ts";
 import { paper } from "../../../../test-kit/registers/counter.ts";
 import { countyAt, opening } from "../../../../test-kit/registers/county.ts";
 import { caption, codeAddressOf, judgeAsOfficer, openCourt, register } from "../../../../test-kit/registers/court.ts";
@@ -124,6 +124,7 @@ test("a court's orders", async (t) => {
       await assert.rejects(anybody.record(register, "PO-4"), { code: "NOT_FOUND" });
       await assert.rejects(anybody.standing(register, "PO-4"), { code: "NOT_FOUND" });
       assert.deepEqual(await anybody.search(register, "PO-4"), []);
+      await assert.rejects(admin.extract(register, "PO-4"), { code: "POLICY_FORBIDDEN" });
       assert.deepEqual(await standingOf(server, original, copy), before);
       assert.equal((await judgeAsOfficer(server, sealingOrder)).verdict, "not_found");
       await court.take("PO-4", "unseal-record", await end("PO-4", "seal"));
@@ -210,6 +211,47 @@ test("a court's orders", async (t) => {
     });
     assert.match(JSON.stringify(refused), /in force or stayed or vacated or ended/);
   });
+});
+
+test("an order that has expired supports no change, and the clerk is asked to release the title that it froze", async (t) => {
+  const { server, clock, options, admin, anybody } = await startCourt(t);
+  const court = await openCourt(server);
+  const { judge, clerk } = court;
+  await admin.proposeOfficials("land", { court: [judge.party] });
+  const titles = ["1", "2"].map((number) => ({ number, holders: [{ name: "Ida", share: [1, 1] as const }] }));
+  await admin.importRecords("land", { records: titles });
+  for (const { number } of titles) {
+    const change = [opening, { verb: "link", kind: "freeze", record: `land/${number}` } as const];
+    await court.take(`CV-${number}`, "enter", { change, set: { ...caption, "last-day": "2026-03-01" } });
+  }
+  await court.enter("PO-3", { "last-day": "2026-03-01" });
+  const order = { number: "CV-1", register: "land", records: ["1"], changes: ["1".repeat(64)], lifts: [] };
+  await anybody.order("land", { order, approvals: [await judge.sign(orderHash(order))], steps: [] });
+  const listWaiting = async (client: typeof admin, name = register) =>
+    (await client.applications(name, { state: "waiting" })).applications;
+  assert.deepEqual(await listWaiting(admin), []);
+  assert.equal((await anybody.readOrder("land", "CV-1")).state, "in force");
+
+  clock.time += 86_400_000;
+  assert.equal((await anybody.readOrder("land", "CV-1")).state, "ended");
+  await server.close();
+  const restarted = await startTestServer(t, { ...options, data: server.data });
+  const next = countyAt(restarted);
+  const proposals = await eventually(
+    () => listWaiting(next.admin),
+    (waiting) => waiting.length >= 2,
+  );
+  assert.deepEqual(proposals.map(({ record, name }) => `${name} ${record}`).sort(), ["expire CV-1", "expire CV-2"]);
+
+  await next.apply({ about: [register, "CV-2", "extend"], set: { "last-day": "2027-03-01" } }, judge);
+  const [proposal, ...others] = await listWaiting(next.admin);
+  assert.deepEqual(others, [], "an extension ends the proposal");
+  const approve = async (name: string, number: number, { sign }: typeof judge) =>
+    next.anybody.approve(name, number, await sign(hashOf(await next.admin.application(name, number))));
+  await approve(register, proposal?.application ?? 0, clerk);
+  await approve("land", (await listWaiting(next.admin, "land"))[0]?.application ?? 0, judge);
+  assert.deepEqual((await next.anybody.record("land", "1")).entries, []);
+  assert.equal((await next.anybody.record("land", "2")).entries.length, 1);
 });
 
 test("a legal hold keeps an expunged order's document, which is erased at the next start without the hold", async (t) => {
