@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Json, runJson } from "../../../cli/test-kit/program.ts";
-import { officeAt } from "../../../server/test-kit/registers/counter.ts";
+import { officeAt, paper } from "../../../server/test-kit/registers/counter.ts";
 import type { Office } from "./office.ts";
 import type { Task, Way } from "./walker.ts";
 
@@ -62,9 +62,15 @@ export function byCommand({ home, server, people }: Office): Way {
     // A counter has no command: a program uses its routes.
     async serve(name, scan) {
       const { clerk, record } = officeAt(server.url, readFileSync(join(home, "registrar.token"), "utf8"), name);
-      const { number } = await record(scan, "deed", "OAK, BEN", "QUILL, INEZ");
+      const { number } = await record(scan, "deed", "OAK, BEN", "QUILL, INEZ", { price: 10_000_000 });
       await clerk.correct(number, { version: 1, values: { kind: "lease" }, note: "Misread" });
-      await clerk.shield(number, { version: 2, names: ["QUILL, INEZ"] });
+      await clerk.rescan(number, {
+        version: 2,
+        note: "Skewed",
+        scan: (await clerk.storeScan(await paper(number))).scan,
+      });
+      await clerk.correctFee(number, { version: 3, note: "A zero too many", price: 1_000_000 });
+      await clerk.shield(number, { version: 4, names: ["QUILL, INEZ"] });
       await clerk.reject({ reason: "It is not signed", request: number });
     },
   };

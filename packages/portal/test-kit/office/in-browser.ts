@@ -5,6 +5,7 @@
  */
 import type { Page } from "playwright-core";
 import { passOf } from "../../../server/test-kit/register.ts";
+import { paper } from "../../../server/test-kit/registers/counter.ts";
 import { words } from "../../src/words/en/register-application.ts";
 import { words as counter } from "../../src/words/en/register-counter.ts";
 import { words as importing } from "../../src/words/en/register-import.ts";
@@ -158,6 +159,7 @@ export function inBrowser(
     },
     async serve(register, scan) {
       const press = (text: string, on = "button"): Action => ({ on, text, does: "click" });
+      const { versions } = counter;
       await desk.open(people.officer, `/registers/${register}/counter`);
       await operate(desk.page, [
         { on: "#reason", value: "It is not signed" },
@@ -168,12 +170,25 @@ export function inBrowser(
       await operate(desk.page, [
         { on: "#field-kind", value: "deed" },
         { on: "#role-0", value: "FENN, ODILE" },
+        { on: "#price", value: "100,000" },
         press(counter.record, ".counter__work button"),
         press("", ".counter__done a"),
         { on: "#note", value: "Misread" },
         { on: "#field-kind", value: "lease" },
         press(counter.submitCorrection),
         { on: "[role=status]", text: counter.corrected },
+        press(versions.correctFee, "summary"),
+        { on: "#price", value: "10,000" },
+        { on: "#fee-note", value: "A zero too many" },
+        press(versions.submitFee),
+        { on: "[role=status]", text: versions.feeCorrected },
+        press(versions.rescan, "summary"),
+      ]);
+      await desk.page.locator("input[type=file]").setInputFiles(testFile("again.pdf", await paper("Scanned again")));
+      await operate(desk.page, [
+        { on: "#rescan-note", value: "Skewed" },
+        press(versions.submitRescan),
+        { on: "[role=status]", text: versions.rescanned },
         { on: "details:not(:has(#note)) .counter__tick input", value: true },
         press(counter.submitShield),
         { on: "[role=status]", text: counter.shielded },

@@ -99,6 +99,12 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
     JSON.stringify({ ...marriages, comparisons: { "license-term": term } }),
   );
 
+  // Only a tax depends on a price, which a walk corrects.
+  const instruments = JSON.parse(loadTemplates().get("instruments")?.profile ?? "");
+  const rate = { unit: 50_000, rounding: "up", brackets: [{ amount: 50 }] };
+  instruments.fees.items.push({ label: { en: "Transfer tax" }, for: ["record"], amount: 0, rate });
+  await administrator.proposeProfile("instruments", JSON.stringify(instruments));
+
   // A step that seals a birth, or opens it, is then hidden from registrars, and the judge who signed it still sees it.
   const readApplication = (register: string, application: number): Promise<ApplicationState> =>
     registrar.application(register, application).catch((error: unknown) => {

@@ -26,7 +26,7 @@ export interface Way {
   importTable(register: string, csv: string): Promise<void>;
   /** Submits the application, and has everybody approve it. Resolves to its number. */
   take(task: Task): Promise<number>;
-  /** Records a paper, corrects its index, shields a name in it, and rejects another paper. */
+  /** Records a paper, corrects its index, its scan and its price, shields a name in it, and rejects another paper. */
   serve(register: string, scan: Uint8Array): Promise<void>;
   /** Called after a series of moves. */
   rest?(): Promise<void>;

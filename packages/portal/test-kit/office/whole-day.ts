@@ -2,6 +2,7 @@
  * A registry office works a whole day in the browser, each person with minimal rights; and every step of every template
  * is completed from imported records. Two offices together cover both storages, registers on and off a ledger, and the
  * steps by command and in the browser. ATTESTRY_TEST_ALL_OFFICES=1 runs every combination.
+ * ATTESTRY_TEST_REGISTERS=births,instruments takes only those registers' steps; the shipped steps need births.
  */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
@@ -21,6 +22,7 @@ import { type Task, walk } from "./walker.ts";
 import { walks } from "./walks.ts";
 
 const isAll = Boolean(process.env["ATTESTRY_TEST_ALL_OFFICES"]);
+const onlyRegisters = process.env["ATTESTRY_TEST_REGISTERS"]?.split(",");
 const offices = [
   { storage: "embedded", isOnLedger: true, language: "en" },
   { storage: "PostgreSQL", isOnLedger: false, language: "es" },
@@ -120,8 +122,9 @@ async function takeOtherSteps(day: Day, chapter: Chapter, setting: Setting): Pro
 }
 
 /** Resolves to the prefix of the records' numbers. */
-async function takeSteps(day: Day, chapter: Chapter, { isOnLedger }: Setting, some: readonly Walk[]): Promise<string> {
+async function takeSteps(day: Day, chapter: Chapter, { isOnLedger }: Setting, all: readonly Walk[]): Promise<string> {
   const { phone, desk } = day;
+  const some = all.filter(({ register }) => onlyRegisters?.includes(register) ?? true);
   const lookAt = ({ register, step }: Task) =>
     register === "births" && ["register", "correct", "revoke", "replace"].includes(step)
       ? () => day.look(phone.page, `births-${step}-form`)
