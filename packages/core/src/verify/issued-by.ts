@@ -67,8 +67,9 @@ export function describeIssuer({ role, name, origin, isKeyHeld, capacity, instru
     return `Signed by ${agency}, as its author or as the maker of a copy: the file shows which`;
   if (capacity === "copy") {
     const owner = name ?? `The notary ${origin}`;
-    const document = instrument === undefined ? "a recorded instrument" : `instrument ${instrument}`;
-    return `${owner}'s copy of ${document}. ${owner} did not write it`;
+    // A copy without a number may be a court's copy of its own order.
+    if (instrument === undefined) return `${owner}'s copy of a document that was filed with it`;
+    return `${owner}'s copy of instrument ${instrument}. ${owner} did not write it`;
   }
   if (role === "notary") return `Issued by ${agency}`;
   // An issuer's name is quoted, so that it cannot continue the sentence.

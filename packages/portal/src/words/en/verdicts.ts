@@ -289,7 +289,7 @@ export const verdicts = {
     /** The words around the agency's name. */
     copyOf: (instrument: string | undefined): { before: string; after: string } => ({
       before: "",
-      after: `’s copy of ${instrument === undefined ? "a recorded instrument" : `instrument ${instrument}`}. The office did not write it.`,
+      after: `’s copy of ${instrument === undefined ? "a document that was filed with it" : `instrument ${instrument}. The office did not write it`}.`,
     }),
     unknownCapacity: "It is either the office’s own document or its copy of somebody else’s. The file shows which.",
     registeredBy: "Registered by",

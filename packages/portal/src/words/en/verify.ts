@@ -172,7 +172,7 @@ export const words = {
   },
   step: {
     sentence:
-      "This file is exactly the document behind a registered step. Nothing in it has changed. The office recorded it, and did not issue it.",
+      "This file is exactly the document behind a registered step. Nothing in it has changed. That does not show that the office wrote it.",
     registered: (record: string, day: string): string => `Registered on record ${record}, on ${day}.`,
     ended: (day: string): string => `A later step, of ${day}, has ended its effect.`,
     partly: (day: string): string => `A later step, of ${day}, has ended part of its effect.`,

@@ -286,8 +286,8 @@ export const verdicts: typeof en = {
     issuedBy: "Expedido por",
     copiedBy: "Copia hecha por",
     copyOf: (instrument) => ({
-      before: `Copia ${instrument === undefined ? "de un documento inscrito" : `del documento ${instrument}`}, hecha por `,
-      after: ". La oficina no lo redactó.",
+      before: `Copia ${instrument === undefined ? "de un documento presentado en la oficina" : `del documento ${instrument}`}, hecha por `,
+      after: instrument === undefined ? "." : ". La oficina no lo redactó.",
     }),
     unknownCapacity: "Es un documento de la propia oficina, o su copia de uno ajeno. El archivo muestra cuál.",
     registeredBy: "Inscrito por",

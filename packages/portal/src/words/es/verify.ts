@@ -170,7 +170,7 @@ export const words: typeof en = {
   },
   step: {
     sentence:
-      "Este archivo es exactamente el documento de un paso inscrito. Nada ha cambiado en él. La oficina lo inscribió, pero no lo expidió.",
+      "Este archivo es exactamente el documento de un paso inscrito. Nada ha cambiado en él. Eso no prueba que la oficina lo redactara.",
     registered: (record, day) => `Consta en la inscripción ${record} desde el ${day}.`,
     ended: (day) => `Un paso posterior, del ${day}, puso fin a su efecto.`,
     partly: (day) => `Un paso posterior, del ${day}, puso fin a una parte de su efecto.`,

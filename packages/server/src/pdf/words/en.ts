@@ -83,7 +83,7 @@ export const en: CertificateMessages = {
     issuer: "Issuer",
     capacity: "Signed as",
     copy: (instrument) =>
-      `The maker of a copy of ${instrument === undefined ? "a recorded instrument" : `instrument ${instrument}`}. It did not write the content.`,
+      `The maker of a copy of ${instrument === undefined ? "a document that was filed with it" : `instrument ${instrument}. It did not write the content`}.`,
     key: "Signing key",
     algorithm: "Algorithm",
     certificate: "Certificate",

@@ -83,7 +83,7 @@ export const es: CertificateMessages = {
     issuer: "Emisor",
     capacity: "Firmó como",
     copy: (instrument) =>
-      `Quien hizo una copia ${instrument === undefined ? "de un documento inscrito" : `del documento ${instrument}`}. No redactó su contenido.`,
+      `Quien hizo una copia ${instrument === undefined ? "de un documento presentado en la oficina" : `del documento ${instrument}. No redactó su contenido`}.`,
     key: "Clave de firma",
     algorithm: "Algoritmo",
     certificate: "Certificado",

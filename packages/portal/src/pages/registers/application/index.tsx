@@ -5,11 +5,12 @@
 
 import { recordStateOf } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
-import { opensOriginal } from "@attestry/core/internal/register";
+import { expungementKind, opensOriginal } from "@attestry/core/internal/register";
 import { isForOthers } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
+import { Alert } from "../../../parts/alert.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { RecordHeading } from "../../../parts/record-layout.tsx";
 import { Time } from "../../../parts/time.tsx";
@@ -195,6 +196,9 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
   );
   const main = (
     <div>
+      {isPending && rule?.change.includes(`add ${expungementKind}`) && (
+        <Alert tone="warning" isStatic text={formatTerm(terms.stepDescriptions, step.name)} />
+      )}
       <ApplicationProgress
         words={words}
         application={effectiveApplication}

@@ -2,7 +2,7 @@
 
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import { formatExactArea } from "@attestry/core/internal/format";
-import { keepsOrders } from "@attestry/core/internal/register";
+import { expungementKind, isExpunged, keepsOrders, sealKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page-props.ts";
@@ -97,6 +97,11 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
   );
 }
 
+/** The kind of entry that hides the record from the public, if it has one. */
+function findSealing({ entries }: RegisterRecord): string | undefined {
+  return [expungementKind, sealKind].find((kind) => entries.some((entry) => entry.kind === kind));
+}
+
 interface RecordAboutProps {
   readonly words: RegisterWords;
   readonly record: RegisterRecord;
@@ -106,10 +111,16 @@ interface RecordAboutProps {
 
 /** "In force · Record 1089 · Version 5, since December 30, 2026" */
 function RecordAbout({ words, record, hasTitle }: RecordAboutProps): VNode {
+  const sealing = findSealing(record);
   const lastStep = record.steps.at(-1);
   return (
     <>
       <span class="usa-tag">{formatTerm(words.terms.states, record.state)}</span>{" "}
+      {sealing && (
+        <>
+          <span class="usa-tag">{formatTerm(words.terms.entries, sealing)}</span>{" "}
+        </>
+      )}
       {hasTitle && `${words.record.title(record.number)} · `}
       {words.record.version(record.version)}
       {lastStep && (
@@ -142,9 +153,12 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
     kind === "from" || kind === "freeze" ? [] : [linkedNumber],
   );
   const hasSuccessors = version > 1 && successors.length > 0;
+  const isErased = rules !== undefined && isExpunged(rules, state);
+  // The log would name a sealed order if it got an extract.
+  const isSealedOrder = rules !== undefined && keepsOrders(rules) && findSealing(record) !== undefined;
   const acceptsSteps =
     rules === undefined ||
-    Object.values(rules.steps).some(({ from }) => from.includes(record.expiredFrom ?? record.state));
+    (!isErased && Object.values(rules.steps).some(({ from }) => from.includes(record.expiredFrom ?? record.state)));
   const isPublic = rules !== undefined && isPublicRegister(rules);
   // In a register that is not public, a list may be empty only because its items are hidden, so the page must not say
   // "none".
@@ -187,11 +201,11 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
                 </a>
               </p>
             )}
-            {staffSession && <IssueExtract words={words} record={record} session={staffSession} />}
+            {staffSession && !isSealedOrder && <IssueExtract words={words} record={record} session={staffSession} />}
           </>
         }
       >
-        <Particulars words={words} record={record} />
+        {!isErased && <Particulars words={words} record={record} />}
         {(seesEverything || record.holders.length + record.entries.length > 0) && (
           <RecordRights
             words={words}

@@ -84,7 +84,7 @@ export function ProposalList({ words: baseWords, rules, proposals, party, onChan
           <li key={proposal.id} class="found__one">
             <h3>{proposalTexts.version(proposal.version)}</h3>
             {isProposalOf(update, proposal) ? (
-              <>
+              <div class="found__update">
                 <UpdateSummary words={words} update={update} />
                 <details>
                   <summary>{proposalTexts.update.details}</summary>
@@ -94,7 +94,7 @@ export function ProposalList({ words: baseWords, rules, proposals, party, onChan
                     proposedRules={parseRules(proposal.text)}
                   />
                 </details>
-              </>
+              </div>
             ) : (
               <>
                 {changesFeed(rules, parseRules(proposal.text)) && (
