@@ -24,7 +24,7 @@ export function StandingDetails(props: StandingDetailsProps): VNode {
 }
 
 function LazyOrderNotes({ order }: { readonly order: OrderStatus }): VNode | null {
-  const { value: code } = useRemote(() => import("../pages/registers/order/order-notes.tsx"), "order");
+  const { value: code } = useRemote(() => import("./order-notes.tsx"), "order");
   return code ? <code.OrderNotes order={order} /> : null;
 }
 

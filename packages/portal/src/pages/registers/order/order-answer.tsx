@@ -3,6 +3,8 @@ import { choiceLabel, profileLabelOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { AgencyContact } from "../../../parts/agency-contact.tsx";
 import { LabeledRows } from "../../../parts/labeled-rows.tsx";
+import { OrderNotes } from "../../../parts/order-notes.tsx";
+import { orderHeadlineOf, useOrderWords } from "../../../parts/order-words.ts";
 import { appearanceOf } from "../../../parts/verdict-headline.ts";
 import { loadProfiles } from "../../../profiles.ts";
 import { useShell } from "../../../shell.ts";
@@ -10,8 +12,6 @@ import { useRemote } from "../../../use-remote.ts";
 import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestVerification } from "../../../verify/verifier.ts";
 import { Notice } from "../notice.tsx";
-import { OrderNotes } from "./order-notes.tsx";
-import { orderHeadlineOf, useOrderWords } from "./order-words.ts";
 
 interface OrderAnswerProps {
   readonly register: string;

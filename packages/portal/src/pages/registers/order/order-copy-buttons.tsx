@@ -5,13 +5,13 @@ import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
+import { useOrderWords } from "../../../parts/order-words.ts";
 import { ProblemAlert } from "../../../parts/problem-alert.tsx";
 import { formatIsoDate } from "../../../parts/time.tsx";
 import type { Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { createRegistersClient } from "../register-client.ts";
-import { useOrderWords } from "./order-words.ts";
 
 interface OrderCopyButtonsProps {
   readonly record: RegisterRecord;

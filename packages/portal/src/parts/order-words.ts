@@ -1,10 +1,10 @@
 /** Puts an order's standing into words. Both languages are small, and are loaded only with an order. */
 import type { OrderStatus, Standing } from "@attestry/core/client";
-import { formatIsoDate } from "../../../parts/time.tsx";
-import type { Headline } from "../../../parts/verdict-headline.ts";
-import { useShell } from "../../../shell.ts";
-import { words as en } from "../../../words/en/order-standing.ts";
-import { words as es } from "../../../words/es/order-standing.ts";
+import { useShell } from "../shell.ts";
+import { words as en } from "../words/en/order-standing.ts";
+import { words as es } from "../words/es/order-standing.ts";
+import { formatIsoDate } from "./time.tsx";
+import type { Headline } from "./verdict-headline.ts";
 
 export type OrderWords = typeof en;
 type FormatDay = (day: string) => string;
