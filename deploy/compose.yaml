@@ -26,6 +26,8 @@ services:
       - --tls-key=/tls/key.pem
       - --passphrase-file=/run/secrets/passphrase
       - --no-ledger
+      - --backup-to=/backup
+      - --backup-keep=168
     ports: ["443:8080"]
     # Commands in the container, and the image's health check, reach the notary by the name in its certificate.
     extra_hosts: ["${NOTARY_HOST}:127.0.0.1"]
@@ -34,9 +36,9 @@ services:
       ATTESTRY_SERVER_CERT: /tls/cert.pem
       NODE_EXTRA_CA_CERTS: /tls/cert.pem
     # The folder, not its files: a renewed certificate is then seen at SIGHUP.
-    volumes: ["data:/data", "./tls:/tls:ro"]
+    volumes: ["data:/data", "./tls:/tls:ro", "${BACKUP_FOLDER:-/mnt/backup/attestry}:/backup"]
 
-  # docker compose run --rm backup
+  # The notary backs itself up. For a further snapshot, as before an upgrade: docker compose run --rm backup
   backup:
     <<: *attestry
     profiles: [tools]

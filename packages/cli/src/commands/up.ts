@@ -92,7 +92,7 @@ export function configure(command: Command): void {
       "anchored on a consortium's ledger (docs/ledgers.md)",
     "attestry up --no-ledger": "without anchors",
     "attestry up --database postgres://attestry@db.example/attestry": "the log in PostgreSQL (docs/databases.md)",
-    "attestry up --backup-to /mnt/backup --backup-keep 48": "backs itself up every hour, and keeps two days",
+    "attestry up --backup-to /mnt/backup --backup-keep 48": "backs up each change within a minute, and keeps two days",
   });
   setAction<Options>(
     command,

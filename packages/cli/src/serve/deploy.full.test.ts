@@ -9,6 +9,7 @@ import { userInfo } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { parseEnv } from "node:util";
+import { waitFor } from "@attestry/core/internal/every";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { findPort } from "../../../network/src/free-ports.ts";
 import { makeCertificate } from "../../test-kit/certificate.ts";
@@ -116,9 +117,9 @@ for (const [program, argumentsFor] of Object.entries(proxies)) {
   );
 }
 
-test("the backup unit makes a backup that the doctor and the metrics report", async () => {
-  const backup = await run(argumentsOf("attestry-backup"), { home });
-  assert.equal(backup.code, 0, backup.stderr);
+test("the unit's notary backs up its changes, which the doctor and the metrics report", async () => {
+  const hasIncrement = async (): Promise<boolean> => globSync("backup/increments/*/*", { cwd: home }).length > 0;
+  assert.ok(await waitFor(hasIncrement, 120_000));
   assert.match(await (await fetch(`${url}/metrics`)).text(), /^attestry_backup_seconds\S* \d{10}$/m);
   const { code, stdout } = await run(["doctor", "--data", data, "--server", url, "--strict"], { home });
   assert.match(stdout, /^✓ keys .*^✓ backup .*^! witnesses [^\n]*\n +→ Pair with another office/ms);
@@ -135,11 +136,18 @@ test("logrotate rotates the security log of a running notary", needs("logrotate"
 });
 
 test("systemd has no complaint about the units", needs("systemd-analyze"), () => {
-  const units = globSync("*.{service,timer}", { cwd: kit("systemd") }).map((name) =>
+  const units = globSync("*.service", { cwd: kit("systemd") }).map((name) =>
     write(name, read(`systemd/${name}`).replace("ExecStart=", `ExecStart=${root}/packages/cli/bin/`)),
   );
   const { status, stderr } = spawnSync("systemd-analyze", ["verify", ...units], { encoding: "utf8" });
   assert.deepEqual([status, stderr.split("\n").filter((line) => line.includes("attestry"))], [0, []]);
+});
+
+test("Compose's notary backs itself up, into the folder of the service for backups", () => {
+  const [notaryService = "", backupService = ""] = read("compose.yaml").split("\n  backup:\n");
+  const [volume = assert.fail()] = /"[^"]+:\/backup"/.exec(backupService) ?? [];
+  assert.match(notaryService, /^ +- --backup-to=\/backup$/m);
+  assert.ok(notaryService.includes(volume));
 });
 
 const validators = join(root, ".nodes/validators/bin");

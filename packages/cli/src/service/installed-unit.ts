@@ -12,7 +12,7 @@ const copiedUnitMarker = "# Set up as in docs/deploy.md.";
 
 export interface InstalledUnit extends InstalledService {
   readonly environmentFile: string | undefined;
-  /** The timer of deploy/systemd, if `extraArgs` let the notary make its backups instead. */
+  /** The timer that deploy/systemd had before 0.5.0, if `extraArgs` let the notary make its backups instead. */
   readonly replacedTimer: string | undefined;
 }
 
