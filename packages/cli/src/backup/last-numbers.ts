@@ -15,5 +15,5 @@ export function* describeLastNumbers(questions: readonly LastNumberQuestion[]): 
   for (const { register, kind, known = "none", next, isAnswered } of questions)
     yield isAnswered
       ? `  ${register}: the last ${kind} was given. It goes on with ${next}.`
-      : `  ${register}: the last known ${kind} is ${known}. It skips to ${next}.`;
+      : `  ${register}: the last known ${kind} is ${known}. It skips to about ${next}.`;
 }

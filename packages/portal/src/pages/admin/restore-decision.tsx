@@ -60,6 +60,7 @@ export function WhatToPublish({ context, review }: { context: AdminContext; revi
   const words = context.words.restore.publish;
   const { language } = useShell();
   const { gap, partners = [], closed, decision } = review;
+  const backupTime = review.backupTime ?? review.confirmedBackupTime;
   const hasNewName = gap !== undefined && decision === undefined;
   if (!hasNewName && (closed === undefined || partners.length === 0)) return null;
   return (
@@ -72,7 +73,7 @@ export function WhatToPublish({ context, review }: { context: AdminContext; revi
               {words.trustFile} <a href="/admin/checklist">{words.trustFileLink}</a>
             </li>
             <li>
-              {words.notice} <q>{words.noticeText(formatTime(new Date(review.backupTime ?? gap.time), language))}</q>
+              {words.notice} <q>{words.noticeText(formatTime(new Date(backupTime ?? gap.time), language))}</q>
             </li>
             <li>{words.witnesses}</li>
             <li>{words.links}</li>

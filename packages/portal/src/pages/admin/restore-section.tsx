@@ -74,6 +74,7 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
       {decision === undefined && gap?.isRepeated === false && <p>{words.decision.done}</p>}
       {problem && <FailureAlert words={context.words} error={problem} />}
       <SuccessNotice context={context} successCount={reloads} />
+      <LastNumbers context={context} />
       <h3>{words.access.heading}</h3>
       {closed === "restored" ? (
         <>
@@ -88,7 +89,6 @@ export function RestoreSection({ context }: { readonly context: AdminContext }):
       ) : (
         <p>{words.access.done}</p>
       )}
-      <LastNumbers context={context} />
       <ActsToRepeat context={context} review={review} />
       {closed === "acts-to-repeat" && renderConfirmButton("all", words.acts)}
       {closed === undefined && renderConfirmButton("all", words.repeated)}

@@ -9,7 +9,7 @@ export const words = {
   },
   known: (number: string): string => `The highest that is known is ${number}.`,
   noneKnown: "None is known. Enter 0 if there was none.",
-  skips: (number: string): string => `Without an answer, it skips to ${number}.`,
+  skips: (number: string): string => `Without an answer, it skips to about ${number}.`,
   answered: (number: string): string => `Saved. The next number is ${number}.`,
   save: "Save",
   faults: {

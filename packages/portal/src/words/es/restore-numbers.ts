@@ -10,7 +10,7 @@ export const words: typeof en = {
   },
   known: (number) => `El más alto que se conoce es ${number}.`,
   noneKnown: "No se conoce ninguno. Escriba 0 si no hubo ninguno.",
-  skips: (number) => `Sin respuesta, salta al ${number}.`,
+  skips: (number) => `Sin respuesta, salta aproximadamente al ${number}.`,
   answered: (number) => `Guardado. El siguiente número es ${number}.`,
   save: "Guardar",
   faults: {

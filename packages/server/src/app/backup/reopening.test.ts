@@ -71,7 +71,8 @@ test("after a disaster", async (t) => {
     assert.notEqual(origin, first.notary.origin);
     assert.equal(await client.decide(), origin, "a repetition begins no second successor");
     assert.partialDeepStrictEqual(await client.review(), { closed: "restored", gap: { index: treeSize } });
-    await client.confirm("all");
+    const { backupTime = assert.fail() } = await client.review();
+    assert.equal((await client.confirm("all")).confirmedBackupTime, backupTime, "the public notice names that time");
     for (const paper of lost) assert.equal((await checkPaper(copy, paper)).outcome, "verified");
     await searchAt(copy, clerkToken);
     await handOutPaper(copy);

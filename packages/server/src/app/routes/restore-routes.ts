@@ -1,4 +1,5 @@
 /** The review and the confirmation after a restore, for administrators (docs/restore.md). */
+import { AttestryError } from "@attestry/core";
 import type { RestoreReview } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance } from "fastify";
@@ -6,6 +7,7 @@ import { type TSchema, Type } from "typebox";
 import type { AccessControl } from "../../access/access-control.ts";
 import { principalOf } from "../../access/access-hook.ts";
 import type { DisclosureService } from "../../features/evidence/disclosure/disclosure-service.ts";
+import { requireComplete } from "../../log/map/incomplete.ts";
 import {
   type ConfirmationScope,
   createRepeatedFact,
@@ -56,6 +58,7 @@ const decisionSchema: TSchema = defineResource("RestoreDecision", "Whether the l
 const reviewSchema: TSchema = defineResource("RestoreReview", "What an administrator must confirm after a restore", {
   closed: Type.Optional(Type.Enum(["behind", "restored", "acts-to-repeat"], { description: "As in the status" })),
   backupTime: Type.Optional(Type.String({ description: "What was done after this time must be repeated" })),
+  confirmedBackupTime: Type.Optional(Type.String({ description: "The `backupTime` of the last confirmed restore" })),
   decision: Type.Optional(decisionSchema),
   gap: Type.Optional(gapSchema),
   partners: Type.Optional(
@@ -93,10 +96,12 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       .filter(({ state }) => state === "confirmed" || state === "active")
       .flatMap(({ organization }) => organization ?? []);
     const backupTime = earliestBackupTime(restores);
+    const confirmedBackupTime = gap && backupTime === undefined ? await findConfirmedBackupTime(access) : undefined;
     const erased = restores.list().flatMap((restore) => restore.erased);
     return {
       ...(closed !== undefined && { closed }),
       ...(backupTime !== undefined && { backupTime }),
+      ...(confirmedBackupTime !== undefined && { confirmedBackupTime }),
       ...(decision !== undefined && { decision }),
       ...(gap !== undefined && { gap: toGapJson(gap) }),
       ...(partners.length > 0 && { partners }),
@@ -153,6 +158,13 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       return describeReview();
     },
   });
+}
+
+async function findConfirmedBackupTime({ actions }: AccessControl): Promise<string | undefined> {
+  return requireComplete(await actions.listAll(), () => new AttestryError("UNAVAILABLE_MISMATCH"))
+    .filter(({ action }) => action === "restore-confirmed")
+    .map(({ facts }) => facts["backupTime"])
+    .findLast((time) => typeof time === "string");
 }
 
 async function listGrants(
