@@ -103,7 +103,8 @@ export function scheduleIncrements(deps: IncrementDeps): IncrementSchedule {
 
   return {
     state() {
-      const lagSeconds = Math.round((performance.now() - completeAt) / 1000);
+      // Rounded up, since the check must not name a later time than the backup has reached.
+      const lagSeconds = Math.ceil((performance.now() - completeAt) / 1000);
       if (!deps.shouldRun() || (last === undefined && lagSeconds <= maxLagSeconds)) return undefined;
       return { lagSeconds, ...last };
     },

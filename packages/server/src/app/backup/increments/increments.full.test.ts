@@ -15,9 +15,9 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createAccessClient, createRegisterDataClient } from "@attestry/core/client";
+import { waitFor } from "@attestry/core/internal/every";
 import { findingsOf, startCopy, startFullNotary } from "../../../../test-kit/backup.ts";
 import { startTestServer, temporaryFolder } from "../../../../test-kit/notary.ts";
-import { waitUntil } from "../../../../test-kit/postgres/until.ts";
 import { startMockS3 } from "../../../../test-kit/s3/mock.ts";
 import { readLastBackupTime } from "../../../platform/folder/last-backup.ts";
 import { backUp } from "../backup.ts";
@@ -29,6 +29,11 @@ import { type RestoreOptions, restore } from "../restore.ts";
 import { openIncrementWriter } from "./increment-writer.ts";
 
 const skipUnlessLinux = process.platform !== "linux" && "it finds the process in /proc";
+
+/** It looks seldom, since it competes with the backup's process, which has a lower priority. */
+async function waitUntil(holds: () => boolean | Promise<boolean>, intervalMs = 100): Promise<void> {
+  assert.ok(await waitFor(async () => holds(), 180_000, intervalMs), `this never became true: ${holds}`);
+}
 
 test("a running notary's changes reach the backup without a new snapshot", async (t) => {
   const home = temporaryFolder(t);
@@ -149,7 +154,7 @@ test("a running notary's changes reach the backup without a new snapshot", async
       const writers = children.filter((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("process"));
       assert.equal(writers.length, 1);
       const stored = await store(3_000_000);
-      await waitUntil(() => globSync(`${location}/objects/*/${stored.id}.*`).length > 0);
+      await waitUntil(() => globSync(`${location}/objects/*/${stored.id}.*`).length > 0, 5);
       process.kill(Number(writers[0]), "SIGKILL");
       await register();
       const size = await awaitBackup(3);
