@@ -25,6 +25,7 @@ const restart = "systemctl restart county";
 const curl = "curl --silent --show-error --fail-with-body";
 const health = `${curl} https://records.kent.test/healthz`;
 const backupsApi = `${curl} -H "authorization: Bearer $(cat ${data}/admin.token)" https://records.kent.test/v1/backups`;
+const checksApi = backupsApi.replace("/v1/backups", "/v1/checks");
 const enrollFile = fileURLToPath(new URL("./systemd-enroll.ts", import.meta.url));
 /** The notary checks every five minutes, and tells what it has found twice. */
 const twoRoundsMs = 660_000;
@@ -95,15 +96,16 @@ export const cases: Readonly<Record<string, Case>> = {
   share: {
     title: "it boots without its share, leaves the mount point empty, and uses the share later",
     async run({ guest }) {
-      // A stop that reaches the share leaves a proof there, and the next start then waits for the share.
-      await guest.run("umount /mnt/backup");
       await guest.powerOff();
       await guest.boot();
       await guest.runUntilSuccess(health);
+      // The stop has left a proof in the backup. The notary serves, and registers nothing until it has withdrawn that.
+      assert.match(await guest.run(checksApi), /backup-awaited/);
       assert.match(String(await runOwnJob(guest, "backup")), /not mounted/);
       assert.match(await guest.runFailing(`attestry backup ${dataOption}`), /not mounted/);
       assert.match(await guest.run(installCommand), /not mounted/);
       assert.equal(await guest.run("ls -A /mnt/backup; mount /mnt/backup"), "");
+      await guest.runUntilSuccess(`${checksApi} > /tmp/checks && ! grep -q backup-awaited /tmp/checks`);
       assert.equal(await runOwnJob(guest, "backup"), undefined);
       await guest.run(`${restart}; umount /mnt/backup; mv /etc/fstab /etc/fstab.off`);
       const failure = await runOwnJob(guest, "backup");
@@ -231,15 +233,18 @@ export const cases: Readonly<Record<string, Case>> = {
   },
 
   copied: {
-    title: "the unit and the timer of deploy/systemd are taken over",
+    title: "the unit of deploy/systemd, and the backup timer of earlier releases, are taken over",
     async run({ guest }) {
       await guest.run(`
         units=/usr/local/lib/node_modules/attestry/deploy/systemd
         useradd --system attestry; install -d -o attestry /var/cache/attestry /srv/old-backups
         cp -r /root/.cache/attestry/node-* /var/cache/attestry
         install -d -m 700 /etc/attestry; echo 'a long passphrase' > /etc/attestry/passphrase
-        sed 's|/mnt/backup/attestry|/srv/old-backups|' $units/attestry.env > /etc/attestry/attestry.env
-        cp $units/attestry{.service,-backup.*} /etc/systemd/system
+        sed 's| --backup-to .*||' $units/attestry.env > /etc/attestry/attestry.env
+        echo 'BACKUP_OPTIONS=--to /srv/old-backups --keep 168' >> /etc/attestry/attestry.env
+        cp $units/attestry.service /etc/systemd/system
+        printf '%s\\n' '[Service]' ExecStart=true > /etc/systemd/system/attestry-backup.service
+        printf '%s\\n' '[Timer]' OnCalendar=hourly '[Install]' WantedBy=timers.target > /etc/systemd/system/attestry-backup.timer
         systemctl enable --now attestry.service attestry-backup.timer`);
       await guest.runUntilSuccess(`${curl} http://127.0.0.1:8080/healthz`);
       await guest.run("attestry service install --data /var/lib/attestry");

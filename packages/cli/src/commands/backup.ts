@@ -62,7 +62,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     keep: options.keep === undefined ? plan?.keep : parseWholeNumber(options.keep, "--keep", 1, 1_000_000),
     reread: options.reread,
     isFinal: options.final,
-    // Only in the notary's own location: its next start must reach the location, to withdraw the proof.
+    // Only in the notary's own location: it registers nothing until it has withdrawn the proof there.
     provesStop: plan && plan.intervalSeconds !== undefined,
     scratch: options.scratch ?? plan?.scratch,
     onRecord: () => progress.addFiles(1),

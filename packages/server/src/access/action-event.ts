@@ -60,6 +60,7 @@ export type ActionName =
   | "trust-published"
   | "time-stamps-chosen"
   | "restore-confirmed"
+  | "backup-waived"
   | "disclosure-changed"
   | "pairing-changed"
   | "partner-log-rewritten"

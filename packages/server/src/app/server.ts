@@ -106,6 +106,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     ...features,
     auditing,
     backups,
+    stopHold: baseServices.stopHold,
     alarms,
     notices,
     succession,
@@ -118,11 +119,11 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     .refresh()
     .then(notary.readGaps)
     .catch((err: unknown) => logger.error({ err }, "the state of restores cannot be read"));
-  // A copy that awaits the decision on its restore registers nothing, so its own work waits too.
-  const isUndecided = notary.pause.isUndecided();
+  // A notary that awaits the decision on its restore, or its backup's location, registers nothing. So its own work waits too.
+  const isWaiting = notary.pause.isWaiting();
   const setAddress = async (): Promise<readonly string[]> =>
     serveOnly ? [] : ((await registers?.setListenUrl(url)) ?? []);
-  const addressWarnings = isUndecided ? [] : await setAddress();
+  const addressWarnings = isWaiting ? [] : await setAddress();
   const ledgerWarnings = options.serveOnly === true ? [] : findLedgerWarnings(registers, options.ledgerRegisters);
   const warnings = [
     ...addressWarnings,
@@ -140,7 +141,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     await Promise.all([access.start(), serveOnly || programs.start(), serveOnly || features.disclosing.start()]);
     if (!serveOnly) features.feeds?.start();
   };
-  if (isUndecided)
+  if (isWaiting)
     notary.pause.onDecided(async () => {
       for (const warning of await setAddress()) logger.warn(warning);
       connectLedger();
@@ -150,7 +151,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   const startWork = async (): Promise<void> => {
     notary.startAnchoring();
     void timeStamps.start();
-    if (!isUndecided) await startWriting();
+    if (!isWaiting) await startWriting();
   };
   // Ledger drivers load slowly, so this is normally deferred until the server can answer its first request.
   if (access.hasPendingRevocations || upgrade !== undefined) await startWork();

@@ -12,7 +12,7 @@ import { createNotaryAuthority } from "../platform/tsa/notary-authority.ts";
 import { type Agency, readAgency } from "./agency.ts";
 import { loadAlarms } from "./alarms/alarms.ts";
 import { createBackups } from "./backup/backups.ts";
-import { withdrawCleanStop } from "./backup/clean-stop.ts";
+import { createStopHold, type StopHold } from "./backup/stop-hold.ts";
 import { parseTimeZone } from "./office.ts";
 import { cannotSignError, createPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import type { ServerOptions } from "./server-options.ts";
@@ -26,6 +26,7 @@ export interface BaseServices {
   readonly notices: Awaited<ReturnType<typeof loadNotices>>;
   readonly alarms: ReturnType<typeof loadAlarms>;
   readonly backups: ReturnType<typeof createBackups>;
+  readonly stopHold: StopHold;
   readonly authority: ReturnType<typeof createNotaryAuthority>;
   readonly pdfSigning: PdfSigning | undefined;
   /** In seconds. */
@@ -47,12 +48,18 @@ export async function startBaseServices(
   const agency = options.agency ?? readAgency(folder.agency);
   checkRestoreFinished(folder.folder);
   await adjustDiskReserve(folder.folder);
-  const withdrawStop = (): Promise<void> =>
-    withdrawCleanStop(folder.folder, {
+  let resumeWork: (() => void) | undefined;
+  const stopHold = createStopHold({
+    data: folder.folder,
+    credentials: {
       connectionString:
         options.backups?.connectionString ?? (process.env["AZURE_STORAGE_CONNECTION_STRING"] || undefined),
-    });
-  await withdrawStop();
+    },
+    onRelease: () => resumeWork?.(),
+    logger,
+  });
+  cleanup.defer(stopHold.close);
+  await stopHold.withdraw();
   let pdfSigning: PdfSigning | undefined; // set later: PDF signing needs the time stamp authority, named after the log
   const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => {
     if (options.pdfProblem !== undefined) throw cannotSignError();
@@ -60,10 +67,10 @@ export async function startBaseServices(
   };
   let finishBackups: (() => Promise<void>) | undefined;
   cleanup.defer(() => finishBackups?.()); // runs after the notary has closed
-  const notary = cleanup.adopt(await openNotary({ ...options, agency, timeZone, signPdf }), (resource) =>
-    resource.close(),
-  );
-  await withdrawStop(); // another process may have left a proof before this one got the folder's lock
+  const notaryOptions = { ...options, agency, timeZone, signPdf, findHold: stopHold.findRefusal };
+  const notary = cleanup.adopt(await openNotary(notaryOptions), (resource) => resource.close());
+  resumeWork = notary.pause.update;
+  await stopHold.withdraw(); // another process may have left a proof before this one got the folder's lock
   const { peers } = notary;
   const notices = await loadNotices({
     folder,
@@ -107,5 +114,5 @@ export async function startBaseServices(
   pdfSigning = pdfCertificate && (await createPdfSigning(pdfCertificate, { authority, now, logger }));
   // Notaries that join later must get the same authority, so its keys are made now, not with the first stamp.
   if (peers !== undefined && !existsSync(join(folder.keys, "tsa-certificates.pem"))) await authority.certificates();
-  return { folder, agency, notary, notices, alarms, backups, authority, pdfSigning, now, logger };
+  return { folder, agency, notary, notices, alarms, backups, stopHold, authority, pdfSigning, now, logger };
 }

@@ -55,6 +55,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
     const running = {
       backupState: backups.state(),
       incrementState: backups.incrementState(),
+      stopHoldState: deps.stopHold.state(),
       deliveryRecord: notices.getDeliveryRecord(),
       backupIntervalSeconds: options.backups?.intervalSeconds,
       auditIntervalSeconds: options.auditEvery,

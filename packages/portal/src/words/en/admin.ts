@@ -389,6 +389,7 @@ export const words = {
       "witness-keys-replaced": "Keys for vouching replaced",
       "disclosure-changed": "Step of a disclosure",
       "time-stamps-chosen": "Public time stamps turned on or off",
+      "backup-waived": "Went on without the backup",
       "restore-confirmed": "Restore confirmed",
       "trust-published": "Trust file’s fingerprint marked as announced",
       "issuer-added": "Issuer enrolled",

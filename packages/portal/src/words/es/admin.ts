@@ -392,6 +392,7 @@ export const words: typeof en = {
       "witness-keys-replaced": "Claves para responder por otros sustituidas",
       "disclosure-changed": "Paso de una entrega de pruebas",
       "time-stamps-chosen": "Sellos de tiempo públicos activados o desactivados",
+      "backup-waived": "Se continuó sin la copia de seguridad",
       "restore-confirmed": "Restauración confirmada",
       "trust-published": "Huella del archivo de confianza marcada como anunciada",
       "issuer-added": "Emisor inscrito",

@@ -10,7 +10,6 @@ import { AttestryError, encodeUtf8, isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { replacePrivateFile } from "../../platform/system/private-file.ts";
-import { withTimeout } from "../../platform/system/with-timeout.ts";
 import type { BackupStore, StoreCredentials } from "./repository/backup-store.ts";
 import { describeLocation, isRemoteLocation, openBackupStore } from "./repository/open-backup-store.ts";
 import { type BackupLocation, type BackupRepository, readBackupId } from "./repository/repository.ts";
@@ -18,11 +17,15 @@ import { type BackupLocation, type BackupRepository, readBackupId } from "./repo
 /** The note in a data folder that names the proof which its next start must withdraw. */
 export const stopNoteFileName = "backup.stopped";
 
-const noteSchema = v.object({ location: v.string(), backupId: v.string(), name: v.string() });
+const noteSchema = v.object({
+  location: v.string(),
+  backupId: v.string(),
+  name: v.string(),
+  isWaived: v.optional(v.boolean()),
+});
 const proofSchema = v.object({ time: v.string(), location: v.string(), stateId: v.string() });
 const proofPattern = /^stops\/[0-9a-f-]{36}$/;
 const withdrawalName = (name: string): string => `${name}.withdrawn`;
-const withdrawalTimeoutMs = 30_000;
 
 /**
  * The caller holds the lock of the data folder, whose storage is embedded.
@@ -34,7 +37,8 @@ export async function writeCleanStop(
   stateId: string,
 ): Promise<void> {
   const { data, location } = options;
-  await withdrawCleanStop(data, options);
+  // The earlier proof may be in a location that an administrator has given up.
+  await withdrawCleanStop(data, options).catch(fallbackIf(() => isStopWaived(data), undefined));
   const name = `stops/${randomUUID()}`;
   const backupId = await readBackupId(await openBackupStore(location, options));
   const note = { location: isRemoteLocation(location) ? location : resolve(location), backupId, name };
@@ -46,26 +50,40 @@ export async function writeCleanStop(
 
 /**
  * Withdraws the proof that this folder's notary left, if it left one. It needs no passphrase, which may have changed.
- * @throws UNAVAILABLE_STORAGE if the proof may still be there
+ * @throws UNAVAILABLE_STORAGE if the proof may still be there; as `openBackupStore`
  */
 export async function withdrawCleanStop(data: string, credentials: StoreCredentials): Promise<void> {
   const path = resolve(data, stopNoteFileName);
   if (!existsSync(path)) return;
-  const note = tryParseJson(readFileSync(path), noteSchema);
-  const withdrawNoted = async (): Promise<void> => {
-    if (note === undefined) throw new Error(`${path} is damaged.`);
-    const store = await openBackupStore(note.location, credentials);
-    if ((await readBackupId(store)) !== note.backupId)
-      throw new Error(`${describeLocation(note.location)} does not have the backup. Is its share mounted?`);
-    await withdraw(store, note.name);
-  };
-  await withTimeout(withdrawalTimeoutMs, withdrawNoted(), () => {
-    throw new Error("The backup's storage does not answer.");
-  }).catch((cause: Error) => {
-    const message = `The backup says that this notary has stopped, and the notary cannot take that back. ${cause.message} Make the backup's location available, and start again. To start without it, delete ${path}. Then, until the notary has backed up there again, restore from that location only with --successor.`;
-    throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
-  });
-  rmSync(path, { force: true });
+  const note = readNote(data);
+  if (note === undefined) throw new AttestryError("UNAVAILABLE_STORAGE", `${path} is damaged.`);
+  const store = await openBackupStore(note.location, credentials);
+  if ((await readBackupId(store)) !== note.backupId) {
+    const message = `${describeLocation(note.location)} does not have the backup. Is its share mounted?`;
+    throw new AttestryError("UNAVAILABLE_STORAGE", message);
+  }
+  await withdraw(store, note.name);
+  // If the storage took long, the notary may have stopped again, and left another note.
+  if (readNote(data)?.name === note.name) rmSync(path, { force: true });
+}
+
+/** Whether an administrator has let the notary go on although this folder's proof was not withdrawn. */
+export function isStopWaived(data: string): boolean {
+  return readNote(data)?.isWaived === true;
+}
+
+export async function saveStopWaiver(data: string): Promise<void> {
+  const path = join(data, stopNoteFileName);
+  const note = readNote(data);
+  if (note === undefined)
+    rmSync(path, { force: true }); // a damaged note names no proof that could be withdrawn later
+  else await replacePrivateFile(path, JSON.stringify({ ...note, isWaived: true }));
+}
+
+/** Undefined if the note is missing or damaged. */
+function readNote(data: string): v.InferOutput<typeof noteSchema> | undefined {
+  const path = join(data, stopNoteFileName);
+  return existsSync(path) ? tryParseJson(readFileSync(path), noteSchema) : undefined;
 }
 
 /** Either step is enough. A full disk allows only the removal, and a storage that locks its files only the new file. */

@@ -19,6 +19,7 @@ import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { findSealProblem, readAgency } from "../agency.ts";
 import { readAuditReport } from "../audit/audit-report.ts";
 import { type IncrementState, maxLagSeconds } from "../backup/increments/increment-schedule.ts";
+import type { StopHoldState } from "../backup/stop-hold.ts";
 import { checkDelivery } from "./check-delivery.ts";
 import { checkExpiry, daySeconds, earliestExpiryOf } from "./expiry.ts";
 import type { Checks, Finding } from "./finding.ts";
@@ -31,6 +32,7 @@ export interface FolderSubject {
   readonly running?: {
     readonly backupState: BackupState;
     readonly incrementState?: IncrementState | undefined;
+    readonly stopHoldState?: StopHoldState | undefined;
     readonly deliveryRecord: DeliveryRecord;
     readonly backupIntervalSeconds: number | undefined;
     readonly auditIntervalSeconds: number | undefined;
@@ -108,6 +110,8 @@ export const folderChecks: Checks<FolderSubject> = {
   },
 
   backup({ folder: { folder }, now, running }) {
+    if (running?.stopHoldState?.isWaived === false)
+      return { code: "backup-awaited", problem: running.stopHoldState.problem };
     const lastBackupTime = readLastBackupTime(folder);
     const { failure } = running?.backupState ?? readBackupState(folder);
     if (failure !== undefined && secondsOf(failure.time) >= (lastBackupTime ?? 0))
@@ -129,6 +133,9 @@ export const folderChecks: Checks<FolderSubject> = {
     if (changedFiles.length > 0) return { code: "backup-behind", time, names: changedFiles };
     return { code: isOld ? "backup-old" : "backup-recent", time };
   },
+
+  "backup-waiver": ({ running }) =>
+    running?.stopHoldState?.isWaived ? { code: "backup-waived", problem: running.stopHoldState.problem } : [],
 
   restore({ folder: { folder }, now }) {
     const { trial } = readBackupState(folder);
