@@ -108,7 +108,7 @@ export function clientOf(server: Named & Pick<TestServer, "url">, who: Person): 
 }
 
 /** A new token with only these roles. */
-export async function tokenWith({ url, token }: TestServer, ...roles: Role[]): Promise<string> {
+export async function tokenWith({ url, token }: Pick<TestServer, "url" | "token">, ...roles: Role[]): Promise<string> {
   return (await createAccessClient({ url, token }).addToken({ name: `as ${roles.join("-")}`, roles })).token as string;
 }
 
@@ -122,8 +122,16 @@ export interface RegisterOptions extends Partial<ServerOptions> {
 }
 
 export async function startRegister(t: TestContext, given: RegisterOptions = {}): Promise<RegisterStage> {
-  const { judge = createPerson(), ...options } = given;
+  const { judge, ...options } = given;
   const server = await startTestServer(t, options);
+  return { server, ...(await fillOffices(server, judge)) };
+}
+
+/** Fills the land register's offices at a running notary. */
+export async function fillOffices(
+  server: Pick<TestServer, "url" | "token">,
+  judge: Person = createPerson(),
+): Promise<Omit<RegisterStage, "server">> {
   const registrar = createRegisterClient({ url: server.url, token: await tokenWith(server, "registrar") });
   const administrator = createRegisterClient({ url: server.url, token: await tokenWith(server, "administrator") });
   const anybody = createRegisterClient({ url: server.url });
@@ -154,7 +162,6 @@ export async function startRegister(t: TestContext, given: RegisterOptions = {})
   };
 
   return {
-    server,
     anybody,
     registrar,
     administrator,
