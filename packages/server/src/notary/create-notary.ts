@@ -144,7 +144,8 @@ async function assembleNotary(
   const onHead = (head: CurrentHead): void => witnesses.client?.publish(head);
   const sequencingDeps = { folder, store, reader, signer, continuity, mismatches, metrics, onHead, logger };
   const { sequencer, logState, digestIndex, getSignedHeads, unconfirmedSeconds } = await startSequencing(
-    { ...sequencingDeps, checkNotPaused: pause.check },
+    // A log that has stopped for good gives its own reason, since the end of a pause would not help it.
+    { ...sequencingDeps, checkNotPaused: () => (canRegister() ? pause.check() : undefined) },
     options,
     resources,
   );
