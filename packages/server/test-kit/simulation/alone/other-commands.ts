@@ -7,7 +7,9 @@ const below = (group: string, names: string): string[] => named(names).map((name
 export const routeCommands: readonly string[] = [
   ...named("anchors container custody find mirror monitor notarize record resubmit revoke seal status verify watch"),
   ...below("devices", "add enroll list revoke set-class"),
-  ...below("guard", "accept acknowledge add changes erase list prove release run scan status suggest"),
+  "export",
+  ...below("feed", "accept approve reject send set status stop take"),
+  ...below("guard", "accept acknowledge add changes erase list move-rule prove release run scan status suggest"),
   ...below("issuer", "add list revoke"),
   ...below("notices", "test"),
   ...below("proof", "absence check export refresh"),
