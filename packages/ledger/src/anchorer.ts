@@ -49,7 +49,15 @@ export interface AnchorerStatus {
    * Why the last check failed, and since when checks have been failing (milliseconds of Unix time); undefined without a
    * problem.
    */
-  readonly problem: { readonly code: ErrorCode; readonly message: string; readonly since: number } | undefined;
+  readonly problem: AnchorProblem | undefined;
+}
+
+interface AnchorProblem {
+  readonly code: ErrorCode;
+  readonly message: string;
+  readonly since: number;
+  /** For the causes that have a check of their own. */
+  readonly reason?: "fee-ceiling" | "rate-limit";
 }
 
 export interface Anchorer {
@@ -284,7 +292,8 @@ function problemOf({ unfinishedAnchors }: AnchorCache): AnchorerStatus["problem"
   return { code: "UNAVAILABLE_LEDGER", message: record.problem, since: record.submittedAt };
 }
 
-function describeError(error: unknown): { code: ErrorCode; message: string } {
-  const { code, message } = isAttestryError(error) ? error : new AttestryError("FATAL_INTERNAL");
-  return { code, message };
+function describeError(error: unknown): Omit<AnchorProblem, "since"> {
+  const { code, message, data } = isAttestryError(error) ? error : new AttestryError("FATAL_INTERNAL");
+  const { reason } = data;
+  return { code, message, ...((reason === "fee-ceiling" || reason === "rate-limit") && { reason }) };
 }

@@ -41,6 +41,8 @@ export {
   admissionTtlSeconds,
   admissionTtlSeconds as admissionSeconds,
   type LedgerVersion,
+  type MissingApprovals,
+  type ProvenRecord,
   type RegisterLedger,
 } from "./register-ledger.ts";
 export { anchorFile, openSqliteAnchorStore } from "./sqlite-anchor-store.ts";

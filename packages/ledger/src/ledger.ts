@@ -50,6 +50,10 @@ export interface LedgerHealth {
   readonly time: number;
   /** The problems that would prevent an anchor, one sentence each; empty if there are none. */
   readonly problems: readonly string[];
+  /** Set if the problems include that fees are above the account's ceiling. */
+  readonly reason?: "fee-ceiling";
+  /** What an anchor costs at today's price, or at the ceiling if that is lower: in whole coins, such as ETH. */
+  readonly anchorCost?: number;
   /** How many anchors the account can pay for at least, at today's price; absent if they are free. */
   readonly fundedAnchors?: number;
 }

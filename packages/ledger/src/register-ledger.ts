@@ -35,6 +35,19 @@ export interface LedgerVersion {
   readonly state: "included" | "final";
 }
 
+export interface ProvenRecord extends ProvenAnchor {
+  /** As `Evidence.ledgerHeaders`. */
+  readonly laterHeaders?: readonly Uint8Array[];
+}
+
+/** Whose approval of a register's rules the ledger still lacks. */
+export interface MissingApprovals {
+  /** The other members that have not approved: their names, or else their accounts. */
+  readonly members: readonly string[];
+  /** How many of them must approve. */
+  readonly needed: number;
+}
+
 /**
  * How long the log's signature on a step (its "admission") is valid, in seconds by the ledger's clock. The signature
  * names the rules and record versions that it is for. Once it has expired the ledger refuses the step, so the log knows
@@ -55,6 +68,8 @@ export interface RegisterLedger {
    *   newer ones
    */
   follow(rules: Rules): Promise<void>;
+  /** Sends nothing. Undefined if these rules wait for no other member. */
+  readMissingApprovals?(rules: Rules): Promise<MissingApprovals | undefined>;
   /**
    * Imports missing records and sends the steps. Resolves when they are in a block, whether or not each succeeded.
    * Sending a step again changes nothing.
@@ -77,5 +92,5 @@ export interface RegisterLedger {
    * Proves that the ledger holds this final version of a record. `checkAnchor` verifies the proof.
    * @param subject the record's subject in the log
    */
-  prove(subject: string, version: number, head: Hash): Promise<ProvenAnchor>;
+  prove(subject: string, version: number, head: Hash): Promise<ProvenRecord>;
 }

@@ -45,7 +45,7 @@ export {
   stopNetwork,
 } from "./network-operations.ts";
 export { type NetworkPlan, type NetworkPlan as Plan, nodesOf, planFields } from "./network-plan.ts";
-export { readMemberSigners, readValidatorSets } from "./network-signers.ts";
+export { readMemberNames, readMemberSigners, readValidatorSets } from "./network-signers.ts";
 export { type NodeStatus, readStatus, type StatusOptions } from "./network-status.ts";
 export { createPlan, createPlan as makePlan, type PlanOptions, parsePlan } from "./read-plan.ts";
 export { assessPlan, type Resilience } from "./resilience.ts";

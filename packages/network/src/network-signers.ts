@@ -38,3 +38,9 @@ export async function readValidatorSets(path: string): Promise<string[][]> {
   if (founders === undefined) return [];
   return [founders, (await readMemberSigners(path)).flatMap(({ signers }) => signers).sort()];
 }
+
+/** For an Ethereum-family network: the members' names, by their accounts in lower case. @throws NOT_FOUND, USAGE_FILE */
+export async function readMemberNames(path: string): Promise<Map<string, string>> {
+  const { cards } = await loadEvmNetwork(await loadNetworkFolder(path));
+  return new Map(cards.map(({ account, name }) => [account.toLowerCase(), name]));
+}

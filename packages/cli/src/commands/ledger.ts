@@ -63,6 +63,10 @@ export function configure(command: Command): void {
       .description(summary)
       .requiredOption("--ledger <url>", "a node of the ledger (JSON-RPC)")
       .option("--key <file>", "key of the sending account (default: keys/ledger.key in the data folder)")
+      .option(
+        "--max-gas-price <gwei>",
+        "the most that it pays for a unit of gas (default: the notary's setting, or 50)",
+      )
       .option("--data <dir>", "data folder (default: $ATTESTRY_DATA or ~/.attestry)")
       .option("--json", "print one JSON object");
 

@@ -20,6 +20,7 @@ import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { describeForTools, findBuiltInChain } from "../ledger/chain-for-tools.ts";
 import { type AdministratorOptions, addAdministratorOptions } from "../settings/administrator-token.ts";
 import { isLoopback, serverUrl } from "../settings/cli-settings.ts";
+import { describeMonthlyCost } from "../settings/ledger-fees.ts";
 import { optionalTokenOptions } from "../settings/optional-token.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { formatNumber } from "../terminal/progress.ts";
@@ -189,6 +190,10 @@ function formatStatusLines(status: NotaryStatus, output: Output): [string, strin
     ...(anchoring?.places ?? [])
       .flatMap((target) => findBuiltInChain(target) ?? [])
       .map((chain): [string, string] => ["for tools", sanitize(describeForTools(chain))]),
+    ...(anchoring?.places ?? []).flatMap((target): [string, string][] => {
+      const cost = describeMonthlyCost(target);
+      return cost === undefined ? [] : [["cost", sanitize(`${target.name}: ${cost}`)]];
+    }),
     ...(problem === undefined
       ? []
       : ([["anchoring", `${statusSymbol(false)} ${sanitize(problem)}`]] as [string, string][])),

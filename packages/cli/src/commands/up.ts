@@ -12,6 +12,7 @@ import type { Command } from "commander";
 import { type BackupSettings, parseBackupPlan } from "../backup/backup-options.ts";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
+import { announceCosts } from "../serve/announce-costs.ts";
 import { announceListening, formatStopHint, isService } from "../serve/announce-listening.ts";
 import { type AnchoringOptions, configureLedgers, describeLedger, parseRunBy } from "../serve/configure-ledgers.ts";
 import { loadPdfSettings, useFileCopies } from "../serve/missing-files.ts";
@@ -208,6 +209,8 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
     output,
   );
   announceListening();
+  const stopAnnouncing = resources.adopt(new AbortController(), (controller) => controller.abort());
+  void announceCosts(server, options.contract?.length ?? 0, output, stopAnnouncing.signal);
   flushCompileCache(); // Node saves the compile cache only at an orderly exit, which a server may never have
   const failure = await Promise.race([interrupted.then(() => undefined), server.failure]);
   if (failure !== undefined) throw failure;

@@ -54,7 +54,9 @@ const flags = {
   "--timeout <seconds>": { help: "how long to wait for each answer of the notary", defaultValue: "30" },
   "--trust <file>": "trust file: the logs, witnesses and issuers that you trust",
   "--policy <file>": "C2SP policy file: its witnesses and quorum replace the trust file's",
-  "--ledger <url>": repeated("check EVM anchors with this JSON-RPC node; may be repeated"),
+  "--ledger <url>": repeated(
+    "ask this JSON-RPC node about EVM anchors, and whether an extract is current; may be repeated",
+  ),
   "--key <file>": "for a paper of a closed record: ask as the party or official with this private key",
   "--token-file <file>": "for a paper of a closed record: ask with this registrar's or auditor's token",
   "--data <dir>": "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)",

@@ -78,7 +78,7 @@ export function formatFeed({
       : `the officers' approval of a change of the rules, ${proposed?.proposal ?? "which has lapsed; set the feed again"}.`;
   return [
     `Feed ${name}: ${settings === undefined ? inactive : "approved"}. Open alarms: ${openAlarms}.`,
-    ...(proposed ? [`  Its new settings wait for ${approval}`] : []),
+    ...(proposed ? [`  ${proposed.ledgerWait?.message ?? `Its new settings wait for ${approval}`}`] : []),
     ...(overdueSince ? [`  No export has been written since ${overdueSince}.`] : []),
     ...(waiting
       ? [`  ${waiting.name} waits: ${waitingTexts[waiting.code]}${waiting.file ? `, ${waiting.file}` : ""}.`]

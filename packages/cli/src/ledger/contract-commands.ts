@@ -4,6 +4,8 @@ import type { ConsortiumAction, ContractRef, Decision, EvmAccount, Hex } from "@
 import type { CommandContext, ExitCode } from "../command.ts";
 import { accountKeyPath, loadAccount } from "../serve/configure-ledgers.ts";
 import { dataFolder, nodeUrl, serverUrl } from "../settings/cli-settings.ts";
+import { loadFolderSettings } from "../settings/folder-settings.ts";
+import { parseMaxGasPrice } from "../settings/ledger-fees.ts";
 import { unlockWithPassphrase } from "../settings/passphrase.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import {
@@ -21,6 +23,7 @@ export interface ContractOptions extends LogOptions {
   readonly contract: string;
   readonly key?: string;
   readonly data?: string;
+  readonly maxGasPrice?: string;
   readonly replaces?: string;
   readonly notary?: string;
   readonly member?: readonly string[];
@@ -36,16 +39,26 @@ const loadEvm = (): Promise<Evm> => import("@attestry/ledger/evm");
 
 async function connectContract(
   options: ContractOptions,
+  output: Output,
 ): Promise<{ evm: Evm; contract: ContractRef; account: EvmAccount }> {
   const evm = await loadEvm();
-  const account = await loadSender(options);
+  const account = await loadSender(options, output);
   const url = nodeUrl(options.ledger);
   const contract = await evm.connect({ url, chainId: await evm.readChainId(url), contract: options.contract });
   return { evm, contract, account };
 }
 
-function loadSender({ key, data }: ContractOptions): Promise<EvmAccount> {
-  return loadAccount(accountKeyPath(key, dataFolder(data)), false);
+async function loadSender({ key, data, maxGasPrice }: ContractOptions, output: Output): Promise<EvmAccount> {
+  const folder = dataFolder(data);
+  const gwei = parseMaxGasPrice(
+    maxGasPrice ?? (await loadFolderSettings(folder))?.readValue("maxGasPrice")?.toString(),
+  );
+  const account = await loadAccount(accountKeyPath(key, folder), false);
+  let hasTold = false;
+  return (await loadEvm()).withMaxGasPrice(account, gwei, ({ message }) => {
+    if (!hasTold) output.note(`${message} This command waits for it.`);
+    hasTold = true;
+  });
 }
 
 export async function showAccount({ output }: CommandContext, { key, data }: ContractOptions): Promise<ExitCode> {
@@ -58,7 +71,7 @@ export async function showAccount({ output }: CommandContext, { key, data }: Con
 
 export async function deployContract({ output }: CommandContext, options: ContractOptions): Promise<ExitCode> {
   const evm = await loadEvm();
-  const account = await loadSender(options);
+  const account = await loadSender(options, output);
   const url = nodeUrl(options.ledger);
   const chainId = await evm.readChainId(url);
   const deployment = await evm.deployContract({
@@ -109,12 +122,12 @@ export async function proposeChange(
   addresses: readonly string[],
 ): Promise<ExitCode> {
   const proposedAction = await parseChange(await loadEvm(), change, addresses, options);
-  const { evm, contract, account } = await connectContract(options);
+  const { evm, contract, account } = await connectContract(options, output);
   return showDecision(proposedAction, await evm.proposeAction(contract, account, proposedAction), output);
 }
 
 export async function approveChange({ output }: CommandContext, options: ContractOptions, id: Hex): Promise<ExitCode> {
-  const { evm, contract, account } = await connectContract(options);
+  const { evm, contract, account } = await connectContract(options, output);
   const proposal = await evm.readProposal(contract, id);
   return showDecision(proposal?.action, await evm.approveProposal(contract, account, id), output);
 }
@@ -125,7 +138,7 @@ export async function rotateLogKey({ output }: CommandContext, options: Contract
   const currentSigner = await unlockWithPassphrase(options.passphraseFile, (passphrase) =>
     createFileSigner(options.present ?? "", { passphrase }),
   );
-  const { evm, contract, account } = await connectContract(options);
+  const { evm, contract, account } = await connectContract(options, output);
   await evm.rotateLogKey(contract, account, { origin, present: currentSigner, next: nextKey });
   const key = evm.keyCoordinates({ publicKey: nextKey });
   output.printJson({ origin, key });
@@ -147,7 +160,7 @@ export async function approveRules(
   if (rules.ledger === undefined)
     throw new AttestryError("USAGE", `The register "${sanitize(register)}" is not on a ledger.`);
   const evm = await loadEvm();
-  const account = await loadSender(options);
+  const account = await loadSender(options, output);
   const { publicKey } = await readLog(notaryUrl);
   const connection = { url: nodeUrl(options.ledger), chainId: rules.ledger.chainId, account, finality: 0 };
   const ledger = await evm.openRegisterLedger(connection, `0x${rules.ledger.contract}`, partyOf(publicKey));
@@ -158,8 +171,14 @@ export async function approveRules(
       throw error;
     },
   );
-  output.printJson({ register, version: rules.version, isInForce });
-  const statusText = isInForce ? "They are in force on the ledger." : "Other members have to approve them, too.";
+  const missing = isInForce ? undefined : await ledger.readMissingApprovals?.(rules);
+  // Only the notary knows the members' names.
+  const named = missing && (await client.proposals(register)).find(({ id }) => id === proposal?.id)?.ledgerWait;
+  const { members = [], needed = 0 } = named ?? missing ?? {};
+  output.printJson({ register, version: rules.version, isInForce, ...(missing && { members, needed }) });
+  const statusText = isInForce
+    ? "They are in force on the ledger."
+    : `They wait for ${needed} more of these members, who run the same command: ${sanitize(members.join(", "))}.`;
   output.line(`Version ${rules.version} of the rules of ${sanitize(register)} is approved. ${statusText}`);
   return 0;
 }
@@ -171,7 +190,7 @@ export async function resignRole(
 ): Promise<ExitCode> {
   if (role !== "member" && role !== "writer")
     throw new AttestryError("USAGE", `"${sanitize(role)}" is not a role. The roles are member and writer.`);
-  const { evm, contract, account } = await connectContract(options);
+  const { evm, contract, account } = await connectContract(options, output);
   await evm.resignRole(contract, account, role);
   output.printJson({ account: account.address, role });
   output.line(`${account.address} is no longer a ${role}.`);

@@ -18,7 +18,7 @@ export function printApplication(
   const colourUnlessRefused = status === "registered" ? "green" : "yellow";
   const colour = status === "refused" ? "red" : colourUnlessRefused;
   output.line(
-    `Application ${application} on ${sanitize(record)}: ${output.style(colour, status)}. ${reason === "APPROVALS" ? "" : sanitize(message)}`.trimEnd(),
+    `Application ${application} on ${sanitize(record)}: ${output.style(colour, status)}. ${reason === "APPROVALS" && !state.ledgerWait ? "" : sanitize(message)}`.trimEnd(),
   );
   for (const { question, text } of state.answers ?? []) output.line(sanitize(`  ${question} Answer: ${text}`));
   // Leave out blocking entries that no approval can override. Only another step can end those, and the application's
@@ -30,7 +30,8 @@ export function printApplication(
     output.line(
       `  ${description.areAlternatives(approval, missingApprovals[index - 1]) ? "or instead" : "still to approve"}: ${sanitize(description.describeMissing(approval))}`,
     );
-  if (reason === "APPROVALS" && description.vacancyText) output.line(`  ${sanitize(description.vacancyText)}`);
+  if (reason === "APPROVALS" && description.vacancyText && !state.ledgerWait)
+    output.line(`  ${sanitize(description.vacancyText)}`);
   if (status === "registered" && description.certificateCommand)
     output.line(`  The certificate: ${sanitize(description.certificateCommand)}`);
   if (status === "registered" && description.resultingState !== undefined)

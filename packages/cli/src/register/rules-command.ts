@@ -179,11 +179,12 @@ function printChange(register: string, { inForce, proposal }: RulesChange, outpu
 }
 
 export function printProposal(register: string, proposal: RulesProposal, output: Output): ExitCode {
-  const { id, version, changes, missing, until } = proposal;
+  const { id, version, changes, missing, until, ledgerWait } = proposal;
   output.line(`${output.style("yellow", "Pending")}: version ${version} of the rules, until ${until.slice(0, 10)}`);
   for (const line of changes) output.line(`  ${sanitize(line)}`);
   if (missing.some(({ as }) => as === "ledger")) {
-    output.line("  Everybody has approved it. It is in force once the register's ledger has it.");
+    const ledgerText = ledgerWait?.message ?? "It is in force once the register's ledger has it.";
+    output.line(`  It needs no further approval here. ${sanitize(ledgerText)}`);
     return 0;
   }
   output.line(`  still to approve: ${missing.map(({ as }) => sanitize(as)).join(", ")}`);

@@ -7,6 +7,7 @@ import type { BridgeOptions } from "@attestry/ledger/corda";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import type { LedgerConfig } from "@attestry/server";
 import { nodeUrl, parseWholeNumber } from "../settings/cli-settings.ts";
+import { parseMaxGasPrice } from "../settings/ledger-fees.ts";
 import { readTimeStampAuthority } from "../settings/time-stamp-authority.ts";
 import { readChannelFile } from "./fabric-channel-file.ts";
 import type { FileCopies } from "./missing-files.ts";
@@ -20,6 +21,7 @@ export interface AnchoringOptions {
   readonly member?: string;
   readonly ledgerKey?: string;
   readonly finality?: string;
+  readonly maxGasPrice?: string;
   readonly fabric?: readonly string[];
   readonly corda?: readonly string[];
   readonly tsa?: readonly string[];
@@ -48,6 +50,7 @@ export async function configureLedgers(
       : { everyMs: parseWholeNumber(intervalSeconds, "--anchor-every", 1, 86_400) * 1000 };
   const finality =
     options.finality === undefined ? {} : { finality: parseWholeNumber(options.finality, "--finality", 0, 1_000_000) };
+  const evmSettings = { ...finality, ...schedule, maxGasPrice: parseMaxGasPrice(options.maxGasPrice) };
   const authorities = (options.tsa ?? []).map((text) => readTimeStampAuthority(text));
   const server = await import("@attestry/server");
   const { cordaLedger, evmLedger, fabricLedger, localLedger, timeStampAuthority } = server;
@@ -58,7 +61,7 @@ export async function configureLedgers(
   const ledgersFromFiles = await Promise.all([
     ...(network === undefined ? [] : [network]).map((folder) =>
       loadLedger(`network ${folder} ${member}`, async () =>
-        createNetworkLedger(server, await loadNetwork(folder, member), { ...finality, ...schedule }),
+        createNetworkLedger(server, await loadNetwork(folder, member), evmSettings),
       ),
     ),
     ...fabric.map((file) =>
@@ -76,9 +79,7 @@ export async function configureLedgers(
     ...(isLocal ? [localLedger({ folder: join(dataDir, "ledger"), ...schedule })] : []),
     ...(account === undefined
       ? []
-      : nodes.map((url, index) =>
-          evmLedger({ url, contract: contracts[index] ?? "", account, ...finality, ...schedule }),
-        )),
+      : nodes.map((url, index) => evmLedger({ url, contract: contracts[index] ?? "", account, ...evmSettings }))),
     ...ledgersFromFiles,
     ...authorities.map((authority) => timeStampAuthority({ ...authority, ...schedule })),
   ];

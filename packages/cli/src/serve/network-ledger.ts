@@ -6,17 +6,19 @@ import type { EvmLedgerSettings, LedgerConfig } from "@attestry/server";
 import { createFailoverLedger } from "./failover-ledger.ts";
 
 /** A member's access to its network, and who signs for that network. */
-interface LoadedNetwork extends Required<Pick<LedgerConfig & EvmLedgerSettings, "readMembers" | "readValidatorSets">> {
+interface LoadedNetwork
+  extends Required<Pick<LedgerConfig & EvmLedgerSettings, "readMembers" | "readMemberNames" | "readValidatorSets">> {
   readonly access: MemberAccess;
 }
 
 /** @throws NOT_FOUND, USAGE if the folder has no such member's keys, UNAVAILABLE_LEDGER if its nodes do not run */
 export async function loadNetwork(folder: string, member: string | undefined): Promise<LoadedNetwork> {
-  const { openMember, readMemberSigners, readValidatorSets } = await import("@attestry/network");
+  const { openMember, readMemberNames, readMemberSigners, readValidatorSets } = await import("@attestry/network");
   const path = resolve(folder);
   return {
     access: await openMember(path, member),
     readMembers: () => readMemberSigners(path),
+    readMemberNames: () => readMemberNames(path),
     readValidatorSets: () => readValidatorSets(path),
   };
 }
@@ -27,10 +29,10 @@ type ServerModule = Pick<typeof import("@attestry/server"), "evmLedger" | "fabri
 
 export function createNetworkLedger(
   server: ServerModule,
-  { access, readMembers, readValidatorSets }: LoadedNetwork,
+  { access, readMembers, ...readers }: LoadedNetwork,
   options: NetworkLedgerOptions,
 ): LedgerConfig {
-  return { ...createLedgerOfKind(server, access, { ...options, readValidatorSets }), readMembers };
+  return { ...createLedgerOfKind(server, access, { ...options, ...readers }), readMembers };
 }
 
 function createLedgerOfKind(server: ServerModule, access: MemberAccess, options: NetworkLedgerOptions): LedgerConfig {

@@ -77,6 +77,7 @@ export function printOfficeChange(change: RulesChange, output: Output): ExitCode
   output.printJson({ register, version, ...(proposal && { proposal: proposalSummary }) });
   if (proposal === undefined)
     output.line(`Done. Version ${version} of the rules of ${sanitize(register)} is in force.`);
+  else if (proposal.ledgerWait !== undefined) output.line(sanitize(`Proposed. ${proposal.ledgerWait.message}`));
   else {
     const missing = proposal.missing.map(({ as }) => as).join(", ");
     output.line(sanitize(`Proposed. Still to approve, by ${proposal.until.slice(0, 10)}: ${missing}.`));

@@ -38,10 +38,12 @@ function describeBasis(
   { notAfter, confirmedBy = [], lateConfirmation }: FileReport,
 ): string {
   const basis = `${signerBasisTexts[signer]}, ${timeBasisTexts[time]}.`.replace(/^./, (first) => first.toUpperCase());
-  if (notAfter?.independent === false && notAfter.source !== "log")
+  if (notAfter?.independent === false && notAfter.source !== "log" && confirmedBy.length === 0)
     return `${basis} Nothing shows that anybody but the agency confirms it.`;
-  const confirmations = confirmedBy.map(({ organizations, since, isTimeOnly }) => {
+  const confirmations = confirmedBy.map(({ organizations, since, isTimeOnly, isOfRecord }) => {
     const names = new Intl.ListFormat("en").format(organizations);
+    if (isOfRecord)
+      return `Also confirmed by ${names}, since ${formatUtcTime(since)}: that the register's ledger has this version of the record.`;
     return isTimeOnly
       ? `The time stamp of ${names} confirms only a time: it existed by ${formatUtcTime(since)}.`
       : `Also confirmed by ${names}, since ${formatUtcTime(since)}: the time, and that the log has one history.`;

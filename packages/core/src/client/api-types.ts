@@ -96,6 +96,10 @@ export interface AnchorTargetSummary {
   readonly finalTime?: string;
   /** What prevents new anchors */
   readonly problem?: string;
+  /** The problem's cause, if it is one of these */
+  readonly problemReason?: "fee-ceiling" | "rate-limit";
+  /** What an anchor at each interval costs in 30 days at today's price, in whole coins such as ETH */
+  readonly monthlyCost?: number;
   /** Present while entries have waited too long for an anchor */
   readonly isOverdue?: boolean;
   /** How long the account can pay for anchors, up to 365 */
@@ -187,6 +191,7 @@ export interface ApplicationState {
   }[];
   /** While the application is pending. Only the parties and the officers get their texts */
   readonly requests?: readonly ApplicationRequest[];
+  readonly ledgerWait?: LedgerWait;
   /** The requests for more are answered, and an official has yet to approve */
   readonly officesTurn?: boolean;
   /** When it is decided again at the latest, ISO 8601 */
@@ -255,6 +260,7 @@ export interface ApplicationSummary {
   }[];
   /** While the application is pending. Only the parties and the officers get their texts */
   readonly requests?: readonly ApplicationRequest[];
+  readonly ledgerWait?: LedgerWait;
   /** The requests for more are answered, and an official has yet to approve */
   readonly officesTurn?: boolean;
   /** When it is decided again at the latest, ISO 8601 */
@@ -375,7 +381,7 @@ export interface Case {
 export interface CheckItem {
   /** The check's name, as in `attestry doctor` and the metrics */
   readonly check: string;
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "lost-entries-seen" | "lost-entries-unrepeated" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-successor" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "feed-working" | "feed-unapproved" | "feed-overdue" | "feed-unreadable" | "feed-alarm" | "feed-differs" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-awaited" | "backup-waived" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "members-awaited" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "lost-entries-seen" | "lost-entries-unrepeated" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "fees-high" | "ledger-rate-limit" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-successor" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "feed-working" | "feed-unapproved" | "feed-overdue" | "feed-unreadable" | "feed-alarm" | "feed-differs" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-awaited" | "backup-waived" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -899,6 +905,7 @@ export interface FeedState {
   /** Settings that are not approved yet. Until then, `settings` apply, if there are any */
   readonly proposed?: {
     readonly settings: FeedSettings;
+    readonly ledgerWait?: LedgerWait;
     /** The change of the register's rules; absent if it has lapsed. For cases, the settings' hash */
     readonly proposal?: string;
   };
@@ -1155,6 +1162,17 @@ export interface LastNumberQuestion {
   /** The number that would be given out now */
   readonly next: string;
   readonly isAnswered: boolean;
+}
+
+/** The members of a register's ledger that have yet to approve its rules and officers */
+export interface LedgerWait {
+  readonly members: readonly string[];
+  /** How many of them must approve */
+  readonly needed: number;
+  /** What each of them runs */
+  readonly command: string;
+  /** All of that as a sentence, in English */
+  readonly message: string;
 }
 
 /** A record that links to another */
@@ -1962,6 +1980,7 @@ export interface RulesProposal {
   readonly missing: readonly {
     readonly as: string;
   }[];
+  readonly ledgerWait?: LedgerWait;
   /** ISO 8601 */
   readonly proposedAt: string;
   /** ISO 8601 */
@@ -2238,6 +2257,12 @@ export interface TrustOmission {
 export interface TrustSources {
   /** Entries of a trust file, one for each known set of a ledger's validators or members */
   readonly ledgers: readonly Readonly<Record<string, unknown>>[];
+  /** The contracts of the registers that are on a ledger */
+  readonly registers?: readonly {
+    readonly register: string;
+    readonly chainId: number;
+    readonly contract: string;
+  }[];
   readonly timeStampRoots: readonly string[];
   /** The organizations other than the agency */
   readonly runBy: readonly {

@@ -44,6 +44,7 @@ export type {
   JudgeResult,
   JudgeResult as PdfAnswer,
   JudgeResult as Answer,
+  LedgerAnswer,
   Obstacle,
   PaperAddress,
   StatementQuery,

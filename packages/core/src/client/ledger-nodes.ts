@@ -19,6 +19,16 @@ export interface LedgerNode {
   chainId(): Promise<number>;
   /** 32 bytes; undefined when the node has no such block. @throws UNAVAILABLE_LEDGER */
   blockHash(number: number): Promise<Uint8Array | undefined>;
+  /**
+   * Words (32 bytes each) of a contract's storage in the node's newest block, and that block's time in seconds since 1970.
+   * Without this method, the node is not asked whether an extract is current.
+   * @param contract 0x and 40 hexadecimal digits
+   * @throws UNAVAILABLE_LEDGER
+   */
+  readStorage?(
+    contract: string,
+    slots: readonly Uint8Array[],
+  ): Promise<{ readonly time: number; readonly words: readonly Uint8Array[] }>;
 }
 
 export interface LedgerQueryResult {

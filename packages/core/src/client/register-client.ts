@@ -285,7 +285,9 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       if (response.proposal === undefined) return response.registers;
       const offices = response.proposal.missing.map(({ as }) => as).join(", ");
       const command = `attestry register rules ${register} --approve ${response.proposal.id.slice(0, 8)} --key KEY.pem`;
-      const message = `The appointment waits for the approval of ${offices}. Each approves it with: ${command}`;
+      const message =
+        response.proposal.ledgerWait?.message ??
+        `The appointment waits for the approval of ${offices}. Each approves it with: ${command}`;
       throw new AttestryError("POLICY_FORBIDDEN", message, { data: { proposal: response.proposal.id } });
     },
     news: (register, query = {}) => getList(send, registerPath(register, `/news?${toSearchParams(query)}`), "news"),

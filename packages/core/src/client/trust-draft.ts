@@ -9,6 +9,7 @@ import { derivePredecessorKeys } from "../log-keys/predecessor-keys.ts";
 import { parseVerifierKey } from "../note/vkey.ts";
 import { checkOperatorStatement } from "../statement/operator-statement.ts";
 import { encodeAddresses, isNotaryAddress, splitAddresses } from "../trust/notary-addresses.ts";
+import { registerEntryName } from "../trust/register-entry-name.ts";
 import { encodeAdditions, splitRegisters } from "../trust/trust-additions.ts";
 import type { NotaryStatus, TrustSources } from "./index.ts";
 
@@ -32,7 +33,14 @@ export interface TrustChoices {
 /** @throws VERIFY_UNTRUSTED if the log did not sign the notary's operator statement; MALFORMED_TRUST_FILE */
 export async function draftTrustFile(
   status: NotaryStatus,
-  { ledgers: sourceLedgers, timeStampRoots, runBy, address, predecessors = [] }: TrustSources,
+  {
+    ledgers: sourceLedgers,
+    timeStampRoots,
+    runBy,
+    address,
+    predecessors = [],
+    registers: contracts = [],
+  }: TrustSources,
   { witnessFields = witnessFieldsOf(status), ledgers: chosenLedgers = [], ...choices }: TrustChoices = {},
 ): Promise<TrustJson> {
   const { registers: earlierEntries, addresses: earlierAddresses } = splitAddresses(choices.registers);
@@ -53,8 +61,14 @@ export async function draftTrustFile(
     if (!ledgers.some((entry) => isEntryOfSameLedger(entry, identifiers))) ledgers.push(identifiers);
   const namesOthers = [[witnessFields["witnesses"] ?? []].flat(), ledgers, timeStampRoots, runBy].flat().length > 0;
   const additions = { runBy, ledgers: withoutRepeats([...(earlier.additions?.ledgers ?? []), ...signerLists]) };
+  // A contract takes its validators from its chain's entries. Today's come last, after those that a register has left.
+  const contractEntries = contracts.map(({ register, ...address }) => ({
+    kind: "evm",
+    name: registerEntryName(register),
+    ...address,
+  }));
   const registers = [
-    ...earlier.registers,
+    ...withoutRepeats([...earlier.registers, ...contractEntries].reverse()).reverse(),
     ...(namesOthers ? [encodeAdditions(additions)] : []),
     ...(addresses.length > 0 ? [encodeAddresses(addresses)] : []),
   ];

@@ -18,6 +18,8 @@ export interface Evidence {
   readonly checkpointAfter?: Uint8Array;
   /** For an extract from a register: the record's history (docs/format/register.md). */
   readonly history?: Uint8Array;
+  /** Beside `history`, on a Clique chain: the headers by which the other validators agreed to its ledger's block. */
+  readonly ledgerHeaders?: readonly Uint8Array[] | undefined;
   /** For a recording: hardware evidence of the code that had the key (`encodeEvidenceBundle`). */
   readonly hardware?: Uint8Array;
   /**
@@ -53,6 +55,7 @@ export function encodeEvidence(evidence: Evidence): CborMap {
     );
   if (evidence.checkpointAfter !== undefined) unprotected.set(headerLabels.checkpointAfter, evidence.checkpointAfter);
   if (evidence.history !== undefined) unprotected.set(headerLabels.history, evidence.history);
+  if (evidence.ledgerHeaders?.length) unprotected.set(headerLabels.ledgerHeaders, [...evidence.ledgerHeaders]);
   if (evidence.hardware !== undefined) unprotected.set(headerLabels.hardware, evidence.hardware);
   if (evidence.collateral !== undefined) unprotected.set(headerLabels.collateral, evidence.collateral);
   if (evidence.renewals?.length) unprotected.set(headerLabels.renewals, [...evidence.renewals]);
@@ -85,9 +88,11 @@ export function parseEvidence(unprotected: CborMap): Evidence {
     if (evidence.checkpointAfter.length > maxNoteLength)
       throw new AttestryError(code, `The quoted checkpoint's note has at most ${maxNoteLength} bytes.`);
   }
-  const renewals = unprotected.get(headerLabels.renewals);
-  if (renewals !== undefined)
-    evidence.renewals = asArray(renewals, "The renewals", code).map((renewal) => asBytes(renewal, "A renewal", code));
+  for (const name of ["renewals", "ledgerHeaders"] as const) {
+    const list = unprotected.get(headerLabels[name]);
+    if (list !== undefined)
+      evidence[name] = asArray(list, `The ${name}`, code).map((item) => asBytes(item, `One of the ${name}`, code));
+  }
   const status = unprotected.get(headerLabels.status);
   if (status !== undefined) evidence.status = asBytes(status, "The status proof", code);
   const operator = unprotected.get(headerLabels.operator);

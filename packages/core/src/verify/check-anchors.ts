@@ -105,7 +105,7 @@ function describeMissingTrust(ledger: TrustedLedger, { ledgers }: Trust): string
   return `The anchor is consistent; to trust it, a trust file must name ${neededTrust}.${isListed ? "" : describeLedgers(ledgers)}`;
 }
 
-function independenceOfAnchor(
+export function independenceOfAnchor(
   { ledger, finality, signerIds = [] }: AnchorFinding,
   trust: Trust,
 ): ReturnType<typeof independenceOf> {

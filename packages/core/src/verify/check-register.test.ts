@@ -1,11 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testLedger } from "../../test-kit/ledger.ts";
+import { draftedTrust, draftText } from "../../test-kit/drafted-trust.ts";
+import { addressOf, testLedger, validatorKey, withCliqueBlocks } from "../../test-kit/ledger.ts";
 import { testLog, testSigner } from "../../test-kit/log.ts";
 import { recording } from "../../test-kit/register-recording.ts";
 import { ruleFileFor, rulesFor, Stage } from "../../test-kit/register-stage.ts";
 import { digest, nameOf, withMap } from "../../test-kit/status.ts";
+import { anchorStorageSlot } from "../anchor/evm/check-evm-anchor.ts";
+import { judgeContent } from "../client/judge/judge-content.ts";
+import type { JudgedContent } from "../client/judge/judge-types.ts";
+import type { LedgerNode } from "../client/ledger-nodes.ts";
 import {
+  AttestryError,
+  checkAnchor,
   encodeEvmAnchor,
   encodeHex,
   encodeProofFile,
@@ -51,13 +58,17 @@ async function scene(address?: LedgerAddress, isSold = address !== undefined) {
   const history: History = { keys: [], rules, steps: proven, values: [] };
   const extract = { register: "land", record: "T1", version: steps.length, step: sha256(steps.at(-1) ?? step) };
   const index = await add(keeper, { subject, extract });
-  async function report(changed: Partial<History> | undefined, more: Partial<Trust> = {}): Promise<Report> {
+  function proofOf(changed: Partial<History> | undefined, ledgerHeaders?: readonly Uint8Array[]): Promise<Uint8Array> {
     const evidence = {
+      ledgerHeaders,
       coseKey: keeper.publicKey,
       ...(changed && { history: encodeHistory({ ...history, ...changed }) }),
     };
+    return log.proof(index, { evidence });
+  }
+  async function report(changed: Partial<History> | undefined, more: Partial<Trust> = {}): Promise<Report> {
     const trust = { ...log.trust, logs: [...log.trust.logs, ...other.trust.logs], ...more };
-    return verify({ proof: await log.proof(index, { evidence }), digest, trust });
+    return verify({ proof: await proofOf(changed), digest, trust });
   }
   /** What the ledger must hold. */
   async function checkpointOf(): Promise<ExpectedLedgerVersion["checkpoint"]> {
@@ -68,7 +79,7 @@ async function scene(address?: LedgerAddress, isSold = address !== undefined) {
     });
     return (ledger as ExpectedLedgerVersion).checkpoint;
   }
-  return { log, other, add, step, ofStep, proof, checkpointOf, report };
+  return { proofOf, log, other, add, step, ofStep, proof, checkpointOf, report };
 }
 
 test("an extract needs its history, and each step proven in the same log", async () => {
@@ -127,7 +138,111 @@ test("a record on a ledger needs the proof of that ledger, and of no other", asy
     if (verdict !== "verified") continue;
     assert.equal((await report({})).verdict, "incomplete");
     const detailOf = ({ checks }: Report): string => checks.find(({ name }) => name === "register")?.detail ?? "";
-    assert.match(detailOf(await report(anchored)), /In force on a ledger/);
+    assert.match(detailOf(await report(anchored)), /Nobody whom you trust vouches for that block/);
     assert.match(detailOf(await report(anchored, { registers: [ledger.trusted] })), /In force on the ledger test/);
   }
+});
+
+/** A title on a Clique chain of four validators, of which the first is the agency's own. */
+async function titleScene(signers: readonly number[], isSold = true) {
+  const ledger = testLedger();
+  const { chainId } = ledger.trusted;
+  const contract = encodeHex(ledger.trusted.contract);
+  const { log, checkpointOf, proofOf } = await scene({ chainId, contract }, isSold);
+  const checkpoint = await checkpointOf();
+  const { laterHeaders, ...anchor } = withCliqueBlocks(
+    await ledger.anchor(checkpoint, time),
+    signers.map(validatorKey),
+  );
+  const validators = [0, 1, 2, 3].map((number) => `0x${encodeHex(addressOf(validatorKey(number)))}`);
+  const sources = {
+    ledgers: [{ kind: "evm", name: "chain 1337", chainId, contract: `0x${"11".repeat(20)}`, validators }],
+    runBy: ["court", "health", "police"].map((organization, at) => ({
+      organization,
+      signers: validators.slice(at + 1, at + 2),
+    })),
+    registers: [{ register: "land", chainId, contract: `0x${contract}` }],
+  };
+  const proof = await proofOf({ ledger: encodeEvmAnchor(anchor) }, laterHeaders);
+  const { blockHash } = await checkAnchor(encodeEvmAnchor(anchor), checkpoint, []);
+  /** @param newestVersion of the record in the contract */
+  function nodeWith(newestVersion: number, changes: Partial<LedgerNode> = {}, asOf = time): LedgerNode {
+    const storedSlots = [checkpoint.size, checkpoint.size + 1]
+      .filter((version) => version <= newestVersion)
+      .map((version) => encodeHex(anchorStorageSlot(subject, version)));
+    const wordAt = (slot: Uint8Array) =>
+      storedSlots.includes(encodeHex(slot)) ? checkpoint.rootHash : new Uint8Array(32);
+    const readStorage = async (_contract: string, slots: readonly Uint8Array[]) => ({
+      time: asOf,
+      words: slots.map(wordAt),
+    });
+    return {
+      host: "node.example",
+      chainId: async () => chainId,
+      blockHash: async () => blockHash,
+      readStorage,
+      ...changes,
+    };
+  }
+  const judge = (trust: Trust, ledgers: LedgerNode[]): Promise<JudgedContent> =>
+    judgeContent({ digest, proof }, { trust, ledgers, now: time + 60, pins: { list: () => [], add() {} } });
+  return { log, sources, proof, version: checkpoint.size, nodeWith, judge };
+}
+
+test("the published trust file makes the other members confirm a title, if most validators signed", async () => {
+  const confirm = async (signers: number[], change: object = {}) => {
+    const { log, sources, proof } = await titleScene(signers);
+    const report = await verify({ proof, digest, trust: await draftedTrust({ ...sources, ...change }, {}, log) });
+    assert.equal(report.verdict, "verified");
+    assert.equal(report.notAfter?.source, "log", "the record's block says nothing of the extract's time");
+    return {
+      confirmedBy: report.confirmedBy,
+      ledger: report.checks.find(({ name }) => name === "register")?.facts?.["ledger"],
+    };
+  };
+  assert.deepEqual(await confirm([0, 1, 2]), {
+    confirmedBy: [{ organizations: ["court", "health"], since: time + 20, isOfRecord: true }],
+    ledger: "chain 1337",
+  });
+  const nobody = { confirmedBy: undefined, ledger: undefined };
+  assert.deepEqual(await confirm([1]), nobody, "as with an extract of version 0.4.0");
+  assert.deepEqual(await confirm([1, 7, 8]), nobody, "the validators have changed");
+  assert.deepEqual(await confirm([0, 1, 2], { registers: [] }), nobody);
+  assert.deepEqual(await confirm([0, 1, 2], { runBy: [] }), { confirmedBy: undefined, ledger: "chain 1337" });
+});
+
+test("without the notary, a node tells whether a title is current", async () => {
+  const { log, sources, version, nodeWith, judge } = await titleScene([0, 1, 2]);
+  const trust = await draftedTrust(sources, {}, log);
+  const ask = async (...nodes: LedgerNode[]): Promise<string> => {
+    const { verdict, standing } = await judge(trust, nodes);
+    return `${verdict} ${Object.values(standing).join(" ")}`;
+  };
+  const fail = () => Promise.reject(new AttestryError("UNAVAILABLE_LEDGER"));
+  assert.equal(await ask(nodeWith(version)), "verified in_force");
+  assert.equal(await ask(nodeWith(version + 1)), "superseded ended replaced");
+  assert.equal(await ask(nodeWith(version), nodeWith(version + 1)), "superseded ended replaced");
+  assert.equal(await ask(nodeWith(version, {}, time - 90_000)), "verified unknown stale");
+  assert.equal(await ask(nodeWith(version - 1)), "verified unknown not_asked");
+  assert.equal(await ask(nodeWith(version, { readStorage: fail })), "verified unknown not_asked");
+  assert.equal(await ask(nodeWith(version, { chainId: async () => 1 })), "verified unknown not_asked");
+  assert.equal(
+    await ask(nodeWith(version, { blockHash: async () => new Uint8Array(32) })),
+    "untrusted unknown unproven",
+  );
+});
+
+test("a contract that the register has left, or that nothing names, does not make a title current", async () => {
+  const { log, sources, version, nodeWith, judge } = await titleScene([0, 1, 2]);
+  const { registers } = JSON.parse(await draftText(sources, {}, log));
+  const moved = { ...sources, registers: [{ register: "land", chainId: 1337, contract: `0x${"22".repeat(20)}` }] };
+  const afterMove = await judge(await draftedTrust(moved, { registers }, log), [nodeWith(version)]);
+  assert.equal(afterMove.standing.state, "unknown");
+  assert.deepEqual(afterMove.report?.confirmedBy?.[0]?.organizations, ["court", "health"]);
+
+  const imported = await titleScene([0, 1, 2], false);
+  const stateWith = async (trust: Trust) =>
+    (await imported.judge(trust, [imported.nodeWith(imported.version)])).standing.state;
+  assert.equal(await stateWith(imported.log.trust), "unknown");
+  assert.equal(await stateWith(await draftedTrust(imported.sources, {}, imported.log)), "in_force");
 });

@@ -2,29 +2,21 @@
  * Checks an extract from a register: is every step since the first registration in the log, and did it obey the rules
  * in force at the time?
  */
-import {
-  checkAnchor,
-  describeLedger,
-  describeNeededTrust,
-  describePosition,
-  laterAnchorKind,
-  ledgerFacts,
-  positionFacts,
-} from "../anchor/anchor.ts";
-import type { TrustedLedger } from "../anchor/trusted-ledger.ts";
 import { equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import type { Erasure } from "../register/erasure.ts";
-import { checkHistory, type ExpectedLedgerVersion, type ProveEntry } from "../register/extract-history.ts";
+import { checkHistory, type ProveEntry } from "../register/extract-history.ts";
 import { isDay } from "../register/field-rules.ts";
 import { isExpiredOn } from "../register/record-validity.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { PaperRecord } from "../statement/standing-marks.ts";
+import type { Trust } from "../trust/trust-file.ts";
 import { unsupportedError } from "../unknown-feature.ts";
 import type { EntryVerification } from "./check-later-statements.ts";
+import { checkRecordOnLedger } from "./check-record-on-ledger.ts";
 import { unknownFinding } from "./check-tree.ts";
 import { type CheckFinding, formatIsoTime, runCheck } from "./run-check.ts";
-import type { Check } from "./verify-report.ts";
+import type { Check, Confirmation } from "./verify-report.ts";
 
 /** The `trust` text of this check, which says what its result relies on. */
 const rulesTrustText = "the register's rules and the parties' signatures";
@@ -46,21 +38,26 @@ function describeState(state: string, lastDay: string | undefined, issuedAt: num
   return isExpiredOn(lastDay, earliestLocalDay) ? `expired after ${lastDay}` : `${state} until the end of ${lastDay}`;
 }
 
-/**
- * @param verifyEntry verifies the proof of one step's log entry
- * @param ledgers the ledgers that are trusted for registers
- */
+export interface RegisterFinding {
+  readonly checks: Check[];
+  readonly record?: PaperRecord | undefined;
+  /** The other organizations that signed for the record on its ledger. */
+  readonly confirmation?: Confirmation | undefined;
+}
+
+/** @param verifyEntry verifies the proof of one step's log entry */
 export async function checkRegister(
   proof: ProofFile,
   origin: string | undefined,
   verifyEntry: (proof: ProofFile) => Promise<EntryVerification>,
-  ledgers: readonly TrustedLedger[] = [],
-): Promise<{ readonly checks: Check[]; readonly record?: PaperRecord | undefined }> {
+  trust: Trust,
+): Promise<RegisterFinding> {
   const { statement, evidence } = proof;
   const { extract, issuer } = statement;
   if (extract === undefined) return { checks: [] };
   let shownRecord: PaperRecord | undefined;
-  const { history } = evidence;
+  let confirmation: Confirmation | undefined;
+  const { history, ledgerHeaders } = evidence;
   const prove: ProveEntry = async (bytes, digest) => {
     const entry = parseProofFile(bytes);
     const verification = await verifyEntry(entry);
@@ -93,7 +90,11 @@ export async function checkRegister(
         lastDay,
         force,
       } = await checkHistory(history, extract, issuer, prove);
-      const ledgerFinding = ledger === undefined ? undefined : await checkLedger(ledger, ledgers);
+      if (ledger !== undefined && ledger.proof === undefined)
+        throw new IncompleteProofError("the proof of its ledger did not come along. Get a new extract.");
+      const ledgerFinding =
+        ledger?.proof && (await checkRecordOnLedger({ ...ledger, proof: ledger.proof }, ledgerHeaders, trust));
+      confirmation = ledgerFinding?.confirmation;
       shownRecord = { ...force, ...(lastDay && isDay(lastDay) && { lastDay }) };
       const holders = record.holders.map(({ party, share }) => `${share.join("/")} ${nameOf(party) ?? party}`);
       const { register, number, version } = record;
@@ -121,42 +122,5 @@ export async function checkRegister(
     }
   };
   const checks = [await runCheck("register", engineTrustText, check)];
-  return { checks, record: shownRecord };
-}
-
-/**
- * Checks that the ledger holds the version of the record that the history produces.
- * @throws VERIFY_ANCHOR_*, VERIFY_REGISTER
- */
-async function checkLedger(
-  { address, checkpoint, proof }: ExpectedLedgerVersion,
-  ledgers: readonly TrustedLedger[],
-): Promise<CheckFinding> {
-  if (proof === undefined)
-    throw new IncompleteProofError("the proof of its ledger did not come along. Get a new extract.");
-  const laterKind = laterAnchorKind(proof);
-  if (laterKind !== undefined)
-    throw unsupportedError({ format: "history", reason: `Its ledger's proof is of the kind "${laterKind}".` });
-  const finding = await checkAnchor(proof, checkpoint, ledgers);
-  const { ledger, finality, time } = finding;
-  const ledgerIdentity = ledgerFacts(ledger);
-  const facts = { ...ledgerIdentity, ...positionFacts(finding) };
-  if (
-    address !== undefined &&
-    (ledgerIdentity["chainId"] !== address.chainId || ledgerIdentity["contract"] !== `0x${address.contract}`)
-  )
-    throw new AttestryError("VERIFY_REGISTER", "The extract's proof is of another ledger than the register is on.");
-  const location = `${describeLedger(ledger)}, ${describePosition(finding)} of ${formatIsoTime(time)}`;
-  if (finality !== "unproven")
-    return {
-      detail: `In force on the ledger ${ledger.name}: ${location}.`,
-      trust: `the ledger ${ledger.name}, named by ${ledger.basis}`,
-      facts,
-    };
-  const requirement = `a trust file must name it under "registers", with ${describeNeededTrust(ledger, true)}`;
-  return {
-    detail: `In force on a ledger: ${location}.`,
-    trust: `the ledger's proof holds together, and ${requirement}`,
-    facts,
-  };
+  return { checks, record: shownRecord, confirmation };
 }

@@ -94,6 +94,8 @@ export interface Confirmation {
   readonly since: number;
   /** Set for time stamp authorities. A witness or a ledger also confirms that the log has one history. */
   readonly isTimeOnly?: true;
+  /** Set if they confirm that the register's ledger has an extract's record. That says nothing of the extract's own time. */
+  readonly isOfRecord?: true;
 }
 
 /** The claimed time beside the first independent one. Both are whole seconds since 1970. */
@@ -193,7 +195,7 @@ export interface Report {
   readonly registeredAt?: number;
   /** Upper bound: the earliest time by which a trusted source, if possible an independent one, confirms the entry. */
   readonly notAfter?: TimeBound;
-  /** Who else confirms the entry, the earliest first. Absent unless the trust file names one of them as another's. */
+  /** Who else confirms the entry, the earliest first; then who confirms its record. Absent unless the trust file names one of them as another's. */
   readonly confirmedBy?: readonly Confirmation[];
   /** Set if the first independent time is more than a day after the claimed one. It does not change the verdict. */
   readonly lateConfirmation?: LateConfirmation;

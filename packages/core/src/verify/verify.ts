@@ -5,7 +5,6 @@ import { fallbackIf } from "../fallback.ts";
 import { followKeys, propagateKeyThefts, readProofKeys } from "../log-keys/follow-keys.ts";
 import { leafHash } from "../merkle/hash.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
-import type { PaperRecord } from "../statement/standing-marks.ts";
 import type { Trust } from "../trust/trust-file.ts";
 import { isUnsupported } from "../unknown-feature.ts";
 import { checkAuthority, resolveOperators, withNotaryKeysAsRevokers } from "./check-authority.ts";
@@ -13,6 +12,7 @@ import { checkContent, checkOriginalSegments } from "./check-content.ts";
 import { checkIssuerSignature, runIssuerCheck } from "./check-issuer.ts";
 import { checkLaterStatements, type EntryVerification } from "./check-later-statements.ts";
 import { checkNotBefore } from "./check-not-before.ts";
+import type { RegisterFinding } from "./check-register.ts";
 import { type SourceResult, toSourceCheck } from "./check-source.ts";
 import { checkTime, earliestLogTime, earliestTime } from "./check-time.ts";
 import { checkTree, unknownFinding } from "./check-tree.ts";
@@ -140,10 +140,14 @@ async function buildReport(
   } = await checkLaterStatements(target, candidates, verifyOther);
   const laterStatements = [...ownLater, ...(source?.report.later ?? [])];
   // Checks that few proofs need are imported on demand, here and below.
-  const { checks: registerChecks, record: shownRecord }: { checks: Check[]; record?: PaperRecord | undefined } =
-    proof.statement.extract === undefined || (options.isOfEntry && proof.evidence.history === undefined)
-      ? { checks: [] }
-      : await (await import("./check-register.ts")).checkRegister(proof, tree?.origin, verifyOther, trust.registers);
+  const {
+    checks: registerChecks,
+    record: shownRecord,
+    confirmation,
+  }: RegisterFinding = proof.statement.extract === undefined ||
+  (options.isOfEntry && proof.evidence.history === undefined)
+    ? { checks: [] }
+    : await (await import("./check-register.ts")).checkRegister(proof, tree?.origin, verifyOther, trust);
   const statusProofs = { embeddedProof: proof.evidence.status, fetchedProof: options.status };
   const statusFinding =
     laterStatements.length > 0 ||
@@ -176,6 +180,7 @@ async function buildReport(
   const verdict = withStrike(checkedVerdict, issuedBy?.voidedBy !== undefined || record?.force === "void");
   return {
     ...buildReportDetails(proof, findings),
+    ...(confirmation && { confirmedBy: [...findings.confirmations, confirmation] }),
     verdict,
     summary: summarizeVerdict(verdict, findBlockingCheck({ verdict, checks }) ?? checks.at(-1), {
       checks,

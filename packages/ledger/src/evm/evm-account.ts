@@ -10,7 +10,11 @@ import { checkPrivate, writeAtomically } from "@attestry/files";
 import { type PrivateKeyAccount, privateKeyToAccount } from "viem/accounts";
 
 /** Signs transactions; exposes its `address`, but not its key. */
-export type EvmAccount = PrivateKeyAccount;
+export type EvmAccount = PrivateKeyAccount & {
+  /** The most that it pays for a unit of gas, if not the default. `withMaxGasPrice` sets it. */
+  readonly maxGasPriceWei?: bigint | undefined;
+  readonly onFeeWait?: ((reason: AttestryError) => void) | undefined;
+};
 
 /**
  * @param key 32 bytes.

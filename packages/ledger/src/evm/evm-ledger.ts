@@ -9,11 +9,14 @@ import type {
   ProvenAnchor,
   Submission,
 } from "../ledger.ts";
+import { readAnchorGas } from "./anchor-gas.ts";
 import { type NewestAnchor, readAnchorPosition, readBlockPosition, readNewestAnchor } from "./anchor-position.ts";
 import { createAnchorProver } from "./anchor-prover.ts";
 import { readContract } from "./anchors-contract.ts";
 import { type ConnectOptions, checkChain, connect } from "./connect-contract.ts";
 import type { EvmAccount } from "./evm-account.ts";
+import { readBaseFee } from "./fee.ts";
+import { feeCeilingOf, priceTooHighError } from "./fee-ceiling.ts";
 import { createProgressReader, type EvmConnection, type Finality, findFinality } from "./finality.ts";
 import { addLaterHeaders } from "./later-headers.ts";
 import { callRpc, quantitySchema } from "./rpc-results.ts";
@@ -45,6 +48,7 @@ export function createEvmLedger(options: EvmLedgerOptions): Ledger {
   const prover = createAnchorProver(name);
   const readProgress = createProgressReader();
   let cachedConnection: EvmConnection | undefined;
+  let anchorGas: bigint | undefined;
   const getConnection = async (): Promise<EvmConnection> => {
     if (cachedConnection === undefined) {
       const contractRef = await connect(options);
@@ -71,26 +75,35 @@ export function createEvmLedger(options: EvmLedgerOptions): Ledger {
     },
     collectProof: async (target: AnchorTarget, position: BlockPosition): Promise<ProvenAnchor> => {
       const connection = await getConnection();
-      // Only for a log's anchors: in a register's history, verifiers up to 0.3.0 refuse an anchor of a new kind.
+      // A register's history keeps them apart, since verifiers up to 0.3.0 refuse an anchor of a new kind there.
       return addLaterHeaders(connection, await prover.collect(connection, target, position));
     },
     readProgress: async (): Promise<string> => readProgress(cachedConnection ?? (await getConnection())),
     readNewest: async (origin: string): Promise<NewestAnchor | undefined> =>
       readNewestAnchor(await getConnection(), origin),
-    health: async (): Promise<LedgerHealth> => readHealth(await getConnection(), account),
+    health: async (): Promise<LedgerHealth> => {
+      const connection = await getConnection();
+      anchorGas ??= await readAnchorGas(connection.rpc);
+      return readHealth(connection, account, anchorGas);
+    },
   };
 }
 
-async function readHealth(connection: EvmConnection, account: EvmAccount): Promise<LedgerHealth> {
+async function readHealth(connection: EvmConnection, account: EvmAccount, anchorGas: bigint): Promise<LedgerHealth> {
   const { rpc, chainId } = connection;
   await checkChain(rpc, chainId);
   const newestBlock = await readBlockPosition(rpc, "latest");
   const balance = await callRpc(rpc, quantitySchema, "eth_getBalance", account.address, "latest");
   const writers = await readContract(connection, "getWriters", []);
   const gasPrice = await callRpc(rpc, quantitySchema, "eth_gasPrice");
+  const ceiling = feeCeilingOf(account);
+  const minimumPrice = gasPrice > ceiling ? ((await readBaseFee(rpc)) ?? gasPrice) : gasPrice;
+  const isAboveCeiling = minimumPrice > ceiling;
+  const paidPrice = gasPrice > ceiling ? ceiling : gasPrice;
   const problems = [
+    ...(isAboveCeiling ? [priceTooHighError(minimumPrice, ceiling).message] : []),
     ...(writers.includes(account.address) ? [] : [`The account ${account.address} is not a writer of the contract.`]),
-    ...(balance >= gasPrice * maxAnchorGas
+    ...(balance >= paidPrice * maxAnchorGas
       ? []
       : [`The account ${account.address} does not have enough funds for an anchor.`]),
   ];
@@ -100,7 +113,9 @@ async function readHealth(connection: EvmConnection, account: EvmAccount): Promi
     block: newestBlock.block,
     time: newestBlock.time,
     problems,
-    ...(gasPrice > 0n && { fundedAnchors: Number(balance / (gasPrice * maxAnchorGas)) }),
+    ...(isAboveCeiling && { reason: "fee-ceiling" }),
+    anchorCost: Number(paidPrice * anchorGas) / 1e18,
+    ...(paidPrice > 0n && { fundedAnchors: Number(balance / (paidPrice * maxAnchorGas)) }),
   };
 }
 

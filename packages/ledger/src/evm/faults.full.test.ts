@@ -319,8 +319,8 @@ test("a transaction below the base fee is sent again with a higher fee and the s
   const first = await firstWaiting(setting);
   const nonce = await nonceOf(chain, account.address);
   for (let block = 0; block < 2; block++) {
-    // 100 gwei: more than the transaction offers.
-    await chain.control("anvil_setNextBlockBaseFeePerGas", "0x174876e800");
+    // 20 gwei: more than the transaction offers, and less than the ceiling.
+    await chain.control("anvil_setNextBlockBaseFeePerGas", "0x4a817c800");
     await chain.mine();
   }
   const [second] = await eventually(
@@ -328,7 +328,7 @@ test("a transaction below the base fee is sent again with a higher fee and the s
     (pool) => pool.length === 1 && pool[0]?.hash !== first.hash,
   );
   assert.equal(second?.nonce, first.nonce);
-  assert.ok(BigInt(second?.maxFeePerGas ?? 0) > 100_000_000_000n);
+  assert.ok(BigInt(second?.maxFeePerGas ?? 0) > 20_000_000_000n);
   await chain.mine();
   await notary.reaches(5, "final");
   assert.equal(await nonceOf(chain, account.address), nonce + 1);

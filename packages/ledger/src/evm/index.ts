@@ -28,6 +28,7 @@ export type { Role } from "./contract-errors.ts";
 export { type Deployment, type DeployOptions, deployContract } from "./deploy-contract.ts";
 export { createAccount, createAccountFile, type EvmAccount, openAccountFile } from "./evm-account.ts";
 export { createEvmLedger, type EvmLedgerOptions } from "./evm-ledger.ts";
+export { withMaxGasPrice } from "./fee-ceiling.ts";
 export type { Finality } from "./finality.ts";
 export { contractInFirstBlock } from "./genesis-contract.ts";
 export { deployRegister, type EvmRegisterOptions, openRegisterLedger } from "./register/evm-register.ts";

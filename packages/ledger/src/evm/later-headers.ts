@@ -1,6 +1,14 @@
 /** Under Clique one validator signs a block. So an anchor also gets the blocks by which the others agreed to it. */
-import { AttestryError, checkAnchor, type EvmAnchor, encodeEvmAnchor, parseEvmAnchor } from "@attestry/core";
+import {
+  AttestryError,
+  checkAnchor,
+  type EvmAnchor,
+  encodeEvmAnchor,
+  equalBytes,
+  parseEvmAnchor,
+} from "@attestry/core";
 import { isCliqueHeader, maxLaterHeaders, parseHeader, readSignatures } from "@attestry/core/internal/evm";
+import { keccak256 } from "viem";
 import type { ProvenAnchor } from "../ledger.ts";
 import { readBlockHeader } from "./block-header.ts";
 import { type EvmConnection, readFinalBlock } from "./finality.ts";
@@ -19,6 +27,25 @@ export async function addLaterHeaders(
   const readHeader = async (block: number): Promise<Uint8Array | undefined> =>
     block > newestBlock ? undefined : (await readBlockHeader(rpc, block)).header;
   return { proof: await withLaterHeaders(anchor, readHeader, finality === "finalized" ? 0 : finality), place };
+}
+
+/**
+ * For a record's proof, which nobody waits for: the headers that follow its block by now. Empty on other chains.
+ * @throws UNAVAILABLE_LEDGER
+ */
+export async function readFollowingHeaders({ rpc, finality }: EvmConnection, proof: Uint8Array): Promise<Uint8Array[]> {
+  let { header: parent } = parseEvmAnchor(proof);
+  const firstHeader = parseHeader(parent);
+  if (finality === 0 || !isCliqueHeader(firstHeader)) return [];
+  const lastBlock = Math.min((await readFinalBlock(rpc, 0)) ?? 0, firstHeader.number + maxLaterHeaders);
+  const headers: Uint8Array[] = [];
+  for (let block = firstHeader.number + 1; block <= lastBlock; block++) {
+    const { header } = await readBlockHeader(rpc, block);
+    if (!equalBytes(parseHeader(header).parentHash, keccak256(parent, "bytes"))) break; // the chain's end was replaced
+    headers.push(header);
+    parent = header;
+  }
+  return headers;
 }
 
 /**

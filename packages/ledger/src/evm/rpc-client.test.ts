@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import { readEventPages } from "./event-pages.ts";
-import { parseRpcResponse, type Rpc } from "./rpc-client.ts";
+import { createRpcClient, parseRpcResponse, type Rpc } from "./rpc-client.ts";
 import type { SentTransaction } from "./send-transaction.ts";
 import { readReceipt } from "./transact.ts";
 
@@ -39,4 +42,25 @@ test("a malformed result is the node's fault, and never an empty one", async () 
     code: "UNAVAILABLE_LEDGER",
     message: /logs\[0\]\.topics: it is missing/,
   });
+});
+
+test("a rate limit is named as one, in each of its forms, and never passes for the node's judgment", async (t) => {
+  let answer = { status: 200, body: "" };
+  const server = createServer((_request, response) => response.writeHead(answer.status).end(answer.body));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  t.after(() => server.close().closeAllConnections());
+  const rpc = createRpcClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const errorOf = (error: object) => ({ status: 200, body: JSON.stringify({ error }) });
+  for (answer of [
+    { status: 429, body: "slow down" },
+    errorOf({ code: 429, message: "over capacity" }),
+    errorOf({ code: -32005, message: "daily request count exceeded, request rate limited" }),
+    errorOf({ code: -32007, message: "100/second request limit reached" }),
+  ])
+    await assert.rejects(rpc.ask("eth_call", []), { code: "UNAVAILABLE_LEDGER", message: /its rate limit is reached/ });
+  for (answer of [
+    errorOf({ code: -32005, message: "query returned more than 10000 results" }),
+    errorOf({ code: 3, message: "execution reverted: rate limit", data: "0xab" }),
+  ])
+    assert.ok("error" in (await rpc.ask("eth_call", [])));
 });

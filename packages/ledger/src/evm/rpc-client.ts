@@ -31,7 +31,7 @@ export type RpcResponse = { readonly result: unknown } | { readonly error: RpcEr
 export interface Rpc {
   /** The node's address without user name, password, path and query, which often contain a secret. */
   readonly node: string;
-  /** @throws UNAVAILABLE_LEDGER when there is no answer */
+  /** @throws UNAVAILABLE_LEDGER when there is no answer; with the reason `rate-limit` if the node asks for fewer calls */
   ask(method: string, parameters: readonly unknown[]): Promise<RpcResponse>;
   /** @throws UNAVAILABLE_LEDGER when there is no answer, or the answer is an error */
   call(method: string, parameters: readonly unknown[]): Promise<unknown>;
@@ -48,13 +48,18 @@ export function createRpcClient(url: string, timeoutMs = 10_000, token?: string)
   if (token !== undefined) headers["authorization"] ??= `Bearer ${token}`;
   const request = async (method: string, params: readonly unknown[]): Promise<RpcResponse> => {
     const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
+    let answer: RpcResponse | undefined;
     try {
       const signal = AbortSignal.timeout(timeoutMs);
       const response = await fetch(address, { method: "POST", headers, body, signal, redirect: "error" });
-      return parseRpcResponse(await response.text());
+      const text = await response.text();
+      answer = response.status === tooManyRequests ? undefined : parseRpcResponse(text);
     } catch (cause) {
       throw unreachableError(node, cause);
     }
+    // It is thrown, since a caller takes an error in an answer for the node's judgment of the request.
+    if (answer === undefined || isRateLimit(answer)) throw rateLimitError(node);
+    return answer;
   };
   const call = async (method: string, parameters: readonly unknown[]): Promise<unknown> => {
     const response = await request(method, parameters);
@@ -109,6 +114,21 @@ export function parseRpcResponse(text: string): RpcResponse {
   const response = tryParseJson(text, responseSchema);
   if (response === undefined) throw new Error("no JSON-RPC answer");
   return response;
+}
+
+const tooManyRequests = 429;
+/** Providers' codes do not tell: -32005 is also the code for a range of blocks that is too wide. */
+const rateLimitPattern =
+  /rate.?limit|too many requests|request (limit|rate|count)|requests? per (second|minute|day)|compute units|(quota|capacity) (limit )?exceeded/i;
+
+function isRateLimit(response: RpcResponse): boolean {
+  if ("result" in response || response.error.revert !== undefined) return false;
+  return response.error.code === tooManyRequests || rateLimitPattern.test(response.error.message);
+}
+
+function rateLimitError(node: string): AttestryError {
+  const message = `The node at ${node} refuses calls, because its rate limit is reached. If that lasts, get a higher limit, or use another node.`;
+  return new AttestryError("UNAVAILABLE_LEDGER", message, { data: { node, reason: "rate-limit" } });
 }
 
 // The cause's own message may contain the whole address: only its kind is passed on.

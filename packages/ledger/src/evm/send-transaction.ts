@@ -1,6 +1,7 @@
 /**
  * Sends an account's transactions, one at a time, and makes sure that each is included: dropped ones are sent again,
- * stuck ones replaced with a higher fee, gaps in the nonces filled. Each is passed to `save` before it is sent.
+ * stuck ones replaced with a higher fee, gaps in the nonces filled. Each is passed to `save` before it is sent. No fee
+ * passes the account's ceiling.
  */
 
 import { AttestryError } from "@attestry/core";
@@ -11,7 +12,8 @@ import type { Address, Hex } from "./anchors-contract.ts";
 import { checkChain } from "./connect-contract.ts";
 import { toContractError } from "./contract-errors.ts";
 import type { EvmAccount } from "./evm-account.ts";
-import { type GasFee, raiseFee, readFee } from "./fee.ts";
+import { chooseFee, type GasFee, raiseFee, readFeeQuote } from "./fee.ts";
+import { feeCeilingOf, stuckAtCeilingError } from "./fee-ceiling.ts";
 import type { Rpc } from "./rpc-client.ts";
 import { callRpc, checkRpcResult, countSchema, hexSchema, quantitySchema } from "./rpc-results.ts";
 import { signTransaction } from "./sign-transaction.ts";
@@ -56,7 +58,7 @@ const defaultReplaceAfterBlocks = 5;
 /**
  * Sends, resends or replaces the transaction, or does nothing while it is pending; call it again until the transaction
  * has taken effect. It does not wait for a block.
- * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER, and the contract's errors (`toContractError`)
+ * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER (`fee-ceiling` while fees are too high), and the contract's errors (`toContractError`)
  */
 export function sendTransaction(request: TransactionRequest): Promise<SentTransaction> {
   return accountLocks.run([`${request.chainId} ${request.account.address}`], async () => {
@@ -76,7 +78,7 @@ export function sendTransaction(request: TransactionRequest): Promise<SentTransa
     const newestBlock = await readNewestBlock(request.rpc);
     if (newestBlock < previousTransaction.block + (request.replaceAfterBlocks ?? defaultReplaceAfterBlocks))
       return previousTransaction;
-    return replaceWithHigherFee(request, previousTransaction, newestBlock);
+    return replaceWithHigherFee(request, previousTransaction);
   });
 }
 
@@ -136,34 +138,43 @@ async function signAndSend(request: TransactionRequest, nonce: number): Promise<
     readBalance(rpc, account.address),
     readNewestBlock(rpc),
   ]);
-  const fee = await readFee(rpc, balance === 0n);
+  const fee = chooseFee(await readFeeQuote(rpc, balance === 0n), feeCeilingOf(account));
   checkFunds(account.address, balance, BigInt(gas) * fee.max);
   return saveAndSend(request, await sign(request, { nonce, gas, data, fee, block: newestBlock, replacedHashes: [] }));
 }
 
 async function resend(request: TransactionRequest, previous: SentTransaction): Promise<SentTransaction> {
-  const fee = await readFee(request.rpc, previous.fee.max === "0");
-  if (fee.max > BigInt(previous.fee.max))
-    return replaceWithHigherFee(request, previous, await readNewestBlock(request.rpc));
-  return sendRaw(request, previous);
+  const ceiling = feeCeilingOf(request.account);
+  const previousFee = feeOf(previous);
+  const fee = chooseFee(await readFeeQuote(request.rpc, previousFee.max === 0n), ceiling);
+  // It may have been signed under a higher ceiling.
+  const isStillRight = previousFee.max === 0n || (fee.max <= previousFee.max && previousFee.max <= ceiling);
+  if (isStillRight) return sendRaw(request, previous);
+  // Our node has dropped it, so it takes a replacement even without a higher fee.
+  return replace(request, previous, raiseFee(previousFee, fee, ceiling) ?? fee);
 }
 
-async function replaceWithHigherFee(
-  request: TransactionRequest,
-  previous: SentTransaction,
-  block: number,
-): Promise<SentTransaction> {
-  const { nonce, gas, hashes } = previous;
-  const previousFee: GasFee = {
-    max: BigInt(previous.fee.max),
-    ...(previous.fee.tip ? { tip: BigInt(previous.fee.tip) } : {}),
-  };
+async function replaceWithHigherFee(request: TransactionRequest, previous: SentTransaction): Promise<SentTransaction> {
+  const ceiling = feeCeilingOf(request.account);
+  const previousFee = feeOf(previous);
   if (previousFee.max === 0n) return sendRaw(request, previous); // this chain has no fees: there is nothing to raise
-  const fee = raiseFee(previousFee, await readFee(request.rpc, false));
+  const { minimum, suggested } = await readFeeQuote(request.rpc, false);
+  const fee = minimum > ceiling ? undefined : raiseFee(previousFee, suggested, ceiling);
+  if (fee === undefined) throw stuckAtCeilingError(ceiling);
+  return replace(request, previous, fee);
+}
+
+async function replace(request: TransactionRequest, previous: SentTransaction, fee: GasFee): Promise<SentTransaction> {
+  const { nonce, gas, hashes } = previous;
   const { address } = request.account;
   checkFunds(address, await readBalance(request.rpc, address), BigInt(gas) * fee.max);
   const data = await request.getCallData();
+  const block = await readNewestBlock(request.rpc);
   return saveAndSend(request, await sign(request, { nonce, gas, data, fee, block, replacedHashes: hashes }));
+}
+
+function feeOf({ fee }: SentTransaction): GasFee {
+  return { max: BigInt(fee.max), ...(fee.tip ? { tip: BigInt(fee.tip) } : {}) };
 }
 
 interface TransactionDraft {

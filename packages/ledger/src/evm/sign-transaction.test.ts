@@ -28,3 +28,11 @@ test("a transaction has the bytes that viem gives it", async () => {
         });
       }
 });
+
+test("nothing above the account's ceiling is signed", async () => {
+  const account = { ...createAccount(new Uint8Array(32).fill(7)), maxGasPriceWei: 10n };
+  const sign = (max: bigint) =>
+    signTransaction(account, { chainId: 1, nonce: 0, gas: 21_000, data: "0x", fee: { max } });
+  await sign(10n);
+  await assert.rejects(sign(11n), { code: "POLICY_LEDGER", data: { reason: "fee-ceiling" } });
+});

@@ -7,6 +7,7 @@ import { keccak256, toRlp } from "viem";
 import type { Address, Hex } from "./anchors-contract.ts";
 import type { EvmAccount } from "./evm-account.ts";
 import type { GasFee } from "./fee.ts";
+import { feeCeilingOf, priceTooHighError } from "./fee-ceiling.ts";
 
 export interface UnsignedTransaction {
   readonly chainId: number;
@@ -18,10 +19,12 @@ export interface UnsignedTransaction {
   readonly data: Hex;
 }
 
+/** @throws POLICY_LEDGER `fee-ceiling` for a fee above the account's ceiling */
 export async function signTransaction(
-  account: Pick<EvmAccount, "sign">,
+  account: Pick<EvmAccount, "sign" | "maxGasPriceWei">,
   { chainId, nonce, gas, fee, to, data }: UnsignedTransaction,
 ): Promise<{ readonly raw: Hex; readonly hash: Hex }> {
+  if (fee.max > feeCeilingOf(account)) throw priceTooHighError(fee.max, feeCeilingOf(account));
   const commonFields = [encodeScalar(gas), bytesOf(to ?? "0x"), encodeScalar(0), bytesOf(data)];
   const isLegacy = fee.tip === undefined;
   const fields = isLegacy

@@ -1,8 +1,10 @@
 /** Sends a transaction and waits until it is included: used for deployments, votes and register calls. */
 
+import { isAttestryError } from "@attestry/core";
 import { poll } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { looseObject, v } from "@attestry/core/internal/schema";
+import { pause } from "@attestry/core/retry";
 import { ledgerRefusalError } from "../ledger-errors.ts";
 import type { Address, Hex } from "./anchors-contract.ts";
 import { createRpcClient, type Rpc } from "./rpc-client.ts";
@@ -40,6 +42,8 @@ export async function readReceipt(rpc: Rpc, sent: SentTransaction): Promise<Tran
 
 /** How long `transact` waits for an unreachable or busy node after sending. */
 const maxOutageMs = 60_000;
+/** The pause between polls while fees are above the ceiling, which may last for hours. */
+const ceilingPollMs = 2000;
 
 /**
  * Sends a transaction without waiting. To wait for it, pass the result to `transact` as `previousTransaction`.
@@ -64,11 +68,17 @@ export async function transact(request: Omit<TransactionRequest, "save">, pollMs
   const save = async (sent: SentTransaction) => {
     previousTransaction = sent;
   };
+  // A sent transaction is included once fees fall. After an error the caller would send, and pay for, a second one.
+  async function keepWaitingAtCeiling(error: unknown): Promise<SentTransaction> {
+    if (previousTransaction === undefined || !isAttestryError(error) || error.data["reason"] !== "fee-ceiling")
+      throw error;
+    request.account.onFeeWait?.(error);
+    await pause(ceilingPollMs);
+    return previousTransaction;
+  }
   async function pollReceipt(): Promise<TransactionReceipt | undefined> {
-    const latestReceipt = await readReceipt(
-      request.rpc,
-      await sendTransaction({ ...request, previousTransaction, save }),
-    );
+    const sent = await sendTransaction({ ...request, previousTransaction, save }).catch(keepWaitingAtCeiling);
+    const latestReceipt = await readReceipt(request.rpc, sent);
     lastResponseAt = Date.now();
     return latestReceipt;
   }

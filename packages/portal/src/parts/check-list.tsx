@@ -77,7 +77,7 @@ export function reliesOnNotaryAlone({ name, status, facts }: Check): boolean {
 function describeCheck(words: CheckListProps["words"], check: Check): string {
   const { name, status, facts } = check;
   if (isTooNew(check)) return words.tooNew;
-  if (name === "register" && status === "pass" && facts?.["block"] !== undefined) return words.onLedger;
+  if (name === "register" && facts?.["ledger"]) return words.onLedger;
   if (reliesOnNotaryAlone(check)) return words.alone[name === "time" ? "time" : "issuer"];
   return displayStatusOf(check) === "unasked" ? words.unasked : words[status][name];
 }
@@ -138,6 +138,7 @@ function trustKindOf({ name, status, facts }: Check, basis: TrustBasis): keyof V
     case "later":
       return status === "pass" ? "notary" : "nobody";
     default:
-      return status === "unknown" ? "none" : "mathematics";
+      if (status === "unknown") return "none";
+      return facts?.["ledger"] ? "trust_file" : "mathematics";
   }
 }

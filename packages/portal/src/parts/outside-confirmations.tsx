@@ -56,7 +56,7 @@ export async function loadOutsideConfirmations(
       )}
     </>
   );
-  return { view, hasFurtherTimes: signers.length > 0 };
+  return { view, hasFurtherTimes: signers.some(({ kind }) => kind !== "record") };
 }
 
 function BothTimes({ words, late }: { readonly words: Words; readonly late: LateConfirmation }): VNode {
@@ -75,7 +75,7 @@ function ConfirmedBy({ words, confirmation }: { readonly words: Words; readonly 
   return (
     <p class="verdict__basis">
       {confirmation.isTimeOnly ? words.timeOnly(names) : words.history(names)} <Time at={confirmation.since} />
-      {!confirmation.isTimeOnly && words.historyMeaning}
+      {!confirmation.isTimeOnly && (confirmation.isOfRecord ? words.recordMeaning : words.historyMeaning)}
     </p>
   );
 }

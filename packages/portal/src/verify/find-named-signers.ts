@@ -46,9 +46,13 @@ export async function findNamedSigners({ notary, proof, language }: NamedSigners
         signers.push({ kind: "witness", name: organization ?? name, since, link });
       }
   }
-  for (const { organizations, since, isTimeOnly } of anchored?.confirmedBy ?? [])
-    signers.push(...organizations.map((name) => ({ kind: isTimeOnly ? "authority" : "ledger", name, since }) as const));
-  const firstTime = Math.min(...signers.map(({ since }) => since));
+  for (const { organizations, since, isTimeOnly, isOfRecord } of anchored?.confirmedBy ?? []) {
+    const ledgerKind = isOfRecord ? "record" : "ledger";
+    signers.push(
+      ...organizations.map((name): NamedSigner => ({ kind: isTimeOnly ? "authority" : ledgerKind, name, since })),
+    );
+  }
+  const firstTime = Math.min(...signers.filter(({ kind }) => kind !== "record").map(({ since }) => since));
   const lateConfirmation = [cosigned, anchored]
     .map((report) => report?.lateConfirmation)
     .find((late) => late?.confirmedAt === firstTime);

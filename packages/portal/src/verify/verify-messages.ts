@@ -57,7 +57,7 @@ export interface NamedSignersInput {
 
 /** Somebody whose signature is on a proof, under the name that the office gives its key. */
 export interface NamedSigner {
-  readonly kind: "witness" | "ledger" | "authority";
+  readonly kind: "witness" | "ledger" | "record" | "authority";
   readonly name: string;
   /** Whole seconds of Unix time. */
   readonly since: number;

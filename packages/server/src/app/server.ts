@@ -7,6 +7,7 @@ import { logGrants } from "../access/log-grants.ts";
 import { createInvitationLink, passkeyAddressOf, requirePasskeyOrigin } from "../access/people/passkey-address.ts";
 import { localPrincipal } from "../access/roles.ts";
 import type { Registers } from "../features/registers/registers.ts";
+import { listRegisterContracts } from "../features/registers/rules/register-contracts.ts";
 import { guardLocalHost } from "../notary/anchoring/evm/guard-local-host.ts";
 import { leaderDuty } from "../notary/peers/peers.ts";
 import { notaryLimits } from "../notary/routes/notary-limits.ts";
@@ -72,6 +73,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   );
   const { access, programs, noRegisters } = features;
   registers = features.registers;
+  notary.setRegisterContracts(() => listRegisterContracts(features.registers?.allRules().values()));
   const timeStamps = await loadPublicTimeStamps(options, { notary, actions: access.actions, logger });
   const auditing = createScheduledAudits(options, baseServices, access);
   cleanup.defer(auditing.close);

@@ -123,6 +123,7 @@ function describeOffice(
     providerIds: access.signIn.providers.map(({ id }) => id),
     strandedPasskeys: deps.strandedPasskeys,
     listPeople: () => access.people.list(),
+    listLedgerWaits: () => registers?.listLedgerWaits() ?? [],
     listRules: () => [...(registers?.allRules().values() ?? [])],
     listRecoveries: async () => (await registers?.listRecoveries()) ?? [],
     async readTrustFingerprint() {

@@ -352,6 +352,7 @@ async function assembleNotary(
     chooseAuthorities: anchoring.chooseAuthorities,
     anchors: anchoring.list,
     readTrustSources: anchoring.readTrustSources,
+    setRegisterContracts: anchoring.setRegisterContracts,
     readPredecessors: async () => withInheritedKeyChanges(folder.folder, await freshness.listPredecessors()),
     async newestCosigned() {
       const row = await store.readLatestCosigned(); // the row's size is not trusted; the signed note's is

@@ -25,7 +25,7 @@ import type { RecordCertificateOptions } from "../pdf/record-certificate.ts";
 import type { Storage } from "../platform/db/storage.ts";
 import type { AnchoringStatus, AnchorSummary, ChosenAuthorities } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
-import type { RunBy } from "./anchoring/trust-sources.ts";
+import type { RegisterContracts, RunBy } from "./anchoring/trust-sources.ts";
 import type { ClosureWatch } from "./closure/closure.ts";
 import type { LogPause } from "./closure/log-pause.ts";
 import type { Metrics } from "./metrics/notary-metrics.ts";
@@ -262,6 +262,8 @@ export interface Notary
   anchors(limit: number): Promise<AnchorSummary[]>;
   /** What the ledgers and authorities contribute to the trust file, and who runs them. */
   readTrustSources(): Promise<TrustSources>;
+  /** Has `readTrustSources` name these contracts too. */
+  setRegisterContracts(list: () => RegisterContracts): void;
   /** The logs that this one has succeeded, the oldest first. @throws FATAL_CORRUPT; as `LogState.read` */
   readPredecessors(): Promise<NonNullable<TrustSources["predecessors"]>>;
   /** Size of the newest stored checkpoint with cosignatures; 0 for none. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */

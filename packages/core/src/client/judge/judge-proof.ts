@@ -24,11 +24,12 @@ import {
   pinKeys,
 } from "../check-notary.ts";
 import type { VerifiedProof } from "../fetch-later-statements.ts";
-import { keysOfReceipt, type LogKeys, proofItself } from "../known-logs.ts";
+import { keysOfReceipt, proofItself } from "../known-logs.ts";
 import { type Judgement, lookUp } from "../look-up.ts";
 import { type NotaryContact, type NotaryEntryStatus, statusFromLocalIssuers } from "../notary-entry-status.ts";
 import { isInLog } from "../trusted-log.ts";
 import { buildResult, isFinalVerdict, withSourceVerdict } from "./build-result.ts";
+import type { GatheredTrust } from "./gathered-trust.ts";
 import type { JudgeContext, JudgeOutcome, JudgeResult, Obstacle, StatementQuery } from "./judge-types.ts";
 import { emptyResultDetails } from "./verdict-precedence.ts";
 
@@ -122,7 +123,7 @@ async function judgeProof(
   notary: CheckedNotary,
 ): Promise<JudgeResult> {
   const proof = tryParseProof(bytes, context);
-  const { trust, newKeys, warnings: trustWarnings } = await gatherTrust(proof, context, notary);
+  const { trust, newKeys, warnings: trustWarnings, addLedgerAnswer } = await gatherTrust(bytes, proof, context, notary);
   const baseOptions = {
     trust,
     segments,
@@ -207,7 +208,7 @@ async function judgeProof(
     issuersBasis,
     isUserProof,
   });
-  return sourceStatus === undefined ? result : withSourceVerdict(result, sourceStatus);
+  return sourceStatus === undefined ? (addLedgerAnswer?.(result) ?? result) : withSourceVerdict(result, sourceStatus);
 }
 
 /** Undefined if the notary has no new anchor, or if that would change the verdict: it must not spoil a given proof. */
@@ -224,7 +225,7 @@ async function verifyWithNewAnchors(
   if (given.proof === undefined || given.notaryProof === undefined || !isInLog(given.report)) return undefined;
   const proof = (await import("./add-new-anchors.ts")).addNewAnchors(given.proof, given.notaryProof);
   if (proof === undefined) return undefined;
-  const { trust, warnings } = await gatherTrust(tryParseProof(proof, context), context, notary);
+  const { trust, warnings } = await gatherTrust(proof, tryParseProof(proof, context), context, notary);
   const report = await verify({ ...options, proof, trust });
   if (report.verdict === given.report.verdict) return { proof, report, warnings };
   return undefined;
@@ -271,30 +272,22 @@ export function tryParseProof(bytes: Uint8Array, { cache = noCache }: JudgeConte
   return ifValid(() => cache.parseProofFile(bytes));
 }
 
-interface GatheredTrust {
-  readonly trust: Trust;
-  /** Keys of logs that only the proof names. They are pinned if the proof is valid under them. */
-  readonly newKeys: readonly LogKeys[];
-  readonly warnings: NotaryWarning[];
-}
-
 async function gatherTrust(
+  bytes: Uint8Array,
   proof: ProofFile | undefined,
-  { pins, trust: trustFile, ledgers: ledgerNodes, takesKeysOfProofs }: JudgeContext,
+  context: JudgeContext,
   { trust, warnings: notaryWarnings }: CheckedNotary,
 ): Promise<GatheredTrust> {
+  const { pins, trust: trustFile, takesKeysOfProofs } = context;
   if (proof === undefined) return { trust, newKeys: [], warnings: [] };
   const histories = await readProofKeys(proof).catch(fallbackIf(isAttestryError, [])); // `verify` reports the defects
   const warnings =
     trustFile === undefined ? findChangedKeys(proof, pins, notaryWarnings, histories.reduce(followKeys, trust)) : [];
   const extended =
     trustFile === undefined && takesKeysOfProofs ? addProofKeysToTrust(proof, trust, histories) : { trust, keys: [] };
-  if (ledgerNodes === undefined) return { trust: extended.trust, newKeys: extended.keys, warnings };
-  const { queryLedgers } = await import("../ledger-nodes.ts"); // a page asks no node, and so need not load it
-  const ledgerResults = await queryLedgers(ledgerNodes, proof);
-  warnings.push(...ledgerResults.warnings.map((detail) => ({ kind: "ledger", detail }) as const));
-  const ledgers = [...trust.ledgers, ...ledgerResults.ledgers];
-  return { trust: { ...extended.trust, ledgers }, newKeys: extended.keys, warnings };
+  const gathered = { trust: extended.trust, newKeys: extended.keys, warnings };
+  // A page asks no node, and so need not load this.
+  return context.ledgers ? (await import("./ask-ledgers.ts")).askLedgers(bytes, proof, gathered, context) : gathered;
 }
 
 /** Looks up the file's own entry, if the proof is for another file. */

@@ -84,7 +84,7 @@ export interface JudgeContext {
   readonly cache?: VerifyOptions["cache"];
   /** Whole seconds since 1970. Default: this machine's clock. */
   readonly now?: number | undefined;
-  /** Ledger nodes to ask about the blocks that the proof's anchors name. */
+  /** Ledger nodes to ask about the blocks that a proof names, and whether an extract's record has changed since. */
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /**
    * Whether to use the keys inside a proof for an otherwise unknown log. The verdict then says that nobody vouches for
@@ -208,6 +208,16 @@ export interface JudgeResult extends Partial<ContainerFindings> {
   readonly unchecked?: readonly Unchecked[] | undefined;
   /** The notary's word on the record behind the paper. Read `standing`, which follows from it. */
   readonly recordStanding?: RecordAnswer | undefined;
+  /** What the verifier's own node says of an extract's record. Read `standing`, which follows from it. */
+  readonly ledgerAnswer?: LedgerAnswer | undefined;
+}
+
+export interface LedgerAnswer {
+  readonly host: string;
+  /** The time of the node's newest block, in whole seconds since 1970. */
+  readonly asOf: number;
+  /** Whether the register's contract has no later version of the record. */
+  readonly isCurrent: boolean;
 }
 
 export type RecordAnswer = Omit<RecordStanding, "record"> & Pick<PaperStep, "order">;

@@ -155,16 +155,18 @@ function disputesOf({ lesserClaims = [] }: JudgeResult): Standing[] {
 }
 
 function findDoubts(result: JudgeResult, report: Report, context: StandingContext): UnknownCause[] {
-  const { contact, mirrorAsOf, recordStanding: answer } = result;
+  const { contact, mirrorAsOf, recordStanding: answer, ledgerAnswer } = result;
   const isFresh = (time: number): boolean => context.now - time <= (context.maxStatusAge ?? defaultMaxAgeSeconds);
   const isAnswered = ({ checks }: Report): boolean =>
     checks.some(({ name, status }) => name === "later" && status === "pass");
+  // A ledger that has a later version has made the verdict `superseded`, so this answer says "current".
+  const currentAsOf = Math.max(report.currentAsOf ?? 0, ledgerAnswer?.asOf ?? 0);
   const doubts: UnknownCause[] = [];
   if ([report, report.source ?? report].every(isAnswered)) {
     if (mirrorAsOf !== undefined && !isFresh(mirrorAsOf)) doubts.push("stale");
-  } else if (report.currentAsOf === undefined || !isFresh(report.currentAsOf)) {
+  } else if (currentAsOf === 0 || !isFresh(currentAsOf)) {
     if (contact !== "not_asked") doubts.push("unanswered");
-    else doubts.push(report.currentAsOf === undefined ? "not_asked" : "stale");
+    else doubts.push(currentAsOf === 0 ? "not_asked" : "stale");
   }
   if (needsRegister(result, report) && (answer === undefined || answer.isClosed)) doubts.push("register");
   return doubts;

@@ -1,4 +1,5 @@
 /** Describes what does not bear on a verdict: claims that were outranked, and checks that were impossible. */
+import { formatIsoTime } from "../../verify/run-check.ts";
 import type { JudgeResult, LesserClaim, Unchecked } from "../judge/judge-types.ts";
 import { describeSteps } from "./describe-claims.ts";
 import { listRelevantUnchecked } from "./relevant-unchecked.ts";
@@ -24,4 +25,14 @@ const uncheckedTexts: Readonly<Record<Unchecked, string>> = {
 
 export function describeUnchecked(result: JudgeResult): string[] {
   return listRelevantUnchecked(result).map((code) => uncheckedTexts[code]);
+}
+
+/** Empty unless a node has answered for an extract's record. */
+export function describeLedgerAnswer({ ledgerAnswer, contact }: JudgeResult): string[] {
+  if (ledgerAnswer === undefined) return [];
+  const { host, asOf, isCurrent } = ledgerAnswer;
+  if (!isCurrent) return [`The ledger's node at ${host} has a later version of its record.`];
+  const answer = `The ledger's node at ${host} has no later version of its record, as of ${formatIsoTime(asOf)}.`;
+  if (contact === "reached") return [answer];
+  return [answer, "Only the notary could tell whether this paper was revoked, or a document was recorded elsewhere."];
 }

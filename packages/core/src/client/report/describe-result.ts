@@ -9,7 +9,7 @@ import type { Standing } from "../judge/standing-types.ts";
 import type { Pin } from "../known-logs.ts";
 import { maxLookedUp } from "../look-up.ts";
 import { describeClaims, describeSteps } from "./describe-claims.ts";
-import { describeLesserClaim, describeUnchecked } from "./describe-notes.ts";
+import { describeLedgerAnswer, describeLesserClaim, describeUnchecked } from "./describe-notes.ts";
 import { describeAttachments, describeCopies } from "./describe-related.ts";
 import { describeCoverage, describeRecipe, describeRedacted, describeSegments } from "./describe-segments.ts";
 import { describeStanding } from "./describe-standing.ts";
@@ -43,7 +43,7 @@ export function describeResult(result: JudgedContent, context: ReportContext): F
 
 function withNotes(report: FileReport, result: JudgeResult): FileReport {
   const { lesserClaims, unchecked } = result;
-  const sentences = describeUnchecked(result);
+  const sentences = [...describeLedgerAnswer(result), ...describeUnchecked(result)];
   return {
     ...report,
     ...(sentences.length > 0 && { summary: [report.summary.replace(/[^.!?]$/, "$&."), ...sentences].join(" ") }),

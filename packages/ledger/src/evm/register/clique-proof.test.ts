@@ -20,7 +20,7 @@ function blockOf(header: Uint8Array): object {
   return { ...Object.fromEntries(fields), hash: keccak256(header) };
 }
 
-test("on a Clique chain a record's proof has no later headers, which verifiers up to 0.3.0 would refuse", async (t) => {
+test("on a Clique chain a record's proof keeps its later headers apart, since verifiers up to 0.3.0 would refuse them", async (t) => {
   const version = { origin: "land/4711", size: 1, rootHash: new Uint8Array(32).fill(1) };
   const anchor = withCliqueBlocks(await testLedger().anchor(version), [0, 1, 0].map(validatorKey));
   const { chainId, contract, header, laterHeaders = [], accountProof, storageProof } = anchor;
@@ -42,6 +42,8 @@ test("on a Clique chain a record's proof has no later headers, which verifiers u
 
   const options = { url, chainId, account: accountOf("notary"), finality: 2 };
   const ledger = await openRegisterLedger(options, toHex(contract), "the log");
-  const proven = parseEvmAnchor((await ledger.prove(version.origin, version.size, encodeHex(version.rootHash))).proof);
+  const record = await ledger.prove(version.origin, version.size, encodeHex(version.rootHash));
+  assert.deepEqual(record.laterHeaders?.map(encodeHex), laterHeaders.map(encodeHex));
+  const proven = parseEvmAnchor(record.proof);
   assert.deepEqual([encodeHex(proven.header), proven.laterHeaders], [encodeHex(header), undefined]);
 });

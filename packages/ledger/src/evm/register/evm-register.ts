@@ -14,6 +14,7 @@ import { connectToContract, parseAddress } from "../connect-contract.ts";
 import { readEventPages } from "../event-pages.ts";
 import type { EvmAccount } from "../evm-account.ts";
 import { type EvmConnection, type Finality, findFinality, readFinalBlock } from "../finality.ts";
+import { readFollowingHeaders } from "../later-headers.ts";
 import { createRpcClient, toQuantity } from "../rpc-client.ts";
 import { callRpc, checkRpcResult, countSchema, hexSchema } from "../rpc-results.ts";
 import { transact } from "../transact.ts";
@@ -22,6 +23,7 @@ import { canCheckApproval, encodeBackfillCall, encodeTakeCall } from "./encode-c
 import { createHeadReader } from "./head-reader.ts";
 import { createTakenEventFilter, parseTakenEvents, readAcceptedSteps } from "./read-accepted-steps.ts";
 import { abi } from "./register-abi.ts";
+import { readRuleApprovals } from "./rule-approvals.ts";
 import { encodeRuleTable, hashOfRules, type RuleTable } from "./rule-table.ts";
 
 export interface EvmRegisterOptions {
@@ -169,7 +171,9 @@ export async function openRegisterLedger(
         const trialResult = await simulateCall(data);
         if ("revert" in trialResult)
           throw rulesRefusedError(trialResult.revert, account.address, await readRulesVersion());
-        await send(data);
+        // This is repeated until the others have approved, and each transaction would be paid for.
+        const { missingMembers, needed } = await readRuleApprovals(contractRef, hash);
+        if (missingMembers.includes(account.address) || needed <= 0) await send(data);
         if ((await readRulesHash()) !== hash)
           throw ledgerRefusalError(
             "rules-unapproved",
@@ -177,6 +181,13 @@ export async function openRegisterLedger(
           );
       }
       await awaitFinal(hash);
+    },
+    async readMissingApprovals(rules) {
+      if ((await readRulesVersion()) >= rules.version) return undefined;
+      const { missingMembers, needed } = await readRuleApprovals(contractRef, hashOfRules(encodeRuleTable(rules, log)));
+      const members = missingMembers.filter((member) => member !== account.address); // `follow` gives that approval
+      const neededOfOthers = needed - (missingMembers.length - members.length);
+      return neededOfOthers > 0 ? { members, needed: neededOfOthers } : undefined;
     },
     async send(rules, steps, signer) {
       await backfillRecords(
@@ -218,7 +229,8 @@ export async function openRegisterLedger(
       const finalBlock = await readFinalBlock(rpc, finality);
       const position = await readBlockPosition(rpc, finalBlock === undefined ? "latest" : toQuantity(finalBlock));
       const target = { origin: subject, size: version, rootHash: decodeHex(head) };
-      return createAnchorProver(`chain ${chainId}`).collect(connection, target, position);
+      const proven = await createAnchorProver(`chain ${chainId}`).collect(connection, target, position);
+      return { ...proven, laterHeaders: await readFollowingHeaders(connection, proven.proof) };
     },
   };
 }

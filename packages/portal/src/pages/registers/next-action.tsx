@@ -17,7 +17,10 @@ import { formatTerm, type Terms } from "./terms.ts";
 
 export interface NextActionProps {
   readonly terms: Terms;
-  readonly application: Pick<ApplicationSummary, "name" | "reason" | "missing" | "requests" | "officesTurn">;
+  readonly application: Pick<
+    ApplicationSummary,
+    "name" | "reason" | "missing" | "requests" | "officesTurn" | "ledgerWait"
+  >;
   /** Undefined until the rules are loaded. */
   readonly rules: Rules | undefined;
   /** The parties' names. Without a name here or in `missing`, a party is described by their role in the step. */
@@ -43,7 +46,8 @@ function RequestsAnswered({ terms, application }: Pick<NextActionProps, "terms" 
 
 function describeNextAction(props: NextActionProps, language: string): string {
   const { terms, application, rules, people, applicant } = props;
-  const { name, reason, missing = [] } = application;
+  const { name, reason, missing = [], ledgerWait } = application;
+  if (ledgerWait !== undefined) return terms.next.members(ledgerWait.needed, ledgerWait.members.join(", "));
   if (reason === undefined) return terms.next.ledger;
   const needs = rules?.steps[name]?.needs ?? [];
   if (reason === "STRANGER" && needs.length > 0)

@@ -37,6 +37,9 @@ export function Ledgers({ status, words }: { readonly status: NotaryStatus; read
   );
 }
 
+/** In whole coins. Less is a chain without real fees. */
+const minShownCost = 0.000001;
+
 interface LedgerCardProps {
   readonly ledger: AnchorTargetSummary;
   readonly treeSize: number;
@@ -45,6 +48,7 @@ interface LedgerCardProps {
 
 function LedgerCard({ ledger, treeSize, words: { ledgers: labels } }: LedgerCardProps): VNode {
   const unanchoredCount = treeSize - ledger.finalSize;
+  const { monthlyCost = 0 } = ledger;
   const isHealthy = ledger.problem === undefined;
   return (
     <li class="card">
@@ -54,6 +58,8 @@ function LedgerCard({ ledger, treeSize, words: { ledgers: labels } }: LedgerCard
       <StatusBadge tone={isHealthy ? "good" : "warn"}>{isHealthy ? labels.ok : labels.trouble}</StatusBadge>
       <p>{ledger.finalSize === 0 ? labels.nothing : labels.covered(ledger.finalSize)}</p>
       <p>{unanchoredCount > 0 ? labels.behind(unanchoredCount) : labels.upToDate}</p>
+      {ledger.problemReason !== undefined && <p>{labels.reasons[ledger.problemReason]}</p>}
+      {monthlyCost >= minShownCost && <p>{labels.monthlyCost(String(monthlyCost))}</p>}
       {ledger.finalTime !== undefined && (
         <p class="card__note">
           {"bridge" in ledger.about ? labels.noLaterThan : labels.newestAnchor} <Time at={ledger.finalTime} />

@@ -6,6 +6,8 @@ type CodeWords = Partial<Record<Exclude<CheckItem["code"], ChecklistItem["code"]
 
 const codes: CodeWords = {
   "deputies-missing": ({ about, names }) => `${about}: only one person is appointed as ${names}.`,
+  "members-awaited": ({ about, names }) =>
+    `${about}: its rules and officers wait for other members of its ledger: ${names}. Ask their technical staff.`,
   "holidays-ending": ({ about, day }) => `${about}: its list of holidays ends on ${day}.`,
   "partner-waiting": ({ about }) => `${about} has not confirmed the pairing yet.`,
   "partner-silent": ({ about }) => `${about} is silent, so you cannot vouch for its new records.`,
@@ -82,6 +84,8 @@ const codes: CodeWords = {
   "anchors-missing": () => "No independent ledger or authority confirms the records’ age.",
   "anchors-failing": () => "A ledger or time stamp authority fails.",
   "anchors-overdue": () => "The confirmation by a ledger or time stamp authority is overdue.",
+  "fees-high": () => "A ledger’s fees are above your ceiling. Its work waits, and goes on by itself when they fall.",
+  "ledger-rate-limit": () => "A ledger’s provider limits how often this system may call it.",
   "funds-low": () => "The account that pays a ledger is running low.",
   "ping-failed": ({ about }) => `The monitoring service at ${about} cannot be reached.`,
 };

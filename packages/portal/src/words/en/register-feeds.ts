@@ -33,6 +33,8 @@ export const words = {
   heading: (title: string): string => `Nightly export: ${title}`,
   conditions: {
     stopped: "This nightly export is stopped. Its records stay.",
+    awaitsMembers: (count: number, names: string): string =>
+      `The new settings await the approval of ${count} more of these agencies, which share the register’s ledger: ${names}.`,
     unapproved: "The new settings await the officers’ approval. They apply from then on.",
     lapsed:
       "The new settings were not approved in time, or the rules have changed since. An administrator must save them again.",

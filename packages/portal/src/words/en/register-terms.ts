@@ -176,6 +176,8 @@ export const terms = {
     mustEndEntry: (steps: string): string => `The office must first settle an entry in the record, with ${steps}.`,
     vacant: (offices: string): string =>
       `Nobody can give this approval: ${offices}. Nobody fills two offices, or one for their own application. An administrator must appoint somebody, or a party must apply instead.`,
+    members: (count: number, names: string): string =>
+      `The register’s rules and officers wait for the approval of ${count} more of these agencies, which share its ledger: ${names}.`,
     cannotApprove: (people: string): string =>
       `Cannot approve without a passkey: ${people}. The application has to be withdrawn first; then a registrar can add the passkey.`,
     moreRequested: "The office has asked the parties for more.",

@@ -32,6 +32,8 @@ export const words = {
   application: (number: number): string => `Application ${number}`,
   stillToApprove: "Still to approve",
   proposalTexts: {
+    forMembers: "For those agencies’ technical staff",
+    memberCommand: "Each runs this, with its own node and account:",
     heading: "Changes to rules or office holders",
     version: (version: number): string => `Version ${version} of the rules`,
     expiresOn: "It expires on",

@@ -59,6 +59,12 @@ export const words = {
     nothing: "Nothing is final there yet",
     behind: (count: number): string =>
       `${count === 1 ? "1 registration waits" : `${count.toLocaleString("en")} registrations wait`} for the next one`,
+    monthlyCost: (coins: string): string =>
+      `At today’s price it costs up to ${coins} of its coins (such as ETH) a month.`,
+    reasons: {
+      "fee-ceiling": "Its fees are above the agency’s ceiling. Anchoring goes on when they fall.",
+      "rate-limit": "Its provider limits how often this system may call it.",
+    },
     upToDate: "Every registration is covered",
     kinds: { ledger: "Ledger", authority: "Time stamp authority" },
     ok: "Working",

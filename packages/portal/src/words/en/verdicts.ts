@@ -196,7 +196,7 @@ export const verdicts = {
       renewal: "The proof was renewed in time, by somebody that your trust file names.",
       time_stamps: "A time stamp authority that you trust confirmed the log’s state.",
       register:
-        "Every step of the record since the first registration is in the log and obeyed the register’s rules. The register’s own system decided alone; no ledger took part.",
+        "Every step of the record since the first registration is in the log and obeyed the register’s rules. No trusted ledger confirms it.",
       authority: "It is signed by the one who may speak for this register, guard or agency.",
       evidence:
         "Hardware evidence shows which code signed the recording, and your trust file names that code. A physical attack on the machine is not excluded.",

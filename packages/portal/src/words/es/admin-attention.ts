@@ -8,6 +8,8 @@ export const attention: typeof en = {
   checklist: "Abrir la lista de tareas",
   codes: {
     "deputies-missing": ({ about, names }) => `${about}: solo hay una persona nombrada como ${names}.`,
+    "members-awaited": ({ about, names }) =>
+      `${about}: sus reglas y cargos esperan a otros miembros de su cadena de bloques: ${names}. Avise a su personal técnico.`,
     "holidays-ending": ({ about, day }) => `${about}: su lista de días festivos termina el ${day}.`,
     "partner-waiting": ({ about }) => `${about} aún no ha confirmado la asociación.`,
     "partner-silent": ({ about }) =>
@@ -91,6 +93,10 @@ export const attention: typeof en = {
     "anchors-missing": () => "Ningún libro ni autoridad independiente confirma la antigüedad de los documentos.",
     "anchors-failing": () => "Falla un libro o una autoridad de sellos de tiempo.",
     "anchors-overdue": () => "La confirmación de un libro o de una autoridad de sellos de tiempo está atrasada.",
+    "fees-high": () =>
+      "Las tarifas de un libro superan el límite que usted fijó. El trabajo espera, y sigue por sí solo cuando bajen.",
+    "ledger-rate-limit": () =>
+      "El proveedor de un libro limita la frecuencia con la que este sistema puede consultarlo.",
     "funds-low": () => "Se agota la cuenta con la que se paga un libro.",
     "ping-failed": ({ about }) => `No se puede contactar con el servicio de vigilancia en ${about}.`,
   },

@@ -32,6 +32,8 @@ export const words: typeof en = {
   heading: (title) => `Exportación nocturna: ${title}`,
   conditions: {
     stopped: "Esta exportación nocturna está detenida. Sus inscripciones se conservan.",
+    awaitsMembers: (count, names) =>
+      `La nueva configuración espera la aprobación de ${count} más de estas agencias, que comparten la cadena de bloques del registro: ${names}.`,
     unapproved: "La nueva configuración espera la aprobación de los funcionarios. Se aplicará desde entonces.",
     lapsed:
       "La nueva configuración no se aprobó a tiempo, o las reglas cambiaron. Un administrador debe guardarla de nuevo.",

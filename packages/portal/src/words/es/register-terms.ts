@@ -170,6 +170,8 @@ export const terms: typeof en = {
     approvals: (people) => `Falta que apruebe: ${people}.`,
     firstApproval: (people) => `Cuenta cuando la apruebe una de estas personas: ${people}.`,
     mustEndEntry: (steps) => `Antes, la oficina debe resolver un asiento de la inscripción, con ${steps}.`,
+    members: (count, names) =>
+      `Las reglas y los cargos del registro esperan la aprobación de ${count} más de estas agencias, que comparten su cadena de bloques: ${names}.`,
     cannotApprove: (people) =>
       `No puede aprobar sin llave de acceso: ${people}. Primero hay que retirar la solicitud; después un registrador puede añadir la llave.`,
     vacant: (offices) =>

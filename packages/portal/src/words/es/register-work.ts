@@ -36,6 +36,8 @@ export const words: typeof en = {
   application: (number) => `Solicitud ${number}`,
   stillToApprove: "Falta que apruebe",
   proposalTexts: {
+    forMembers: "Para el personal técnico de esas agencias",
+    memberCommand: "Cada una ejecuta esto, con su propio nodo y su propia cuenta:",
     heading: "Otras reglas u otras personas en los cargos",
     version: (version) => `Versión ${version} de las reglas`,
     expiresOn: "Caduca el",

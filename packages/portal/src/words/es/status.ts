@@ -63,6 +63,11 @@ export const words: typeof en = {
     nothing: "Allí todavía no hay nada definitivo",
     behind: (count) =>
       `${count === 1 ? "1 asiento espera" : `${count.toLocaleString("es")} asientos esperan`} el próximo`,
+    monthlyCost: (coins) => `Al precio de hoy cuesta hasta ${coins} de sus monedas (como ETH) al mes.`,
+    reasons: {
+      "fee-ceiling": "Sus tarifas superan el límite de la agencia. El anclaje sigue cuando bajen.",
+      "rate-limit": "Su proveedor limita la frecuencia con la que este sistema puede consultarlo.",
+    },
     upToDate: "Todos los asientos están cubiertos",
     kinds: { ledger: "Libro mayor", authority: "Autoridad de sellado de tiempo" },
     ok: "Funciona",

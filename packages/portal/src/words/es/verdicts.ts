@@ -193,7 +193,7 @@ export const verdicts: typeof en = {
       renewal: "La prueba fue renovada a tiempo por alguien que su archivo de confianza nombra.",
       time_stamps: "Una autoridad de sellado en la que usted confía confirmó el estado de la bitácora.",
       register:
-        "Cada paso de la inscripción desde la primera está en la bitácora pública y cumplió las reglas. Decidió únicamente el sistema del propio registro; no intervino ninguna cadena de bloques.",
+        "Cada paso de la inscripción desde la primera está en la bitácora pública y cumplió las reglas. Ninguna cadena de bloques de confianza lo confirma.",
       authority: "Lo firmó quien puede hablar por este registro, vigilante o sistema.",
       evidence:
         "La evidencia de hardware muestra qué código firmó la grabación, y su archivo de confianza nombra ese código. No se excluye un ataque físico a la máquina.",

@@ -106,6 +106,8 @@ test("witnesses and ledgers are green only if they were seen to work", async () 
         { fundedDays: 14 },
         { fundedDays: 13 },
         { finalSize: 0 },
+        { problem: "p", problemReason: "fee-ceiling", isOverdue: true },
+        { problem: "p", problemReason: "rate-limit" },
         { problem: "p" },
         { problem: "p", isOverdue: true },
       ].map((change) => ({ ...ledger, ...change })),
@@ -120,7 +122,15 @@ test("witnesses and ledgers are green only if they were seen to work", async () 
     items.map(({ code }) => code),
     [
       ...["notary-ready", "witness-cosigns", "witness-idle", "witness-silent", "witness-forked"],
-      ...["anchors-final", "funds-low", "anchors-waiting", "anchors-failing", "anchors-overdue"],
+      ...[
+        "anchors-final",
+        "funds-low",
+        "anchors-waiting",
+        "fees-high",
+        "ledger-rate-limit",
+        "anchors-failing",
+        "anchors-overdue",
+      ],
     ],
   );
   assert.equal(items.at(-1)?.count, 5);

@@ -1,5 +1,5 @@
 /** The checks of the office: its name and address, its people, and its trust file. They need the running notary. */
-import type { RegisterRecovery } from "@attestry/core/client";
+import type { LedgerWait, RegisterRecovery } from "@attestry/core/client";
 import { findVacancies, type RegisterParty, type Rules } from "@attestry/core/register";
 import type { RecordedAction } from "../../access/action-event.ts";
 import { isAdministrator, type Person, providerOf } from "../../access/people/person.ts";
@@ -26,6 +26,7 @@ export interface OfficeSubject {
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   listPeople(): Promise<readonly Person[]>;
   listRules(): readonly Rules[];
+  listLedgerWaits(): readonly { readonly rules: Rules; readonly wait: LedgerWait }[];
   listRecoveries(): Promise<readonly RegisterRecovery[]>;
   /** SHA-256 of the trust file as it would be made now, in hexadecimal. */
   readTrustFingerprint(): Promise<string>;
@@ -75,6 +76,12 @@ export const officeChecks: Checks<OfficeSubject> = {
       const vacancies = holders.flatMap((party) => listVacantOffices(withoutKeys(rules, new Set([party]))));
       const [about, names] = [rules.register, [...new Set(vacancies)]];
       return names.length > 0 ? { code: "deputies-missing", about, names } : { code: "deputies-appointed", about };
+    }),
+
+  "ledger-members": ({ listLedgerWaits }) =>
+    listLedgerWaits().map(({ rules, wait }): Finding => {
+      const { members: names, needed: count, message: problem } = wait;
+      return { code: "members-awaited", about: rules.register, names, count, problem };
     }),
 
   recovery: async ({ listRecoveries }) => (await listRecoveries()).flatMap(checkRecovery),

@@ -53,8 +53,11 @@ export const statusChecks: Checks<StatusSubject> = {
     if (anchoring?.problem !== undefined)
       return { code: "anchors-overdue", about: "Nothing is anchored", problem: anchoring.problem };
     const places = anchoring?.places ?? [];
-    const findings = places.flatMap(({ name, kind, problem, isOverdue, fundedDays, finalSize: count }): Finding[] => {
+    const findings = places.flatMap((place): Finding[] => {
+      const { name, kind, problem, problemReason, isOverdue, fundedDays, finalSize: count } = place;
       const about = describeSource({ ledger: name, kind });
+      if (problem !== undefined && problemReason !== undefined)
+        return [{ code: problemReason === "fee-ceiling" ? "fees-high" : "ledger-rate-limit", about, problem, count }];
       if (problem !== undefined)
         return [{ code: isOverdue ? "anchors-overdue" : "anchors-failing", about, problem, count }];
       if (name === "local") return [];

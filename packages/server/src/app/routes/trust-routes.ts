@@ -24,6 +24,11 @@ const sourcesSchema = defineResource(
     ledgers: Type.Array(Type.Record(Type.String(), Type.Unknown()), {
       description: "Entries of a trust file, one for each known set of a ledger's validators or members",
     }),
+    registers: Type.Optional(
+      Type.Array(Type.Object({ register: Type.String(), chainId: Type.Integer(), contract: Type.String() }), {
+        description: "The contracts of the registers that are on a ledger",
+      }),
+    ),
     timeStampRoots: Type.Array(Type.String({ description: "PEM" })),
     runBy: Type.Array(Type.Object({ organization: Type.String(), signers: Type.Array(Type.String()) }), {
       description: "The organizations other than the agency",

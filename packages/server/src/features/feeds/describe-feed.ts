@@ -41,7 +41,7 @@ export async function describeFeed(
   const { name, definitions, proposedAt } = feed;
   const approved = await findApproved(feed, target);
   const proposed = definitions.at(-1) === approved ? undefined : definitions.at(-1);
-  const proposal = proposed && (await target.readApproval(proposed)).proposal;
+  const { proposal, ledgerWait } = (proposed && (await target.readApproval(proposed))) ?? {};
   const nights = await store.listNights(name);
   const lastNight = nights.at(-1);
   // An export that repeats an earlier one, as an empty one does, still shows that the office's system runs.
@@ -52,7 +52,9 @@ export async function describeFeed(
   return {
     name,
     ...(approved && { settings: toSettings(approved) }),
-    ...(proposed && { proposed: { settings: toSettings(proposed), ...(proposal && { proposal }) } }),
+    ...(proposed && {
+      proposed: { settings: toSettings(proposed), ...(proposal && { proposal }), ...(ledgerWait && { ledgerWait }) },
+    }),
     ...(lastNight && { lastNight }),
     ...(isOverdue && { overdueSince: since }),
     openAlarms: (await store.listAlarms(name)).filter(({ state }) => state === "open").length,

@@ -76,6 +76,7 @@ export function createRegisters(
   | "close"
   | "setListenUrl"
   | "connectLedger"
+  | "listLedgerWaits"
   | "mailAlerts"
   | "createCounter"
   | "createCourt"

@@ -277,6 +277,7 @@ export async function openRegisters({
     keeper: { context, recordChanges },
     createCourt: (vault) => createCourt(context, { notary, vault, subscribe: recordChanges.subscribe, logger }),
     revokeExpired,
+    listLedgerWaits: context.ledgers.listWaits,
     connectLedger: (registers, host) =>
       connectLedger({ context, logParty: partyOf(notary.signForLedger.publicKey), logger }, registers, host),
     async setListenUrl(url) {

@@ -49,6 +49,7 @@ import type { RecordChanges } from "./counter/scan-memory.ts";
 import type { Court, CourtVault } from "./court/court.ts";
 import type { ExportOptions } from "./import/export-records.ts";
 import type { ImportOptions, ImportResult } from "./import/import-records.ts";
+import type { WaitingRules } from "./ledger/ledger-waits.ts";
 import type { NumberGaps } from "./numbers/number-gaps.ts";
 import type { Viewer } from "./records/audience/viewer.ts";
 import type { EraseValuesRequest } from "./records/erase-values.ts";
@@ -296,6 +297,8 @@ export interface Registers extends OwnRecordService {
    * @returns Warnings for the operator.
    */
   setListenUrl(url: string): Promise<string[]>;
+  /** The rules that wait for the other members of their register's ledger. */
+  listLedgerWaits(): WaitingRules[];
   /**
    * Requires a ledger to accept these registers' steps too; runs in the background.
    * @param host undefined if there is no ledger

@@ -26,7 +26,12 @@ import {
 } from "./ledger-worker.ts";
 import { type AnchorStoreOptions, type AnchorUpgrade, openAnchorStore } from "./open-anchor-store.ts";
 import { createStoredAnchors, type StoredAnchors, toAnchorItem } from "./stored-anchors.ts";
-import { readTrustSources, type TrustSourceOptions } from "./trust-sources.ts";
+import {
+  type RegisterContracts,
+  readTrustSources,
+  type TrustSourceOptions,
+  withRegisterContracts,
+} from "./trust-sources.ts";
 
 export interface AnchoringOptions extends AnchorStoreOptions, TrustSourceOptions {
   readonly ledgers: readonly LedgerConfig[];
@@ -79,6 +84,8 @@ export interface Anchoring extends Omit<StoredAnchors, "list"> {
   list(limit: number): Promise<AnchorSummary[]>;
   /** What the ledgers and authorities contribute to a trust file. Calls at the same time share one query of each. */
   readTrustSources(): Promise<TrustSources>;
+  /** Has `readTrustSources` name these contracts too. */
+  setRegisterContracts(list: () => RegisterContracts): void;
   close(): Promise<void>;
 }
 
@@ -132,6 +139,7 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
           [...options.ledgers, ...trusted].map((config) => ({ config, openLedger: undefined })),
           options,
         ),
+      setRegisterContracts() {},
       close: async () => {},
     };
   }
@@ -178,6 +186,7 @@ function createAnchoringFromStore(
   const storedAnchors = createStoredAnchors({ store, origin, listLedgerNames, mismatches: options.mismatches, logger });
   let firstQueries: Promise<unknown> = Promise.resolve();
   let pendingTrustSources: Promise<TrustSources> | undefined;
+  let listRegisterContracts = (): RegisterContracts => [];
   const workerRuns: Promise<void>[] = [];
   const runWorker = (worker: LedgerWorker): Promise<void> =>
     worker.run().catch((err) => logger.error({ err }, "anchoring ended"));
@@ -238,7 +247,11 @@ function createAnchoringFromStore(
       pendingTrustSources ??= readTrustSources(ledgers, options).finally(() => {
         pendingTrustSources = undefined;
       });
-      return pendingTrustSources;
+      return pendingTrustSources.then((sources) => withRegisterContracts(sources, listRegisterContracts()));
+    },
+
+    setRegisterContracts(list): void {
+      listRegisterContracts = list;
     },
 
     async close(): Promise<void> {

@@ -6,6 +6,8 @@ export interface LedgerHealthWatch {
   readonly problem: AnchorerStatus["problem"];
   /** As `LedgerHealth.fundedAnchors`. */
   readonly fundedAnchors: number | undefined;
+  /** As `LedgerHealth.anchorCost`. */
+  readonly anchorCost: number | undefined;
   /** Checks now, instead of at the next interval. */
   checkNow(): Promise<void>;
 }
@@ -17,13 +19,18 @@ const checkIntervalMs = 60_000;
 export function watchHealth({ health }: Ledger, signal: AbortSignal): LedgerHealthWatch {
   let problem: AnchorerStatus["problem"];
   let fundedAnchors: number | undefined;
+  let anchorCost: number | undefined;
 
   async function checkNow(): Promise<void> {
     try {
-      const { problems, fundedAnchors: count } = await health();
+      const { problems, reason, fundedAnchors: count, anchorCost: cost } = await health();
+      anchorCost = cost;
       fundedAnchors = count;
       const since = problem?.since ?? Date.now();
-      problem = problems.length === 0 ? undefined : { code: "POLICY_LEDGER", message: problems.join(" "), since };
+      problem =
+        problems.length === 0
+          ? undefined
+          : { code: "POLICY_LEDGER", message: problems.join(" "), since, ...(reason && { reason }) };
     } catch {
       // harmless: reported; the anchorer's status already says why a node does not answer.
     }
@@ -37,6 +44,9 @@ export function watchHealth({ health }: Ledger, signal: AbortSignal): LedgerHeal
     },
     get fundedAnchors(): number | undefined {
       return fundedAnchors;
+    },
+    get anchorCost(): number | undefined {
+      return anchorCost;
     },
     checkNow: timer.run,
   };

@@ -58,6 +58,8 @@ export interface LedgerStatus extends AnchorerStatus {
   readonly isOverdue: boolean;
   /** For how many days the account can pay an anchor at each interval; absent if anchors are free. */
   readonly fundedDays?: number;
+  /** What an anchor at each interval costs in 30 days, in whole coins. Absent on the agencies' own chains. */
+  readonly monthlyCost?: number;
 }
 
 export interface LedgerWorker {
@@ -73,6 +75,7 @@ export interface LedgerWorker {
 const maxRetryDelayMs = 60_000;
 /** Prices change, so a longer forecast would say nothing. */
 const maxFundedDays = 365;
+const monthMs = 30 * 86_400_000;
 
 export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
   const { config, origin, signer, readHead, peers, signal, logger } = options;
@@ -163,7 +166,8 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
         const message = describeProblem(error);
         if (problem?.message !== message) logger.warn({ err: error, ledger: config.name }, "no anchoring");
         const code = isAttestryError(error) ? error.code : "FATAL_INTERNAL";
-        problem = { code, message, since: problem?.since ?? Date.now() };
+        const isRateLimit = isAttestryError(error) && error.data["reason"] === "rate-limit";
+        problem = { code, message, since: problem?.since ?? Date.now(), ...(isRateLimit && { reason: "rate-limit" }) };
         firstQuery.resolve();
       }
       await waitBeforeRetry(failures);
@@ -182,8 +186,13 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
       const status = anchorer?.status() ?? unopenedStatus;
       const [peerProblem] =
         (openLedger && peers?.readPublished<AnchorerStatus["problem"]>(dutyOf(openLedger.ledger))) ?? [];
+      // The coins of the built-in chain, and of a network that we have made, cost nothing.
+      const anchorCost = config.isLocal || config.readMembers ? undefined : health?.anchorCost;
       return {
         ...status,
+        ...(anchorCost !== undefined && {
+          monthlyCost: Number(((anchorCost * monthMs) / config.everyMs).toPrecision(2)),
+        }),
         problem: status.problem ?? peerProblem ?? health?.problem ?? getOverdueProblem?.(),
         isOverdue: getOverdueProblem?.() !== undefined,
         ...(health?.fundedAnchors !== undefined && {

@@ -43,6 +43,17 @@ export async function readTrustSources(
   };
 }
 
+export type RegisterContracts = NonNullable<TrustSources["registers"]>;
+
+/** A contract on the notary's own chain is left out, as that chain is. */
+export function withRegisterContracts(sources: TrustSources, contracts: RegisterContracts): TrustSources {
+  const hasOwnChain = sources.omissions.some(({ reason }) => reason === "own-chain");
+  const registers = contracts.filter(
+    ({ chainId }) => !hasOwnChain || sources.ledgers.some((ledger) => ledger["chainId"] === chainId),
+  );
+  return registers.length === 0 ? sources : { ...sources, registers };
+}
+
 async function readLedgerSources({ config, openLedger }: ConfiguredLedger): Promise<LedgerSources> {
   const name = openLedger?.ledger.name ?? config.name;
   const omit = (reason: Omission["reason"]): LedgerSources => ({

@@ -24,7 +24,7 @@ export async function anchorRoutes(app: FastifyInstance, { notary }: NotaryRoute
 }
 
 export function toLedgerJson(status: LedgerStatus): AnchorTargetSummary {
-  const { ledger, kind, about, counts, newestFinal, problem, isOverdue, fundedDays } = status;
+  const { ledger, kind, about, counts, newestFinal, problem, isOverdue, fundedDays, monthlyCost } = status;
   return {
     name: ledger,
     kind,
@@ -33,6 +33,8 @@ export function toLedgerJson(status: LedgerStatus): AnchorTargetSummary {
     finalSize: newestFinal?.size ?? 0,
     ...(newestFinal?.place === undefined ? {} : { finalTime: toIsoTime(newestFinal.place.time) }),
     ...(problem === undefined ? {} : { problem: problem.message }),
+    ...(problem?.reason && { problemReason: problem.reason }),
+    ...(monthlyCost !== undefined && { monthlyCost }),
     ...(isOverdue && { isOverdue }),
     ...(fundedDays !== undefined && { fundedDays }),
   };

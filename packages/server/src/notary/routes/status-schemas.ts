@@ -51,6 +51,14 @@ const anchorTargetSchema = defineResource(
     finalSize: Type.Integer({ minimum: 0, description: "Entries that a final anchor covers" }),
     finalTime: Type.Optional(timeSchema),
     problem: Type.Optional(Type.String({ description: "What prevents new anchors" })),
+    problemReason: Type.Optional(
+      Type.Enum(["fee-ceiling", "rate-limit"], { description: "The problem's cause, if it is one of these" }),
+    ),
+    monthlyCost: Type.Optional(
+      Type.Number({
+        description: "What an anchor at each interval costs in 30 days at today's price, in whole coins such as ETH",
+      }),
+    ),
     isOverdue: Type.Optional(Type.Boolean({ description: "Present while entries have waited too long for an anchor" })),
     fundedDays: Type.Optional(Type.Integer({ description: "How long the account can pay for anchors, up to 365" })),
   },

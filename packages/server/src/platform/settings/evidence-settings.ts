@@ -106,6 +106,12 @@ export const anchoringSettings: SettingGroup = {
       example: "12",
       format: wholeNumberFormat(0, 1_000_000),
     },
+    maxGasPrice: {
+      flags: "--max-gas-price <gwei>",
+      description: "the most that any transaction pays for a unit of gas; above it, the notary waits (default: 50)",
+      example: "20",
+      format: patternFormat(/^(?=.*[1-9])\d{1,9}(\.\d{1,9})?$/, "a number of gwei above 0, such as 20 or 0.5"),
+    },
     ledgerRegisters: {
       flags: "--ledger-registers <name...>",
       description: "let a contract on the first ledger enforce these registers' rules",

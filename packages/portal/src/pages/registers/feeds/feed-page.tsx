@@ -25,9 +25,12 @@ export function Page({ words, route }: PageProps<FeedWords>): VNode {
 
 function listConditions({ conditions }: FeedWords, feed: FeedState, language: string): string[] {
   const { settings, proposed, overdueSince, waiting, lastNight } = feed;
+  const wait = proposed?.ledgerWait;
+  const approval =
+    wait === undefined ? conditions.unapproved : conditions.awaitsMembers(wait.needed, wait.members.join(", "));
   return [
     settings === undefined && proposed === undefined && conditions.stopped,
-    proposed !== undefined && (proposed.proposal === undefined ? conditions.lapsed : conditions.unapproved),
+    proposed !== undefined && (proposed.proposal === undefined ? conditions.lapsed : approval),
     overdueSince !== undefined && conditions.overdue(formatTime(new Date(overdueSince), language)),
     waiting !== undefined && conditions.waiting[waiting.code](waiting.name, waiting.file ?? ""),
     Boolean(lastNight?.counts.rejected) && conditions.differs,

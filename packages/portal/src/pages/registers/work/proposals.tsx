@@ -73,7 +73,7 @@ export function ProposalList({ words: baseWords, rules, proposals, party, onChan
       await reloadProfile(rules.register);
       onChange();
     });
-  const { proposalTexts, terms } = words;
+  const { proposalTexts } = words;
   const needsViewerApproval = ({ approvedBy }: RulesProposal): boolean =>
     party === undefined || (approvers.has(party) && !approvedBy.includes(party));
   return (
@@ -109,11 +109,8 @@ export function ProposalList({ words: baseWords, rules, proposals, party, onChan
                 <Differences words={words} currentRules={rules} proposedRules={parseRules(proposal.text)} />
               </>
             )}
-            <p>
-              {words.stillToApprove}: {proposal.missing.map(({ as }) => formatTerm(terms.officeLabels, as)).join(", ")}.{" "}
-              {proposalTexts.expiresOn} <Time at={proposal.until} isDateOnly />
-            </p>
-            {canSignAt(rules.page) && needsViewerApproval(proposal) && (
+            <StillToApprove words={words} proposal={proposal} />
+            {canSignAt(rules.page) && !isAgreed(proposal) && needsViewerApproval(proposal) && (
               <div class="buttons">
                 <Button
                   variant="primary"
@@ -127,6 +124,32 @@ export function ProposalList({ words: baseWords, rules, proposals, party, onChan
         ))}
       </ul>
     </>
+  );
+}
+
+/** Whether only the register's ledger has yet to take it. */
+const isAgreed = ({ missing }: RulesProposal): boolean => missing.some(({ as }) => as === "ledger");
+
+function StillToApprove({ words, proposal }: { readonly words: typeof en; readonly proposal: RulesProposal }): VNode {
+  const { proposalTexts, terms } = words;
+  const { ledgerWait, missing, until } = proposal;
+  if (ledgerWait !== undefined)
+    return (
+      <>
+        <p>{terms.next.members(ledgerWait.needed, ledgerWait.members.join(", "))}</p>
+        <details>
+          <summary>{proposalTexts.forMembers}</summary>
+          <p>
+            {proposalTexts.memberCommand} <code lang="en">{ledgerWait.command}</code>
+          </p>
+        </details>
+      </>
+    );
+  return (
+    <p>
+      {words.stillToApprove}: {missing.map(({ as }) => formatTerm(terms.officeLabels, as)).join(", ")}.{" "}
+      {proposalTexts.expiresOn} <Time at={until} isDateOnly />
+    </p>
   );
 }
 

@@ -18,6 +18,7 @@ export type OfficeCode =
   | `officers-${"appointed" | "missing"}`
   | `deputies-${"appointed" | "waiting" | "missing"}`
   | `recovery-${"key-set" | "key-missing" | "announced" | "objected" | "unacknowledged"}`
+  | "members-awaited"
   | "holidays-ending"
   | `outside-time-${"on" | "configured" | "missing" | "failing"}`
   | `trust-${"published" | "unpublished" | "outdated"}`;
@@ -82,6 +83,10 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
   "deputies-missing": warn("an office has only one holder", ({ about, names = [] }) => [
     `The register "${about}" has only one holder as ${names.join(", and as ")}.`,
     "Appoint another at /admin/people. On a ledger, an office whose only key is lost can never be filled again (docs/staff.md).",
+  ]),
+  "members-awaited": warn("a register waits for the ledger's other members", ({ problem = "" }) => [
+    problem,
+    "Ask those members to run attestry ledger approve-rules (docs/register-rules.md).",
   ]),
   "recovery-key-set": pass(({ about }) => `The register "${about}" has a recovery key.`),
   "recovery-key-missing": toDo(({ about }) => [

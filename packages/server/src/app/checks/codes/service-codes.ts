@@ -16,6 +16,8 @@ export type ServiceCode =
   | `leader-${"present" | "missing"}`
   | `anchors-${"final" | "waiting" | "missing" | "failing" | "overdue"}`
   | "funds-low"
+  | "fees-high"
+  | "ledger-rate-limit"
   | `notices-${"on" | "untried" | "missing" | "stuck"}`
   | `ping-${"answered" | "failed"}`;
 
@@ -119,6 +121,18 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
       "Run attestry status. If the ledger or authority works, find out who locks or edits the stored anchors.",
     ],
     { endsWithHigherCount: true },
+  ),
+  "fees-high": warn("a ledger's fees are above your ceiling", ({ about, problem }) => [
+    `${about}: ${problem}`,
+    "Anchors and registers' steps wait, and go on by themselves when fees fall. To pay more, raise maxGasPrice in settings.yaml, and restart the notary (docs/ledgers.md).",
+  ]),
+  "ledger-rate-limit": warn(
+    "a ledger's node limits the notary's calls",
+    ({ about, problem }) => [
+      `${about}: ${problem}`,
+      "Ask the node's provider for a higher rate limit, or anchor less often (docs/ledgers.md).",
+    ],
+    afterHalfAnHour,
   ),
   "funds-low": warn(
     "a ledger's account runs low",

@@ -1,5 +1,12 @@
 /** Where a feed's records go. The feed decides what may change, and its target compares and writes. */
-import type { FeedAlarm, FeedDifference, FeedObstacle, FeedRefusal, OldRecord } from "@attestry/core/client";
+import type {
+  FeedAlarm,
+  FeedDifference,
+  FeedObstacle,
+  FeedRefusal,
+  LedgerWait,
+  OldRecord,
+} from "@attestry/core/client";
 import type { Principal } from "../../../access/roles.ts";
 import type { FeedDefinition } from "./feed-definition.ts";
 
@@ -79,7 +86,11 @@ export interface FeedTarget {
    */
   propose(definition: FeedDefinition, announce: () => Promise<void>): Promise<void>;
   /** `proposal` is the id of what must still be approved. */
-  readApproval(definition: FeedDefinition): Promise<{ readonly isApproved: boolean; readonly proposal?: string }>;
+  readApproval(definition: FeedDefinition): Promise<{
+    readonly isApproved: boolean;
+    readonly proposal?: string;
+    readonly ledgerWait?: LedgerWait | undefined;
+  }>;
   /** The numbers of the records that `isFollowed`. */
   listNumbers(): AsyncIterable<string>;
   /** One answer for each item. It changes nothing. */

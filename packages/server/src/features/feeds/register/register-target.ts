@@ -66,7 +66,7 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
         const proposal = (await registers.listProposals(register)).findLast(({ text }) =>
           approvesFeed(parseRules(text), definition),
         );
-        return { isApproved: false, ...(proposal && { proposal: proposal.id }) };
+        return { isApproved: false, ...(proposal && { proposal: proposal.id, ledgerWait: proposal.ledgerWait }) };
       },
       async *listNumbers() {
         for (let after: string | undefined = ""; after !== undefined; ) {

@@ -1,7 +1,9 @@
 /** The schemas of the feeds' routes. */
+
 import { badRowCodes } from "@attestry/intake/feed";
 import { type TSchema, Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
+import { ledgerWaitSchema } from "../../registers/routes/ledger-wait-schema.ts";
 
 export const strict = { additionalProperties: false } as const;
 const countSchema = Type.Integer({ minimum: 0 });
@@ -135,6 +137,7 @@ export const feedSchema: TSchema = defineResource("FeedState", "A feed", {
     Type.Object(
       {
         settings: settingsSchema,
+        ledgerWait: Type.Optional(ledgerWaitSchema),
         proposal: Type.Optional(
           Type.String({
             description: "The change of the register's rules; absent if it has lapsed. For cases, the settings' hash",

@@ -4,7 +4,7 @@
  */
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
-import type { Decision, Missing, RegisterParty, Rules } from "@attestry/core/register";
+import { type Decision, findVacancies, type Missing, type RegisterParty, type Rules } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { isDecided, isPending, type RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -38,8 +38,17 @@ function toApplicationState({
   };
 }
 
-export function describeOutcome({ application, decision }: ApplicationOutcome): ApplicationState {
-  return { ...toApplicationState(application), ...answersOf(application), ...(decision && describeDecision(decision)) };
+export function describeOutcome(
+  context: ReadContext,
+  rules: Rules,
+  { application, decision }: ApplicationOutcome,
+): ApplicationState {
+  const state = {
+    ...toApplicationState(application),
+    ...answersOf(application),
+    ...(decision && describeDecision(decision)),
+  };
+  return isDecided(application) ? state : { ...state, ...describeLedgerWait(context, rules, application, state) };
 }
 
 /** The rules' decision: a stable code, a message for people, the missing approvals, and the deadline. */
@@ -83,6 +92,7 @@ export function createDescriber(context: ReadContext, rules: Rules): DescribeApp
     const description = {
       ...state,
       ...decisionFields,
+      ...describeLedgerWait(context, rules, application, decisionFields),
       ...(await readPendingObjections(context, application)),
       ...requestsOf(application),
       ...(isOfficesTurn(rules, application, decisionFields.missing) && { officesTurn: true }),
@@ -180,4 +190,22 @@ async function readPendingObjections(
   return {
     objections: pendingObjections.map(({ party, reason, time }) => ({ party, reason, lodgedAt: toIsoTime(time) })),
   };
+}
+
+/** Set if the application waits for the ledger's other members: to approve the rules in force, or its first officers. */
+function describeLedgerWait(
+  { ledgers }: ReadContext,
+  rules: Rules,
+  { number, state, step }: Parameters<DescribeApplication>[0],
+  { reason }: Partial<Pick<ApplicationState, "reason">>,
+): Partial<Pick<ApplicationState, "ledgerWait" | "message">> {
+  const { rules: waitingRules, wait } = ledgers.waitOf(rules.register) ?? {};
+  if (waitingRules === undefined || wait === undefined) return {};
+  const countVacancies = (file: Rules): number =>
+    findVacancies(file, file.steps[step.name]?.needs ?? [], step.applicant).length;
+  const isWaiting =
+    state === "submitted"
+      ? waitingRules.version <= rules.version || ledgers.problemOf(rules.register, number) !== undefined
+      : (reason === "APPROVALS" || reason === "STRANGER") && countVacancies(waitingRules) < countVacancies(rules);
+  return isWaiting ? { ledgerWait: wait, message: wait.message } : {};
 }

@@ -78,7 +78,7 @@ test("a sale counts once the ledger has taken it, and its extract proves that of
   };
   const [verdict, detail = "", basis = ""] = await judge();
   assert.equal(verdict, "verified");
-  assert.match(detail, new RegExp(`In force on a ledger: chain 31337, contract ${contract}, block \\d+ of`));
+  assert.match(detail, new RegExp(`Its proof names a ledger: chain 31337, contract ${contract}, block \\d+ of`));
   assert.match(basis, /a trust file must name it under "registers"/);
   const ledger = { kind: "evm", name: "the land ledger", chainId: 31337, basis: "the trust file" } as const;
   const pinned = { ...ledger, contract: Uint8Array.fromHex(contract.slice(2)), blockHashes: [new Uint8Array(32)] };

@@ -5,6 +5,7 @@
  */
 
 import { encodeHex, sha256 } from "@attestry/core";
+import type { LedgerWait } from "@attestry/core/client";
 import { waitFor } from "@attestry/core/internal/every";
 import {
   type Approval,
@@ -13,6 +14,7 @@ import {
   decide,
   type Hash,
   headOf,
+  isSameAddress,
   type LedgerRecord,
   ledgerName,
   ledgerRecord,
@@ -22,11 +24,15 @@ import {
   signApproval,
   stepHash,
 } from "@attestry/core/register";
+import { backOff, retry } from "@attestry/core/retry";
 import type { ApprovedStep, LedgerVersion, RegisterLedger } from "@attestry/ledger";
 import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
 import type { Notary } from "../../../notary/notary.ts";
 import { createAdmissionLog, type EncodedStep } from "./admissions.ts";
 import { createLedgerQueue, type LedgerQueue, type LedgerQueueDeps } from "./ledger-queue.ts";
+import { createLedgerWaits, type WaitingRules } from "./ledger-waits.ts";
+
+const maxRetryDelayMs = 60_000;
 
 type RegisterDecision = Extract<Decision, { decision: "register" }>;
 
@@ -55,6 +61,11 @@ export interface RegisterLedgers extends Pick<LedgerQueue, "earliestEndTime" | "
   /** Uses that ledger for its register from now on. */
   setLedger(register: string, ledger: RegisterLedger): void;
   ledgerOf(register: string): RegisterLedger | undefined;
+  /** The rules that wait for the ledger's other members, as it has last answered. */
+  waitOf(register: string): WaitingRules | undefined;
+  listWaits(): WaitingRules[];
+  /** Asks the ledger for which members these rules wait. */
+  readWait(rules: Rules): Promise<LedgerWait | undefined>;
   /** Continues an application once its writes are durable. */
   wake(register: string, application: number): void;
   /**
@@ -92,8 +103,10 @@ export function createRegisterLedgers(deps: RegisterLedgersDeps): RegisterLedger
   const ledgers = new Map<string, RegisterLedger>();
   const queue = createLedgerQueue(ledgers, deps);
   const admissions = createAdmissionLog(deps);
+  const waits = createLedgerWaits();
   const announced = new Set<Hash>();
   const preempted = new Set<string>();
+  const abortController = new AbortController();
   let runningCallbacks = 0;
 
   interface InspectedStep extends AcceptedStep {
@@ -143,10 +156,16 @@ export function createRegisterLedgers(deps: RegisterLedgersDeps): RegisterLedger
 
   return {
     setLedger(register, ledger) {
-      ledgers.set(register, ledger);
+      ledgers.set(register, waits.watch(ledger));
       queue.start();
     },
     ledgerOf: (register) => ledgers.get(register),
+    waitOf: waits.get,
+    listWaits: waits.list,
+    async readWait(rules) {
+      const ledger = ledgers.get(rules.register);
+      return ledger && isSameAddress(ledger.address, rules.ledger) ? waits.refresh(ledger, rules) : undefined;
+    },
     wake(register, application) {
       runningCallbacks += 1;
       onAccepted(register, application)
@@ -199,10 +218,15 @@ export function createRegisterLedgers(deps: RegisterLedgersDeps): RegisterLedger
       const hash = stepHash(step);
       if (announced.has(hash)) return;
       announced.add(hash);
-      ledger.announce(ledgerName({ register, number }), hash).catch((error: unknown) => {
-        announced.delete(hash);
+      const delayAfterError = (error: unknown, failures: number): number => {
         logger.warn({ err: error }, "a notice could not be sent to the ledger");
-      });
+        return backOff(failures, 1000, maxRetryDelayMs);
+      };
+      const retryOptions = { ref: false, signal: abortController.signal };
+      // harmless: tried again; `retry` throws only when the notary stops, and the next start announces the step.
+      retry(() => ledger.announce(ledgerName({ register, number }), hash), delayAfterError, retryOptions).catch(
+        () => {},
+      );
     },
     earliestEndTime: queue.earliestEndTime,
     problemOf: queue.problemOf,
@@ -211,6 +235,9 @@ export function createRegisterLedgers(deps: RegisterLedgersDeps): RegisterLedger
     async idle(timeoutMs) {
       await waitFor(async () => runningCallbacks === 0 && !queue.isSending(), timeoutMs, 20);
     },
-    close: queue.close,
+    close() {
+      abortController.abort();
+      return queue.close();
+    },
   };
 }

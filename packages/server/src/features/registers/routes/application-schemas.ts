@@ -1,7 +1,9 @@
 /** JSON schemas of applications and court orders. */
+
 import { type TSchema, Type } from "typebox";
 import { defineResource } from "../../../platform/http/resource.ts";
 import type { StoredApproval } from "../store/register-store.ts";
+import { ledgerWaitSchema } from "./ledger-wait-schema.ts";
 import {
   behindSchema,
   fieldValueSchema,
@@ -153,6 +155,7 @@ const summaryProperties = {
       { description: "While the application is pending. Only the parties and the officers get their texts" },
     ),
   ),
+  ledgerWait: Type.Optional(ledgerWaitSchema),
   officesTurn: Type.Optional(
     Type.Boolean({ description: "The requests for more are answered, and an official has yet to approve" }),
   ),

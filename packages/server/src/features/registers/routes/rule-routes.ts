@@ -2,6 +2,7 @@
  * Changes to a register's rules or office holders: an administrator proposes one, and the office holders approve it
  * with their own keys.
  */
+
 import { AttestryError } from "@attestry/core";
 import { compareRules, parseRules, type RegisterParty } from "@attestry/core/register";
 import type { FastifyInstance } from "fastify";
@@ -13,6 +14,7 @@ import { commonLimits } from "../../../platform/http/route-limit.ts";
 import type { Registers } from "../registers.ts";
 import type { StoredApproval } from "../store/register-store.ts";
 import { approvalBody } from "./application-schemas.ts";
+import { ledgerWaitSchema } from "./ledger-wait-schema.ts";
 import { registerSummariesSchema, rulesSchema } from "./record-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
 import type { RegisterRouteContext } from "./register-route-context.ts";
@@ -65,6 +67,7 @@ const proposalSchema = defineResource(
     changes: Type.Array(Type.String()),
     approvedBy: Type.Array(hashSchema),
     missing: Type.Array(Type.Object({ as: Type.String() })),
+    ledgerWait: Type.Optional(ledgerWaitSchema),
     proposedAt: timeSchema,
     until: timeSchema,
   },

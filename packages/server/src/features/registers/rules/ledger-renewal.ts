@@ -28,6 +28,8 @@ export interface RuleRenewals {
 /** How long the caller of a rule change waits for the ledger. */
 const ledgerTimeoutMs = 3000;
 const maxRetryDelayMs = 60_000;
+/** Other members approve on the ledger, and nobody tells the notary. So it looks this often. */
+const maxMembersDelayMs = 10_000;
 
 export function createRuleRenewals(context: RegisterContext, logger: Logger): RuleRenewals {
   const registerLock = createKeyedLock();
@@ -36,10 +38,14 @@ export function createRuleRenewals(context: RegisterContext, logger: Logger): Ru
 
   /** @param releaseCaller called once it is known whether the change succeeds immediately */
   async function renewWithRetries(register: string, releaseCaller: () => void): Promise<void> {
+    let lastProblem: string | undefined;
     const delayAfterError = (error: unknown, failures: number): number => {
       releaseCaller();
-      logger.warn({ err: error, register }, "new register rules are waiting for the ledger");
-      return backOff(failures, 500, maxRetryDelayMs);
+      if (String(error) !== lastProblem)
+        logger.warn({ err: error, register }, "new register rules are waiting for the ledger");
+      lastProblem = String(error);
+      const awaitsMembers = isAttestryError(error) && error.data["reason"] === "rules-unapproved";
+      return backOff(failures, 500, awaitsMembers ? maxMembersDelayMs : maxRetryDelayMs);
     };
     if (signal.aborted) return;
     // `retry` throws only when the notary stops; the agreed version is stored.

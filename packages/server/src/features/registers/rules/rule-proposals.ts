@@ -158,12 +158,22 @@ async function transactChange(
   const result = await context.transact(change);
   if (result.proposal?.missing.some(({ as }) => as === "ledger") !== true) return result;
   await context.renewRules(register);
-  return describeChange(context, register, await findAgreedProposal(context, register));
+  const outcome = describeChange(context, register, await findAgreedProposal(context, register));
+  return outcome.proposal === undefined
+    ? outcome
+    : { ...outcome, proposal: await withLedgerWait(context, outcome.proposal) };
 }
 
 /** Proposals that await approval, oldest first. @throws NOT_FOUND */
 export async function listProposals(context: ReadContext, register: string): Promise<RulesProposal[]> {
-  return (await listPendingProposals(context, register)).map((candidate) => describeProposal(context, candidate));
+  const proposals = await listPendingProposals(context, register);
+  return Promise.all(proposals.map((candidate) => withLedgerWait(context, describeProposal(context, candidate))));
+}
+
+async function withLedgerWait({ ledgers }: ReadContext, proposal: RulesProposal): Promise<RulesProposal> {
+  if (!proposal.missing.some(({ as }) => as === "ledger")) return proposal;
+  const ledgerWait = await ledgers.readWait(parseRules(proposal.text));
+  return { ...proposal, ...(ledgerWait && { ledgerWait }) };
 }
 
 async function propose(

@@ -199,6 +199,7 @@ export function toVisibleApplication(
     requests,
     answers,
     officesTurn,
+    ledgerWait,
     warnings,
     signedByApplicant,
   } = fullState;
@@ -236,6 +237,7 @@ export function toVisibleApplication(
     ...(answers && readsFreeText && { answers }),
     // It tells no more than `requests` and the offices in `missing`, which every viewer gets.
     ...(officesTurn && { officesTurn }),
+    ...(ledgerWait && { ledgerWait }),
     // Staff get even an empty list of warnings, which tells them that there is nothing to check.
     ...(warnings &&
       (warnings.length > 0 || viewer.roles.length > 0) && {

@@ -326,7 +326,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       );
     },
     showOutcome: async (outcome, sentKind) =>
-      markAsShown(await toVisibleOutcome(outcome, describeOutcome(outcome), sentKind)),
+      markAsShown(await toVisibleOutcome(outcome, describeOutcome(context, rules, outcome), sentKind)),
     async showNews(row, baseUrl) {
       const application = await reader.readApplication(register, row.application);
       const relation = application && (await findViewerRelation(application));
@@ -341,7 +341,9 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       const applications = outcomes.map(async (outcome) =>
         toVisibleOutcome(
           outcome,
-          outcome.decision === undefined ? await describeApplication(outcome.application) : describeOutcome(outcome),
+          outcome.decision === undefined
+            ? await describeApplication(outcome.application)
+            : describeOutcome(context, rules, outcome),
         ),
       );
       return markAsShown({

@@ -19,13 +19,17 @@ export interface EvmLedgerSettings extends Partial<Schedule> {
   /** The account that sends the anchors. The contract must allow it to write. */
   readonly account: EvmAccount;
   readonly finality?: "finalized" | number;
+  /** The most that is paid for a unit of gas: gwei, as a decimal number. Default: 50. */
+  readonly maxGasPrice?: string | undefined;
+  /** The names of the contract's members, by their accounts in lower case. */
+  readMemberNames?(): Promise<ReadonlyMap<string, string>>;
   /** The addresses of the chain's validators at different times. Default: those in the node's first and newest block. */
   readValidatorSets?(): Promise<readonly (readonly string[])[]>;
 }
 
 /** @throws USAGE for an invalid address */
 export function evmLedger(options: EvmLedgerSettings): LedgerConfig {
-  const { url, account, finality } = options;
+  const { url, finality } = options;
   const contract = checkContract(options.contract);
   const registerHost = Promise.withResolvers<RegisterHost>();
   return {
@@ -37,8 +41,10 @@ export function evmLedger(options: EvmLedgerSettings): LedgerConfig {
     async open(): Promise<OpenLedger> {
       const evm = await loadEvm();
       const { createEvmLedger, readChainId } = evm;
+      const account = evm.withMaxGasPrice(options.account, options.maxGasPrice);
       const chainId = options.chainId ?? (await readChainId(url));
-      registerHost.resolve(createRegisterHost(evm, { url, chainId, account, finality }, contract));
+      const host = createRegisterHost(evm, { url, chainId, account, finality }, contract);
+      registerHost.resolve(withMemberNames(host, options.readMemberNames));
       const ledger = createEvmLedger({
         name: toStoredLedgerName(chainId, contract),
         url,
@@ -81,6 +87,27 @@ export function createRegisterHost(
       }
       const deployedContract = await evm.deployRegister({ ...options, account: await getDeployer() }, consortium);
       return evm.openRegisterLedger(options, deployedContract, log);
+    },
+  };
+}
+
+function withMemberNames(host: RegisterHost, readNames: EvmLedgerSettings["readMemberNames"]): RegisterHost {
+  return {
+    async openRegister(...args) {
+      const ledger = await host.openRegister(...args);
+      return {
+        ...ledger,
+        async readMissingApprovals(rules) {
+          const missing = await ledger.readMissingApprovals?.(rules);
+          const names = missing && (await readNames?.());
+          return (
+            missing && {
+              ...missing,
+              members: missing.members.map((account) => names?.get(account.toLowerCase()) ?? account),
+            }
+          );
+        },
+      };
     },
   };
 }

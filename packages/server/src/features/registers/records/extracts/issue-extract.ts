@@ -34,6 +34,7 @@ import {
   signPaper,
   versionStatus,
 } from "@attestry/core/register";
+import type { ProvenRecord } from "@attestry/ledger";
 import { findNewestEntry } from "../../../../log/find-entries.ts";
 import type { Notary } from "../../../../notary/notary.ts";
 import { buildExtractLink, paperFactsOf, remainingQrBytes } from "../../../../pdf/extract-code.ts";
@@ -228,7 +229,8 @@ async function registerExtract(
       `An extract proves a record's whole history, and part of that of ${number} is sealed. Issue a certificate instead.`,
     );
   await checkCurrentOnLedger(tx, record);
-  const history = await gatherHistory(tx, record, notary);
+  const onLedger = await proveOnLedger(tx, record);
+  const history = { ...(await gatherHistory(tx, record, notary)), ledger: onLedger?.proof };
   const extract = { register, record: number, version, step: sha256(lastStep.step) };
   const claims = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
   const { rules } = tx.ruleBook.current(register);
@@ -248,7 +250,7 @@ async function registerExtract(
     const { statement, evidence, receipts, later } = parseProofFile(await notary.proofFile(index));
     return encodeProofFile({
       statement,
-      evidence: { ...evidence, history: encodeHistory({ ...history, values }) },
+      evidence: { ...evidence, history: encodeHistory({ ...history, values }), ledgerHeaders: onLedger?.laterHeaders },
       receipts: receipts.map((receipt) => withTreeEvidence(receipt, {})),
       later,
     });
@@ -295,12 +297,14 @@ async function gatherHistory(
         erasures.map(async ({ body, entryIndex }) => ({ erasure: body, proof: await notary.proofFile(entryIndex) })),
       ),
     }),
-    ledger: await proveOnLedger(context, record),
   };
 }
 
 /** Proof that the ledger has the current record; undefined without a ledger. @throws UNAVAILABLE_LEDGER */
-async function proveOnLedger({ ledgers, ruleBook }: ReadContext, record: RecordState): Promise<Uint8Array | undefined> {
+async function proveOnLedger(
+  { ledgers, ruleBook }: ReadContext,
+  record: RecordState,
+): Promise<ProvenRecord | undefined> {
   const { register, number } = record;
   const { rules } = ruleBook.current(register);
   if (rules.ledger === undefined) return undefined;
@@ -312,7 +316,7 @@ async function proveOnLedger({ ledgers, ruleBook }: ReadContext, record: RecordS
     );
   const ledgerState = ledgerRecord(rules, record);
   if (record.ledger === undefined) await ledgers.backfill(rules, [ledgerState]);
-  return (await ledger.prove(recordSubject(register, number), ledgerState.version, headOf(ledgerState))).proof;
+  return ledger.prove(recordSubject(register, number), ledgerState.version, headOf(ledgerState));
 }
 
 /** The notary's earlier keys, as far as they are still known. */
