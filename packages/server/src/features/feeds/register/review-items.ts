@@ -1,13 +1,11 @@
 /** Decides, from a record and its history, whether it is a feed's own, and how an export's item differs from it. */
 import type { FeedDifference, FeedObstacle, FeedRefusal } from "@attestry/core/client";
 import {
-  expungementKind,
   feedStepKindOf,
   feedStepNameOf,
   hasCounterSteps,
   kindFields,
   removedState,
-  sealKind,
 } from "@attestry/core/internal/register";
 import { partyOf, type RecordState, type Rules, withoutExpiredEntries } from "@attestry/core/register";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";

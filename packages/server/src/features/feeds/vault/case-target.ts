@@ -145,7 +145,7 @@ export function createCaseTarget(feed: string, deps: CaseTargetDeps): FeedTarget
           .slice(start, start + groupSize)
           .map((item) => write(item, undefined, takingActor, "added"));
         // All are awaited first, so that none still runs when the night has ended with another's error.
-        await Promise.allSettled(writes);
+        await Promise.allSettled(writes); // harmless: awaited elsewhere
         refusals.push(...(await Promise.all(writes)));
       }
       return refusals;
