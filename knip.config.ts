@@ -82,7 +82,7 @@ const config: KnipConfig = {
         tests,
         ...programsIn("packages/server/"),
         "test-kit/**/*-child.ts",
-        "test-kit/{doomed-disclosure,doomed-key,log/hold-log,measure-media-memory,vault/own-nonces}.ts",
+        "test-kit/{doomed-disclosure,doomed-key,doomed-succession,log/hold-log,measure-media-memory,vault/own-nonces}.ts",
       ],
       ignore: ["interop/typescript/**"], // a project of its own, whose client is generated
     },
