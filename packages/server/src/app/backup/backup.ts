@@ -39,6 +39,7 @@ import { findLongestState } from "./increments/read-backup.ts";
 import { checkKnownSnapshots, rememberSnapshot } from "./known-snapshots.ts";
 import { findLostFiles } from "./lost-files.ts";
 import { checkSharesMounted, rememberShares } from "./missing-share.ts";
+import { checkNotOverwritten } from "./overwritten-files.ts";
 import { readRows } from "./read-rows.ts";
 import { type BackupWriter, createBackupWriter, pruneIncrements } from "./repository/backup-writer.ts";
 import { openRepository } from "./repository/repository.ts";
@@ -101,6 +102,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   // A retired folder's marker file is normally backed up too. If an earlier final backup wrote the marker and that
   // backup is now repeated, the marker is left out, so that the restored folder can register.
   if (isFinal && readRetirementReason(copyPath)?.startsWith(movedMessage)) rmSync(join(copyPath, retiredFileName));
+  checkNotOverwritten(copyPath, listBackupFiles(copyPath));
   const files = await storeFiles(copyPath, writer);
   await using log = await openStoredLog(copyPath);
   const problems = [...(await checkCopy(copyPath, log)), ...(await findLostFiles(repository, files)), ...damaged];

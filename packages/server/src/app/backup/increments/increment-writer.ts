@@ -17,6 +17,7 @@ import { acquireFolderLock } from "../folder-lock.ts";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
 import { checkKnownSnapshots } from "../known-snapshots.ts";
 import { checkSharesMounted } from "../missing-share.ts";
+import { checkNotOverwritten, checkNotRemoved } from "../overwritten-files.ts";
 import { segmentName } from "../repository/backup-writer.ts";
 import {
   type Increment,
@@ -98,6 +99,8 @@ export function openIncrementWriter(options: BackupOptions): IncrementWriter {
       sink: spool,
       readFacts: (databaseOf) => readNews(databaseOf, base),
     });
+    checkNotOverwritten(data, files.keys());
+    checkNotRemoved(base.files.keys(), files);
     const hasSameSizes =
       files.size === base.files.size && [...files].every(([path, { size }]) => base.files.get(path)?.size === size);
     if (spool.listParts().length === 0 && hasSameSizes) {
