@@ -2,6 +2,7 @@
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { connectExportSource } from "../export/export-source.ts";
+import { describeKeptFiles } from "../export/render-readme.ts";
 import { writeExport } from "../export/write-export.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addReaderKeyOptions, type ReadingOptions } from "../register/party-session.ts";
@@ -31,7 +32,7 @@ export function configure(command: Command): void {
   addNotesHelp(command, [
     "The folder is not encrypted, and holds what the public may not see.",
     "Sealed records need --key, with the key of an official whom the register's rules let read them.",
-    "A later run removes from registers, tables and vault whatever the notary no longer hands out.",
+    "A later run removes what was erased, and moves what the notary has lost into the folder earlier.",
   ]);
   setAction<ReadingOptions>(command, (context, options, folder) => exportAll(context, options, String(folder)));
 }
@@ -40,7 +41,7 @@ async function exportAll({ output }: CommandContext, options: ReadingOptions, fo
   const source = await connectExportSource(options, output);
   const progress = createProgress("Exporting", !output.json);
   const result = await writeExport(folder, source, progress).finally(progress.finish);
-  const { summary, problems, problemCount, removedCount, isResumed } = result;
+  const { summary, problems, problemCount, removedCount, keptCount, isResumed } = result;
   const { records, versions, files, cases } = summary;
   const isComplete = problemCount === 0;
   output.printJson({
@@ -51,6 +52,7 @@ async function exportAll({ output }: CommandContext, options: ReadingOptions, fo
     files,
     cases,
     removed: removedCount,
+    kept: keptCount,
     isResumed,
     problemCount,
     problems,
@@ -60,7 +62,8 @@ async function exportAll({ output }: CommandContext, options: ReadingOptions, fo
       `${isResumed ? "Continued the export" : "Exported"} to ${folder}: ${formatCount(records, "record")} with ${formatCount(versions, "version")}, ${formatCount(files, "stored file")} and ${formatCount(cases, "case")}.`,
     ),
   );
-  if (removedCount > 0) output.line(`Removed ${formatCount(removedCount, "file")} that the export no longer has.`);
+  if (removedCount > 0) output.line(`Removed ${formatCount(removedCount, "file")} that had been erased or replaced.`);
+  if (keptCount > 0) output.line(describeKeptFiles(keptCount));
   for (const problem of problems) output.line(sanitize(`✗ ${problem}`));
   if (problemCount > problems.length)
     output.line("… and more. See tables/problems.csv, and run verify.py on the folder.");

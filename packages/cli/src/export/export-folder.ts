@@ -5,7 +5,6 @@ import {
   createReadStream,
   existsSync,
   mkdirSync,
-  opendirSync,
   readdirSync,
   readFileSync,
   rmSync,
@@ -20,6 +19,7 @@ import { AttestryError } from "@attestry/core";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { protect, writeAtomically, writeAtomicallySync } from "@attestry/files";
 import { lockFile, sqliteFaultOf } from "@attestry/files/internal/sqlite";
+import { type EarlierFileCounts, sortOutEarlierFiles } from "./earlier-files.ts";
 
 /** A file, or a piece of a table. */
 export interface InventoryEntry {
@@ -33,7 +33,7 @@ export interface InventoryEntry {
 export interface ExportFolder extends Disposable {
   /** The cursor of an interrupted run, if all that it wrote is still there. */
   findResumePoint(): Promise<string | undefined>;
-  /** Begins with an empty inventory. Files stay until they are written again, or until `removeUnlisted`. */
+  /** Begins with an empty inventory. Files stay until they are written again, or until `sortOutUnlisted`. */
   restart(): void;
   /** Writes a file beside the inventory, or removes it. */
   setTopFile(name: string, content: string | Uint8Array | undefined): void;
@@ -45,14 +45,13 @@ export interface ExportFolder extends Disposable {
   receive(entry: InventoryEntry, content: AsyncIterable<Uint8Array>, onBytes: (count: number) => void): Promise<void>;
   /** Adds a page's lines to the inventory. @param cursor undefined after the last page */
   commit(lines: readonly string[], cursor: string | undefined): void;
-  /** Removes what the inventory does not list, and returns how many files that were. */
-  removeUnlisted(): number;
+  /** Takes what the inventory does not list out of the export's folders. */
+  sortOutUnlisted(): EarlierFileCounts;
 }
 
 const stateName = ".attestry-export.json";
 const lockName = ".attestry-export.lock";
 const inventoryName = "inventory.jsonl";
-const contentFolders = ["registers", "tables", "vault"];
 const privateFile = { mode: 0o600 } as const;
 
 const stateSchema = v.object({
@@ -112,21 +111,6 @@ export function openExportFolder(root: string, origin: string): ExportFolder {
     return hash.digest("hex") === sha256;
   }
 
-  function removeUnlistedIn(folder: string): number {
-    if (!existsSync(pathOf(folder))) return 0;
-    let count = 0;
-    using entries = opendirSync(pathOf(folder));
-    for (let entry = entries.readSync(); entry !== null; entry = entries.readSync()) {
-      const path = `${folder}/${entry.name}`;
-      if (entry.isDirectory()) count += removeUnlistedIn(path);
-      else if (sizeOf(path) === undefined) {
-        rmSync(pathOf(path), { force: true });
-        count++;
-      }
-    }
-    return count;
-  }
-
   return {
     setTopFile,
     async findResumePoint() {
@@ -173,7 +157,7 @@ export function openExportFolder(root: string, origin: string): ExportFolder {
       appendFileSync(pathOf(inventoryName), lines.map((line) => `${line}\n`).join(""));
       setTopFile(stateName, JSON.stringify({ origin, cursor, inventorySize: statSync(pathOf(inventoryName)).size }));
     },
-    removeUnlisted: () => contentFolders.reduce((count, folder) => count + removeUnlistedIn(folder), 0),
+    sortOutUnlisted: () => sortOutEarlierFiles(root, (path) => sizeOf(path) !== undefined),
     [Symbol.dispose]() {
       listed.close();
       lock.close();

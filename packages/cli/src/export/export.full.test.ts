@@ -183,11 +183,14 @@ test("it takes both roles, a folder of its own, and only paths inside that folde
     });
 });
 
-test("the log passes its audit with the summaries; a deleted record or stored file makes the export incomplete", async (t) => {
+test("the log passes its audit with the summaries; a deleted record or stored file makes the export incomplete, and its earlier copy stays", async (t) => {
   const home = temporaryHome(t);
   const audit = await run(["audit", "--data", notary.data], { home });
   assert.equal(audit.code, 0, audit.stdout + audit.stderr);
-  const id = await store(home, "lost.txt", "lost");
+  const id = await store(home, "lost.txt", "the last copy");
+  assert.equal((await exportTo(home)).code, 0);
+  const [lostFile = ""] = findText(join(home, "out"), "the last copy");
+  const lostRecord = rowsOf(join(home, "out"), "records", release.number)[0]?.split(",")[5] ?? "";
   const deletions = { vault_object: `id = '${id}'`, records: `record = '${release.number}'` };
   for (const path of globSync("**/*.{db,sqlite}", { cwd: notary.data })) {
     using database = new DatabaseSync(join(notary.data, path), { timeout: 5000, enableForeignKeyConstraints: false });
@@ -200,5 +203,8 @@ test("the log passes its audit with the summaries; a deleted record or stored fi
   assert.match(result.problems[0], /^The notary's database lacks 1 of the records/);
   assert.match(result.problems[1], /^Stored files or cases that are missing or damaged in the notary's database: 1,/);
   assert.match(read(join(home, "out"), "README.html"), /NOT complete/);
+  assert.equal(read(join(home, "out/earlier"), lostFile), "the last copy");
+  assert.match(read(join(home, "out/earlier"), lostRecord), /OAK, BEN/);
+  assert.match(read(join(home, "out"), "README.html"), /3 files from an earlier export/);
   if (!noPython) assert.equal(verifyWithPython(join(home, "out")).status, 3);
 });

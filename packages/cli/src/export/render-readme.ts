@@ -8,7 +8,12 @@ export interface ExportStatus {
   /** The first of them, as sentences. */
   readonly problems: readonly string[];
   readonly problemCount: number;
+  /** How many files the folder `earlier` has. */
+  readonly keptCount: number;
 }
+
+export const describeKeptFiles = (count: number): string =>
+  `The folder "earlier" has ${formatCount(count, "file")} from an earlier export that the notary no longer hands out. It may be the last copy of what the notary has lost. It is not checked, and may hold what was sealed or erased since, so publish none of it.`;
 
 const escapeHtml = (text: string): string => text.replaceAll(/["&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
 const formatTime = (time: string): string => escapeHtml(`${time.slice(0, 16).replace("T", " ")} UTC`);
@@ -34,10 +39,11 @@ const tableDescriptions: Readonly<Record<string, string>> = {
 function renderStatus(status: ExportStatus | undefined): string {
   if (status === undefined)
     return '<p class="warning">This export is unfinished. Do not rely on it. Run the same <code>attestry export</code> command again.</p>';
-  const { summary, problems, problemCount } = status;
+  const { summary, problems, problemCount, keptCount } = status;
+  const kept = keptCount === 0 ? "" : `<p class="warning">${escapeHtml(describeKeptFiles(keptCount))}</p>`;
   const contents = `<p>It was made between ${formatTime(summary.startedAt)} and ${formatTime(summary.finishedAt)}. It has
 ${formatCount(summary.records, "record")} with ${formatCount(summary.versions, "version")}, ${formatCount(summary.files, "stored file")} and ${formatCount(summary.cases, "case")}.
-Whatever was recorded, sealed or erased after it began may not show here. Running the command again brings the folder up to date.</p>`;
+Whatever was recorded, sealed or erased after it began may not show here. Running the command again brings the folder up to date.</p>${kept}`;
   if (problemCount === 0) return `<p><strong>This export is complete.</strong></p>${contents}`;
   return `<p class="warning">This export is NOT complete. It has ${formatCount(problemCount, "problem")}:</p>
 <ul>${problems.map((problem) => `<li>${escapeHtml(problem)}`).join("")}</ul>${contents}`;

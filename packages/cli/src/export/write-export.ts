@@ -75,13 +75,13 @@ async function writePages(
   const summary = tryParseJson(page.summary.text, summarySchema);
   if (summary === undefined) throw new AttestryError("MALFORMED_REQUEST", "The notary's summary cannot be read.");
   const proof = await source.readProof(page.summary, trustFile);
-  const removedCount = folder.removeUnlisted();
+  const { removedCount, keptCount } = folder.sortOutUnlisted();
   folder.commit(
     page.parts.map(({ line }) => line),
     undefined,
   );
   const problems = [...(await readProblems(root)), ...failures];
-  const status = { summary, problems, problemCount: summary.problems + failureCount };
+  const status = { summary, problems, keptCount, problemCount: summary.problems + failureCount };
   folder.setTopFile("export.json.proof", proof);
   folder.setTopFile("export.json", page.summary.text);
   folder.setTopFile("README.html", renderReadme(source.origin, status));
