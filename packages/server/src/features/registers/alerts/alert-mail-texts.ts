@@ -4,7 +4,7 @@
  */
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 
-export type AlertKind = "approval" | "asked" | "lodged" | "accepted" | "ready" | "registered" | "refused" | "recorded";
+export type AlertKind = "approval" | "asked" | "lodged" | "accepted" | "ready" | "registered" | "refused" | "recorded" | "changed";
 
 export interface AlertMailTexts {
   readonly confirm: {
@@ -51,6 +51,10 @@ const en: AlertMailTexts = {
       subject: "A document was recorded under your name",
       text: "A document was recorded under the name that you watch. It may concern a namesake. If it concerns you and you did not expect it, tell the office at once.",
     },
+    changed: {
+      subject: "The office has changed a record",
+      text: "The office has changed this record in its own system. Read what has changed. If you did not expect it, tell the office at once.",
+    },
     refused: { subject: "An application has ended", text: "It was refused or withdrawn. Nothing was changed." },
   },
   applicationHeading: (application, record) =>
@@ -89,6 +93,10 @@ const es: AlertMailTexts = {
     recorded: {
       subject: "Se ha inscrito un documento a su nombre",
       text: "Se ha inscrito un documento al nombre que usted vigila. Puede tratarse de un homónimo. Si le concierne y no lo esperaba, avise a la oficina de inmediato.",
+    },
+    changed: {
+      subject: "La oficina ha cambiado una inscripción",
+      text: "La oficina ha cambiado esta inscripción en su propio sistema. Lea qué cambió. Si no lo esperaba, avise a la oficina de inmediato.",
     },
     refused: { subject: "Una solicitud ha terminado", text: "Fue rechazada o retirada. No se cambió nada." },
   },

@@ -1,7 +1,7 @@
 /** Decides whether an application's event is worth a mail to a subscriber, and which one. */
 
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { certificateKindsOf } from "@attestry/core/internal/register";
+import { certificateKindsOf, feedStepKindOf } from "@attestry/core/internal/register";
 import { isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
@@ -46,7 +46,11 @@ export async function findAlert(
     return isAsked && (await view.showApplicationSummary(application)) ? alertWithPage("asked") : undefined;
   }
   const news = await view.showNews(item, "");
-  if (mailbox.record !== undefined) return news && alertWithPage(news.type);
+  const feedStepKind = feedStepKindOf(step.name);
+  // A feed's step is registered at once, so nobody could object to it.
+  if (feedStepKind !== undefined && item.state !== "registered") return undefined;
+  const isFeedChange = feedStepKind !== undefined && feedStepKind !== "entry";
+  if (mailbox.record !== undefined) return news && alertWithPage(isFeedChange ? "changed" : news.type);
   if (news?.type === "lodged") {
     if (mailbox.parties.includes(step.applicant) && signersOf(application.approvals).includes(step.applicant))
       return undefined;
@@ -59,12 +63,12 @@ export async function findAlert(
   const isNamedInStep = namesAnyParty(step, mailbox.parties);
   const records = isNamedInStep ? [] : await context.reader.readRecords(register, recordsOf(step));
   if (!isNamedInStep && !isRecordParty(mailbox, records)) return undefined;
-  const registeredKind = registeredKindOf(view.rules, step, awaitsOffice);
+  const registeredKind = isFeedChange ? "changed" : registeredKindOf(view.rules, step, awaitsOffice);
   if (news !== undefined) return alertWithPage(news.type === "registered" ? registeredKind : news.type);
   // A record's party who may not see the application is still told of a step that they see in the record's history.
   const isInHistory =
     item.state === "registered" && isGranted(viewerGrantsOf(view.rules, view.viewer, records), "step", step.name);
-  return isInHistory ? { kind: "registered", canOpenApplication: false } : undefined;
+  return isInHistory ? { kind: isFeedChange ? "changed" : "registered", canOpenApplication: false } : undefined;
 }
 
 function registeredKindOf(rules: Rules, { name }: Step, awaitsOffice: (state?: string) => boolean): AlertKind {

@@ -1,0 +1,81 @@
+// A feed together with subscriptions, tokens and restores.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
+import { test } from "node:test";
+import { createAccessClient, createFeedClient, createRegisterClient, type RegisterNews } from "@attestry/core/client";
+import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../../test-kit/feeds.ts";
+import { startMailServer } from "../../../test-kit/mail.ts";
+import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { startRestored } from "../../../test-kit/reopening.ts";
+import { backUp } from "../../app/backup/backup.ts";
+
+const register = "instruments";
+
+test("a correction reaches a record's subscribers by mail and by webhook, and whoever watches its new name", async (t) => {
+  const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
+  smtp.configure(data, { alerts: true });
+  const heard = Promise.withResolvers<RegisterNews>();
+  const follower = createServer(async (request, response) => {
+    const body = (await json(request)) as RegisterNews & { readonly challenge?: string };
+    if (body.type === "registered") heard.resolve(body);
+    response.end(body.challenge);
+  }).listen(0, "127.0.0.1");
+  await once(follower, "listening");
+  t.after(() => follower.close());
+  const { anybody, setUp, deliver } = await startFeedOffice(t, { data, alertNetworks: ["127.0.0.1"] });
+  await setUp(register, browardMapping);
+  await deliver(register, browardExport([{ number: "101" }]));
+  await anybody.follow(register, `http://127.0.0.1:${(follower.address() as AddressInfo).port}/`, "101");
+  await anybody.followByMail(register, "bank@example.org", "en", "101");
+  await anybody.followName(register, "doris@example.org", "Doris Gallardo");
+  for (const address of ["bank@example.org", "doris@example.org"])
+    await anybody.confirmMail(/#confirm=(\S+)/.exec((await smtp.mailTo(address, /#confirm=/)).body)?.[1] ?? "");
+
+  await deliver(register, browardExport([{ number: "101", grantor: "GALLARDO,DORIS B", isCorrection: true }]));
+  const { record, step } = await heard.promise;
+  assert.deepEqual({ record, step }, { record: "101", step: "feed-correction" });
+  assert.match((await smtp.mailTo("doris@example.org", /#stop=/)).body, /^A document was recorded under the name/);
+  assert.match((await smtp.mailTo("bank@example.org", /#stop=/)).body, /^The office has changed this record/);
+});
+
+test("a sender's token that is revoked sends nothing", async (t) => {
+  const { server, admin } = await startFeedOffice(t);
+  const access = createAccessClient({ url: server.url, token: server.token });
+  const { id, token } = await access.addToken({ name: "Exporter", roles: ["creator"] });
+  await admin.propose(register, { target: "register", sender: id, mapping: browardMapping });
+  const headers = { authorization: `Bearer ${token}`, "content-type": "application/vnd.attestry.feed-export" };
+  const readStatuses = async () => ({
+    settings: (await server.fetch(`/v1/feeds/${register}/settings`, { headers })).status,
+    exports: (await server.fetch(`/v1/feeds/${register}/exports?name=a`, { method: "POST", headers, body: '{"isEnd":true}\n' })).status,
+  });
+  assert.deepEqual(await readStatuses(), { settings: 200, exports: 200 });
+  await access.revokeToken(id);
+  assert.deepEqual(await readStatuses(), { settings: 401, exports: 401 });
+});
+
+test("after a restore, the nights that the backup lacks are taken again", async (t) => {
+  const { server, root, setUp, deliver } = await startFeedOffice(t);
+  const location = temporaryFolder(t);
+  await setUp(register, { ...browardMapping, scope: "changes" });
+  await deliver(register, browardExport([{ number: "101" }, { number: "102" }]));
+  await backUp({ data: server.data, location });
+  await deliver(register, browardExport([{ number: "101", price: "2", isCorrection: true }, { number: "103" }]));
+  await deliver(register, browardExport([{ number: "102", image: "swapped" }, { number: "103", price: "3", isCorrection: true }]));
+  await server.close();
+
+  const copy = await startRestored(t, location, { registers: [register], feedsFolder: root });
+  await copy.client.decide();
+  await copy.client.confirm("all");
+  const feeds = createFeedClient({ url: copy.url, token: copy.token });
+  let feed = await feeds.takeNow(register);
+  while (feed.lastNight?.state === "running") feed = await feeds.takeNow(register);
+  assert.deepEqual(
+    (await feeds.listNights(register)).map((night) => countsOf({ night })),
+    [{ corrected: 1, alarming: 1 }, { added: 1, corrected: 1 }, { added: 2 }],
+  );
+  const anybody = createRegisterClient({ url: copy.url });
+  for (const number of ["101", "103"]) assert.equal((await anybody.record(register, number)).version, 2);
+});
