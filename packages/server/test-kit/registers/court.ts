@@ -33,12 +33,19 @@ export interface TestCourt {
 }
 
 /** @param people the judge and the clerk, if they are in office already */
-export async function openCourt(server: TestServer, people?: Pick<TestCourt, "judge" | "clerk">): Promise<TestCourt> {
+export async function openCourt(
+  server: TestServer,
+  people?: Pick<TestCourt, "judge" | "clerk">,
+  registrarToken?: string,
+): Promise<TestCourt> {
   const { judge, clerk } = people ?? { judge: createPerson(), clerk: createPerson() };
   const county = countyAt(server);
   if (people === undefined)
     await county.admin.proposeOfficials(register, { judge: [judge.party], clerk: [clerk.party] });
-  const registrar = createRegisterClient({ url: server.url, token: await tokenWith(server, "registrar") });
+  const registrar = createRegisterClient({
+    url: server.url,
+    token: registrarToken ?? (await tokenWith(server, "registrar")),
+  });
   const take: TestCourt["take"] = async (number, step, { document, ...details } = {}, first = judge, ...others) => {
     const content = document ?? (await paper(`${step} ${number} ${crypto.randomUUID()}`));
     const request = { about: [register, number, step], instrument: encodeHex(sha256(content)), ...details } as const;

@@ -39,6 +39,8 @@ const obstacleMessages: Readonly<Record<FeedObstacle["code"], string>> = {
 export async function reviewAlarm({ target, store }: AlarmContext, alarm: StoredAlarm): Promise<ReviewedAlarm> {
   const details = await store.readAlarmDetails(alarm.id);
   if (alarm.state === "accepted" || alarm.count !== undefined) return { details };
+  if (details?.number !== undefined && details.storedFiles !== undefined)
+    await target.eraseIfExpunged?.(details.number, details.storedFiles);
   if (details?.item === undefined) return { details, obstacle: details?.obstacle?.code ?? "lost" };
   const [comparison] = await target.compare([details.item]);
   async function withhold(code: FeedObstacle["code"]): Promise<ReviewedAlarm> {

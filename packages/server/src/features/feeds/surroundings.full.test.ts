@@ -1,16 +1,19 @@
-// A feed together with subscriptions, tokens and restores.
+// A feed together with subscriptions, tokens, expungements and restores.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { test } from "node:test";
+import { waitFor } from "@attestry/core/internal/every";
 import { createAccessClient, createFeedClient, createRegisterClient, type RegisterNews } from "@attestry/core/client";
 import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../../test-kit/feeds.ts";
 import { startMailServer } from "../../../test-kit/mail.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { openCourt } from "../../../test-kit/registers/court.ts";
 import { startRestored } from "../../../test-kit/reopening.ts";
 import { backUp } from "../../app/backup/backup.ts";
+import type { ExportPart } from "../export/export-page.ts";
 
 const register = "instruments";
 
@@ -49,11 +52,47 @@ test("a sender's token that is revoked sends nothing", async (t) => {
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/vnd.attestry.feed-export" };
   const readStatuses = async () => ({
     settings: (await server.fetch(`/v1/feeds/${register}/settings`, { headers })).status,
-    exports: (await server.fetch(`/v1/feeds/${register}/exports?name=a`, { method: "POST", headers, body: '{"isEnd":true}\n' })).status,
+    exports: (
+      await server.fetch(`/v1/feeds/${register}/exports?name=a`, { method: "POST", headers, body: '{"isEnd":true}\n' })
+    ).status,
   });
   assert.deepEqual(await readStatuses(), { settings: 200, exports: 200 });
   await access.revokeToken(id);
   assert.deepEqual(await readStatuses(), { settings: 401, exports: 401 });
+});
+
+test("an order can be expunged after it has vanished, and the file of its alarm is erased with it", async (t) => {
+  const orders = "court-orders";
+  const { server, registrar, registrarToken, setUp, deliver } = await startFeedOffice(t, { registers: [orders] });
+  const table = { file: "orders.csv", number: "{no}", fields: { petitioner: "{name}" }, files: ["{no}.pdf"] };
+  await setUp(orders, { scope: "full", tables: [table] });
+  const court = await openCourt(server, undefined, registrarToken);
+  await deliver(orders, { "orders.csv": "no,name\n1,Al\n2,Bo\n3,Cy", "1.pdf": "1", "2.pdf": "2", "3.pdf": "3" });
+  const swaps = { "orders.csv": "no,name\n2,Bo\n3,Cy", "2.pdf": "swapped 2", "3.pdf": "swapped 3" };
+  await deliver(orders, swaps);
+  const vanished = (await registrar.listAlarms(orders)).find(({ kind }) => kind === "vanished") ?? assert.fail();
+  await registrar.decide(orders, vanished.id, "accepted", "Expunged in the court's system");
+  await court.take("2", "set-aside");
+  // Once the judge has signed, the alarm keeps none of the row's values.
+  await deliver(orders, swaps);
+  for (const number of ["1", "2"])
+    await court.take(number, "expunge", { change: [{ verb: "add", kind: "expungement" }] }, court.judge, court.clerk);
+  await registrar.listAlarms(orders);
+
+  async function countErasedFiles(): Promise<number> {
+    let count = 0;
+    for (let cursor: string | undefined, isFirst = true; isFirst || cursor !== undefined; isFirst = false) {
+      const headers = { authorization: `Bearer ${server.token}`, "content-type": "application/json" };
+      const response = await server.fetch("/v1/export", { method: "POST", headers, body: JSON.stringify({ cursor }) });
+      const page = (await response.json()) as { parts: ExportPart[]; next?: string };
+      count += page.parts.filter(({ content = "" }) => /"state": "erased",[^]*"custody"/.test(atob(content))).length;
+      cursor = page.next;
+    }
+    return count;
+  }
+  // The file of order 1, both of order 2, and the judge's paper that vacated it. The files of order 3 stay.
+  await waitFor(async () => (await countErasedFiles()) >= 4, 20_000);
+  assert.equal(await countErasedFiles(), 4);
 });
 
 test("after a restore, the nights that the backup lacks are taken again", async (t) => {
@@ -63,7 +102,13 @@ test("after a restore, the nights that the backup lacks are taken again", async 
   await deliver(register, browardExport([{ number: "101" }, { number: "102" }]));
   await backUp({ data: server.data, location });
   await deliver(register, browardExport([{ number: "101", price: "2", isCorrection: true }, { number: "103" }]));
-  await deliver(register, browardExport([{ number: "102", image: "swapped" }, { number: "103", price: "3", isCorrection: true }]));
+  await deliver(
+    register,
+    browardExport([
+      { number: "102", image: "swapped" },
+      { number: "103", price: "3", isCorrection: true },
+    ]),
+  );
   await server.close();
 
   const copy = await startRestored(t, location, { registers: [register], feedsFolder: root });

@@ -110,6 +110,8 @@ export interface FeedTarget {
   readInsights(principal: Principal, numbers: readonly string[]): Promise<Insight[]>;
   /** The scan that `storeFiles` has made of the item's files, if the target keeps scans. */
   findScan?(item: ItemToWrite): FeedAlarm["newScan"];
+  /** Erases what `storeFiles` has stored for an alarm, if its record is expunged. Safe to repeat. */
+  eraseIfExpunged?(number: string, storedFiles: string): Promise<void>;
   /** Whether the principal may accept and reject this target's alarms. */
   mayDecide(principal: Principal): boolean;
 }

@@ -47,7 +47,7 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     const storedFiles = hasFileDifference(differences) ? await storeFiles(context, item) : undefined;
     // A file that was swapped for something unreadable is an alarm too.
     if (typeof storedFiles === "object") return { ...facts, obstacle: { code: "rules" } };
-    return { ...facts, item: { ...item, storedFiles } };
+    return { ...facts, storedFiles, item: { ...item, storedFiles } };
   }
 
   function addLine({ id, state }: StoredAlarm, { item, comparison }: Candidate & Partial<ComparedCandidate>): void {
@@ -118,7 +118,7 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
         alarm.id,
         isCurrent && details.version === version
           ? { ...details, lastSeenAt: night.startedAt }
-          : await describe(candidate),
+          : { storedFiles: details?.storedFiles, ...(await describe(candidate)) },
       );
       addLine(alarm, candidate);
     },

@@ -44,6 +44,15 @@ test("a court's feed may follow an order to its end, but never out of it", () =>
   assert.equal(forceOf(after, "ended"), forceOf(parseRules(text), "ended"));
 });
 
+test("an order that was removed from the court's system can still be sealed and expunged, but not amended", () => {
+  const { steps } = parseRules(withFeedSteps(ruleFiles.get("court-orders") ?? "", definitionOf({})));
+  const ownSteps = Object.keys(steps).filter((name) => !name.startsWith("feed-"));
+  assert.deepEqual(
+    ownSteps.filter((name) => steps[name]?.from.includes("removed")),
+    ["seal-record", "unseal-record", "expunge"],
+  );
+});
+
 test("a mapping cannot fill in what decides who sees an image, or leave out the kind", () => {
   const text = ruleFiles.get("instruments") ?? "";
   assert.throws(

@@ -5,12 +5,14 @@
 import { AttestryError } from "@attestry/core";
 import {
   counterFields,
+  expungementKind,
   type FeedStepKind,
   feedStepKindOf,
   feedStepNameOf,
   hasCounterSteps,
   legalForceOf,
   removedState,
+  sealKind,
 } from "@attestry/core/internal/register";
 import { isNameField, parseRules, type Rules } from "@attestry/core/register";
 import { type FeedMapping, type FeedValue, listMappedStates } from "@attestry/intake/feed";
@@ -120,6 +122,15 @@ interface RuleFileJson {
   visibility?: unknown;
 }
 
+const sealingChanges: readonly string[] = [`add ${sealKind}`, `end ${sealKind}`, `add ${expungementKind}`];
+
+/** A record often vanishes from a court's system because it was sealed or expunged there, so that must be possible here too. */
+function allowSealingWhenRemoved(file: RuleFileJson, { steps }: Rules): void {
+  for (const [name, { from, to, change }] of Object.entries(steps))
+    if (to === undefined && sealingChanges.includes(change.join()) && !from.includes(removedState))
+      file.steps[name] = { ...file.steps[name], from: [...from, removedState] };
+}
+
 /** Whoever sees that a record was imported sees the feed's steps too. */
 function grantFeedSteps(grants: unknown, names: readonly string[]): unknown {
   if (Array.isArray(grants))
@@ -140,6 +151,7 @@ export function withFeedSteps(text: string, definition: FeedDefinition): string 
   const steps = createSteps(rules, definition);
   // The steps of an earlier definition stay, since records' histories name them.
   Object.assign(file.steps, steps);
+  allowSealingWhenRemoved(file, rules);
   if (!file.states.includes(removedState)) {
     // Where the rules do not say which states are valid, their last state has a meaning. A ledger counts positions.
     const isLastFree = rules.valid.length > 0 || rules.held.length > 0 || rules.ledger !== undefined;

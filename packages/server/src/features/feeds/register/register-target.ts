@@ -1,9 +1,11 @@
 /** A register as a feed's target. */
-import { hasCounterSteps, removedState } from "@attestry/core/internal/register";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { hasCounterSteps, isExpunged, removedState } from "@attestry/core/internal/register";
 import { isGranted, parseRules } from "@attestry/core/register";
 import { can, type Principal } from "../../../access/roles.ts";
 import type { DocumentVault } from "../../registers/applications/application-documents.ts";
 import { createProtectedNames } from "../../registers/counter/protected-names.ts";
+import { type ErasingVault, eraseExpungedFile } from "../../registers/court/expunge.ts";
 import type { Viewer } from "../../registers/records/audience/viewer.ts";
 import type { Registers } from "../../registers/registers.ts";
 import { accountViewerFor } from "../../registers/routes/request-viewer.ts";
@@ -21,7 +23,7 @@ export interface RegisterTargets {
 
 const scanPageSize = 500;
 
-export function createRegisterTargets(registers: Registers, vault: DocumentVault): RegisterTargets {
+export function createRegisterTargets(registers: Registers, vault: DocumentVault & ErasingVault): RegisterTargets {
   const { context } = registers.keeper;
   const files = createFileStore(registers.keeper, vault);
   const protectedNames = createProtectedNames(context);
@@ -88,6 +90,14 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
       change: async (change) => changeRecord(await createWriter(), change),
       readInsights: (principal, numbers) => readInsights(accountViewerFor(principal), numbers),
       findScan: (item) => parseStoredFiles(item).scan,
+      async eraseIfExpunged(number, storedFiles) {
+        const record = await context.reader.readRecord(register, number);
+        if (record === undefined || !isExpunged(currentRules(), record)) return;
+        const steps = await context.reader.readSteps(register, number);
+        // A file that is held is tried again at the next review of the alarms.
+        for (const { object } of parseStoredFiles({ storedFiles }).documents ?? [])
+          await eraseExpungedFile(vault, object, steps).catch(fallbackIf(hasCode("POLICY_RETAINED"), undefined));
+      },
       mayDecide: (principal: Principal) => can(principal, "register:decide"),
     };
   }

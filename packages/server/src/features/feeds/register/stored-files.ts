@@ -24,7 +24,8 @@ interface StoredFiles {
   readonly documents?: readonly { readonly hash: Hash; readonly size: number; readonly object: string }[];
 }
 
-export const parseStoredFiles = ({ storedFiles = "{}" }: ItemToWrite): StoredFiles => JSON.parse(storedFiles);
+export const parseStoredFiles = ({ storedFiles = "{}" }: Pick<ItemToWrite, "storedFiles">): StoredFiles =>
+  JSON.parse(storedFiles);
 
 /** A step names 256 documents at most, and the first is its row. */
 const maxNamedFiles = 255;

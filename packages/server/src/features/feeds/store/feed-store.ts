@@ -56,6 +56,8 @@ export interface AlarmDetails {
   readonly version?: string;
   /** Undefined once it is accepted, and if it must not be kept. */
   readonly item?: ItemToWrite | undefined;
+  /** The item's. It outlasts the item, so that the files can be erased with their record. */
+  readonly storedFiles?: string | undefined;
   readonly obstacle?: FeedAlarm["obstacle"];
 }
 

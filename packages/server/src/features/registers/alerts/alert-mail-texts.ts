@@ -4,7 +4,16 @@
  */
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 
-export type AlertKind = "approval" | "asked" | "lodged" | "accepted" | "ready" | "registered" | "refused" | "recorded" | "changed";
+export type AlertKind =
+  | "approval"
+  | "asked"
+  | "lodged"
+  | "accepted"
+  | "ready"
+  | "registered"
+  | "refused"
+  | "recorded"
+  | "changed";
 
 export interface AlertMailTexts {
   readonly confirm: {

@@ -12,6 +12,7 @@ import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
 import type { Vault } from "../../vault/vault.ts";
 import { documentsOf } from "../applications/application-documents.ts";
 import { eraseValues } from "../records/erase-values.ts";
+import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 
 export type ErasingVault = Pick<Vault, "erase" | "readObject">;
@@ -65,6 +66,21 @@ export function startExpunger(context: RegisterContext, vault: ErasingVault | un
   };
 }
 
+const reason = "expunged";
+
+/** The hash of the court's order to expunge. That step is always a record's last. */
+const readOrder = (steps: readonly HistoryStep[]): string => steps.at(-1)?.parsedStep.instruments[0] ?? "0".repeat(64);
+
+/** Safe to repeat. @param steps those of the expunged record */
+export async function eraseExpungedFile(
+  vault: ErasingVault,
+  object: string,
+  steps: readonly HistoryStep[],
+): Promise<void> {
+  if ((await vault.readObject(object)).state !== "erased")
+    await vault.erase(object, readOrder(steps), { who: "the notary", purpose: reason });
+}
+
 /** Safe to repeat. What cannot be erased does not keep the rest. */
 async function eraseRecord(
   context: RegisterContext,
@@ -73,9 +89,7 @@ async function eraseRecord(
   logFailure: (error: unknown) => void,
 ): Promise<void> {
   const steps = await context.reader.readSteps(register, number);
-  const lastStep = steps.at(-1);
-  const order = lastStep?.parsedStep.instruments[0] ?? "0".repeat(64);
-  const reason = "expunged";
+  const order = readOrder(steps);
   // The logged step is the action that allows this.
   await eraseValues(context, register, number, { order, reason, logAction: async () => {} }).catch((error: unknown) => {
     if (!isAttestryError(error) || error.code !== "NOT_FOUND") logFailure(error);
@@ -84,9 +98,7 @@ async function eraseRecord(
   const { knownItems: listed } = await context.reader.listApplications(register, { record: number }, 10_000);
   for (const applicationNumber of new Set([...steps, ...listed].map((item) => item.number))) {
     const application = await context.reader.readApplication(register, applicationNumber);
-    for (const { object } of application === undefined ? [] : documentsOf(application)) {
-      if ((await vault.readObject(object)).state === "erased") continue;
-      await vault.erase(object, order, { who: "the notary", purpose: reason }).catch(logFailure);
-    }
+    for (const { object } of application === undefined ? [] : documentsOf(application))
+      await eraseExpungedFile(vault, object, steps).catch(logFailure);
   }
 }
