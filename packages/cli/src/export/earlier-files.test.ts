@@ -12,7 +12,10 @@ const image = "vault/files/01/01.tif";
 test("an earlier file is kept until the notary hands it out again, or says that it is erased", (t) => {
   const root = temporaryHome(t);
   const runWith = (...listed: string[]) => sortOutEarlierFiles(root, (path) => listed.includes(path));
-  const listFiles = (): string[] => globSync("**/*.*", { cwd: root }).map((path) => path.replaceAll("\\", "/")).sort();
+  const listFiles = (): string[] =>
+    globSync("**/*.*", { cwd: root })
+      .map((path) => path.replaceAll("\\", "/"))
+      .sort();
   writeExport(root, { [record]: "record", [about]: "about", [image]: "image" });
   for (const _twice of [1, 2]) assert.deepEqual(runWith(), { removedCount: 0, keptCount: 3 });
 

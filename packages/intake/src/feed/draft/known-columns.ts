@@ -18,6 +18,8 @@ export const knownColumnNames: Readonly<Record<string, readonly string[]>> = {
   "field price": ["doc amount", "consideration", "amount"],
   "field legal-description": ["legal"],
   "field date-of-birth": ["dob", "born", "birth date"],
+  "field entered-on": ["date entered", "entry date", "order date"],
+  "field last-day": ["expires", "expiration", "expiration date", "expiry date"],
   "field case": ["case number", "id"],
   "field officer": ["owner"],
   "refers-id": ["reference by doc id"],

@@ -24,6 +24,8 @@ export const words = {
   columns: { target: "For", state: "Status", lastNight: "Last export" },
   states: {
     working: "Up to date",
+    awaitingFirst: "Awaiting the first export",
+    running: "The last export is not finished",
     stopped: "Stopped",
     unapproved: "Awaiting approval",
     overdue: "An export is missing",
@@ -107,7 +109,7 @@ export const words = {
       outdated: "Replaced by a later version",
     },
     states: {
-      running: "It is being taken now.",
+      running: "It is not finished yet. If it was interrupted, as by a full disk, it continues at the next attempt.",
       older: "A later export was taken before it, so it has changed no record.",
       unreadable: "Nothing of it was taken.",
     },
@@ -138,6 +140,7 @@ export const words = {
     before: "On record",
     after: "In the export",
     wholeRecord: "The record",
+    compareFiles: "This page cannot show the new file. Look at it in the office’s own system before you decide.",
     noImage: "The record has no image.",
     reason: "Reason for your decision",
     needsReason: "Say why, in a few words. The reason is kept with your name.",

@@ -78,6 +78,7 @@ export const mappingWords = {
   marksHint: "Such as C or Y. Separate several with commas.",
   anyText: "Any text in this column is the mark",
   remove: "Remove",
+  unused: (columns: string): string => `These columns are not taken: ${columns}.`,
   whatElse: "What else does this table have?",
   add: "Add",
   dates: "The date 01/02/2016 is",

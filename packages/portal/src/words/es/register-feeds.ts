@@ -23,6 +23,8 @@ export const words: typeof en = {
   columns: { target: "Para", state: "Estado", lastNight: "Última exportación" },
   states: {
     working: "Al día",
+    awaitingFirst: "En espera de la primera exportación",
+    running: "La última exportación no ha terminado",
     stopped: "Detenida",
     unapproved: "Pendiente de aprobación",
     overdue: "Falta una exportación",
@@ -108,7 +110,8 @@ export const words: typeof en = {
       outdated: "Sustituidas por una versión posterior",
     },
     states: {
-      running: "Se está recibiendo ahora.",
+      running:
+        "Aún no ha terminado. Si se interrumpió, por ejemplo por un disco lleno, continúa en el próximo intento.",
       older: "Antes se recibió una exportación posterior, así que esta no cambió ninguna inscripción.",
       unreadable: "No se recibió nada de ella.",
     },
@@ -139,6 +142,7 @@ export const words: typeof en = {
     before: "Lo inscrito",
     after: "En la exportación",
     wholeRecord: "La inscripción",
+    compareFiles: "Esta página no puede mostrar el archivo nuevo. Véalo en el sistema de la oficina antes de decidir.",
     noImage: "La inscripción no tiene imagen.",
     reason: "Motivo de su decisión",
     needsReason: "Diga el motivo en pocas palabras. Se guarda con su nombre.",

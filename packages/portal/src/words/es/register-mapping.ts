@@ -63,6 +63,7 @@ export const mappingWords: typeof en = {
   marksHint: "Por ejemplo, C o Y. Separe varias con comas.",
   anyText: "Cualquier texto en esta columna es la marca",
   remove: "Quitar",
+  unused: (columns) => `Estas columnas no se incorporan: ${columns}.`,
   whatElse: "¿Qué más tiene esta tabla?",
   add: "Agregar",
   dates: "La fecha 01/02/2016 es el",

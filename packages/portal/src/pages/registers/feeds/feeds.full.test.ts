@@ -58,6 +58,7 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await dropPaths(admin.locator(".file-drop"), [sample]);
     await shows(admin, "They are named like images/1001.tif");
     await shows(admin, "night-cfn.txt, row 2, Column 4: Nobody has said what its code means.");
+    await shows(admin, /^These columns are not taken: Column 3, .*Column 10\.$/);
     await admin.getByLabel("“FJ” means").selectOption("lien");
     await press(admin, "Choose the column that marks a correction");
     await admin.locator("select:focus").selectOption("11");

@@ -20,7 +20,9 @@ function describeState(
   if (openAlarms > 0) return states.alarms(openAlarms);
   if (settings === undefined) return proposed === undefined ? states.stopped : states.unapproved;
   if (lastNight?.state === "unreadable") return states.unreadable;
-  return overdueSince === undefined ? states.working : states.overdue;
+  if (overdueSince !== undefined) return states.overdue;
+  if (lastNight === undefined) return states.awaitingFirst;
+  return lastNight.state === "running" ? states.running : states.working;
 }
 
 export function Page({ words }: PageProps<FeedWords>): VNode {

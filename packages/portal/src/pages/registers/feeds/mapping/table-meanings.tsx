@@ -2,6 +2,8 @@
 import {
   type Assignment,
   createAssignment,
+  findColumn,
+  listColumns,
   listUnanswered,
   type TableDraft,
   type TableSample,
@@ -13,6 +15,7 @@ import { Button } from "../../../../parts/button.tsx";
 import { ChoiceField } from "../../../../parts/field.tsx";
 import type { FeedTarget, MappingWords } from "../feed-target.ts";
 import { AssignmentFields } from "./assignment-fields.tsx";
+import { nameColumn } from "./column-field.tsx";
 import "../../../../style/feeds.scss";
 
 interface TableMeaningsProps {
@@ -42,6 +45,10 @@ export function TableMeanings({ words, target, isFirst, sample, assignments, onC
     ({ key }) =>
       (isFirst || !["number", "state", "deleted"].includes(key)) &&
       (isRepeatable(key) || !assignments.some(({ meaning }) => meaning === key)),
+  );
+  const usedPositions = assignments.flatMap(listColumns).map((column) => findColumn(sample, column));
+  const unusedColumns = sample.columns.filter(
+    (_name, index) => !usedPositions.includes(index) && sample.rows.some((cells) => cells[index]?.trim()),
   );
   function add(): void {
     const meaning = offered.find(({ key }) => key === newKey);
@@ -83,6 +90,9 @@ export function TableMeanings({ words, target, isFirst, sample, assignments, onC
         })}
       </div>
       <div class="feeds__meaning">
+        {unusedColumns.length > 0 && (
+          <p>{words.unused(unusedColumns.map((name) => nameColumn(words, name)).join(", "))}</p>
+        )}
         <ChoiceField
           id={id}
           label={words.whatElse}
