@@ -45,7 +45,9 @@ async function stopAndUnmount(t: TestContext) {
   const clerkToken = await startInstruments(first);
   await recordDeed(officeAt(first.url, clerkToken), "KEPT, KIM");
   const paper = await handOutPaper(first);
-  const { link } = await createStaffClient({ url: first.url, token: first.token }).invite("Ada Admin", ["administrator"]);
+  const { link } = await createStaffClient({ url: first.url, token: first.token }).invite("Ada Admin", [
+    "administrator",
+  ]);
   const member = await acceptLink(first.url, link);
   await first.close();
   const { data } = first;
