@@ -13,6 +13,7 @@ export {
   type LoggedFact,
   laterEntriesKey,
   laterIssuersKey,
+  parseEntriesAfter,
   parseEntryList,
   parseIssuerList,
   parseLoggedFact,

@@ -77,6 +77,17 @@ export function parseEntryList(list: Uint8Array | undefined): number[] {
   return splitIntoItems(list, listItemLength).map(parseUint48);
 }
 
+/** As `parseEntryList`, but only the indexes above that one. It does not read the others. */
+export function parseEntriesAfter(list: Uint8Array | undefined, afterIndex: number): number[] {
+  let start = list?.length ?? 0;
+  while (list !== undefined && start > 0) {
+    const item = list.subarray(Math.max(0, start - listItemLength), start);
+    if (item.length === listItemLength && parseUint48(item) <= afterIndex) break;
+    start -= item.length;
+  }
+  return parseEntryList(list?.subarray(start));
+}
+
 /** The ids under a `laterIssuersKey`. @throws MALFORMED_PROOF_FILE */
 export function parseIssuerList(list: Uint8Array | undefined): Uint8Array[] {
   return splitIntoItems(list, idLength);

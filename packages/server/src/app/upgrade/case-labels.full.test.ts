@@ -34,7 +34,7 @@ test("a case number in a label becomes an open case, and keeps the exhibit even 
   await vault.upgrade?.();
   assert.deepEqual(await vault.catalogue.findLabels("case "), []);
   assert.deepEqual(
-    (await vault.listCases()).map(({ number, isOpen }) => [number, isOpen]),
+    (await Array.fromAsync(vault.iterateCases())).map(({ number, isOpen }) => [number, isOpen]),
     [["Roe 7", true]],
   );
   assert.deepEqual(await filed(vault), [video.id]);

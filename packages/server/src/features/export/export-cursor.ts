@@ -17,8 +17,8 @@ export interface ExportCursor {
   readonly hasReportedSeal?: boolean | undefined;
   /** The vault's objects from this entry of the log on were read. */
   readonly beforeIndex?: number | undefined;
-  /** Once the objects are read: how many cases were. */
-  readonly casesRead?: number | undefined;
+  /** Once the objects are read: the position of the last case that was, or 0. */
+  readonly casePosition?: number | undefined;
   /** The hash of the inventory so far. */
   readonly chain: string;
   readonly counts: Readonly<Record<"records" | "versions" | "files" | "cases" | "problems", number>>;

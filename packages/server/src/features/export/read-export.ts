@@ -3,7 +3,6 @@
  * which the notary signs. Its hash of the inventory covers every file that the pages named (docs/format/export.md).
  */
 import { encodeUtf8 } from "@attestry/core";
-import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Notary } from "../../notary/notary.ts";
 import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
@@ -65,18 +64,20 @@ export async function continueExport(deps: ExportDeps, cursor: ExportCursor): Pr
   const [register] = cursor.registers;
   if (register !== undefined) return finishPage(page, await addRecords(page, deps, register, cursor));
   if (vault === undefined) return signSummary(deps, finishPage(page, cursor));
-  if (cursor.casesRead === undefined) return finishPage(page, await addObjects(page, { ...deps, vault }, cursor));
-  const cases = await vault.listCases().catch(fallbackIf(isDamage, undefined));
-  if (cases === undefined) page.addProblem({ code: "damaged", message: "The cases differ from the notary's log." });
-  let { casesRead } = cursor;
-  // The oldest come first, so that a new case does not shift the pages.
-  for (const vaultCase of cases?.toReversed().slice(casesRead) ?? []) {
-    if (page.isFull()) break;
-    await addCase(page, { ...deps, vault }, vaultCase);
-    casesRead++;
+  if (cursor.casePosition === undefined) return finishPage(page, await addObjects(page, { ...deps, vault }, cursor));
+  let next = cursor;
+  try {
+    // The oldest come first, so that a new case does not shift the pages.
+    for await (const vaultCase of vault.iterateCases({ after: cursor.casePosition, isOldestFirst: true })) {
+      if (page.isFull()) return finishPage(page, next);
+      await addCase(page, { ...deps, vault }, vaultCase);
+      next = { ...next, casePosition: vaultCase.position, counts: { ...next.counts, cases: next.counts.cases + 1 } };
+    }
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+    page.addProblem({ code: "damaged", message: "The cases differ from the notary's log." });
   }
-  const result = finishPage(page, { ...cursor, casesRead, counts: { ...cursor.counts, cases: casesRead } });
-  return casesRead < (cases?.length ?? 0) ? result : signSummary(deps, result);
+  return signSummary(deps, finishPage(page, next));
 }
 
 async function addRecords(
@@ -132,7 +133,7 @@ async function addObjects(
     await yieldToRequests();
     if (await addStoredObject(page, deps, object)) counts.files++;
   }
-  return { ...cursor, counts, beforeIndex: next, casesRead: next === undefined ? 0 : undefined };
+  return { ...cursor, counts, beforeIndex: next, casePosition: next === undefined ? 0 : undefined };
 }
 
 function finishPage(page: ExportPage, cursor: ExportCursor): ExportResult {

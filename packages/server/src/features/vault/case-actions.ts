@@ -68,7 +68,7 @@ export function createCases(deps: CaseDeps): CaseActions & PendingFilings {
     async removeCase(ref, number, actor) {
       await custody.withExhibit(ref, actor, async ({ objects }, target) => {
         checkNotErased(target);
-        for (const caseId of (await caseFiles.read()).findByNumber(number)?.ids ?? [])
+        for (const caseId of (await caseFiles.findByNumber(number))?.ids ?? [])
           for (const { id } of objects) await custody.liftHold(id, caseFilingOrder(caseId), actor);
       });
     },
@@ -86,7 +86,8 @@ export function createCases(deps: CaseDeps): CaseActions & PendingFilings {
       });
     },
 
-    listCases: async () => (await caseFiles.read()).list(),
+    iterateCases: caseFiles.iterate,
+    findCase: caseFiles.findProvably,
 
     async setCase(number, isOpen, actor) {
       checkActor(actor);

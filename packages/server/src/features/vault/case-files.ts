@@ -4,91 +4,96 @@
  */
 
 import { randomBytes } from "node:crypto";
-import { AttestryError, checkCustodyText } from "@attestry/core";
+import { AttestryError, checkCustodyText, custodyContentType } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { caseClosedOrder } from "@attestry/core/internal/orders";
 import { createLock } from "@attestry/core/lock";
 import { normalizeCaseNumber } from "../../access/case-number.ts";
+import { alwaysAwaited, yieldToRequests } from "../../platform/system/yield-to-requests.ts";
+import { createCaseNumbers } from "./case-numbers.ts";
+import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import type { LabelStore } from "./object-labels.ts";
 import { caseEventKind, isCaseFile } from "./state/custody-facts.ts";
-import { mayLackEvent } from "./state/custody-history.ts";
-import type { Actor, VaultCase } from "./vault.ts";
+import type { Actor, Vault, VaultCase } from "./vault.ts";
+import type { CaseOrder, ListedCase } from "./vault-case.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 import type { Uploads } from "./vault-uploads.ts";
 
 /** `ids` has more than its `id` if two notaries made the case at once. */
 type CaseFile = VaultCase & { readonly ids: readonly string[] };
 
-/** The cases at one moment. A case whose number or newest event is lost is refused with UNAVAILABLE_MISMATCH. */
-interface CaseSnapshot {
-  /** Newest first, without those that are refused. */
-  list(): CaseFile[];
-  findByNumber(number: string): CaseFile | undefined;
-  getById(id: string): CaseFile;
-  /** Whether every case's number is known. Only then does `findByNumber` prove that there is none. */
-  readonly isComplete: boolean;
-}
-
+/** A case whose number or newest event is lost is refused with UNAVAILABLE_MISMATCH. */
 export interface CaseFiles {
-  /** @throws UNAVAILABLE_MISMATCH */
-  read(): Promise<CaseSnapshot>;
+  getById(id: string): Promise<CaseFile>;
+  /** Undefined if there is none, or if it is so damaged that its number is unknown. */
+  findByNumber(number: string): Promise<CaseFile | undefined>;
+  /** As `findByNumber`, but undefined proves that there is none. */
+  findProvably(number: string): Promise<CaseFile | undefined>;
+  iterate: Vault["iterateCases"];
   /** The case with that number; a new one if there is none. @throws MALFORMED_REQUEST */
   findOrCreate(number: string, actor: Actor): Promise<CaseFile>;
+  /** As `CaseNumbers.save`. */
+  saveIndex(): Promise<void>;
 }
 
 export interface CaseFileDeps extends VaultDeps {
   readonly uploads: Pick<Uploads, "beginUpload" | "appendToUpload" | "commitUpload">;
-  readonly labels: Pick<LabelStore, "addLabel" | "readLabel">;
+  readonly labels: Pick<LabelStore, "addLabel" | "readLabel" | "deriveKey">;
 }
 
-export function createCaseFiles({ reader, issuer, uploads, labels, checkStore }: CaseFileDeps): CaseFiles {
-  // A number never changes, so each is decrypted once.
-  const numbersById = new Map<string, string>();
-  const idsByNumber = new Map<string, string[]>();
+export function createCaseFiles(deps: CaseFileDeps): CaseFiles {
+  const { reader, issuer, uploads, labels, checkStore } = deps;
+  const numbers = createCaseNumbers(deps);
   const lock = createLock();
 
-  async function read(): Promise<CaseSnapshot> {
+  async function readFacts(id: string): Promise<ObjectFacts | undefined> {
+    const history = await reader.histories.readObject(caseEventKind.subject, id);
+    return history !== undefined && isCaseFile(history.facts) ? history.facts : undefined;
+  }
+
+  async function find(number: string): Promise<{ caseFile: CaseFile | undefined; isComplete: boolean }> {
     await issuer.notaryState.log.refresh();
-    const history = await reader.histories.readPartial(caseEventKind.subject);
-    const { objects, lostEvents } = history;
-    let isComplete = lostEvents.length === 0;
-    for (const [id, { facts }] of objects.size === numbersById.size ? [] : objects) {
-      if (numbersById.has(id) || !isCaseFile(facts)) continue;
-      const label = await labels.readLabel(id).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
-      isComplete &&= label !== undefined;
-      if (label === undefined || numbersById.has(id)) continue;
-      const number = label.file?.name ?? `lost number ${id}`; // a repair found it in no backup
-      numbersById.set(id, number);
-      idsByNumber.set(normalizeCaseNumber(number), [...(idsByNumber.get(normalizeCaseNumber(number)) ?? []), id]);
+    const { ids, isComplete } = await numbers.findIds(number);
+    const cases: VaultCase[] = [];
+    for (const id of ids) {
+      const facts = await readFacts(id);
+      if (facts === undefined) continue;
+      const typedNumber = await numbers.readNumber(id);
+      if (normalizeCaseNumber(typedNumber) !== normalizeCaseNumber(number)) continue;
+      cases.push({
+        id,
+        number: typedNumber,
+        isOpen: !facts.holds.includes(caseClosedOrder),
+        openedAt: facts.storedAt,
+        openedIndex: facts.storedIndex,
+      });
     }
-    function getById(id: string): CaseFile {
-      const sameNumberIds = idsByNumber.get(normalizeCaseNumber(numbersById.get(id) ?? "")) ?? [];
-      const [oldest] = sameNumberIds
-        .flatMap((caseId) => objects.get(caseId)?.facts ?? [])
-        .sort((a, b) => a.storedIndex - b.storedIndex);
-      if (oldest === undefined || mayLackEvent(history, oldest.id)) throw reader.reportMismatch(id, "label");
-      const number = numbersById.get(oldest.id) as string;
-      return {
-        id: oldest.id,
-        ids: sameNumberIds,
-        number,
-        isOpen: !oldest.holds.includes(caseClosedOrder),
-        openedAt: oldest.storedAt,
-      };
+    const [oldest] = cases;
+    return { caseFile: oldest && { ...oldest, ids: cases.map(({ id }) => id) }, isComplete };
+  }
+
+  const findByNumber: CaseFiles["findByNumber"] = async (number) => (await find(number)).caseFile;
+
+  async function getById(id: string): Promise<CaseFile> {
+    await issuer.notaryState.log.refresh();
+    const caseFile = (await readFacts(id)) && (await findByNumber(await numbers.readNumber(id)));
+    if (caseFile === undefined) throw reader.reportMismatch(id, "label");
+    return caseFile;
+  }
+
+  async function* iterate({ after, isOldestFirst = false }: CaseOrder = {}): AsyncGenerator<ListedCase> {
+    await issuer.notaryState.log.refresh();
+    const indexes = await issuer.notaryState.listEventIndexes(custodyContentType, caseEventKind.subject);
+    const step = isOldestFirst ? 1 : -1;
+    const start = isOldestFirst ? (after ?? 0) + 1 : Math.min((after ?? Number.POSITIVE_INFINITY) - 1, indexes.length);
+    for (let position = start; position >= 1 && position <= indexes.length; position += step) {
+      await yieldToRequests(alwaysAwaited);
+      const index = indexes[position - 1] as number;
+      const event = await reader.histories.readFirstEvent(index);
+      if (event === undefined || event === "lost" || !isCaseFile(event)) continue;
+      const caseFile = await getById(event.objectId).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
+      if (caseFile?.id === event.objectId) yield { ...caseFile, position };
     }
-    return {
-      isComplete,
-      getById,
-      list: () =>
-        [...objects.keys()]
-          .filter((id) => numbersById.has(id) && !mayLackEvent(history, id))
-          .flatMap((id) => [getById(id)].filter((caseFile) => caseFile.id === id))
-          .reverse(),
-      findByNumber(number) {
-        const [id] = idsByNumber.get(normalizeCaseNumber(number)) ?? [];
-        return id === undefined ? undefined : getById(id);
-      },
-    };
   }
 
   async function create(number: string, actor: Actor): Promise<void> {
@@ -105,15 +110,26 @@ export function createCaseFiles({ reader, issuer, uploads, labels, checkStore }:
   }
 
   return {
-    read,
+    getById,
+    findByNumber,
+    iterate,
+    saveIndex: numbers.save,
+    async findProvably(number) {
+      const { caseFile, isComplete } = await find(number);
+      if (caseFile === undefined && !isComplete) throw new AttestryError("UNAVAILABLE_MISMATCH");
+      return caseFile;
+    },
     findOrCreate: (number, actor) =>
       lock.run(async () => {
         checkCustodyText(number, "case number");
         if (normalizeCaseNumber(number) === "")
           throw new AttestryError("MALFORMED_REQUEST", "A case number has a letter or a digit.");
-        if ((await read()).findByNumber(number) === undefined) await create(number, actor);
-        const caseFile = (await read()).findByNumber(number);
+        const existingCase = await findByNumber(number);
+        if (existingCase !== undefined) return existingCase;
+        await create(number, actor);
+        const caseFile = await findByNumber(number);
         if (caseFile === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
+        await numbers.save();
         return caseFile;
       }),
   };

@@ -137,6 +137,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
       await runUpgrade();
       await disposal.disposeApproved();
       await finishFiling();
+      await caseFiles.saveIndex();
       return sweepResult;
     },
     recover: eventLogger.recover,

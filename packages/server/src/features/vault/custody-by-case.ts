@@ -24,7 +24,7 @@ async function readAttributed(deps: CustodyByCaseDeps, object: ProvedObject): Pr
     if (link === undefined && vaultActionOf(record.event) === "linked")
       link = { event: record.event, header: (await lookup.findLatest(record.event.objectId)).header };
     const caseId = filedCaseIdOf(record.event);
-    if (caseId !== undefined) filings.push({ ...record, caseFile: (await caseFiles.read()).getById(caseId) });
+    if (caseId !== undefined) filings.push({ ...record, caseFile: await caseFiles.getById(caseId) });
   }
   return attributeEvents(records, object.header, filings, link);
 }

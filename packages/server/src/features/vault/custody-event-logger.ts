@@ -77,7 +77,7 @@ export function createCustodyEventLogger({
     const { subject } = tryParseEvent(body) ?? {};
     return subject === undefined
       ? undefined
-      : (await reader.histories.readPartial(subject, body)).objects.get(objectId);
+      : (await reader.histories.readPartialFor(subject, objectId, body)).objects.get(objectId);
   };
   const journal = createJournal<PendingEvent>({
     issuer,

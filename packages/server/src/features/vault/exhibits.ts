@@ -53,10 +53,8 @@ export const includesCase = (cases: readonly VaultCase[], normalizedNumbers: rea
 export function createExhibits({ reader, lookup, binding, caseFiles, caseMembers }: ExhibitDeps): Exhibits {
   async function casesOf(objects: readonly ObjectFacts[]): Promise<VaultCase[]> {
     const ids = objects.flatMap((object) => filedIdsOf(object, "in case"));
-    if (ids.length === 0) return [];
-    const distinctCases = new Map(
-      ids.map((await caseFiles.read()).getById).map((caseFile) => [normalizeCaseNumber(caseFile.number), caseFile]),
-    );
+    const cases = await Array.fromAsync(new Set(ids), caseFiles.getById);
+    const distinctCases = new Map(cases.map((caseFile) => [normalizeCaseNumber(caseFile.number), caseFile]));
     return [...distinctCases.values()].sort((a, b) => (a.number < b.number ? -1 : 1));
   }
 
@@ -87,9 +85,7 @@ export function createExhibits({ reader, lookup, binding, caseFiles, caseMembers
   }
 
   async function listFiledInCase(number: string): Promise<ProvedObject[]> {
-    const snapshot = await caseFiles.read();
-    const { ids = [] } = snapshot.findByNumber(number) ?? {};
-    if (ids.length === 0 && !snapshot.isComplete) throw new AttestryError("UNAVAILABLE_MISMATCH");
+    const { ids = [] } = (await caseFiles.findProvably(number)) ?? {};
     const objects = await readNewestFirst((await Array.fromAsync(ids, (id) => caseMembers.list(id))).flat());
     return objects.filter((object) => ids.some((id) => object.holds.includes(caseFilingOrder(id))));
   }

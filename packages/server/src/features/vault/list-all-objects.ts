@@ -6,7 +6,7 @@ import { AttestryError, custodyContentType } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import type { NotaryState } from "../../log/map/notary-state.ts";
 import { toVaultObject } from "./object-lookup.ts";
-import { isCaseFile } from "./state/custody-facts.ts";
+import { isCaseFile, isFirstEventStated } from "./state/custody-facts.ts";
 import type { Vault } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 
@@ -57,8 +57,7 @@ async function countUnlisted(
       const bytes = Buffer.from(entry.buffer, entry.byteOffset, entry.length);
       if (index < start || listedIndexes.has(index) || !bytes.includes(custodyContentType)) continue;
       const { statement } = (await notaryState.log.readEntry(index).catch(fallbackIf(isRefusal, undefined))) ?? {};
-      // Only an object's first event states a second fact, which is about its ciphertext.
-      const isStoring = statement?.contentType === custodyContentType && (statement.facts?.length ?? 0) > 1;
+      const isStoring = statement?.contentType === custodyContentType && isFirstEventStated(statement.facts);
       if (isStoring && (await notaryState.isValidEvent({ index, statement }))) count++;
     }
   return count;

@@ -7,4 +7,17 @@ export interface VaultCase {
   readonly id: string;
   /** Whole seconds of Unix time. */
   readonly openedAt: number;
+  /** The entry of its first custody event. */
+  readonly openedIndex: number;
+}
+
+export interface ListedCase extends VaultCase {
+  /** From 1. Later cases have higher positions, with gaps, and a case's position never changes. */
+  readonly position: number;
+}
+
+export interface CaseOrder {
+  /** The position of the case after which the list goes on. */
+  readonly after?: number | undefined;
+  readonly isOldestFirst?: boolean;
 }

@@ -13,7 +13,7 @@ import type { AttributedRecord } from "./event-cases.ts";
 import type { KeyRotation } from "./key-rotation.ts";
 import type { LabelStore } from "./object-labels.ts";
 import type { RecordClasses, Retention } from "./retention.ts";
-import type { VaultCase } from "./vault-case.ts";
+import type { CaseOrder, ListedCase, VaultCase } from "./vault-case.ts";
 
 /** Who acts and why, for the custody event: 1 to 512 characters each, without control characters. */
 export interface Actor {
@@ -117,8 +117,10 @@ export interface Exhibit {
 
 /** Every change is safe to repeat. */
 export interface CaseActions {
-  /** Newest first. */
-  listCases(): Promise<VaultCase[]>;
+  /** Reads the cases one by one, by default newest first. It leaves out those that do not match the log. */
+  iterateCases(order?: CaseOrder): AsyncIterable<ListedCase>;
+  /** @throws UNAVAILABLE_MISMATCH, also if a case whose number is lost may be this one */
+  findCase(number: string): Promise<VaultCase | undefined>;
   /** Makes the case unless it exists, and closes or reopens it if `isOpen` is given. */
   setCase(number: string, isOpen: boolean | undefined, actor: Actor): Promise<VaultCase>;
   /** Files an exhibit in a case, which is made unless it exists. */

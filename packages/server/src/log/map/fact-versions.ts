@@ -15,6 +15,12 @@ export interface Fact {
   readonly index: number | undefined;
 }
 
+/** A version that the log has. */
+export interface StatedVersion extends Fact {
+  readonly value: Uint8Array;
+  readonly index: number;
+}
+
 /** One of the notary's keys. Its events are valid only before index `replacedAt`, the entry that replaced the key. */
 export interface NotaryKey {
   readonly thumbprint: Uint8Array;
@@ -73,6 +79,22 @@ export function createFactReader(secret: Uint8Array): FactReader {
     if (next !== start?.next) lastResults.set(name, { notaryKeys, fact, next });
     return fact;
   };
+}
+
+/** The versions of a fact after that one, oldest first. */
+export function listVersionsAfter(
+  map: MapReader,
+  notaryKeys: readonly NotaryKey[],
+  secret: Uint8Array,
+  { name, version: knownVersion }: Pick<Fact, "name" | "version">,
+): StatedVersion[] {
+  const versions: StatedVersion[] = [];
+  for (let version = knownVersion + 1; ; version++) {
+    const { oneTimeName, mask } = blind(secret, name, version);
+    const found = findFact(map, notaryKeys, oneTimeName);
+    if (found === undefined) return versions;
+    versions.push({ name, version, value: applyMask(found.value, mask), index: found.index });
+  }
 }
 
 /** The version with that one-time name, with its value still masked. */

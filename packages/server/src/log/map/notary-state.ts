@@ -14,8 +14,16 @@
 import { randomBytes } from "node:crypto";
 import { equalBytes, handOverKind, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
-import { eventsKey, type MapReader, parseEntryList, type StatedFact } from "@attestry/core/map";
-import { createFactReader, type Fact, findFact, type NotaryKey, nextFactVersion } from "./fact-versions.ts";
+import { eventsKey, type MapReader, parseEntriesAfter, type StatedFact } from "@attestry/core/map";
+import {
+  createFactReader,
+  type Fact,
+  findFact,
+  listVersionsAfter,
+  type NotaryKey,
+  nextFactVersion,
+  type StatedVersion,
+} from "./fact-versions.ts";
 import type { EventLog, ProvedEntry } from "./log-state.ts";
 
 export { type Fact, nextFactVersion };
@@ -28,6 +36,8 @@ export type Proved<T> = T & { readonly [provedBrand]: true };
 export interface FactStore {
   /** Reads these facts, and returns them in the order of the names. @throws as `LogState.read` */
   read(names: readonly string[]): Promise<Fact[]>;
+  /** The versions of a fact after that one, oldest first. @throws as `LogState.read` */
+  listVersionsAfter(fact: Pick<Fact, "name" | "version">): Promise<StatedVersion[]>;
   /**
    * Returns the fact's next version. Put it in the `facts` of an event's statement, whose content type must begin with
    * `application/vnd.attestry.`. If an earlier entry already states any of those versions, the map ignores the whole new
@@ -43,8 +53,12 @@ export interface NotaryState {
   readonly log: EventLog;
   /** The notary's keys, current and earlier. */
   readonly keys: readonly PublicKey[];
-  /** The notary's own events of one kind about a subject, all of them, oldest first. @param kind as for `eventsKey` */
-  listEventIndexes(kind: string, subject: string): Promise<number[]>;
+  /**
+   * The notary's own events of one kind about a subject, all of them, oldest first.
+   * @param kind as for `eventsKey`
+   * @param afterIndex leaves out the events up to that entry, without reading them
+   */
+  listEventIndexes(kind: string, subject: string, afterIndex?: number): Promise<number[]>;
   listEvents(kind: string, subject: string): Promise<ProvedEntry[]>;
   /** The entries of the notary's own events of one content type, about any subject. It reads the whole log. */
   scanEvents(contentType: string): AsyncIterable<number>;
@@ -112,8 +126,8 @@ export function createNotaryState(
     return thumbprints.length <= 1 ? readWith(unreplacedKeys) : readKeys().then(readWith);
   }
 
-  const listEventIndexes: NotaryState["listEventIndexes"] = (kind, subject) =>
-    read((map, notaryKeys) => listNotaryEvents(map, notaryKeys, kind, subject));
+  const listEventIndexes: NotaryState["listEventIndexes"] = (kind, subject, afterIndex) =>
+    read((map, notaryKeys) => listNotaryEvents(map, notaryKeys, kind, subject, afterIndex));
 
   /**
    * The indexes at which the statement could be a valid event: the entry that stated its facts or, if it has none, the
@@ -176,6 +190,7 @@ export function createNotaryState(
       const readFact = createFactReader(secret);
       return {
         read: (names) => read((map, notaryKeys) => names.map((name) => readFact(map, notaryKeys, name))),
+        listVersionsAfter: (fact) => read((map, notaryKeys) => listVersionsAfter(map, notaryKeys, secret, fact)),
         nextVersion: (fact, value) => nextFactVersion(secret, fact, value),
       };
     },
@@ -194,9 +209,15 @@ export function padFacts(facts: readonly StatedFact[], count: number): StatedFac
   return [...facts, ...padding].sort((a, b) => Buffer.compare(a.name, b.name));
 }
 
-function listNotaryEvents(map: MapReader, notaryKeys: readonly NotaryKey[], kind: string, subject: string): number[] {
+function listNotaryEvents(
+  map: MapReader,
+  notaryKeys: readonly NotaryKey[],
+  kind: string,
+  subject: string,
+  afterIndex = -1,
+): number[] {
   const lists = notaryKeys.map(({ thumbprint, replacedAt }) =>
-    parseEntryList(map.get(eventsKey(thumbprint, kind, subject))).filter((index) => index < replacedAt),
+    parseEntriesAfter(map.get(eventsKey(thumbprint, kind, subject)), afterIndex).filter((index) => index < replacedAt),
   );
   return lists.flat().sort((a, b) => a - b);
 }

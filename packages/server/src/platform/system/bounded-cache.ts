@@ -6,15 +6,48 @@ export interface BoundedCache<Value> {
   delete(key: string): void;
 }
 
-/** Holds at most `maxEntries`. It drops the older half at once, which costs less than keeping the entries in order. */
-export function createBoundedCache<Value>(maxEntries: number): BoundedCache<Value> {
+let sizeCeiling = Number.POSITIVE_INFINITY;
+
+/**
+ * Lowers the limit of every cache of this process, so that a test can outgrow them with little data. A single value above
+ * the limit is then not kept at all, as if other requests had displaced it.
+ */
+export function limitCachesForTest(maxSize: number): Disposable {
+  sizeCeiling = maxSize;
+  return {
+    [Symbol.dispose]() {
+      sizeCeiling = Number.POSITIVE_INFINITY;
+    },
+  };
+}
+
+/**
+ * Holds entries up to a total of `maxSize`. It drops the older half at once, which costs less than keeping the entries in
+ * order.
+ * @param sizeOf by default each entry counts as one. A value's size must not change while it is in the cache.
+ */
+export function createBoundedCache<Value>(
+  maxSize: number,
+  sizeOf: (value: Value) => number = () => 1,
+): BoundedCache<Value> {
   let newer = new Map<string, Value>();
   let older = new Map<string, Value>();
+  let newerSize = 0;
+
+  function deleteNewer(key: string): void {
+    const value = newer.get(key);
+    if (value !== undefined && newer.delete(key)) newerSize -= sizeOf(value);
+  }
 
   function set(key: string, value: Value): void {
-    if (newer.set(key, value).size < maxEntries / 2) return;
+    deleteNewer(key);
+    if (sizeOf(value) > sizeCeiling) return;
+    newer.set(key, value);
+    newerSize += sizeOf(value);
+    if (newerSize < Math.min(maxSize, sizeCeiling) / 2) return;
     older = newer;
     newer = new Map();
+    newerSize = 0;
   }
 
   return {
@@ -27,7 +60,7 @@ export function createBoundedCache<Value>(maxEntries: number): BoundedCache<Valu
       return value;
     },
     delete(key) {
-      newer.delete(key);
+      deleteNewer(key);
       older.delete(key);
     },
   };

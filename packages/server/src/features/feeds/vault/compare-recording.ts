@@ -25,8 +25,8 @@ async function isGuardedMove(deps: ComparisonDeps, id: string, before?: string, 
   if (after === undefined || object.holds.length > 0 || redactedCopyIds.length > 0) return true;
   const numbers = [after, before ?? []].flat().map(normalizeCaseNumber);
   if (before !== undefined && !includesCase(cases, [normalizeCaseNumber(before)])) return true;
-  const closedCases = (await deps.vault.listCases()).filter(({ isOpen }) => !isOpen);
-  return includesCase(closedCases, numbers) || (await Array.fromAsync(numbers, deps.hasOwnStaff)).includes(true);
+  const isClosed = (await Array.fromAsync(numbers, deps.vault.findCase)).some((found) => found?.isOpen === false);
+  return isClosed || (await Array.fromAsync(numbers, deps.hasOwnStaff)).includes(true);
 }
 
 async function compareNew({ vault, timeFormat }: ComparisonDeps, item: FeedItem): Promise<Comparison> {

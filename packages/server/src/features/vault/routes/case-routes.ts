@@ -1,15 +1,17 @@
 /** Cases, and the disposal of exhibits. */
 import { AttestryError } from "@attestry/core";
 import type { Notes } from "@attestry/core/client";
-import type { FastifyInstance } from "fastify";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { type Static, Type } from "typebox";
 import { normalizeCaseNumber } from "../../../access/case-number.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { hasWords } from "../search-objects.ts";
-import type { VaultCase } from "../vault.ts";
-import { describeObject, filterVisibleCases } from "./case-scope.ts";
+import type { Vault, VaultCase } from "../vault.ts";
+import type { ListedCase } from "../vault-case.ts";
+import { describeObject, permittedCasesOf } from "./case-scope.ts";
 import { actorOf } from "./object-routes.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
 import { notesSchema, objectSchema, type RefParams, refParams, strict, textSchema } from "./vault-schemas.ts";
@@ -32,6 +34,31 @@ const caseQuery = Type.Object(
 );
 const pageSize = 100;
 
+/** The cases that the user may see, newest first. A position counts from the oldest, so a new case does not shift the pages. */
+async function listCandidates(
+  vault: Vault,
+  request: FastifyRequest,
+  number: string | undefined,
+  cursor: string | undefined,
+): Promise<AsyncIterable<ListedCase> | ListedCase[]> {
+  const after = cursor === undefined ? undefined : Number(cursor);
+  const permittedNumbers = permittedCasesOf(request);
+  if (permittedNumbers === undefined && number === undefined) return vault.iterateCases({ after });
+  // Only permitted numbers are looked up, so that neither an error nor a position tells of another case.
+  const cases =
+    number === undefined
+      ? await Array.fromAsync(new Set(permittedNumbers), (permittedNumber) =>
+          vault.findCase(permittedNumber).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined)),
+        )
+      : [permittedNumbers?.includes(normalizeCaseNumber(number)) === false ? undefined : await vault.findCase(number)];
+  return cases
+    .filter((caseInfo) => caseInfo !== undefined)
+    .sort((a, b) => a.openedIndex - b.openedIndex)
+    .map((caseInfo, index) => ({ ...caseInfo, position: index + 1 }))
+    .filter(({ position }) => after === undefined || position < after)
+    .reverse();
+}
+
 export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteContext): Promise<void> {
   if (vault === undefined) return;
   forbidCaching(app);
@@ -53,18 +80,12 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
     },
     async handler(request) {
       const { number, text: searchText, isOpen, cursor } = request.query;
-      const allCases = filterVisibleCases(request, await vault.listCases());
-      const normalizedNumber = number === undefined ? undefined : normalizeCaseNumber(number);
       const cases = [];
-      // The cursor counts from the oldest case, so a new one does not shift the pages.
-      for (const [index, caseInfo] of allCases.entries()) {
-        if (cursor !== undefined && allCases.length - index > Number(cursor)) continue;
-        if (cases.length === pageSize) return { cases, next: String(allCases.length - index) };
-        if (
-          caseInfo.isOpen !== (isOpen ?? caseInfo.isOpen) ||
-          (normalizedNumber !== undefined && normalizeCaseNumber(caseInfo.number) !== normalizedNumber)
-        )
-          continue;
+      let lastPosition = 0;
+      for await (const caseInfo of await listCandidates(vault, request, number, cursor)) {
+        if (cases.length === pageSize) return { cases, next: String(lastPosition) };
+        lastPosition = caseInfo.position;
+        if (caseInfo.isOpen !== (isOpen ?? caseInfo.isOpen)) continue;
         const caseJson = await toCaseJson(caseInfo);
         if (
           hasWords(searchText, [
@@ -98,11 +119,7 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
     },
     async handler(request) {
       const { number, isOpen, notes, purpose = "casework" } = request.body;
-      const isUnknown = async () =>
-        !(await vault.listCases()).some(
-          (caseInfo) => normalizeCaseNumber(caseInfo.number) === normalizeCaseNumber(number),
-        );
-      if (isOpen !== undefined && (await isUnknown()))
+      if (isOpen !== undefined && (await vault.findCase(number)) === undefined)
         throw new AttestryError("NOT_FOUND", "There is no such case. Check its number.");
       const updatedCase = await vault.setCase(number, isOpen, actorOf(request, purpose));
       if (notes !== undefined) await vault.setNotes(updatedCase.id, notes);

@@ -68,6 +68,15 @@ export async function findStatedIndexes(
   return { object: object?.index, storage: storage?.index };
 }
 
+/** The entries of an object's events, oldest first. None for an object of the first releases. */
+export async function listStatedEvents(ownState: NotaryState, id: string): Promise<number[]> {
+  const versions = await ownState.factStore(noSecret).listVersionsAfter({ name: objectFactName(id), version: 0 });
+  return versions.map(({ index }) => index);
+}
+
+/** Only an object's first event states a second fact, which is about its ciphertext. */
+export const isFirstEventStated = (statedFacts: readonly StatedFact[] = []): boolean => statedFacts.length > 1;
+
 /** The content type and subject of the objects that represent cases. */
 export const caseEventKind = { contentType: "application/vnd.attestry.case", subject: "vault cases" } as const;
 

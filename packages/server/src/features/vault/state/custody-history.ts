@@ -3,13 +3,23 @@
  * has only its event's hash, and the catalogue supplies the event's bytes. If those are lost, the statement's facts
  * still say which object the event was about. Statements of the first releases have no facts, so their lost event may
  * have been a hold on any object of that subject.
+ *
+ * All cases share one subject. So a case's events are found by their facts, and no other case is replayed.
  */
-import { custodyContentType, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
+import {
+  type CustodyEvent,
+  custodyContentType,
+  equalBytes,
+  isAttestryError,
+  parseCustodyEvent,
+  sha256,
+} from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { StatedFact } from "@attestry/core/map";
 import type { NotaryState, Proved } from "../../../log/map/notary-state.ts";
+import { createBoundedCache } from "../../../platform/system/bounded-cache.ts";
 import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
-import { isEventStated } from "./custody-facts.ts";
+import { caseEventKind, isEventStated, isFirstEventStated, listStatedEvents } from "./custody-facts.ts";
 import { factsAfter } from "./object-facts.ts";
 
 export interface ObjectHistory {
@@ -31,12 +41,15 @@ export interface SubjectHistory {
 }
 
 export interface CustodyHistories {
+  /** Reports lost events, but does not refuse. @throws as `LogState.read` */
+  readPartial(subject: string): Promise<SubjectHistory>;
   /**
-   * Reports lost events, but does not refuse.
+   * As `readPartial`, but it may leave out the subject's other objects, and their lost events.
    * @param knownEvent the bytes of an event that may be among the newest, so that it need not be looked up
-   * @throws as `LogState.read`
    */
-  readPartial(subject: string, knownEvent?: Uint8Array): Promise<SubjectHistory>;
+  readPartialFor(subject: string, id: string, knownEvent?: Uint8Array): Promise<SubjectHistory>;
+  /** The event in that entry of a subject's list; undefined unless its facts say that it stored an object. */
+  readFirstEvent(index: number): Promise<(CustodyEvent & { action: "stored" }) | "lost" | undefined>;
   /**
    * By the objects' ids.
    * @throws UNAVAILABLE_MISMATCH when an event is missing or changed; as `LogState.read`
@@ -51,6 +64,12 @@ export interface CustodyHistories {
 
 /** The bytes of the event that has this hash in this entry; undefined if they are lost. */
 export type FindEvent = (index: number, digest: Uint8Array) => Promise<Uint8Array | undefined>;
+
+/** The events that are replayed together: those of a subject, or only those of one of its objects. */
+interface Scope {
+  readonly subject: string;
+  readonly id?: string;
+}
 
 interface CachedHistory {
   /** How many of the subject's statements have been applied, and the entry of the last one. */
@@ -81,24 +100,10 @@ export function createCustodyHistories(
   issuer: { readonly notaryState: NotaryState },
   findEvent: FindEvent,
 ): CustodyHistories {
-  const cache = new Map<string, CachedHistory>(); // in the order of their last use
-  let cachedObjects = 0;
+  const cache = createBoundedCache<CachedHistory>(cacheSize, ({ objects }) => objects.size + 1);
   const lock = createKeyedLock();
-
-  function removeFromCache(subject: string): CachedHistory | undefined {
-    const cachedHistory = cache.get(subject);
-    if (cachedHistory !== undefined && cache.delete(subject)) cachedObjects -= cachedHistory.objects.size + 1;
-    return cachedHistory;
-  }
-
-  function cacheHistory(subject: string, cachedHistory: CachedHistory): void {
-    for (const oldest of cache.keys()) {
-      if (cachedObjects < cacheSize) break;
-      removeFromCache(oldest);
-    }
-    cache.set(subject, cachedHistory);
-    cachedObjects += cachedHistory.objects.size + 1;
-  }
+  /** Whether the first event of the cases' subject has facts, as all later ones then have. */
+  let areCaseEventsStated: boolean | undefined;
 
   /** Applies an event. False if it is inconsistent with the earlier events. */
   function applyEvent(
@@ -120,15 +125,21 @@ export function createCustodyHistories(
     }
   }
 
-  /** Applies all events of a subject. A result with lost events is not cached, since they may be restored. */
-  async function replay(subject: string, knownEvent?: Uint8Array): Promise<SubjectHistory> {
-    const indexes = await issuer.notaryState.listEventIndexes(custodyContentType, subject);
-    let cachedHistory = removeFromCache(subject);
+  /** Applies all events in the scope. A result with lost events is not cached, since they may be restored. */
+  async function replay(scope: Scope, knownEvent?: Uint8Array): Promise<SubjectHistory> {
+    const { subject, id } = scope;
+    const indexes = await (id === undefined
+      ? issuer.notaryState.listEventIndexes(custodyContentType, subject)
+      : listStatedEvents(issuer.notaryState, id));
+    let cachedHistory = cache.get(keyOf(scope));
+    cache.delete(keyOf(scope));
     if (cachedHistory === undefined || indexes[cachedHistory.appliedCount - 1] !== cachedHistory.lastIndex)
       cachedHistory = { appliedCount: 0, lastIndex: undefined, objects: new Map() };
     const lostEvents: SubjectHistory["lostEvents"][number][] = [];
     for (const index of indexes.slice(cachedHistory.appliedCount)) {
-      const { digest, facts: statedFacts } = (await issuer.notaryState.log.readEntry(index)).statement;
+      const { statement } = await issuer.notaryState.log.readEntry(index);
+      if (statement.subject !== subject) break; // the object with that id has another subject
+      const { digest, facts: statedFacts } = statement;
       const bytes =
         knownEvent !== undefined && equalBytes(sha256(knownEvent), digest)
           ? knownEvent
@@ -138,29 +149,56 @@ export function createCustodyHistories(
       cachedHistory.appliedCount += 1;
       cachedHistory.lastIndex = index;
     }
-    if (lostEvents.length === 0) cacheHistory(subject, cachedHistory);
-    issuer.notaryState.log.mismatches[lostEvents.length === 0 ? "clear" : "report"](mismatchItemOf(subject));
+    if (lostEvents.length === 0) cache.set(keyOf(scope), cachedHistory);
+    issuer.notaryState.log.mismatches[lostEvents.length === 0 ? "clear" : "report"](mismatchItemOf(scope));
     return { objects: cachedHistory.objects, lostEvents };
   }
 
-  const readPartial: CustodyHistories["readPartial"] = (subject, knownEvent) =>
-    lock.run([subject], () => replay(subject, knownEvent));
+  async function scopeOf(subject: string, id: string): Promise<Scope> {
+    if (subject !== caseEventKind.subject) return { subject };
+    if (areCaseEventsStated === undefined) {
+      const [index] = await issuer.notaryState.listEventIndexes(custodyContentType, subject);
+      if (index !== undefined)
+        areCaseEventsStated = (await issuer.notaryState.log.readEntry(index)).statement.facts !== undefined;
+    }
+    return areCaseEventsStated ? { subject, id } : { subject };
+  }
 
-  async function readChecked(subject: string, isAffected: (history: SubjectHistory) => boolean) {
-    const history = await readPartial(subject);
+  const readScope = (scope: Scope, knownEvent?: Uint8Array): Promise<SubjectHistory> =>
+    lock.run([keyOf(scope)], () => replay(scope, knownEvent));
+
+  async function readChecked(scope: Scope, isAffected: (history: SubjectHistory) => boolean) {
+    const history = await readScope(scope);
     if (history.lostEvents.length > 0 && isAffected(history))
-      throw issuer.notaryState.log.mismatches.report(mismatchItemOf(subject));
+      throw issuer.notaryState.log.mismatches.report(mismatchItemOf(scope));
     return history.objects;
   }
 
   return {
-    readPartial,
-    readComplete: (subject) => readChecked(subject, () => true),
-    readObject: async (subject, id) => (await readChecked(subject, (history) => mayLackEvent(history, id))).get(id),
+    readPartial: (subject) => readScope({ subject }),
+    readPartialFor: async (subject, id, knownEvent) => readScope(await scopeOf(subject, id), knownEvent),
+    readComplete: (subject) => readChecked({ subject }, () => true),
+    readObject: async (subject, id) =>
+      (await readChecked(await scopeOf(subject, id), (history) => mayLackEvent(history, id))).get(id),
+    async readFirstEvent(index) {
+      const { digest, facts } = (await issuer.notaryState.log.readEntry(index)).statement;
+      if (!isFirstEventStated(facts)) return undefined;
+      const bytes = await findEvent(index, digest);
+      if (bytes === undefined) return "lost";
+      const event = parseCustodyEvent(bytes);
+      return event.action === "stored" ? event : undefined;
+    },
   };
 }
 
-const mismatchItemOf = (subject: string) => ({ part: "vault", kind: "custody", id: subject });
+/** A subject has no control characters, so no subject is the key of an object. */
+const keyOf = ({ subject, id }: Scope): string => (id === undefined ? subject : `${subject}\n${id}`);
+
+const mismatchItemOf = ({ subject, id }: Scope) => ({
+  part: "vault",
+  kind: "custody",
+  id: id === undefined ? subject : `${subject} (${id})`,
+});
 
 /** Whether one of the subject's lost events may be the next event of that object. */
 export function mayLackEvent({ objects, lostEvents }: SubjectHistory, id: string): boolean {

@@ -7,7 +7,7 @@ import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
 import { type CatalogueTables, catalogueSchema } from "../catalogue/catalogue-schema.ts";
 import { createSqlCatalogue } from "../catalogue/sql-catalogue.ts";
 import type { KeyWrapper } from "../keys/key-wrapper.ts";
-import { findStatedIndexes } from "./custody-facts.ts";
+import { caseEventKind, findStatedIndexes } from "./custody-facts.ts";
 import {
   type CustodyHistories,
   createCustodyHistories,
@@ -88,9 +88,12 @@ export const deriveVaultState: (sources: VaultSources) => Promise<DerivedVaultSt
       return history;
     }
 
+    const readHistoryFor = (subject: string, id: string): Promise<SubjectHistory> =>
+      subject === caseEventKind.subject ? histories.readPartialFor(subject, id) : readSubjectHistory(subject);
+
     /** The first releases stated no facts, so only the stored events tell the subject of their objects. */
     async function* subjectsOf(id: string, claimedSubject: string | undefined): AsyncGenerator<string> {
-      if (claimedSubject !== undefined && (await readSubjectHistory(claimedSubject)).objects.has(id))
+      if (claimedSubject !== undefined && (await readHistoryFor(claimedSubject, id)).objects.has(id))
         return yield claimedSubject;
       const { object: index } = await findStatedIndexes(sources.notaryState, id);
       if (index !== undefined) return yield (await sources.notaryState.log.readEntry(index)).statement.subject;
@@ -109,7 +112,7 @@ export const deriveVaultState: (sources: VaultSources) => Promise<DerivedVaultSt
     async function readObjectHistory(id: string, claimedSubject?: string): Promise<ObjectHistoryResult> {
       let result: ObjectHistoryResult = { history: undefined };
       for await (const subject of subjectsOf(id, claimedSubject)) {
-        const subjectHistory = await readSubjectHistory(subject);
+        const subjectHistory = await readHistoryFor(subject, id);
         const history = subjectHistory.objects.get(id);
         if (mayLackEvent(subjectHistory, id)) result = { history, incompleteSubject: subject };
         else if (history !== undefined) result = { history };

@@ -163,7 +163,7 @@ test("an exhibit of two cases", async (t) => {
 
   await t.test("a redacted copy, which is filed in each case of its original, keeps why it was made", async () => {
     const [forJuvenile, forEither] = [await storeIn(), await storeIn()];
-    const caseId = (await vault.listCases()).find(({ number }) => number === "200")?.id;
+    const caseId = (await vault.findCase("200"))?.id;
     await vault.fileWithSource(forJuvenile, video, { who: "Ana", purpose: "Juvenile release", caseId });
     await vault.fileWithSource(forEither, video, { who: "Ana", purpose: "Juvenile, perhaps" });
     const exhibits = [forJuvenile, forEither];
