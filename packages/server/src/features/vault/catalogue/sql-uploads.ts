@@ -81,6 +81,13 @@ export function createSqlUploads({ db, dialect }: CatalogueDatabase): UploadMeth
       // found.
       const uploadQuery = db.selectFrom("vault_upload").select("id").where(hasStorageId(storageId, "lock_holder"));
       if ((await uploadQuery.executeTakeFirst()) !== undefined) return true;
+      // Nearly all ciphertexts are stored under their object's id. No index has the other places.
+      const ownObject = await db
+        .selectFrom("vault_object")
+        .select(["state", "place"])
+        .where("id", "=", storageId)
+        .executeTakeFirst();
+      if (ownObject?.state === "whole" && ownObject.place === null) return true;
       const objectQuery = db
         .selectFrom("vault_object")
         .select("id")

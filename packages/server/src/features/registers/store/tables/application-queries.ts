@@ -9,6 +9,7 @@ import type { StoredApplication } from "./stored-types.ts";
 
 /** The states of applications that have priority over later ones. */
 const pendingStates = ["waiting", "submitted"];
+const allStates = ["received", ...pendingStates, "registered", "refused"];
 
 /** An application that is not in the log, with its seal. */
 export async function readUnsignedApplication(
@@ -42,8 +43,13 @@ export async function listApplications(
     .where("register", "=", register)
     .where("number", "<", before)
     .where(state === "received" ? "approvals" : "state", "<>", state === "received" ? "[]" : "received");
-  if (record !== undefined) query = query.where("record", "=", record);
-  if (state !== undefined) query = query.where("state", "in", state === "waiting" ? pendingStates : [state]);
+  const states = state === undefined ? allStates : state === "waiting" ? pendingStates : [state];
+  if (record !== undefined || !states.includes("registered")) {
+    // These are few. Without the subquery, SQLite would pass all applications in the order of their numbers.
+    const numbers = db.selectFrom("applications").select("number").where("state", "in", states);
+    const inRegister = numbers.where("register", "=", register);
+    query = query.where("number", "in", record === undefined ? inRegister : inRegister.where("record", "=", record));
+  } else if (state !== undefined) query = query.where("state", "=", state);
   return (await limitRows(dialect, query.orderBy("number", "desc"), limit).execute()).map(fromRow);
 }
 

@@ -25,12 +25,18 @@ export async function listNews(
     .where("id", ">", after)
     .where("id", "<", before);
   if (record !== undefined) {
-    const relatedApplications = db
-      .selectFrom("also_about")
-      .select("number")
+    const ownApplications = db
+      .selectFrom("news")
+      .select("application")
       .where("register", "=", register)
       .where("record", "=", record);
-    query = query.where((eb) => eb.or([eb("record", "=", record), eb("application", "in", relatedApplications)]));
+    const relatedApplications = db
+      .selectFrom("also_about")
+      .select("number as application")
+      .where("register", "=", register)
+      .where("record", "=", record);
+    // With OR in place of the union, SQLite would read all news of the register.
+    query = query.where("application", "in", ownApplications.unionAll(relatedApplications));
   }
   return (await limitRows(dialect, query.orderBy("id", "desc"), limit).execute()) as NewsItem[];
 }
