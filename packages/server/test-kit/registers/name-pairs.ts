@@ -1,4 +1,5 @@
 /** Names as somebody types them and as an index has them, by how they must match. */
+import { hash } from "node:crypto";
 import fc from "fast-check";
 import type { NameMatch } from "../../src/features/registers/fields/names/compare-names.ts";
 
@@ -260,3 +261,9 @@ export const personArbitrary: fc.Arbitrary<string> = fc
     fc.constantFrom(...plainForms, ...vestedForms),
   )
   .map(([given, surname, form]) => form.replace(/\b[GS]\b/g, (part) => (part === "G" ? given : surname)));
+
+/** A word of ten letters that no other number's word resembles. */
+export function inventName(number: number): string {
+  const bytes = [...hash("sha256", String(number), "buffer").subarray(0, 10)];
+  return bytes.map((byte, place) => (place % 2 === 0 ? "bcdfghklmnprstvz"[byte % 16] : "aiou"[byte % 4])).join("");
+}

@@ -48,6 +48,7 @@ export interface ItemProver<Values> {
     ids: readonly string[],
   ): Promise<Proved<Values[K]>[]>;
   readFacts(names: readonly string[]): Promise<Fact[]>;
+  listVersionsAfter: FactStore["listVersionsAfter"];
   /**
    * Checks rows against what was read from the log earlier. If the check fails, repeats it after the running writes
    * have finished.
@@ -175,6 +176,10 @@ export function createItemProver<Values>(
     notaryState,
     checkItems,
     readFacts,
+    async listVersionsAfter(fact) {
+      if (readSet === undefined) await refresh();
+      return (await deps.findFactStore())?.listVersionsAfter(fact) ?? [];
+    },
     waitForWrites,
     readItems: async (...query) =>
       (await checkItems(...query)).map((result) => {

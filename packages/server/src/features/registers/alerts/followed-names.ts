@@ -1,83 +1,95 @@
 /**
  * The names that subscribers follow, decrypted, and held only in memory. A stored key that found every spelling of a
- * name would give the name away.
+ * name would give the name away. All are read once; after that, the log says whose followers any notary has changed.
  */
 import { createLock } from "@attestry/core/lock";
+import { alwaysAwaited, inChunks } from "../../../platform/system/yield-to-requests.ts";
 import { compareNames, parseName } from "../fields/names/compare-names.ts";
-import { nameKeysOf, nameQueriesOf } from "../fields/names/name-keys.ts";
+import { createTypedNameIndex, type TypedNameIndex } from "../fields/names/name-index.ts";
 import type { RegisterStore } from "../store/register-store.ts";
 import type { FollowedNames, ReadContext } from "../store/state/register-context.ts";
 import { decryptMailbox } from "./mailbox.ts";
 
 interface FollowedName {
+  /** Of the subscription. */
+  readonly id: string;
   readonly text: string;
   /** What its subscription follows in the database. */
   readonly target: string;
 }
 
 interface RegisterNames {
-  readonly namesById: Map<string, FollowedName>;
-  /** The subscriptions that a key of a recorded name may concern. A prefix ends with "*". */
-  readonly idsByTerm: Map<string, string[]>;
+  readonly index: TypedNameIndex<FollowedName>;
+  readonly namesByTarget: Map<string, FollowedName[]>;
+  /** The targets that must be read. One whose rows do not match the log stays here, since they may be restored. */
+  readonly staleTargets: Set<string>;
+  /** How many of the log's changes are known. */
+  changeCount: number;
 }
 
-/** The number of subscriptions that are read at once. */
-const pageSize = 400;
+/** The number of targets that are read at once. */
+const pageSize = 200;
 
 export function createFollowedNames(store: RegisterStore): FollowedNames {
   const registers = new Map<string, RegisterNames>();
   const lock = createLock();
 
-  /** The rows are listed each time, since another notary may have added one. */
-  async function load({ reader, loadSecrets }: ReadContext, register: string): Promise<RegisterNames> {
+  /** The log lists no change by version 0.4.0, so only the rows tell the targets of its subscriptions. */
+  async function beginWithStoredTargets(register: string): Promise<RegisterNames> {
     const rows = await store.db
       .selectFrom("followed")
-      .select("follow")
+      .select("record")
       .where("register", "=", register)
       .where("record", ">=", "name:0000")
       .where("record", "<=", "name:ffff")
       .execute();
-    const known: RegisterNames = registers.get(register) ?? { namesById: new Map(), idsByTerm: new Map() };
+    const staleTargets = new Set(rows.map(({ record }) => record));
+    return { index: createTypedNameIndex(), namesByTarget: new Map(), staleTargets, changeCount: 0 };
+  }
+
+  async function catchUp(context: ReadContext, register: string): Promise<RegisterNames> {
+    const known = registers.get(register) ?? (await beginWithStoredTargets(register));
     registers.set(register, known);
-    const ids = new Set(rows.map(({ follow }) => follow));
-    for (const id of known.namesById.keys()) if (!ids.delete(id)) known.namesById.delete(id);
-    const newIds = [...ids];
-    for (let offset = 0; offset < newIds.length; offset += pageSize)
-      for (const { id, url, followed } of await reader.readSubscriptions(
-        register,
-        newIds.slice(offset, offset + pageSize),
-      )) {
-        const text = (await decryptMailbox(await loadSecrets(), id, url))?.name?.text;
-        const target = followed[0]?.record;
-        if (text !== undefined && target !== undefined) addName(known, id, { text, target });
-      }
+    const changedTargets = await context.reader.listChangedNameTargets(register, known.changeCount);
+    for (const target of changedTargets) known.staleTargets.add(target);
+    known.changeCount += changedTargets.length;
+    for await (const targets of inChunks([...known.staleTargets], pageSize, alwaysAwaited))
+      await readTargets(context, register, known, targets);
     return known;
   }
 
   return {
     async findTargets(context, register, names) {
       if (names.length === 0) return [];
-      const { namesById, idsByTerm } = await lock.run(() => load(context, register));
-      return names.flatMap((text) => {
-        const name = parseName(text);
-        const terms = [...nameKeysOf(text, name)].flatMap((key) => [
-          key,
-          ...Array.from({ length: key.length }, (_, index) => `${key.slice(0, index + 1)}*`),
-        ]);
-        return [...new Set(terms.flatMap((term) => idsByTerm.get(term) ?? []))]
-          .flatMap((id) => namesById.get(id) ?? [])
-          .flatMap((followed) => (compareNames(parseName(followed.text), name) ? followed.target : []));
-      });
+      const { index } = await lock.run(() => catchUp(context, register));
+      return names
+        .map(parseName)
+        .flatMap((name) => [...index.findCandidates(name)].filter(({ text }) => compareNames(parseName(text), name)))
+        .map(({ target }) => target);
     },
   };
 }
 
-function addName({ namesById, idsByTerm }: RegisterNames, id: string, name: FollowedName): void {
-  namesById.set(id, name);
-  const terms = nameQueriesOf(parseName(name.text)).flatMap(([rarestTerms = []]) => rarestTerms);
-  for (const term of new Set(terms.map(({ key, isPrefix }) => (isPrefix ? `${key}*` : key)))) {
-    const ids = idsByTerm.get(term);
-    if (ids === undefined) idsByTerm.set(term, [id]);
-    else ids.push(id);
+async function readTargets(
+  { reader, loadSecrets }: ReadContext,
+  register: string,
+  { index, namesByTarget, staleTargets }: RegisterNames,
+  targets: readonly string[],
+): Promise<void> {
+  for (const { target, subscriptions, isIntact } of await reader.checkFollowers(register, targets)) {
+    const knownNames = namesByTarget.get(target) ?? [];
+    const newNames: FollowedName[] = [];
+    for (const { id, url } of subscriptions) {
+      if (knownNames.some((name) => name.id === id)) continue;
+      const text = (await decryptMailbox(await loadSecrets(), id, url))?.name?.text;
+      if (text !== undefined) newNames.push({ id, text, target });
+    }
+    const { ended = [], kept = [] } = Object.groupBy(knownNames, (name) =>
+      isIntact && !subscriptions.some(({ id }) => id === name.id) ? "ended" : "kept",
+    );
+    for (const name of ended) index.delete(parseName(name.text), name);
+    for (const name of newNames) index.add(parseName(name.text), name);
+    namesByTarget.set(target, [...kept, ...newNames]);
+    if (isIntact) staleTargets.delete(target);
   }
 }

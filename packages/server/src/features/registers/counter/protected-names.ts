@@ -1,8 +1,10 @@
 /** Finds what is about to become public although an instrument of the register protects it. */
 import { AttestryError } from "@attestry/core";
 import type { NewInstrument } from "@attestry/core/client";
+import { createLock } from "@attestry/core/lock";
 import { recordsOf } from "@attestry/core/register";
 import { compareNames, type Name, parseName } from "../fields/names/compare-names.ts";
+import { createStoredNameIndex, createTypedNameIndex, type NameIndex } from "../fields/names/name-index.ts";
 import { parseProtectedNames } from "../fields/protected-field.ts";
 import { indexKeyOf, prefixRange } from "../store/index/index-keys.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -18,9 +20,20 @@ export interface ProtectedNames {
   createMatcher(register: string): Promise<(text: string) => boolean>;
 }
 
-interface Protection {
+interface ProtectedName {
+  /** Of the instrument that protects it. */
   readonly number: string;
-  readonly names: readonly Name[];
+  /** Of the step by which it was found. */
+  readonly entry: number;
+  readonly name: Name;
+}
+
+/** What was protected when it was read. It only suggests, since a name may have been erased since. */
+interface KnownProtections {
+  /** The log entries of the steps that were read. */
+  readonly entries: Set<number>;
+  /** One for each direction of `mayExpose`. */
+  readonly indexes: readonly NameIndex<ProtectedName>[];
 }
 
 /** Whether a search for the protected name would find the text, or the text is a shorter form of that name. */
@@ -29,28 +42,42 @@ function mayExpose(text: Name, protectedName: Name): boolean {
   return compareNames(protectedName, text) !== undefined || (match !== undefined && match !== "beginning");
 }
 
+function findExposed({ indexes }: KnownProtections, text: Name): ProtectedName[] {
+  const candidates = new Set(indexes.flatMap((index) => [...index.findCandidates(text)]));
+  return [...candidates].filter(({ name }) => mayExpose(text, name));
+}
+
 export function createProtectedNames(context: ReadContext): ProtectedNames {
   const { searchIndex, reader, ruleBook } = context;
-  /** For each register, by the log entry of a step. It only suggests, since a name may have been erased since. */
-  const cache = new Map<string, Map<number, Protection>>();
+  const registers = new Map<string, KnownProtections>();
+  const lock = createLock();
 
-  /** A damaged instrument gives no warning: it has raised an alarm, and must not stop the counter. */
-  async function readProtection(register: string, number: string): Promise<Protection | undefined> {
+  /** Undefined for a damaged instrument. It has raised an alarm, and must not stop the counter. */
+  async function readNames(register: string, number: string): Promise<Name[] | undefined> {
     const [record] = await reader.readIntactRecords(register, [number]);
     const values = record && (await readFieldValues(context, record).catch(skipMismatch(undefined)));
-    return values && { number, names: parseProtectedNames(values["protected"]).map(parseName) };
+    return values && parseProtectedNames(values["protected"]).map(parseName);
   }
 
-  async function listProtections(register: string): Promise<Protection[]> {
+  async function catchUp(register: string): Promise<KnownProtections> {
     await searchIndex.catchUpFully();
-    const entries = searchIndex.find([[prefixRange(indexKeyOf(register, "field protected"))]]);
-    const known = cache.get(register) ?? new Map<number, Protection>();
-    cache.set(register, known);
-    for (const { entry, parsedStep } of await searchIndex.readStepsAt(entries.filter((entry) => !known.has(entry)))) {
-      const protection = await readProtection(register, recordsOf(parsedStep)[0] ?? "");
-      if (protection !== undefined) known.set(entry, protection);
-    }
-    return [...known.values()];
+    const known = registers.get(register) ?? {
+      entries: new Set(),
+      indexes: [createTypedNameIndex(), createStoredNameIndex()],
+    };
+    registers.set(register, known);
+    await lock.run(async () => {
+      const entries = searchIndex.find([[prefixRange(indexKeyOf(register, "field protected"))]]);
+      const newEntries = entries.filter((entry) => !known.entries.has(entry));
+      for (const { entry, parsedStep } of await searchIndex.readLoggedStepsAt(newEntries)) {
+        const [number = ""] = recordsOf(parsedStep);
+        const names = await readNames(register, number);
+        if (names !== undefined) known.entries.add(entry);
+        for (const protectedName of names?.map((name) => ({ number, entry, name })) ?? [])
+          for (const index of known.indexes) index.add(protectedName.name, protectedName);
+      }
+    });
+    return known;
   }
 
   function publicTextsOf(register: string, typed: TypedIndex): string[] {
@@ -68,27 +95,24 @@ export function createProtectedNames(context: ReadContext): ProtectedNames {
 
   return {
     async createMatcher(register) {
-      const names = (await listProtections(register)).flatMap((protection) => protection.names);
-      return (text) => {
-        const typed = names.length === 0 ? undefined : parseName(text);
-        return typed !== undefined && names.some((name) => mayExpose(typed, name));
-      };
+      const known = await catchUp(register);
+      return (text) => known.entries.size > 0 && findExposed(known, parseName(text)).length > 0;
     },
     async checkNoneExposed(register, typed) {
       const texts = publicTextsOf(register, typed);
       if (texts.length === 0) return;
       const parsedTexts = texts.map((text) => ({ text, typed: parseName(text) }));
-      const matchesOf = (protection: Protection | undefined): string[] =>
-        parsedTexts.flatMap(({ text, typed }) =>
-          protection?.names.some((name) => mayExpose(typed, name)) ? text : [],
-        );
-      const suggestions = (await listProtections(register)).filter((protection) => matchesOf(protection).length > 0);
+      const known = await catchUp(register);
+      const suggestions = parsedTexts.flatMap(({ typed }) => findExposed(known, typed));
+      suggestions.sort((a, b) => a.entry - b.entry);
       const names = new Set<string>();
       const numbers: string[] = [];
-      for (const number of new Set(suggestions.map((protection) => protection.number))) {
-        const matches = matchesOf(await readProtection(register, number));
+      for (const [number, suggested] of Map.groupBy(suggestions, ({ number }) => number)) {
+        // An instrument that was damaged after it was read goes on protecting.
+        const current = (await readNames(register, number)) ?? suggested.map(({ name }) => name);
+        const matches = parsedTexts.filter(({ typed }) => current.some((name) => mayExpose(typed, name)));
         if (matches.length > 0) numbers.push(number);
-        for (const name of matches) names.add(name);
+        for (const { text } of matches) names.add(text);
       }
       if (numbers.length === 0) return;
       const message = `"${[...names].join('", "')}" is like what is protected in ${numbers.join(", ")}. Shield it here too, or list it in "publicNames".`;

@@ -1,6 +1,6 @@
 /**
  * The one comparison of names and parcels, for searches, alerts, shielding and the warning about duplicates. It errs
- * toward a match. `name-keys.ts` finds its candidates, and must follow every change here.
+ * toward a match. `name-keys.ts` and `match-conditions.ts` find its candidates, and must follow every change here.
  */
 
 import { guessPersons } from "./guess-persons.ts";

@@ -338,6 +338,7 @@ export function createRegisterWriter(
     },
     addSubscriptions: (register, requests) =>
       writeState(register, (draft) => draftSubscriptions({ draft, prover }, register, requests)),
-    endSubscription: (register, id) => writeState(register, (draft) => draftUnsubscribe(draft, register, id)),
+    endSubscription: (register, id) =>
+      writeState(register, (draft) => draftUnsubscribe({ draft, prover }, register, id)),
   };
 }

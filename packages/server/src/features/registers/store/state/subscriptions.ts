@@ -2,6 +2,7 @@
  * Subscriptions to alerts are items like any other: the log has a fact about each, and one about each record's list of
  * followers. Facts are blinded, so the log shows neither an address nor which record is followed.
  */
+import { decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { RecordState } from "@attestry/core/register";
 import type { Fact, Proved } from "../../../../log/map/notary-state.ts";
 import type { Subscriber, Subscription } from "../register-store.ts";
@@ -11,6 +12,19 @@ import type { RegisterDraft, RegisterProver } from "./register-prover.ts";
 
 /** The record number under which somebody follows a whole register. */
 export const wholeRegisterTarget = "";
+
+/** What a subscription to a name follows (`alerts/name-alerts.ts`). */
+const isNameTarget = (record: string): boolean => /^name:[\da-f]{4}$/.test(record);
+/** Each version of this fact is a name's target whose followers have changed. */
+const nameChangesFactName = (register: string): string => `name followers ${register}`;
+
+export interface CheckedFollowers {
+  readonly target: string;
+  /** Those that match the log. */
+  readonly subscriptions: readonly Proved<Subscription>[];
+  /** Whether the log has no others. */
+  readonly isIntact: boolean;
+}
 
 /** A new or existing subscription, and the records to add to those that it follows. */
 export interface FollowRequest {
@@ -27,9 +41,13 @@ export interface SubscriptionReader {
   /** The ids of the subscriptions that follow any of these records. */
   listFollowers(register: string, records: readonly string[]): Promise<string[]>;
   readSubscriptions(register: string, ids: readonly string[]): Promise<Proved<Subscription>[]>;
+  checkFollowers(register: string, targets: readonly string[]): Promise<CheckedFollowers[]>;
+  /** One target for each subscription to a name that has begun or ended, oldest first, without the first `knownCount`. */
+  listChangedNameTargets(register: string, knownCount: number): Promise<string[]>;
 }
 
-export function createSubscriptionReader({ readItems, readMatchingValues }: RegisterProver): SubscriptionReader {
+export function createSubscriptionReader(prover: RegisterProver): SubscriptionReader {
+  const { checkItems, readItems, readMatchingValues, listVersionsAfter } = prover;
   return {
     readSubscription: async (register, id) => (await readItems("subscription", register, [id]))[0]?.value,
     async listSubscriptions(register, record) {
@@ -40,6 +58,25 @@ export function createSubscriptionReader({ readItems, readMatchingValues }: Regi
       ...new Set((await readMatchingValues("followers", register, records)).flat()),
     ],
     readSubscriptions: (register, ids) => readMatchingValues("subscription", register, ids),
+    async checkFollowers(register, targets) {
+      const lists = await checkItems("followers", register, targets);
+      const idLists = lists.map((list) => (isAttestryError(list) ? undefined : (list.value ?? [])));
+      const found = await readMatchingValues(
+        "subscription",
+        register,
+        idLists.flatMap((ids) => ids ?? []),
+      );
+      const subscriptionsById = new Map(found.map((subscription) => [subscription.id, subscription]));
+      return targets.map((target, position) => {
+        const ids = idLists[position];
+        const subscriptions = ids?.flatMap((id) => subscriptionsById.get(id) ?? []) ?? [];
+        return { target, subscriptions, isIntact: subscriptions.length === ids?.length };
+      });
+    },
+    async listChangedNameTargets(register, knownCount) {
+      const versions = await listVersionsAfter({ name: nameChangesFactName(register), version: knownCount });
+      return versions.map(({ value }) => decodeUtf8(value).trimEnd());
+    },
   };
 }
 
@@ -79,14 +116,30 @@ export async function draftSubscriptions(
     await changeFollowers(draft, register, record, (ids) =>
       [...new Set([...ids, ...recordPairs.map(({ id }) => id)])].sort(),
     );
+  await draftNameChanges({ draft, prover }, register, pairs);
 }
 
-export async function draftUnsubscribe(draft: RegisterDraft, register: string, id: string): Promise<void> {
+export async function draftUnsubscribe(context: SubscriptionDraftContext, register: string, id: string): Promise<void> {
+  const { draft } = context;
   const item = { kind: "subscription", register, id } as const;
   await draft.load(item.kind, register, [id]);
   for (const { record } of draft.get(item)?.followed ?? [])
     await changeFollowers(draft, register, record, (ids) => ids.filter((followerId) => followerId !== id));
+  await draftNameChanges(context, register, draft.get(item)?.followed ?? []);
   draft.set(item, undefined);
+}
+
+/** States the change in the subscription's own entry, so that no notary learns of one without the other. */
+async function draftNameChanges(
+  { draft, prover }: SubscriptionDraftContext,
+  register: string,
+  followed: readonly { readonly record: string }[],
+): Promise<void> {
+  const targets = followed.map(({ record }) => record).filter(isNameTarget);
+  if (targets.length === 0) return;
+  const [{ name, version }] = (await prover.readFacts([nameChangesFactName(register)])) as [Fact];
+  for (const [offset, target] of targets.entries())
+    draft.addFact({ name, version: version + offset }, encodeUtf8(target.padEnd(32)));
 }
 
 /**
