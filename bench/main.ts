@@ -30,6 +30,8 @@ const benchmarks: Readonly<Record<string, () => Promise<Bench>>> = {
   papers: async () => (await import("./papers.ts")).benchPapers,
   counter: async () => (await import("./counter.ts")).benchCounter,
   feed: async () => (await import("./feed.ts")).benchFeed,
+  cases: async () => (await import("./office-size.ts")).benchCases,
+  alerts: async () => (await import("./office-size.ts")).benchAlerts,
   waits: async () => (await import("./waits.ts")).benchWaits,
   busy: async () => (await import("./busy.ts")).benchBusy,
   county: async () => (await import("./county.ts")).benchCounty,

@@ -1,0 +1,148 @@
+/**
+ * Everyday work in a large office, compared with a small one. The notary runs in this process, without HTTP, so that no
+ * fixed cost hides a growth. `--quick` uses a hundredth of the cases, with caches of a hundredth of the largest one's size,
+ * and a twentieth of the names.
+ */
+import { randomBytes } from "node:crypto";
+import { join } from "node:path";
+import { testPdf } from "../packages/core/test-kit/pdf.ts";
+import type { PublicMailMessage } from "../packages/server/src/access/notices/notice-channels.ts";
+import { startBaseServices } from "../packages/server/src/app/start-base-services.ts";
+import { startFeatures } from "../packages/server/src/app/start-features.ts";
+import { anonymousViewer } from "../packages/server/src/features/registers/records/audience/viewer.ts";
+import { defaultStrangerLimits } from "../packages/server/src/features/registers/store/state/stranger-quota.ts";
+import { limitCachesForTest } from "../packages/server/src/platform/system/bounded-cache.ts";
+import { inventName } from "../packages/server/test-kit/registers/name-pairs.ts";
+import { clerk } from "../packages/server/test-kit/registers/open-counter.ts";
+import { type Bench, type Figure, formatFigure, measureTime, median } from "./figure.ts";
+
+const target = { of: "ratio", atMost: 1.5 } as const;
+const actor = { who: "bench", purpose: "measuring" };
+
+async function openOffice(data: string, stack: AsyncDisposableStack) {
+  const strangerLimits = {
+    ...defaultStrangerLimits,
+    dailyListedBytes: 1e12,
+    dailyListedBytesPerNetwork: 1e12,
+    dailyMailsPerNetwork: 1e6,
+    maxWebhooks: 1e6,
+  };
+  const options = { data, registers: [clerk.register], strangerLimits };
+  const base = await startBaseServices(options, stack, () => true);
+  const mail = { newestLink: "" };
+  async function send(letter: PublicMailMessage): Promise<void> {
+    mail.newestLink = /#confirm=([\w:-]+)/.exec(JSON.stringify(letter))?.[1] ?? mail.newestLink;
+  }
+  const notices = { ...base.notices, publicMail: { isEnabled: () => true, send } };
+  const { registers, vault } = await startFeatures(options, { ...base, notices }, stack, { reportProgress() {} });
+  if (registers === undefined || vault === undefined) throw new Error("The notary has no registers, or no vault.");
+  const counter = registers.createCounter(vault);
+  stack.defer(counter.close);
+  return { registers, vault, counter, mail };
+}
+
+type Task = () => Promise<unknown>;
+
+/** Processor milliseconds for each task: the median of rounds in which the two take turns. */
+async function compare(name: string, large: Task, smallName: string, small: Task, count: number): Promise<Figure> {
+  async function measure(task: Task): Promise<number> {
+    const { cpuSeconds } = await measureTime(() => Array.fromAsync({ length: count }, () => task()));
+    return (1000 * cpuSeconds) / count;
+  }
+  const rounds = await Array.fromAsync({ length: 9 }, async () => ({
+    large: await measure(large),
+    small: await measure(small),
+  }));
+  const limit = { name: smallName, value: median(rounds.map(({ small }) => small)) };
+  return {
+    name: `${name}: processor time`,
+    value: median(rounds.map(({ large }) => large)),
+    unit: "ms",
+    limit,
+    target,
+  };
+}
+
+export const benchCases: Bench = async ({ folder, quick }) => {
+  await using stack = new AsyncDisposableStack();
+  if (quick) stack.use(limitCachesForTest(200));
+
+  async function fill(caseCount: number) {
+    const { vault, counter } = await openOffice(join(folder, `cases-${caseCount}`), stack);
+    const exhibits: { readonly id: string; readonly number: string }[] = [];
+    for (let made = 0; made < caseCount; made++) {
+      const { number } = await vault.setCase(`CR 26/${made}`, undefined, actor);
+      if (made % (caseCount / 20) !== 0) continue;
+      await counter.uploadScan(clerk, testPdf(number));
+      const { id } = (await vault.find({ limit: 1 })).objects[0] ?? { id: "" };
+      await vault.addCase(id, number, actor);
+      exhibits.push({ id, number });
+    }
+    let turn = 0;
+    const next = () => exhibits[turn++ % exhibits.length] as (typeof exhibits)[number];
+    return {
+      openExhibit: () => vault.readExhibit(next().id),
+      async openCase() {
+        const { number } = next();
+        await vault.readLabel((await vault.findCase(number))?.id ?? "");
+        await vault.find({ case: number, limit: 50 });
+      },
+    };
+  }
+
+  const largeCount = quick ? 2000 : 200_000;
+  const small = await fill(largeCount / 100);
+  const large = await fill(largeCount);
+  const size = `with ${formatFigure(largeCount)} cases`;
+  const smallName = "a hundredth of the cases";
+  return [
+    await compare(`an exhibit, ${size}`, large.openExhibit, smallName, small.openExhibit, 100),
+    await compare(`a case's page, ${size}`, large.openCase, smallName, small.openCase, 100),
+  ];
+};
+
+/** As in a county, a few names are frequent: the commonest surname is about one in a hundred. */
+function createName(): string {
+  const pick = (count: number): number => Math.floor(count * (randomBytes(4).readUInt32BE() / 2 ** 32) ** 2);
+  return `${inventName(pick(10_000))}, ${inventName(10_000 + pick(1000))}`;
+}
+
+export const benchAlerts: Bench = async ({ folder, quick }) => {
+  await using stack = new AsyncDisposableStack();
+  const alertCount = quick ? 5000 : 100_000;
+  const protectedCount = alertCount / 20;
+  let serial = 0;
+
+  async function fill(name: string, isLarge: boolean): Promise<Task> {
+    const { registers, counter, mail } = await openOffice(join(folder, name), stack);
+    async function record(isProtected: boolean): Promise<void> {
+      const { scan } = await counter.uploadScan(clerk, testPdf(`Deed ${++serial}`));
+      const lines = [
+        { role: "grantor", name: createName(), isProtected },
+        { role: "grantee", name: createName() },
+      ];
+      // A name that happens to be like a protected one is refused after all the work, and then recorded as public.
+      const instrument = { scan, values: { kind: "deed" }, lines };
+      await counter.recordInstrument(clerk, instrument).catch((error: unknown) => {
+        if (!String(error).includes("is like what is protected")) throw error;
+        return counter.recordInstrument(clerk, { ...instrument, publicNames: lines.map((line) => line.name) });
+      });
+    }
+    for (let made = 0; isLarge && made < protectedCount; made++) await record(true);
+    for (let made = 0; isLarge && made < alertCount; made++) {
+      const request = { address: `${made}@example.org`, language: "en", name: createName() } as const;
+      await registers.mailAlerts.request(clerk.register, request, anonymousViewer);
+      await registers.mailAlerts.confirm(mail.newestLink);
+    }
+    return () => record(false);
+  }
+
+  const small = await fill("alerts-none", false);
+  const large = await fill("alerts-many", true);
+  const size = `${formatFigure(alertCount)} alerts and ${formatFigure(protectedCount)} protected names`;
+  const { cpuSeconds } = await measureTime(large);
+  return [
+    await compare(`storing and recording a deed, with ${size}`, large, "none", small, 10),
+    { name: "the first recording, which reads all alerts: processor time", value: cpuSeconds, unit: "s" },
+  ];
+};
