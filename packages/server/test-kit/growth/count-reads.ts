@@ -13,12 +13,16 @@ export interface ReadCounts {
 type Statement = StatementSync & { stat(counter: "vmStep"): number };
 type Method = (this: Statement, ...parameters: unknown[]) => unknown;
 
+/** The file of the map of current state is hashed and saved on a timer, whatever is requested meanwhile. */
+const usesMapFile = /\b(FROM|INTO) (bucket|hashes|saved)\b/;
+
 export async function countReads(run: () => Promise<unknown>): Promise<ReadCounts> {
   const counts = { rows: 0, entries: 0, steps: 0, stepsByQuery: new Map<string, number>() };
   const prototype = StatementSync.prototype as unknown as Record<"all" | "get" | "iterate" | "run", Method>;
   const { all, get, iterate, run: execute } = prototype;
 
   function count<T>(statement: Statement, call: () => T, rowCountOf: (result: T) => number): T {
+    if (usesMapFile.test(statement.sourceSQL)) return call();
     const stepsBefore = statement.stat("vmStep");
     const result = call();
     const steps = statement.stat("vmStep") - stepsBefore;
