@@ -16,7 +16,6 @@ const en = {
       "A mortgage and its release, with certified copies.",
     ],
     "/registers/births/records/B-101": ["A birth", "Closed to the public, open to staff."],
-    "/registers/births/records/B-124": ["A birth after an adoption", "The original is sealed, also from staff."],
     "/registers/court-orders/records/CV-17": ["A court order", "It freezes a title until the heirs are known."],
     "/vault": ["Evidence", "Videos, a bus’s track and stored deeds."],
     "/notarize": ["Seal a file", "One of your own. It stays on your computer."],
@@ -39,10 +38,6 @@ const es: typeof en = {
       "Una hipoteca y su cancelación, con copias certificadas.",
     ],
     "/registers/births/records/B-101": ["Un nacimiento", "Cerrado al público, abierto al personal."],
-    "/registers/births/records/B-124": [
-      "Un nacimiento tras una adopción",
-      "El original está sellado, también para el personal.",
-    ],
     "/registers/court-orders/records/CV-17": ["Una orden judicial", "Bloquea un título hasta conocer a los herederos."],
     "/vault": ["La evidencia", "Vídeos, el trayecto de un autobús y escrituras guardadas."],
     "/notarize": ["Sellar un archivo", "Uno suyo. No sale de su equipo."],
