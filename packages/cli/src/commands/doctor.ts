@@ -87,7 +87,7 @@ async function runDoctor({ output }: CommandContext, options: Options): Promise<
   if (system !== undefined) output.line(`${options.attest} on ${system}\n`);
   for (const { check, result, message, cure: hint } of checks) {
     const [colour, symbol] = resultSymbols[result];
-    output.line(`${output.style(colour, symbol)} ${check.padEnd(12)}${sanitize(message)}`);
+    output.line(`${output.style(colour, symbol)} ${check.padEnd(11)} ${sanitize(message)}`);
     if (hint !== undefined) output.line(`${" ".repeat(14)}→ ${sanitize(hint)}`);
   }
   const { fail = [], warn = [], unknown = [] } = Object.groupBy(checks, ({ result }) => result);

@@ -85,10 +85,11 @@ test("the cost is shown, and a register waits for other members and then for low
     `waits for 1 more of the ledger's members: ${court}, ${health}\\. .*ledger approve-rules land`,
   );
   assert.match((await run(appoint, { home })).stdout, sentence);
-  assert.match((await findCheck("members-awaited"))?.message ?? "", sentence);
+  assert.match((await findCheck("members-awaited"))?.cure ?? "", sentence);
   await client.importRecords("land", {
     records: [{ number: "4711", holders: [{ name: "A. Moreau", share: [1, 1] }] }],
   });
+  await assert.rejects(client.extract("land", "4711"), { message: sentence });
   const [holder] = (await client.record("land", "4711")).holders;
   const change: Change[] = [
     { verb: "move", from: { party: holder?.party ?? "" }, to: { party: ana.party }, share: [1, 1] },

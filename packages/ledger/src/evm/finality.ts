@@ -40,7 +40,7 @@ export async function findFinality(rpc: Rpc): Promise<Finality> {
   );
   if (mixHash === bftMixHash) return 0;
   if (difficulty === 0n) return "finalized"; // EIP-3675: after the merge
-  const message = "This chain does not say when a block is final. Set the number of confirmations.";
+  const message = "This chain does not say when a block is final. Set the number of confirmations with --finality.";
   throw ledgerRefusalError("finality-unset", message);
 }
 

@@ -84,9 +84,9 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
     `The register "${about}" has only one holder as ${names.join(", and as ")}.`,
     "Appoint another at /admin/people. On a ledger, an office whose only key is lost can never be filled again (docs/staff.md).",
   ]),
-  "members-awaited": warn("a register waits for the ledger's other members", ({ problem = "" }) => [
-    problem,
-    "Ask those members to run attestry ledger approve-rules (docs/register-rules.md).",
+  "members-awaited": warn("a register waits for the ledger's other members", ({ about, problem = "" }) => [
+    `The register "${about}" waits for other members of its ledger (docs/register-rules.md).`,
+    `Ask them to approve. ${problem}`, // The problem ends with their command, so nothing may follow it.
   ]),
   "recovery-key-set": pass(({ about }) => `The register "${about}" has a recovery key.`),
   "recovery-key-missing": toDo(({ about }) => [

@@ -16,7 +16,7 @@ export interface LedgerWaits {
   list(): WaitingRules[];
   /** Asks the ledger. While it cannot be reached, its last answer stands. */
   refresh(ledger: RegisterLedger, rules: Rules): Promise<LedgerWait | undefined>;
-  /** The same ledger, whose `follow` keeps the waits current, and names the members in its error. */
+  /** The same ledger, whose `follow` keeps the waits current. The errors of `follow` and `adopt` name the members. */
   watch(ledger: RegisterLedger): RegisterLedger;
 }
 
@@ -55,6 +55,18 @@ export function createLedgerWaits(): LedgerWaits {
           const wait = await refresh(ledger, rules);
           if (wait === undefined || error.data["reason"] !== "rules-unapproved") throw error;
           throw new AttestryError(error.code, wait.message, { data: error.data });
+        }
+      },
+      async adopt(rules, records, signer) {
+        try {
+          await ledger.adopt(rules, records, signer);
+        } catch (error) {
+          const wait = waits.get(rules.register)?.wait;
+          if (wait === undefined || !isAttestryError(error) || error.data["reason"] !== "refused") throw error;
+          // Later rules may wait while the ledger has these, and the refusal then has another cause.
+          if ((await ledger.readMissingApprovals?.(rules)) === undefined) throw error;
+          const message = `The record cannot be put on the register's ledger yet. ${wait.message}`;
+          throw new AttestryError(error.code, message, { data: { ...error.data, reason: "rules-unapproved" } });
         }
       },
     }),
