@@ -60,7 +60,7 @@ export async function checkRecordOnLedger(
   }
   const { organizations } = independenceOfAnchor(finding, trust);
   return {
-    detail: `In force on the ledger ${ledger.name}: ${location}.`,
+    detail: `Registered on the ledger ${ledger.name}: ${location}.`,
     trust: `the ledger ${ledger.name}, named by ${ledger.basis}`,
     facts: { ...facts, ledger: ledger.name },
     ...(organizations && { confirmation: { organizations, since: time, isOfRecord: true } }),
