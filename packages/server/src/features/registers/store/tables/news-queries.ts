@@ -20,11 +20,11 @@ export async function listNews(
   let query = db
     .selectFrom("news")
     .selectAll()
-    .where("register", "=", register)
     .where("state", "in", ["waiting", "registered", "refused"])
     .where("id", ">", after)
     .where("id", "<", before);
-  if (record !== undefined) {
+  if (record === undefined) query = query.where("register", "=", register);
+  else {
     const ownApplications = db
       .selectFrom("news")
       .select("application")
@@ -35,8 +35,13 @@ export async function listNews(
       .select("number as application")
       .where("register", "=", register)
       .where("record", "=", record);
-    // With OR in place of the union, SQLite would read all news of the register.
-    query = query.where("application", "in", ownApplications.unionAll(relatedApplications));
+    // With OR in place of the union, or with the register in the outer query, SQLite would read all news of the register.
+    const ids = db
+      .selectFrom("news")
+      .select("id")
+      .where("register", "=", register)
+      .where("application", "in", ownApplications.unionAll(relatedApplications));
+    query = query.where("id", "in", ids);
   }
   return (await limitRows(dialect, query.orderBy("id", "desc"), limit).execute()) as NewsItem[];
 }

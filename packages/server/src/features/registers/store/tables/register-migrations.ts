@@ -222,4 +222,5 @@ export const registerMigrations: readonly Migration[] = [
   { up: ({ addColumn }) => addColumn("followed", "seal", "long", ""), isOptionalForReaders: true },
   { up: addSentAlerts, isOptionalForReaders: true },
   { up: ({ addColumn }) => addColumn("applications", "notes", "long", ""), isOptionalForReaders: true },
+  { up: ({ createIndex }) => createIndex("news", ["register", "id"]), isOptionalForReaders: true },
 ];
