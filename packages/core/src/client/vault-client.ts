@@ -93,8 +93,14 @@ export interface VaultClient {
   removeCase(ref: string, number: string): Promise<ObjectLabel>;
   /** Replaces those of the title, officer and notes that are given (role custodian). An empty text removes one. */
   setNotes(ref: string, notes: Notes): Promise<ObjectLabel>;
-  /** Newest first. */
-  cases(query?: CaseQuery): Promise<{ readonly cases: readonly Case[]; readonly next?: string }>;
+  /**
+   * Newest first. It asks until it has at least 100 cases, or the search has ended.
+   * @param options `mayStopEarly`: it asks only once, so that a page with `next` may be short or empty
+   */
+  cases(
+    query?: CaseQuery,
+    options?: { readonly mayStopEarly?: boolean },
+  ): Promise<{ readonly cases: readonly Case[]; readonly next?: string }>;
   /** Makes or describes a case; with `isOpen`, closes or reopens one that exists (role custodian). */
   setCase(number: string, change?: { isOpen?: boolean; notes?: Notes; purpose?: string }): Promise<Case>;
   /** The notary erases the exhibit seven days later (role custodian). @throws POLICY_RETAINED */
@@ -135,6 +141,8 @@ export interface VaultClient {
 const isRejectedByNotary = (error: unknown): boolean => isAttestryError(error) && error.code !== "UNAVAILABLE_SERVER";
 
 const tusHeaders = { "tus-resumable": "1.0.0" };
+
+const fullPageCaseCount = 100;
 
 /**
  * @throws USAGE for an invalid address; the client's methods throw POLICY_UNAUTHORISED, POLICY_FORBIDDEN, UNAVAILABLE_*
@@ -184,7 +192,16 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     addCase: (ref, number) => postJson(send, objectPath(ref, "/cases"), { number }),
     removeCase: (ref, number) => postJson(send, objectPath(ref, "/cases"), { number, remove: true }),
     setNotes: (ref, notes) => postJson(send, objectPath(ref, "/notes"), notes),
-    cases: (query = {}) => getJson(send, `/v1/cases?${toSearchParams(query)}`, ["cases"]),
+    async cases(query = {}, { mayStopEarly = false } = {}) {
+      const readPage = (pageQuery: CaseQuery): ReturnType<VaultClient["cases"]> =>
+        getJson(send, `/v1/cases?${toSearchParams(pageQuery)}`, ["cases"]);
+      let page = await readPage(query);
+      while (!mayStopEarly && page.next !== undefined && page.cases.length < fullPageCaseCount) {
+        const following = await readPage({ ...query, cursor: page.next });
+        page = { ...following, cases: [...page.cases, ...following.cases] };
+      }
+      return page;
+    },
     setCase: (number, change) => postJson(send, "/v1/cases", { number, ...change }),
     approveDisposal: (ref, purpose) => postAction(ref, "disposal", { purpose }),
     stopDisposal: (ref, purpose) => postJson(send, objectPath(ref, "/disposal"), { purpose, takeBack: true }),

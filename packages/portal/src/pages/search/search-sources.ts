@@ -38,7 +38,8 @@ const vault = createVaultClient({ url: location.origin });
 
 /** @throws UNAVAILABLE_SERVER */
 export async function findCases(text: string): Promise<Found<Case>> {
-  const { cases, next } = await vault.cases({ text });
+  // The other results must not wait for a search of all cases. The cases' own page goes on to the end.
+  const { cases, next } = await vault.cases({ text }, { mayStopEarly: true });
   return { items: cases.slice(0, maxItems), hasMore: next !== undefined || cases.length > maxItems };
 }
 

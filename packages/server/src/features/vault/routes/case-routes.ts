@@ -11,6 +11,7 @@ import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { hasWords } from "../search-objects.ts";
 import type { Vault, VaultCase } from "../vault.ts";
 import type { ListedCase } from "../vault-case.ts";
+import { readCasePage } from "./case-page.ts";
 import { describeObject, permittedCasesOf } from "./case-scope.ts";
 import { actorOf } from "./object-routes.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
@@ -32,7 +33,6 @@ const caseQuery = Type.Object(
   },
   strict,
 );
-const pageSize = 100;
 
 /** The cases that the user may see, newest first. A position counts from the oldest, so a new case does not shift the pages. */
 async function listCandidates(
@@ -73,6 +73,7 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
     schema: {
       operationId: "listCases",
       summary: "Find cases, newest first",
+      description: "A search may return a short or empty page. It has ended only when `next` is missing.",
       querystring: caseQuery,
       response: {
         200: Type.Object({ cases: Type.Array(caseSchema), next: Type.Optional(Type.String()) }),
@@ -80,23 +81,12 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
     },
     async handler(request) {
       const { number, text: searchText, isOpen, cursor } = request.query;
-      const cases = [];
-      let lastPosition = 0;
-      for await (const caseInfo of await listCandidates(vault, request, number, cursor)) {
-        if (cases.length === pageSize) return { cases, next: String(lastPosition) };
-        lastPosition = caseInfo.position;
-        if (caseInfo.isOpen !== (isOpen ?? caseInfo.isOpen)) continue;
+      return readCasePage(await listCandidates(vault, request, number, cursor), async (caseInfo) => {
+        if (caseInfo.isOpen !== (isOpen ?? caseInfo.isOpen)) return undefined;
         const caseJson = await toCaseJson(caseInfo);
-        if (
-          hasWords(searchText, [
-            caseInfo.number,
-            normalizeCaseNumber(caseInfo.number),
-            ...Object.values(caseJson.notes ?? {}),
-          ])
-        )
-          cases.push(caseJson);
-      }
-      return { cases };
+        const texts = [caseInfo.number, normalizeCaseNumber(caseInfo.number), ...Object.values(caseJson.notes ?? {})];
+        return hasWords(searchText, texts) ? caseJson : undefined;
+      });
     },
   });
 
