@@ -12,6 +12,8 @@ import { createLock } from "@attestry/core/lock";
 import { retry } from "@attestry/core/retry";
 import { type Fact, nextFactVersion, type Proved } from "../log/map/notary-state.ts";
 import { createCollectionStore } from "../log/state/collection-store.ts";
+import { findRows } from "../log/state/stored-rows.ts";
+import type { AccessRow } from "./access-schema.ts";
 import { type AccessStore, type Credential, type Invitation, lastUseIntervalSeconds } from "./access-store.ts";
 import type { ActionLog } from "./action-log.ts";
 import { credentialRows, readLoggedCredential } from "./collections/credential-rows.ts";
@@ -21,6 +23,7 @@ import { type PrincipalCheck, refusalOf } from "./principal-check.ts";
 import { isRole, localPrincipal, type Principal, type Role } from "./roles.ts";
 import { generateSecret, hashSecret } from "./secrets.ts";
 import { toCredential } from "./sql-access-store.ts";
+import type { ExpectedToken } from "./state/expected-settings.ts";
 import { createRevocationFact } from "./state/revocation-facts.ts";
 import { listOwnerChain, readTokenGrants } from "./state/token-grants.ts";
 import type { TokenRightsReader } from "./token-rights.ts";
@@ -49,6 +52,10 @@ export interface CredentialStore {
   ): Promise<{ readonly credential: Credential; readonly token: string | undefined }>;
   /** All, including revoked ones, in the order they were added. */
   list(): Promise<Credential[]>;
+  /** One of those that `list` gives; undefined if none has that id. */
+  read(id: string): Promise<Credential | undefined>;
+  /** The unrevoked ones that have this name, or one that a reader could take for it. */
+  findLookAlikes(name: string): Promise<Credential[]>;
   /**
    * Revokes a credential, which is refused from the next request on. In the log and durable when it resolves.
    * @throws NOT_FOUND when it does not exist or is already revoked; as `ActionLog.record`
@@ -127,6 +134,35 @@ export function createCredentialStore({
     });
   }
 
+  async function read(id: string): Promise<Credential | undefined> {
+    const token = (await sources.readHistory()).expectedSettings.tokens.get(id);
+    if (token === undefined) return undefined;
+    const [stored] = await findRows(await sources.tablesOf(credentialRows.schema), credentialRows, { id });
+    const { key, last_used_at = null } = (stored ?? {}) as Partial<AccessRow<"credentials">>;
+    return toCredential({ ...(await readLoggedCredential(sources.notaryState, id, token, key)), last_used_at });
+  }
+
+  /** The log's actions choose the candidates, so that no edited row can hide one. */
+  async function findUnrevoked(isCandidate: (token: ExpectedToken) => boolean): Promise<Credential[]> {
+    const found: Credential[] = [];
+    for (const [id, token] of (await sources.readHistory()).expectedSettings.tokens) {
+      const credential = token.revokedAt === undefined && isCandidate(token) ? await read(id) : undefined;
+      if (credential !== undefined && credential.revokedAt === undefined) found.push(credential);
+    }
+    return found;
+  }
+
+  function findLookAlikes(name: string): Promise<Credential[]> {
+    const skeleton = skeletonOf(name);
+    return findUnrevoked(({ nameSkeleton }) => nameSkeleton === skeleton);
+  }
+
+  /** The first release logged no keys, so only its rows tell them. */
+  async function isKeyInUse({ kind, key }: Credential): Promise<boolean> {
+    const candidates = await findUnrevoked((token) => token.kind === kind && (token.key ?? key) === key);
+    return candidates.some((candidate) => candidate.key === key);
+  }
+
   async function principalOf(credential: Proved<Credential>): Promise<Principal> {
     const { id, name, kind, lastUsedAt, revokedAt } = credential;
     await principals.checkMayAct({ kind, id });
@@ -142,7 +178,7 @@ export function createCredentialStore({
 
   /** @throws NOT_FOUND */
   async function requireUnrevoked(id: string): Promise<Credential> {
-    const target = (await list()).find((credential) => credential.id === id);
+    const target = await read(id);
     if (target === undefined) throw new AttestryError("NOT_FOUND", "No token has this id.");
     if (target.revokedAt !== undefined) throw new AttestryError("NOT_FOUND", "This token is already revoked.");
     return target;
@@ -165,13 +201,10 @@ export function createCredentialStore({
     const { id, kind, key, name, roles, expiresAt } = credential;
     await sources.notaryState.log.refresh();
     const previousVersion = await readVersion();
-    const activeCredentials = (await list()).filter(({ revokedAt }) => revokedAt === undefined);
-    if (
-      activeCredentials.some((existing) => existing.name === name || (existing.kind === kind && existing.key === key))
-    ) {
+    const lookAlikes = await findLookAlikes(name);
+    if (lookAlikes.some((existing) => existing.name === name) || (await isKeyInUse(credential)))
       throw new AttestryError("CONFLICT_EXISTS", "The name or certificate is in use. Revoke that one first.");
-    }
-    checkNoLookAlike(name, activeCredentials);
+    checkNoLookAlike(name, lookAlikes);
     const certificate = request.certificate ?? null;
     const facts = { id, kind, name, roles: [...roles], expiresAt: expiresAt ?? null, certificate };
     const invitationFacts = invitation === undefined ? [] : [createRevocationFact(`code ${invitation.key}`, time)];
@@ -212,6 +245,8 @@ export function createCredentialStore({
       ),
 
     list,
+    read,
+    findLookAlikes,
 
     revoke: (actor, id) =>
       lock.run(async () => {

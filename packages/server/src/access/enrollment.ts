@@ -45,6 +45,8 @@ export interface IssuerGuardDeps {
  * the issuer's row never changes.
  */
 const pollIntervalMs = 1000;
+/** With embedded storage, the other issuers' rows are checked within this many milliseconds after one has changed. */
+const recheckIntervalMs = 60_000;
 
 /**
  * Makes the notary accept statements only from issuers that are proved against the log. While the log is too damaged to
@@ -60,7 +62,7 @@ export async function guardIssuers({
   const logCheckFailure = (err: unknown): void =>
     logger.error({ err }, "the issuers could not be checked against the log");
 
-  const prove: IssuerProver["prove"] = async (rows, replace) => {
+  const prove: IssuerProver["prove"] = async (rows, replace, onlyId) => {
     await sources.notaryState.log.refresh(); // read after the rows, since an action is in the log before its row changes
     const provedIssuers: Proved<Issuer>[] = [];
     const intactIssuers: Issuer[] = [];
@@ -76,8 +78,11 @@ export async function guardIssuers({
       if (proved.seal !== stored.seal) await replace(proved).catch(logCheckFailure);
     }
     await recordEnrollments(intactIssuers);
-    for (const id of new Set(sources.marker?.issuers.keys()).difference(new Set(rows.map(({ id }) => id))))
-      sources.notaryState.log.mismatches.report({ part: "access", kind: "issuer", id });
+    const markedIssuers = sources.marker?.issuers;
+    const storedIds = new Set(rows.map(({ id }) => id));
+    for (const id of onlyId === undefined ? (markedIssuers?.keys() ?? []) : [onlyId])
+      if (markedIssuers?.has(id) && !storedIds.has(id))
+        sources.notaryState.log.mismatches.report({ part: "access", kind: "issuer", id });
     return provedIssuers;
   };
   const seal: IssuerProver["seal"] = (row) => sources.seal(sealedContentOfIssuer(row));
@@ -88,7 +93,7 @@ export async function guardIssuers({
     if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") throw error;
     logCheckFailure(error);
   });
-  if (!sources.storage.isShared) return () => {};
+  if (!sources.storage.isShared) return recheckAfterChanges(issuers, logger);
   let lastActionCount: number | undefined;
   const reloadIfChanged = async (): Promise<void> => {
     const { length } = await sources.notaryState.listEventIndexes(actionContentType, actionSubject);
@@ -97,6 +102,20 @@ export async function guardIssuers({
   };
   const poller = runEvery("following the enrollments in the log", pollIntervalMs, reloadIfChanged, { logger });
   return () => void poller.stop();
+}
+
+/** Raises the alarm about edited rows, without making an enrollment wait for that. Returns a function that stops it. */
+export function recheckAfterChanges(issuers: Pick<Issuers, "onChange" | "reload">, logger: Logger): () => void {
+  let changeCount = 0;
+  let checkedCount = 0;
+  issuers.onChange(async () => void changeCount++);
+  async function recheck(): Promise<void> {
+    const count = changeCount;
+    if (count !== checkedCount) await issuers.reload();
+    checkedCount = count;
+  }
+  const job = runEvery("checking the issuers' rows", recheckIntervalMs, recheck, { logger });
+  return () => void job.stop();
 }
 
 export interface EnrollmentDeps extends Pick<IssuerGuardDeps, "issuers" | "sources"> {

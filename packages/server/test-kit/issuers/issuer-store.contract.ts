@@ -48,6 +48,8 @@ export function testIssuerStore(
       await store.revoke("b", { at: 1_800_000_100, reason: "compromised" });
       const expected = [sample("z"), { ...root, revoked: { at: 1_800_000_100, reason: "compromised" } }, sample("a")];
       assert.deepEqual(await store.list(), expected);
+      assert.deepEqual(await store.read("b"), expected[1]);
+      assert.equal(await store.read("c"), undefined);
       assert.deepEqual(await (await reopen()).list(), expected);
     },
   );

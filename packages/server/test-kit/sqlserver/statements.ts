@@ -74,6 +74,7 @@ async function issuerStatements(made: Map<string, NamedStatement>): Promise<void
   await store.add({ id: "a", kind: "key", issuer: undefined, material: bytes, addedAt: 1, revoked: undefined });
   await store.revoke("a", { at: 1, reason: "" });
   await store.list();
+  await store.read("a");
   await store.putChain(bytes, [bytes]);
   await store.readChain(bytes);
   await store.close();

@@ -17,6 +17,7 @@ import { type PrincipalCheck, refusalOf } from "../principal-check.ts";
 import type { Principal } from "../roles.ts";
 import { generateSecret, hashSecret } from "../secrets.ts";
 import { findPersonKeys } from "./find-person-keys.ts";
+import { listLoggedPeople } from "./logged-people.ts";
 import {
   isAdministrator,
   isSameName,
@@ -128,7 +129,9 @@ export function createStaffDirectory({
     return lock.run(async () => {
       // The table's version is read before the decision, so the action fails if another notary changes anybody meanwhile.
       const { statedFacts } = await rows.prepareRemove({ id: "" });
-      const person = await computeChange(await list());
+      // An invitation only needs the others' names, which the log has. The person's own row is checked before it is written.
+      const people = action === "staff-invited" ? (await listLoggedPeople(sources)).map(personFromRow) : await list();
+      const person = await computeChange(people);
       const facts = { id: person.id, name: person.name, roles: [...person.roles], passkey: person.party ?? null };
       const { details } = await rows.preparePut(toPersonRow(person));
       await actions.perform(actor ?? principalOfPerson(person), { action, facts, details, statedFacts });

@@ -1,5 +1,6 @@
 /** The settings that result from all administrative actions: issuers, credentials, retention periods. */
 import type { CborValue } from "@attestry/core";
+import { skeletonOf } from "@attestry/core/internal/proofs";
 import { type RecordedAction, startPrincipal } from "../action-event.ts";
 
 /** The index of the log entry that records an action; undefined when only `notary.mark` records it. */
@@ -32,6 +33,8 @@ export interface ExpectedIssuer {
 export interface ExpectedToken {
   readonly kind: "token" | "certificate";
   readonly name: string;
+  /** Names that look alike have the same. */
+  readonly nameSkeleton: string;
   readonly roles: readonly string[];
   readonly expiresAt: number | undefined;
   /** The lookup key (a token's hash or a certificate's name); undefined when an earlier version recorded the action. */
@@ -91,6 +94,7 @@ export function applyAction({ issuers, tokens, classes }: ExpectedSettings, reco
     tokens.set(id, {
       kind: facts["kind"] === "certificate" ? "certificate" : "token",
       name: textOf(name) ?? "",
+      nameSkeleton: skeletonOf(textOf(name) ?? ""),
       roles: Array.isArray(roles) ? roles.map(String) : [],
       expiresAt: typeof expiresAt === "number" ? expiresAt : undefined,
       key: textOf(certificate) ?? textOf(details["key"]),

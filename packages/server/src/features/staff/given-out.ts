@@ -23,7 +23,7 @@ export interface Grant extends PrincipalRef {
 
 export interface GivenOut {
   /** Reads the log once, and returns a function that finds a person's grants in it. */
-  loadLookup(viewer: Principal): Promise<(person: Person) => Grant[]>;
+  loadLookup(viewer: Principal): Promise<(person: Person) => Promise<Grant[]>>;
   /** Call it before anything ends. @throws CONFLICT_EXISTS for an id that is not of the person's tokens and links */
   checkKept(actor: Principal, personId: string, keptIds: readonly string[]): Promise<void>;
   /**
@@ -49,7 +49,8 @@ const isKeepable = ({ kind }: Grant): boolean => kind !== "invitation" && kind !
 export function createGivenOut(access: AccessControl, disclosures: Disclosures | undefined): GivenOut {
   const { credentials, people, principals, sources } = access;
 
-  async function listOpenInvitations(actions: readonly RecordedAction[]): Promise<GrantWithMaker[]> {
+  /** Those that have ended are included. */
+  function listInvitations(actions: readonly RecordedAction[]): GrantWithMaker[] {
     const newestTime = actions.at(-1)?.time ?? 0;
     const makings = new Map<string, readonly [Grant["kind"], RecordedAction]>();
     for (const action of actions) {
@@ -57,12 +58,10 @@ export function createGivenOut(access: AccessControl, disclosures: Disclosures |
       if (action.action === "device-invited" && newestTime < action.time + enrollmentCodeTtlSeconds)
         makings.set(String(action.details["key"]), ["enrollment-code", action]);
     }
-    const open: GrantWithMaker[] = [];
-    for (const [id, [kind, making]] of makings) {
-      const grant = { kind, id, name: String(making.facts["name"]), madeAt: making.time };
-      if (!(await principals.hasEnded(grant))) open.push({ grant, maker: actorOf(making, actions) });
-    }
-    return open;
+    return [...makings].map(([id, [kind, making]]) => ({
+      grant: { kind, id, name: String(making.facts["name"]), madeAt: making.time },
+      maker: actorOf(making, actions),
+    }));
   }
 
   async function listOpenLinks(actions: readonly RecordedAction[], viewer: Principal): Promise<GrantWithMaker[]> {
@@ -80,24 +79,27 @@ export function createGivenOut(access: AccessControl, disclosures: Disclosures |
   }
 
   const loadLookup: GivenOut["loadLookup"] = async (viewer) => {
-    const { actions } = await sources.readHistory();
-    const allTokens = await credentials.list();
-    const others = [...(await listOpenLinks(actions, viewer)), ...(await listOpenInvitations(actions))];
-    return (person) => {
-      const tokens = findPersonTokens(person, allTokens, actions);
-      const tokensInForce = tokens.filter(({ revokedAt }) => revokedAt === undefined);
+    const history = await sources.readHistory();
+    const links = await listOpenLinks(history.actions, viewer);
+    const invitations = listInvitations(history.actions);
+    return async (person) => {
+      const tokens = findPersonTokens(person, history);
+      const grants: Grant[] = [];
+      for (const { id } of tokens) {
+        const token = await credentials.read(id);
+        if (token !== undefined && token.revokedAt === undefined)
+          grants.push({ kind: token.kind, id, name: token.name, madeAt: token.addedAt });
+      }
+      for (const { grant, maker } of links) if (isPersonOrTheirToken(maker, person, tokens)) grants.push(grant);
       // A token's invitations end with the token, not with the person.
-      const isTheirs = ({ grant, maker }: GrantWithMaker): boolean =>
-        isPersonOrTheirToken(maker, person, isKeepable(grant) ? tokens : []);
-      return [
-        ...tokensInForce.map(({ kind, id, name, addedAt }) => ({ kind, id, name, madeAt: addedAt })),
-        ...others.filter(isTheirs).map(({ grant }) => grant),
-      ];
+      for (const { grant, maker } of invitations)
+        if (isPersonOrTheirToken(maker, person, []) && !(await principals.hasEnded(grant))) grants.push(grant);
+      return grants;
     };
   };
 
   const listKeepable = async (actor: Principal, person: Person): Promise<Grant[]> =>
-    (await loadLookup(actor))(person).filter(isKeepable);
+    (await (await loadLookup(actor))(person)).filter(isKeepable);
 
   async function takeOverKept(actor: Principal, person: Person, { keptIds, isDismissed }: EndingChoice): Promise<void> {
     const tokens = (await listKeepable(actor, person)).filter(isCredential);

@@ -64,7 +64,7 @@ export async function staffRoutes(
 ): Promise<void> {
   if (access === undefined) return;
   forbidCaching(app);
-  const { people, credentials, sources, address } = access;
+  const { people, sources, address } = access;
   const offices = createStaffOfficeService(access, registers);
   addPasskeyRoutes(app, access, offices);
   addRecoveryRoutes(app, access, registers);
@@ -73,9 +73,9 @@ export async function staffRoutes(
   async function loadDescriber(request: FastifyRequest): Promise<(person: Person) => Promise<StaffMember>> {
     const officesOf = await offices.loadOfficeLookup();
     const grantsOf = await givenOut.loadLookup(principalOf(request));
-    const invitedBy = await loadInvitedLookup({ people, credentials, sources });
+    const invitedBy = await loadInvitedLookup(sources);
     return async (person) => {
-      const member = await describeMember(people, person, officesOf(person), grantsOf(person));
+      const member = await describeMember(people, person, officesOf(person), await grantsOf(person));
       const invitedPeople = invitedBy(person);
       return invitedPeople.length > 0 ? { ...member, invitedPeople } : member;
     };

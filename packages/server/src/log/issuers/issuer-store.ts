@@ -40,6 +40,9 @@ export interface IssuerStore {
   /** All issuers, including revoked ones, in the order they were added. */
   list(): Promise<Issuer[]>;
 
+  /** The issuer with that id, revoked or not. */
+  read(id: string): Promise<Issuer | undefined>;
+
   /** Durable when it resolves. @throws CONFLICT_EXISTS when the id exists */
   add(issuer: Issuer): Promise<void>;
 

@@ -29,8 +29,9 @@ export interface IssuerProver {
   /**
    * Returns the issuers of those rows whose enrollment is proved.
    * @param replace Overwrites a row.
+   * @param onlyId The one issuer whose row was looked for. Without it, the rows are all that are stored.
    */
-  prove(rows: readonly Issuer[], replace: IssuerStore["replace"]): Promise<Proved<Issuer>[]>;
+  prove(rows: readonly Issuer[], replace: IssuerStore["replace"], onlyId?: string): Promise<Proved<Issuer>[]>;
   seal(issuer: Issuer): Promise<string>;
   /** The issuer's revocation, even if its row is gone. */
   revocationOf(id: string): Promise<Revocation | undefined>;
@@ -47,7 +48,7 @@ export interface Issuers {
   setProver(prover: IssuerProver): Promise<void>;
   /** Reads and proves the rows again. */
   reload(): Promise<void>;
-  /** As `reload`, after a recorded action has enrolled or revoked that issuer. It tells the listeners. */
+  /** As `reload`, but only for an issuer that a recorded action has enrolled or revoked. It tells the listeners. */
   notifyChanged(id: string): Promise<void>;
   /** As `reload`, but only if another notary of the database has changed the rows. Never rejects. */
   catchUp(): Promise<void>;
@@ -131,11 +132,12 @@ export async function createIssuers(store: IssuerStore, now: () => number, agenc
     return issuer;
   }
 
-  /** Reloads the issuers. One that this process has seen revoked stays revoked, whatever its row says later. */
-  async function load(): Promise<void> {
-    const rows = await store.list();
-    const unprovedIssuers = new Map(issuersById);
-    for (const issuer of prover === undefined ? rows : await prover.prove(rows, store.replace)) {
+  /** Reloads the issuers, or only one. One that this process has seen revoked stays revoked, whatever its row says later. */
+  async function load(onlyId?: string): Promise<void> {
+    const rows = onlyId === undefined ? await store.list() : [(await store.read(onlyId)) ?? []].flat();
+    const knownIssuers = onlyId === undefined ? [...issuersById.values()] : [issuersById.get(onlyId) ?? []].flat();
+    const unprovedIssuers = new Map(knownIssuers.map((issuer) => [issuer.id, issuer]));
+    for (const issuer of prover === undefined ? rows : await prover.prove(rows, store.replace, onlyId)) {
       unprovedIssuers.delete(issuer.id);
       const parsedIssuer = ifValid(() => toEnrolledIssuer(issuer)); // one damaged row must not stop all other issuers
       if (
@@ -175,7 +177,7 @@ export async function createIssuers(store: IssuerStore, now: () => number, agenc
   }
 
   await load();
-  const checkForChanges = store.watch?.(() => lock.run(load));
+  const checkForChanges = store.watch?.(() => lock.run(() => load()));
 
   return {
     setProver: (newProver) =>
@@ -184,10 +186,10 @@ export async function createIssuers(store: IssuerStore, now: () => number, agenc
         issuersById.clear();
         return load();
       }),
-    reload: () => lock.run(load),
+    reload: () => lock.run(() => load()),
     notifyChanged: (id) =>
       lock.run(async () => {
-        await load();
+        await load(id);
         if (issuersById.has(id)) await publishChange(issuersById.get(id) as EnrolledIssuer);
       }),
     catchUp: async () => checkForChanges?.().catch(() => {}), // harmless: tried again

@@ -52,6 +52,11 @@ export function createIssuerStore(tables: Tables<IssuerTables>): IssuerStore {
   return {
     list: async () => (await db.selectFrom("issuers").selectAll().orderBy("place").execute()).map(parseIssuerRow),
 
+    async read(id) {
+      const row = await db.selectFrom("issuers").selectAll().where("id", "=", id).executeTakeFirst();
+      return row && parseIssuerRow(row);
+    },
+
     async add({ id, kind, issuer = null, material, addedAt, seal = null }) {
       await db.insertInto("issuers").values({ id, kind, issuer, material, added_at: addedAt, seal }).execute();
     },

@@ -54,13 +54,10 @@ export function createDevices({ access, issuers, sharedNotes, now }: DevicesDeps
   const reports = new Map<string, Device["lastReport"]>();
 
   async function checkNameIsFree(name: string): Promise<void> {
-    const existingCredentials = await credentials.list();
-    const isTaken = existingCredentials.some(
-      (credential) => credential.name === name && credential.revokedAt === undefined,
-    );
-    if (isTaken)
+    const lookAlikes = await credentials.findLookAlikes(name);
+    if (lookAlikes.some((credential) => credential.name === name))
       throw new AttestryError("CONFLICT_EXISTS", `"${name}" is in use. Revoke it first, or choose another name.`);
-    checkNoLookAlike(name, existingCredentials);
+    checkNoLookAlike(name, lookAlikes);
   }
 
   return {
