@@ -5,13 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { countReads, type ReadCounts } from "../../test-kit/growth/count-reads.ts";
 import { type GrowingOffice, startGrowingOffice, type Targets } from "../../test-kit/growth/growing-office.ts";
-import {
-  boundedReads,
-  knownGrowth,
-  listsEverything,
-  notCalled,
-  notReached,
-} from "../../test-kit/growth/route-lists.ts";
+import { boundedReads, listsEverything, notCalled, notReached } from "../../test-kit/growth/route-lists.ts";
 import { withHiddenRoutes } from "../../test-kit/http/routes.ts";
 import { exchange } from "../../test-kit/registers/probes.ts";
 import { listRequests, listRoutes } from "../../test-kit/simulation/withdrawals/routes.ts";
@@ -104,14 +98,14 @@ test("no route reads more when the office is ten times as large", async (t) => {
   }
 
   await t.test("only the listed routes grow", () => {
-    const listed = [...listsEverything, ...boundedReads, ...knownGrowth];
+    const listed = [...listsEverything, ...boundedReads];
     const unexpected = [...growthByName].filter(([name]) => !listed.includes(name));
     assert.deepEqual(Object.fromEntries(unexpected), {});
   });
 
   await t.test("each route that is listed as growing does grow", () => {
     assert.deepEqual(
-      [...listsEverything, ...knownGrowth].filter((name) => !growthByName.has(name)),
+      listsEverything.filter((name) => !growthByName.has(name)),
       [],
     );
   });

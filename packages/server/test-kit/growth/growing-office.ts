@@ -2,14 +2,16 @@
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { encodeBase64Url, encodeCoseKey } from "@attestry/core";
-import { createDeviceClient, createNotaryClient, createVaultClient } from "@attestry/core/client";
+import { createAccessClient, createDeviceClient, createNotaryClient, createVaultClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { firstCheckDelaySeconds } from "../../src/features/registers/alerts/queue-check.ts";
 import { defaultStrangerLimits } from "../../src/features/registers/store/state/stranger-quota.ts";
 import { type Discloser, startDiscloser, wishFor } from "../disclosure.ts";
 import { randomContent } from "../http/vault.ts";
 import { startMailServer } from "../mail.ts";
 import { createIssuer, temporaryFolder } from "../notary.ts";
+import { createPerson, fillOffices } from "../register.ts";
 import { officeAt } from "../registers/counter.ts";
 import { inventName } from "../registers/name-pairs.ts";
 import type { Parameters } from "../simulation/withdrawals/world.ts";
@@ -33,23 +35,48 @@ export interface GrowingOffice {
   readonly tasks: Tasks;
 }
 
+/** Jobs that recur every minute or so go through whole collections, and would be counted as the work of some request. */
+function postponeSlowJobs(t: TestContext): void {
+  const original = globalThis.setTimeout;
+  const postponing = (callback: () => void, delayMs = 0, ...parameters: []) =>
+    original(callback, delayMs >= 30_000 ? 24 * 3_600_000 : delayMs, ...parameters);
+  Object.assign(globalThis, { setTimeout: Object.assign(postponing, original) });
+  t.after(() => Object.assign(globalThis, { setTimeout: original }));
+}
+
 export async function startGrowingOffice(t: TestContext): Promise<GrowingOffice> {
+  postponeSlowJobs(t);
   const smtp = await startMailServer(t);
   const data = temporaryFolder(t);
   smtp.configure(data, { alerts: true });
   const strangerLimits = { ...defaultStrangerLimits, dailyMailsPerNetwork: 1000 };
-  const server = await startDiscloser(t, { data, registers: ["instruments", "land"], strangerLimits });
+  // The first check of all recent alerts is then due at once, before anything is measured.
+  let clockLagMs = 2000 * firstCheckDelaySeconds;
+  const clock = (): number => Date.now() - clockLagMs;
+  const server = await startDiscloser(t, {
+    data,
+    clock,
+    registers: ["instruments", "land", "licenses"],
+    strangerLimits,
+  });
+  clockLagMs = 0;
   const contact = { url: server.url, token: server.token };
   const vault = createVaultClient(contact);
   const counter = officeAt(server.url, server.token);
   const programToken = await server.tokenFor("program", "issuer");
+  const land = await fillOffices(server);
   let lastNumber = 0;
   const newName = (): string => `${inventName(++lastNumber)}, ${inventName(++lastNumber)}`;
 
-  async function post(path: string, body: object, token = server.token): Promise<void> {
+  async function post(path: string, body: object, token = server.token): Promise<{ readonly entry?: number }> {
     const response = await server.ask("POST", path, { body, token });
-    assert.ok(response.ok, `${path}: ${await response.text()}`);
+    const text = await response.text();
+    assert.ok(response.ok, `${path}: ${text}`);
+    return JSON.parse(text);
   }
+  const postAsProgram = (path: string, body: object) => post(path, body, programToken);
+  const newHash = (): string => Buffer.from(randomContent(32)).toString("hex");
+  const notarize = () => postAsProgram("/v1/notarize", { sha256: newHash() });
   const storeExhibit = () => server.store(randomContent(20), { subject: `exhibit ${++lastNumber}` });
   function record(isProtected: boolean) {
     const lines = [
@@ -92,6 +119,36 @@ export async function startGrowingOffice(t: TestContext): Promise<GrowingOffice>
     },
   };
 
+  async function identifyOwner(): Promise<void> {
+    const number = `T${++lastNumber}`;
+    const owner = createPerson();
+    await counter.staff.importRecords("land", { records: [{ number, holders: [{ name: newName(), share: [1, 1] }] }] });
+    const from = { party: (await counter.staff.record("land", number)).holders[0]?.party ?? "" };
+    const change = [{ verb: "move", from, to: { party: owner.party }, share: [1, 1] }] as const;
+    const step = { record: number, name: "identify", change, instruments: [newHash()] };
+    assert.equal((await land.apply(step, owner, land.officer, land.senior)).state, "registered");
+  }
+
+  /** Work that is measured, but fills no collection. */
+  const otherTasks = {
+    "POST /v1/notarize": notarize,
+    "POST /v1/notarize/batch": () => postAsProgram("/v1/notarize/batch", { files: [{ sha256: newHash() }] }),
+    "POST /v1/seal": () => postAsProgram("/v1/seal", { pdf: Buffer.from(testPdf(newHash())).toString("base64") }),
+    "POST /v1/revoke": async () => postAsProgram("/v1/revoke", { entry: (await notarize()).entry, reason: "Error" }),
+    "POST /v1/supersede": async () =>
+      postAsProgram("/v1/supersede", { entry: (await notarize()).entry, sha256: newHash(), reason: "Corrected" }),
+    "POST /v1/registers/{register}/applications, POST /v1/registers/{register}/applications/{application}/approvals":
+      identifyOwner,
+    async "POST /v1/registers/{register}/records/{number}/corrections"() {
+      const lines = [{ role: "grantee", name: newName() }];
+      await counter.clerk.correct((await record(false)).number, { version: 1, note: "Missed", lines });
+    },
+    async "POST /v1/tokens/{id}/revoke"() {
+      const { id } = await createAccessClient(contact).addToken({ name: `program ${++lastNumber}`, roles: ["issuer"] });
+      await post(`/v1/tokens/${id}/revoke`, {});
+    },
+  };
+
   async function addTargets(): Promise<Targets> {
     const own = inventName(++lastNumber);
     const exhibit = await server.store(randomContent(20), { subject: own });
@@ -101,11 +158,13 @@ export async function startGrowingOffice(t: TestContext): Promise<GrowingOffice>
     const instrument = await counter.record(testPdf(own), "deed", name, newName());
     const holders = [{ name, share: [1, 1] as const }];
     await counter.staff.importRecords("land", { records: [{ number: own, holders, parcels: [{ number: own }] }] });
+    const fields = { name, "valid-until": "2999-01-01" };
+    await counter.staff.importRecords("licenses", { records: [{ number: own, holders: [], fields }] });
     return {
       tasks: {
+        ...otherTasks,
         "POST /v1/disclosures": () => server.sender.disclose(wishFor([disclosed.id])),
-        "POST /v1/notarize": () =>
-          post("/v1/notarize", { sha256: Buffer.from(randomContent(32)).toString("hex") }, programToken),
+        "POST /v1/registers/{register}/records/{number}/certificate": () => counter.staff.certificate("licenses", own),
       },
       valuesFor: (template) => ({
         register: template.includes("{number}") ? ["instruments", "land"] : ["instruments"],

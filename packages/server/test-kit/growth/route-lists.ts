@@ -20,24 +20,15 @@ export const boundedReads: readonly string[] = [
   // One page.
   "GET /v1/cases",
   "GET /v1/registers/{register}/applications",
+  // One page; `news-queries.test.ts` counts its query.
+  "GET /v1/registers/{register}/news",
+  "GET /v1/registers/{register}/feed.atom",
+  // It gives up after 1,000 cases that do not match, and returns a cursor.
+  "GET /v1/cases?text",
   // It gives up after 2,000 objects that do not match, and returns a cursor.
   "GET /v1/objects?text",
   // It looks whether the register has enough steps to store its search index.
   "POST /v1/registers/{register}/records/{number}/shielding",
-];
-
-/** Faults that are not mended yet. Remove a route when it is; do not add one. */
-export const knownGrowth: readonly string[] = [
-  // Titles and notes are encrypted, so a search decrypts each case until its page is full.
-  "GET /v1/cases?text",
-  // SQLite sorts all news of the register, for lack of an index by register and id.
-  "GET /v1/registers/{register}/news",
-  "GET /v1/registers/{register}/feed.atom",
-  // They read all tokens, or all issuers.
-  "POST /v1/tokens",
-  "POST /v1/issuers",
-  "POST /v1/staff",
-  "POST /v1/devices/codes, POST /v1/devices",
 ];
 
 /** The test must not call them. */
@@ -107,8 +98,6 @@ export const notReached: readonly string[] = [
   "POST /receive/{id}/session",
   "POST /v1/mail-alerts/end",
   "POST /v1/recoveries/statements",
-  "POST /v1/registers/{register}/applications",
-  "POST /v1/registers/{register}/applications/{application}/approvals",
   "POST /v1/registers/{register}/applications/{application}/documents",
   "POST /v1/registers/{register}/applications/{application}/objections",
   "POST /v1/registers/{register}/applications/{application}/objections/{party}/dismissal",
@@ -124,12 +113,8 @@ export const notReached: readonly string[] = [
   "POST /v1/staff/appointments",
   "POST /wallet/credential",
   "POST /wallet/token",
-  // They need a program's token.
+  // They need a program's token, and a webhook.
   "GET /v1/webhook",
-  "POST /v1/notarize/batch",
-  "POST /v1/revoke",
-  "POST /v1/seal",
-  "POST /v1/supersede",
   "POST /v1/webhook/end",
   // They need an exhibit or a record of another kind.
   "GET /v1/objects/{ref}/instrument",
@@ -140,7 +125,6 @@ export const notReached: readonly string[] = [
   "GET /v1/objects/{ref}/working-copy/index",
   "POST /v1/objects/{ref}/redaction-job",
   "POST /v1/objects/{ref}/redactions",
-  "POST /v1/registers/{register}/records/{number}/certificate",
   "POST /v1/registers/{register}/records/{number}/order-copy",
   // They name an item that the test does not aim at.
   "DELETE /v1/uploads/{id}",
@@ -162,7 +146,6 @@ export const notReached: readonly string[] = [
   "POST /v1/staff/{id}/readmit",
   "POST /v1/staff/{id}/reset",
   "POST /v1/staff/{id}/roles",
-  "POST /v1/tokens/{id}/revoke",
   "POST /v1/tokens/{id}/take-over",
   "POST /v1/uploads/{id}/label",
   // They cannot be repeated.
@@ -178,7 +161,6 @@ export const notReached: readonly string[] = [
   "POST /v1/registers/{register}/counter-terms",
   "POST /v1/registers/{register}/offices",
   "POST /v1/registers/{register}/profile",
-  "POST /v1/registers/{register}/records/{number}/corrections",
   "POST /v1/registers/{register}/records/{number}/fee-corrections",
   "POST /v1/registers/{register}/records/{number}/rescans",
   "POST /v1/registers/{register}/rules/proposals",
