@@ -37,7 +37,10 @@ test("a template becomes a register of dog licenses by the manual's edits", asyn
 
   // Released verifiers refuse a member that they do not know, so one that only states the default stays out of the log.
   await register("rules births --out births.json");
-  assert.match(readFileSync(join(home, "births.json"), "utf8"), /"certificates"/);
+  const births = JSON.parse(readFileSync(join(home, "births.json"), "utf8"));
+  const { parties: _, ...defaultCertificate } = births.certificates.certificate;
+  const certificates = { certificate: defaultCertificate };
+  writeFileSync(join(home, "births.json"), JSON.stringify({ ...births, certificates }, undefined, 2));
   assert.match(await register("rules births --propose births.json"), /^(?!.*Earlier).*is in force/s);
   assert.doesNotMatch(await (await fetch(`${url}/v1/registers/births/rules`)).text(), /certificates/);
 

@@ -34,6 +34,7 @@ export async function sentExportRoutes(app: FastifyInstance, { feeds }: FeedRout
 
   app.post<SendRequest>("/v1/feeds/:feed/exports", {
     config: { ...config, isLongWork: true, allowsSlowBody: true },
+    bodyLimit: Number.MAX_SAFE_INTEGER,
     schema: {
       summary: "Send an export, as a feed's sender",
       description:

@@ -38,6 +38,9 @@ export async function proposeRulesUpdate(
   { principal, party }: TermsEditor,
   announce: () => Promise<void>,
 ): Promise<RulesChange> {
+  const { pendingRules } = findTemplateOrigin(context.ruleBook, register) ?? {};
+  if (pendingRules === undefined)
+    throw new AttestryError("NOT_FOUND", `The rules of "${register}" have all that this version of Attestry ships.`);
   const { rules } = context.ruleBook.current(register);
   const parties = party === undefined ? [] : [party];
   const offices = rules.amend.flat();
@@ -49,8 +52,5 @@ export async function proposeRulesUpdate(
       "POLICY_FORBIDDEN",
       "Only an administrator, or an officer who approves changes of the rules, can propose the new rules.",
     );
-  const { pendingRules } = findTemplateOrigin(context.ruleBook, register) ?? {};
-  if (pendingRules === undefined)
-    throw new AttestryError("NOT_FOUND", `The rules of "${register}" have all that this version of Attestry ships.`);
   return proposeRules(context, register, pendingRules.text, announce);
 }
