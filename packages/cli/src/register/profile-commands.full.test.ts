@@ -36,13 +36,10 @@ test("a template becomes a register of dog licenses by the manual's edits", asyn
   assert.match(await register("apply dogs D2 apply --set name=Fido owner=Ben --key ben.pem"), /on D2: waiting/);
 
   // Released verifiers refuse a member that they do not know, so one that only states the default stays out of the log.
-  await register("rules births --out births.json");
-  const births = JSON.parse(readFileSync(join(home, "births.json"), "utf8"));
-  const { parties: _, ...defaultCertificate } = births.certificates.certificate;
-  const certificates = { certificate: defaultCertificate };
-  writeFileSync(join(home, "births.json"), JSON.stringify({ ...births, certificates }, undefined, 2));
-  assert.match(await register("rules births --propose births.json"), /^(?!.*Earlier).*is in force/s);
-  assert.doesNotMatch(await (await fetch(`${url}/v1/registers/births/rules`)).text(), /certificates/);
+  await register("rules land --out land.json");
+  assert.match(readFileSync(join(home, "land.json"), "utf8"), /"visibility"/);
+  assert.match(await register("rules land --propose land.json"), /^(?!.*Earlier).*is in force/s);
+  assert.doesNotMatch(await (await fetch(`${url}/v1/registers/land/rules`)).text(), /visibility/);
 
   assert.match(await register("profile dogs --out profile.json"), /Version 1 of its profile/);
   const path = join(home, "profile.json");

@@ -5,8 +5,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { test } from "node:test";
-import { waitFor } from "@attestry/core/internal/every";
 import { createAccessClient, createFeedClient, createRegisterClient, type RegisterNews } from "@attestry/core/client";
+import { waitFor } from "@attestry/core/internal/every";
 import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../../test-kit/feeds.ts";
 import { startMailServer } from "../../../test-kit/mail.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
@@ -85,7 +85,7 @@ test("an order can be expunged after it has vanished, and the file of its alarm 
       const headers = { authorization: `Bearer ${server.token}`, "content-type": "application/json" };
       const response = await server.fetch("/v1/export", { method: "POST", headers, body: JSON.stringify({ cursor }) });
       const page = (await response.json()) as { parts: ExportPart[]; next?: string };
-      count += page.parts.filter(({ content = "" }) => /"state": "erased",[^]*"custody"/.test(atob(content))).length;
+      count += page.parts.filter(({ content = "" }) => /"state": "erased",.*"custody"/s.test(atob(content))).length;
       cursor = page.next;
     }
     return count;
