@@ -142,5 +142,5 @@ test("the database's story passes on PostgreSQL", { skip: postgres.skip ?? false
 });
 
 test("the network's story passes on geth", { skip: noGeth }, async (t) => {
-  assert.equal((await mustPass(t, gethStory)).match(/^ok /gm)?.length, 5);
+  assert.equal((await mustPass(t, gethStory)).match(/^ok /gm)?.length, 6);
 });
