@@ -144,8 +144,8 @@ async function bundle(outDir: string, inputs: Set<string>): Promise<void> {
         checks: { pluginTimings: false },
         output: {
           codeSplitting: { groups: [{ name: "start", tags: ["$initial"] }] },
-          // Vite would keep the annotations for a later bundler, as it does for a library.
-          comments: { legal: true, annotation: false, jsdoc: false },
+          // Vite would keep comments for a later bundler. The licenses are listed from `bundle-inputs.ts`.
+          comments: false,
           minify: true,
           entryFileNames: fileNameOf,
           chunkFileNames: fileNameOf,
@@ -189,7 +189,8 @@ async function compressAll(folder: string): Promise<void> {
       const bytes = readFileSync(join(folder, name));
       // The best quality takes twenty times as long, which pays only for files that most visitors load.
       const quality = rarelyLoaded.test(basename(name)) ? 9 : constants.BROTLI_MAX_QUALITY;
-      const params = { [constants.BROTLI_PARAM_QUALITY]: quality };
+      // One postfix bit for distances (RFC 7932 §4) makes minified scripts a little smaller.
+      const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_NPOSTFIX]: 1 };
       writeFileSync(join(folder, `${name}.br`), await promisify(brotliCompress)(bytes, { params }));
       if (name.endsWith(".wasm")) return;
       writeFileSync(join(folder, `${name}.gz`), await promisify(gzip)(bytes, { level: 9 }));
