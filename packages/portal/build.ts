@@ -189,8 +189,8 @@ async function compressAll(folder: string): Promise<void> {
       const bytes = readFileSync(join(folder, name));
       // The best quality takes twenty times as long, which pays only for files that most visitors load.
       const quality = rarelyLoaded.test(basename(name)) ? 9 : constants.BROTLI_MAX_QUALITY;
-      // One postfix bit for distances (RFC 7932 §4) makes minified scripts a little smaller.
-      const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_NPOSTFIX]: 1 };
+      // Direct codes for short distances (RFC 7932 §4) make minified scripts a little smaller.
+      const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_NDIRECT]: 15 };
       writeFileSync(join(folder, `${name}.br`), await promisify(brotliCompress)(bytes, { params }));
       if (name.endsWith(".wasm")) return;
       writeFileSync(join(folder, `${name}.gz`), await promisify(gzip)(bytes, { level: 9 }));
