@@ -199,7 +199,7 @@ function checkTypes(folder: string): void {
   const use =
     "export const check = (options: Parameters<typeof verify>[0]): Promise<Report> => verify(options); createNotaryClient;\n";
   const sale = readFileSync(join(root, "examples/sale.js"), "utf8");
-  const mistake = '// @ts-expect-error: a file is a path or bytes\nnotarize(4711, {});\n';
+  const mistake = "// @ts-expect-error: a file is a path or bytes\nnotarize(4711, {});\n";
   writeFileSync(join(folder, "program.ts"), source + use + sale + mistake);
   const compilerOptions = {
     module: "nodenext",
