@@ -168,6 +168,7 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
       "File Name,ID,Title,Owner,Recorded On\nstop.mp4,26-004711,Traffic stop,R. Diaz,2026-12-30T15:05:00-08:00";
     writeExport(night, { "export.csv": table, "stop.mp4": "a recording" });
     await goTo(admin, "/staff/feeds");
+    await admin.getByRole("link", { name: "Cases and their recordings" }).waitFor();
     await look(admin, "feed-list-phone");
     await follow(admin, "Cases and their recordings");
     await admin.getByLabel("Or choose the whole folder").setInputFiles(night);
