@@ -50,7 +50,7 @@ const witnessTimeoutMs = 30_000;
 function withRetries<T>(attempt: () => Promise<T>): Promise<T> {
   return retry(attempt, (error, failures) => {
     if (!isAttestryError(error) || !error.facts.retry || error.code === "UNAVAILABLE_MISMATCH") return undefined;
-    // A notary that asks for patience is not failing, so it gets more of it.
+    // A notary whose queue is full has not failed, so the request is repeated more often.
     return computeRetryDelayMs(
       error,
       error.code === "PUSHBACK" && failures < 100 ? 1 : retryDelaysSeconds[failures - 1],
