@@ -14,7 +14,8 @@ export interface PostgresFacts {
   mayReadOwner: string;
   walLevel: string;
   walBound: string;
-  mayReplicate: string;
+  /** The right itself. No query reveals it, as on a hosted server that grants it in a way of its own. */
+  mayReplicate: boolean;
   isStandby: string;
   /** `active`, `wal_status` and `confirmed_flush_lsn`. Undefined if there is no slot. */
   slot(): Row | undefined;
@@ -59,7 +60,7 @@ export function createScriptedPostgres(overrides: Partial<PostgresFacts> = {}): 
       mayReadOwner: "t",
       walLevel: "logical",
       walBound: "10GB",
-      mayReplicate: "t",
+      mayReplicate: true,
       isStandby: "f",
     },
     slot: () => ["f", "reserved", "0/100"],
@@ -81,12 +82,14 @@ export function createScriptedPostgres(overrides: Partial<PostgresFacts> = {}): 
     if (has("pg_drop_replication_slot")) slotCalls.push("drop");
     if (has("pg_create_logical_replication_slot")) slotCalls.push("create");
     if (has("pg_replication_slot_advance")) slotCalls.push(`advance ${values[1]}`);
+    if (has("no_such_slot"))
+      throw Object.assign(new Error("scripted"), { code: facts.mayReplicate ? "42704" : "42501" });
     if (has("DECLARE")) cursor = has("_peek_") ? facts.messages.map((bytes) => [bytes.toString("base64")]) : [];
     if (has("FETCH")) return cursor.splice(0, Number(text.split(" ")[1]));
     if (has("wal_status") || has("pg_current_wal_flush_lsn")) countPoll();
     if (has("wal_status")) return [facts.slot()].flatMap((slot) => (slot ? [[...slot, facts.snapshot]] : []));
     if (has("pg_current_wal_flush_lsn")) return [facts.flush()];
-    if (has("'wal_level'")) return [[facts.walLevel, facts.walBound, facts.mayReplicate, facts.isStandby]];
+    if (has("'wal_level'")) return [[facts.walLevel, facts.walBound, facts.isStandby]];
     if (has("pg_current_wal_insert_lsn")) return [[facts.snapshot, facts.position]];
     if (has("puballtables")) return facts.publication ? [facts.publication] : [];
     if (has("pg_publication_rel")) return facts.publication ? facts.published : [];

@@ -32,6 +32,8 @@ test("a setup that would harm the database is refused with advice, and nothing i
   await guard.fails(2, /FOR ALL TABLES makes updates fail/, "add", ...add);
   await sql("DROP PUBLICATION guard; CREATE PUBLICATION guard FOR TABLE deeds WITH (publish = 'insert')");
   await guard.fails(2, /leaves out/, "add", ...add);
+  await sql("ALTER ROLE harm NOREPLICATION");
+  await guard.fails(2, /PostgreSQL says: .* to use replication slots\. .*GRANT rds_replication/, "add", ...add);
   await sql("ALTER SYSTEM RESET max_slot_wal_keep_size", "SELECT pg_reload_conf()");
   await waitUntil(async () => (await sql("SHOW max_slot_wal_keep_size")) === "-1");
   await guard.fails(2, /could fill the server's disk/, "add", ...add);

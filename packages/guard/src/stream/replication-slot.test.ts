@@ -47,7 +47,7 @@ for (const [what, facts, message] of [
   ["a standby", { isStandby: "t" }, /is a standby/],
   ["a server without logical replication", { walLevel: "replica" }, /wal_level = logical/],
   ["a server whose disk a slot could fill", { walBound: "-1" }, /max_slot_wal_keep_size/],
-  ["a login that may not replicate", { mayReplicate: "f" }, /may replicate/],
+  ["a login that may not replicate", { mayReplicate: false }, /says: scripted.* may replicate.*rds_replication/],
 ] as const)
   test(`no slot is made, or made again, on ${what}`, async () => {
     const { drivers, slotCalls, openConnections } = createScriptedPostgres({ ...facts, ...noSlot });

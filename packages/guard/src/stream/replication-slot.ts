@@ -22,6 +22,7 @@ import {
   type ReplicationMessage,
 } from "./pgoutput.ts";
 import { inspectPublication } from "./publication.ts";
+import { checkServerForSlot, readServerSettings } from "./replication-server.ts";
 
 /** The position in the stream at the end of a step. */
 export interface StreamPosition extends CoverageRecord {
@@ -85,8 +86,7 @@ export async function checkReplicationServer(
 ): Promise<void> {
   const session = await connect(settings, drivers);
   try {
-    const { fault } = await inspectServer(session);
-    if (fault !== undefined) throw usageError(fault);
+    await checkServerForSlot(session);
   } finally {
     await session.close();
   }
@@ -103,21 +103,6 @@ export async function dropSlot(settings: GuardSettings, drivers: Drivers): Promi
 
 const dropSlotQuery = "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = $1";
 
-async function inspectServer(session: PostgresSession): Promise<{ isBounded: boolean; fault: string | undefined }> {
-  const [[level, maxKeepSize, mayReplicate, isStandby] = []] = await session.query(
-    `SELECT current_setting('wal_level'), current_setting('max_slot_wal_keep_size'), rolreplication OR rolsuper,
-       pg_is_in_recovery() FROM pg_roles WHERE rolname = current_user`,
-  );
-  const faults = [
-    isStandby === "t" && "This server is a standby. Follow the primary, or scan the standby without --stream.",
-    level !== "logical" && "The stream needs ALTER SYSTEM SET wal_level = logical, and a restart of PostgreSQL.",
-    maxKeepSize === "-1" &&
-      "While the guard is away, its slot could fill the server's disk. Bound it first: ALTER SYSTEM SET max_slot_wal_keep_size = '10GB'; SELECT pg_reload_conf()",
-    mayReplicate !== "t" && "The stream needs a login that may replicate: ALTER ROLE … REPLICATION",
-  ];
-  return { isBounded: maxKeepSize !== "-1", fault: faults.find((fault) => fault !== false) };
-}
-
 /** Creates the slot if there is none that can be used. Call it before the snapshot is taken. */
 export async function openReplicationStream(
   settings: StreamSettings,
@@ -127,12 +112,13 @@ export async function openReplicationStream(
   const session = await connect(settings, drivers);
   try {
     const slot = slotNameOf(settings);
-    const server = await inspectServer(session);
     const slotGap = await findSlotGap(session, slot, previousPosition);
     const isNewSlot = previousPosition === undefined || slotGap !== undefined;
     const fault =
       previousPosition === undefined ? (await inspectPublication(session.query, settings, [])).fault : undefined;
-    if (isNewSlot && (fault ?? server.fault) !== undefined) throw usageError(fault ?? (server.fault as string));
+    if (fault !== undefined) throw usageError(fault);
+    if (isNewSlot) await checkServerForSlot(session);
+    const { isWalRetentionBounded } = await readServerSettings(session);
     const reader = {
       session,
       slot,
@@ -144,7 +130,7 @@ export async function openReplicationStream(
       gap: slotGap,
       isNewSlot,
       isSlotPending: isNewSlot && !(await createSlot(session, slot)),
-      isWalRetentionBounded: server.isBounded,
+      isWalRetentionBounded,
       readCoverage: (snapshotPosition, tables) => readCoverage(settings, snapshotPosition, tables, previousPosition),
       read: (coverage, onChange) => readSlot(reader, coverage, onChange),
       async advance({ done }) {
