@@ -1,13 +1,9 @@
 /** A database for a guard on a real PostgreSQL, with a login that has only the privileges that it needs. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { chmodSync, existsSync, writeFileSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { loadAddOn } from "@attestry/server/add-ons";
-import { temporaryFolder } from "../../files/test-kit/folder.ts";
-import { findPort } from "../../network/src/free-ports.ts";
-import { type PostgresForTests, unprivilegedUser } from "../../server/test-kit/postgres/server.ts";
+import type { PostgresForTests } from "../../server/test-kit/postgres/server.ts";
 import { guardOf, type TestGuard } from "./guard.ts";
 
 export type Client = import("pg").Client;
@@ -61,44 +57,4 @@ export async function connect(url: string, user = "admin"): Promise<Client> {
   const client = new (loadAddOn<typeof import("pg")>("postgres", "pg").Client)(url.replace(/\/\/\w+:/, `//${user}:`));
   await client.on("error", () => {}).connect();
   return client;
-}
-
-const pgbouncer = [...(process.env["PATH"] ?? "").split(delimiter), "/usr/sbin"]
-  .map((folder) => join(folder, "pgbouncer"))
-  .find((path) => existsSync(path));
-
-/** Why tests through PgBouncer cannot run here. */
-export const pgbouncerWanted: string | undefined = pgbouncer
-  ? undefined
-  : "needs PgBouncer (Debian: apt-get install pgbouncer)";
-
-/** Starts PgBouncer in transaction mode, with two connections for that login. @returns the address through it */
-export async function startPool(t: TestContext, address: string, password: string): Promise<string> {
-  const folder = temporaryFolder(t);
-  const url = new URL(address);
-  const port = await findPort();
-  chmodSync(folder, 0o755);
-  writeFileSync(join(folder, "users"), `"${url.username}" "${password}"\n`, { mode: 0o644 });
-  const settings = [
-    `[databases]\n* = host=127.0.0.1 port=${url.port}\n[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = ${port}`,
-    `unix_socket_dir =\nauth_type = scram-sha-256\nauth_file = ${join(folder, "users")}`,
-    "pool_mode = transaction\ndefault_pool_size = 2\n",
-  ];
-  writeFileSync(join(folder, "pool.ini"), settings.join("\n"), { mode: 0o644 });
-  const child = spawn(pgbouncer as string, [join(folder, "pool.ini")], {
-    ...unprivilegedUser(),
-    stdio: ["ignore", "ignore", "pipe"],
-  });
-  const ended = once(child, "exit");
-  t.after(() => (child.kill("SIGKILL") ? ended : undefined));
-  let printed = "";
-  await new Promise<void>((resolve, reject) => {
-    ended.then(() => reject(new Error(`PgBouncer did not start: ${printed}`)), reject);
-    child.stderr.on("data", (piece) => {
-      printed = (printed + piece).slice(-5000);
-      if (printed.includes("process up")) resolve();
-    });
-  });
-  url.port = String(port);
-  return url.href;
 }

@@ -11,9 +11,10 @@ import { type TestContext, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Alarm, scanGuard } from "@attestry/guard";
 import { sampleCases } from "../../../core/test-kit/runs.ts";
+import { pgbouncerWanted, startPgBouncer } from "../../../server/test-kit/postgres/pgbouncer.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
 import { type Forgery, forgeries, newModel, schema, upkeep } from "../../test-kit/guard-moves.ts";
-import { agenciesOn, connect, pgbouncerWanted, startPool } from "../../test-kit/guard-postgres.ts";
+import { agenciesOn, connect } from "../../test-kit/guard-postgres.ts";
 import { startSuite } from "../../test-kit/program.ts";
 import type { Output } from "../terminal/output.ts";
 import { loadIssuer, withGuard } from "./guard-options.ts";
@@ -46,7 +47,8 @@ async function play(t: TestContext, isStreamed: boolean, isPooled: boolean): Pro
   // The application has the guard's login, so a pool gives both the same connections.
   await sql(`GRANT ALL ON ALL TABLES IN SCHEMA public TO ${name}; ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO ${name};
     GRANT USAGE ON SCHEMA other TO ${name}; ALTER ROLE ${name} BYPASSRLS`);
-  const address = isPooled ? await startPool(t, source[1] as string, password) : (source[1] as string);
+  const direct = source[1] as string;
+  const address = isPooled ? await startPgBouncer(t, direct, { mode: "transaction", size: 2, password }) : direct;
   const application = await connect(address.replace("@", `:${encodeURIComponent(password)}@`), name);
   t.after(() => application.end());
   const model = newModel();

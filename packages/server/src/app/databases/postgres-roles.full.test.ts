@@ -79,8 +79,15 @@ async function rightsOf(url: string, role: string): Promise<string[]> {
 
 test("the granted privileges are sufficient for a notary and an audit, and allow no more", { skip }, async (t) => {
   const server = await postgres.server();
+  // A hosted server, such as Amazon RDS, gives its customer no superuser.
+  await server.sql(
+    "postgres://x/postgres",
+    `CREATE ROLE customer LOGIN CREATEROLE CREATEDB PASSWORD '${server.password}'`,
+  );
+  const administrator = await openDatabase(`postgres://customer:${server.password}@127.0.0.1:${server.port}/postgres`);
+  t.after(() => administrator.close());
   for (const statement of documented("roles").trim().split("\n")) {
-    await server.sql("postgres://x/postgres", statement.replace("…", server.password));
+    await administrator.query(statement.replace("…", server.password));
   }
   const address = (role: string): string => `postgres://${role}:${server.password}@127.0.0.1:${server.port}/attestry`;
   const connect = async (role: string): Promise<Database> => {

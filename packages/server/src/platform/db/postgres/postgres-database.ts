@@ -3,10 +3,11 @@
  * Everything is in the schema `attestry`. Rows are arrays, with numbers and bytes already parsed from text.
  */
 import { AttestryError } from "@attestry/core";
-import type { ClientBase, Pool, PoolConfig, QueryArrayConfig } from "pg";
+import type { ClientBase, Pool, PoolConfig, QueryArrayConfig, QueryConfig } from "pg";
 import { loadAddOn } from "../../system/add-ons.ts";
 import { createDatabaseHandle } from "../shared/database-handle.ts";
 import type { Connection, Database, PositionalRow, StatementResult } from "../shared/shared-database.ts";
+import { checkOwnSessions } from "./check-own-sessions.ts";
 import { postgresErrors, translateOpenError } from "./postgres-errors.ts";
 import { type DatabaseSettings, parseDatabaseUrl } from "./postgres-url.ts";
 
@@ -17,6 +18,15 @@ const poolSize = 8;
  * expires, the connection is dead.
  */
 const timeoutsMs = { connect: 5000, lock: 3000, statement: 15_000, idleTransaction: 10_000, query: 20_000 };
+/** They are sent as statements, because a pooler such as PgBouncer refuses or drops them as startup parameters. */
+const sessionSettings = [
+  "search_path = attestry",
+  "synchronous_commit = on", // a commit returns once it is durable, whatever the server's default is
+  "client_min_messages = warning",
+  `lock_timeout = ${timeoutsMs.lock}`,
+  `statement_timeout = ${timeoutsMs.statement}`,
+  `idle_in_transaction_session_timeout = ${timeoutsMs.idleTransaction}`,
+];
 
 /**
  * Connects, and checks that the server's settings make commits durable. `data.sqlState` of its errors is
@@ -29,9 +39,6 @@ export async function openDatabase(url: string): Promise<Database> {
   const pg = loadAddOn<typeof import("pg")>("postgres", "pg");
   const pool = new pg.Pool(toPoolConfig(settings));
   pool.on("error", ignore); // a connection that breaks while idle is replaced; the next query reports the error
-  // Without a listener, a connection that breaks between two queries would end the process. It is added this early
-  // because the server can end a connection in the same packet that accepts it, before `pool.connect` has resolved.
-  pool.on("connect", (client) => void client.on("error", ignore).on("notice", recordStandbyWarning));
   const connections = { acquire: (timeoutMs?: number) => acquireConnection(pool, timeoutMs), close: () => pool.end() };
   const database = createDatabaseHandle({
     kind: "postgres",
@@ -64,18 +71,25 @@ function toPoolConfig({ host, port, user, password, database, tls }: DatabaseSet
     keepAlive: true,
     idleTimeoutMillis: 30_000,
     connectionTimeoutMillis: timeoutsMs.connect,
-    lock_timeout: timeoutsMs.lock,
-    statement_timeout: timeoutsMs.statement,
-    idle_in_transaction_session_timeout: timeoutsMs.idleTransaction,
     query_timeout: timeoutsMs.query,
-    // A commit returns once it is durable, whatever the server's default is.
-    options: "-c search_path=attestry -c synchronous_commit=on -c client_min_messages=warning",
+    onConnect: applySessionSettings,
     types: { getTypeParser: getParserForType as NonNullable<PoolConfig["types"]>["getTypeParser"] },
   };
 }
 
+/** The pool hands a connection out only after this has succeeded. */
+function applySessionSettings(client: ClientBase): Promise<unknown> {
+  // Without a listener, a connection that breaks between two queries would end the process. It is added this early
+  // because the server can end a connection in the same packet that accepts it, before `pool.connect` has resolved.
+  client.on("error", ignore).on("notice", recordStandbyWarning);
+  const text = sessionSettings.map((setting) => `SET ${setting}`).join("; ");
+  const query: QueryConfig & { query_timeout: number } = { text, query_timeout: timeoutsMs.connect };
+  return client.query(query);
+}
+
 async function checkServer(pool: Pool): Promise<void> {
   try {
+    await checkOwnSessions(pool);
     const { rows } = await pool.query<{ fsync: string; pages: string; commit: string; version: number }>(
       `SELECT current_setting('fsync') AS fsync, current_setting('full_page_writes') AS pages,
         current_setting('synchronous_commit') AS commit, current_setting('server_version_num')::int AS version`,

@@ -58,6 +58,8 @@ export function translateOpenError(error: unknown): AttestryError {
   let hint: string | undefined;
   if (sqlState.startsWith("28")) {
     hint = "The database refuses this user or password. Set them in the address, or the password in PGPASSWORD.";
+    // This code is also for a client that the server's rules do not admit, such as one from another network.
+    if (sqlState === "28000") hint = `${hint} ${describeConnectionFailure(error) ?? ""}`.trim();
   } else if (sqlState === "3D000") {
     hint = "The server has no such database. Create it, then start again.";
   } else if (sqlState === "42501" || sqlState === "3F000") {
@@ -65,9 +67,16 @@ export function translateOpenError(error: unknown): AttestryError {
   } else if (isTlsError(error)) {
     hint = "The server's TLS certificate cannot be verified. Name the authority that issued it: sslrootcert=FILE.";
   }
-  return hint === undefined
-    ? withConnectionAdvice(translateError(error))
-    : new AttestryError("USAGE", hint, { cause: toPlainCause(error), data: sqlState ? { sqlState } : {} });
+  if (hint === undefined) return withConnectionAdvice(translateError(error), describeConnectionFailure(error));
+  return new AttestryError("USAGE", hint, { cause: toPlainCause(error), data: sqlState ? { sqlState } : {} });
+}
+
+/** Undefined if neither the server nor a pooler accepted the connection. */
+function describeConnectionFailure(error: unknown): string | undefined {
+  if (!(error instanceof Error) || isAttestryError(error)) return undefined;
+  if (sqlStateOf(error) !== undefined) return `It says: ${error.message}.`;
+  if (error.message !== "Query read timeout") return undefined;
+  return "It accepted a connection, and then did not answer. Behind PgBouncer, raise pool_size to 24 for each notary.";
 }
 
 /** Whether a statement may have been carried out although it failed: only a refusal by the server is definite. */
