@@ -1,15 +1,13 @@
 /** A page's own request to the notary that served it, for what core's clients do not offer. */
 
 import { AttestryError, type ErrorCode } from "@attestry/core";
-import { looseObject, tryParseJson, v } from "@attestry/core/internal/schema";
+import { isObject, readJson } from "./plain-json.ts";
 
 /** The codes that a caller tells apart, by the answer's status. */
 export type ErrorCodesByStatus = Readonly<Record<number, ErrorCode>>;
 
 export const forbiddenCodes: ErrorCodesByStatus = { 401: "POLICY_FORBIDDEN", 403: "POLICY_FORBIDDEN" };
 export const rateLimitCodes: ErrorCodesByStatus = { 429: "POLICY_RATE" };
-
-const problemSchema = looseObject({ code: v.optional(v.unknown()), detail: v.optional(v.string()) });
 
 /**
  * Returns an answer with a status of success. It waits 30 seconds, unless `init` has a signal.
@@ -25,11 +23,11 @@ export async function requestNotary(
     throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
   });
   if (response.ok) return response;
-  const problem = tryParseJson(await response.text().catch(() => ""), problemSchema); // harmless: reported
-  const operatorCode = (["UNAVAILABLE_MISMATCH", "UNAVAILABLE_STORAGE"] as const).find(
-    (code) => code === problem?.code,
-  );
+  const problem = readJson(await response.text().catch(() => "")); // harmless: reported
+  const { code: problemCode, detail } = isObject(problem) ? problem : {};
+  const operatorCode = (["UNAVAILABLE_MISMATCH", "UNAVAILABLE_STORAGE"] as const).find((code) => code === problemCode);
   if (response.status >= 500) throw new AttestryError(operatorCode ?? "UNAVAILABLE_SERVER");
   const code = errorCodes[response.status];
-  throw code === undefined ? new AttestryError("MALFORMED_REQUEST", problem?.detail) : new AttestryError(code);
+  if (code !== undefined) throw new AttestryError(code);
+  throw new AttestryError("MALFORMED_REQUEST", typeof detail === "string" ? detail : undefined);
 }

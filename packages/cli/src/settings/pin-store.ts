@@ -19,11 +19,12 @@ import {
   formatProblem,
   looseObject,
   parseSettings,
+  type Schema,
   type SchemaErrorFactory,
+  textMatching,
   v,
   withParser,
 } from "@attestry/core/internal/schema";
-import { storedPinSchema } from "@attestry/core/internal/stored-pin";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { readText } from "./cli-settings.ts";
 
@@ -100,6 +101,17 @@ function checkKeys(pin: Pin): Pin {
   for (const keys of [...(pin.earlierKeys ?? []), pin]) trustedLog({ ...keys, origin: pin.origin }, "");
   return pin;
 }
+
+const textSchema = textMatching(/./s, "text");
+const keyMembers = { verifierKeys: v.array(v.string()), receiptKey: textSchema };
+
+/** It keeps the members that it does not check, such as the time of a theft. */
+const storedPinSchema: Schema<Pin> = v.looseObject({
+  origin: textSchema,
+  ...keyMembers,
+  earlierKeys: v.optional(v.array(v.looseObject(keyMembers))),
+  firstSeen: textSchema,
+});
 
 const validPinSchema = withParser(storedPinSchema, checkKeys);
 

@@ -2,9 +2,8 @@
  * The trust stored in this browser: the keys of notaries at first contact, and a trust file if the user installed one.
  * A pin is updated only by key changes that the pinned keys signed, and is removed only by the user.
  */
-import { looseObject, tryParseJson, v } from "@attestry/core/internal/schema";
-import { storedPinSchema } from "@attestry/core/internal/stored-pin";
 import { followPin } from "@attestry/core/pins";
+import { isObject, readJson } from "../plain-json.ts";
 import { readStored, writeStored } from "../storage.ts";
 import type { LogKeys, Pin, TrustInput } from "./verify-messages.ts";
 
@@ -18,15 +17,30 @@ export interface TrustFile {
   readonly logs: readonly string[];
 }
 
-const storedFileSchema = looseObject({ name: v.string(), text: v.string(), logs: v.array(v.string()) });
+const isString = (value: unknown): value is string => typeof value === "string";
+const isText = (value: unknown): boolean => isString(value) && value !== "";
+const isListOf = (value: unknown, isItem: (item: unknown) => boolean): boolean =>
+  Array.isArray(value) && value.every(isItem);
+const hasKeys = (value: unknown): boolean =>
+  isObject(value) && isListOf(value["verifierKeys"], isString) && isText(value["receiptKey"]);
+
+function isPin(value: unknown): value is Pin {
+  if (!isObject(value)) return false;
+  const { origin, firstSeen, earlierKeys = [] } = value;
+  return isText(origin) && isText(firstSeen) && hasKeys(value) && isListOf(earlierKeys, hasKeys);
+}
+
+function isTrustFile(value: unknown): value is TrustFile {
+  return isObject(value) && isString(value["name"]) && isString(value["text"]) && isListOf(value["logs"], isString);
+}
 
 /** The stored pins, damaged ones included. Text that is not a list counts as one damaged pin. */
 function loadStoredPins(): readonly unknown[] {
   const text = readStored(pinsStorageKey);
-  return text === undefined ? [] : (tryParseJson(text, v.array(v.unknown())) ?? [text]);
+  if (text === undefined) return [];
+  const pins = readJson(text);
+  return Array.isArray(pins) ? pins : [text];
 }
-
-const isPin = (value: unknown): value is Pin => v.is(storedPinSchema, value);
 
 /** The pins that can be read. */
 export function loadPins(): readonly Pin[] {
@@ -67,7 +81,9 @@ export function removeDamagedPins(): void {
 /** A damaged one is returned without text, which the verifier refuses: the user did not want to rely on pins. */
 export function loadTrustFile(): TrustFile | undefined {
   const text = readStored(trustFileStorageKey);
-  return text === undefined ? undefined : (tryParseJson(text, storedFileSchema) ?? { name: "?", text: "", logs: [] });
+  if (text === undefined) return undefined;
+  const file = readJson(text);
+  return isTrustFile(file) ? file : { name: "?", text: "", logs: [] };
 }
 
 /** Returns false if the browser's storage is unavailable. */
