@@ -91,7 +91,7 @@ async function sealDeed(clerk: Page): Promise<Buffer> {
   const input = clerk.locator(".file-drop input");
   await input.setInputFiles({ name: "deed.pdf", mimeType: "application/pdf", buffer: await deedPdf("2026-4711") });
   const download = clerk.waitForEvent("download");
-  await clerk.getByRole("button", { name: "Sealed PDF" }).click();
+  await clerk.getByRole("button", { name: "PDF with proof" }).click();
   return readFileSync(await (await download).path());
 }
 

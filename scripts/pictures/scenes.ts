@@ -89,7 +89,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
   },
 
   async notarize(page) {
-    await page.getByRole("button", { name: "Seal a file" }).click(); // as the administrator, who may enroll a key
+    await page.getByRole("button", { name: "Certify a file" }).click(); // as the administrator, who may enroll a key
     await page.getByLabel("Name in your statements").fill("Denise Harmon");
     await page.getByRole("button", { name: "Enroll this key" }).click();
     await page.locator(".file-drop").waitFor();

@@ -44,7 +44,7 @@ test("the start page leads to each task, help is on every page, and empty pages 
   for (const path of ["/registers", "/search", "/status", "/vault"]) {
     await page.goto(server.url + path);
     await page.locator(".first-step a").click();
-    await heading(page, path === "/registers" ? /regist/i : "Seal a file");
+    await heading(page, path === "/registers" ? /regist/i : "Certify a file");
   }
   await page.getByRole("button", { name: "Copy for the administrator" }).waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /[\w-]{40}/, "no key is in view");

@@ -62,7 +62,7 @@ async function openOffice(t: TestContext): Promise<Office> {
   const url = new URL(portalLink).origin;
   const [clerk, citizen] = [await openPage(t, portalLink, { viewport: laptop }), await openPage(t, url)];
   assert.ok(clerk && citizen);
-  await clerk.getByRole("link", { name: "Seal a file" }).click();
+  await clerk.getByRole("link", { name: "Certify a file" }).click();
   await clerk.getByLabel("Name in your statements").fill(issuer);
   await press(clerk, "Enroll this key");
   return { home, url, notary: createNotaryClient({ url }), clerk, citizen };
@@ -241,12 +241,12 @@ async function amend(office: Office): Promise<void> {
 async function recordings({ clerk, home, url }: Office): Promise<void> {
   await clerk.goto(`${url}/notarize`);
   await clerk.locator("#record-number").fill("Case 26-0047");
-  await clerk.getByLabel("Also store the files in the vault").check();
+  await clerk.getByLabel("Also store the files").check();
   await chooser(clerk).setInputFiles({
     ...testFile("Front door.webm", await encodeVideo(clerk, 3, 10)),
     mimeType: "video/webm",
   });
-  await clerk.getByText("1 of 1 in the vault").waitFor();
+  await clerk.getByText("1 of 1 stored").waitFor();
   write(join(home, "Yard.webm"), await encodeVideo(clerk, 5, 10));
   utimesSync(join(home, "Yard.webm"), new Date(), new Date("2026-05-03T10:15:00Z"));
   const stored = await run(

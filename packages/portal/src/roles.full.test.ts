@@ -56,7 +56,7 @@ test("homes, the search box and QR codes", async (t) => {
     for (const [text, title] of [
       [instrument, "Recorded instruments"],
       ["Mill Lane 3", "Land register"],
-      ["permit 4711", "Sealed documents"],
+      ["permit 4711", "Certified documents"],
       ["P1", "Land register"],
       ["ada abbott", "Recorded instruments"],
     ] as const) {
@@ -118,7 +118,7 @@ test("homes, the search box and QR codes", async (t) => {
     await answers("Several documents have this number");
     await page.getByText("Revoked since").waitFor();
     await goTo(page, "/search?subject=Permit+04711");
-    await answers("No sealed document has this number");
+    await answers("No certified document has this number");
     await page.getByRole("link", { name: "Permit 4711" }).waitFor();
   });
 

@@ -34,7 +34,7 @@ export interface RecordingOptions {
   readonly name: string;
   readonly unit?: "seconds" | "bytes";
   readonly contentType?: string;
-  /** Hardware evidence of the signing key (`encodeEvidenceBundle`). */
+  /** Hardware attestation of the signing key (`encodeEvidenceBundle`). */
   readonly hardware?: Uint8Array;
 }
 

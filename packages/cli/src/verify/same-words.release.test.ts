@@ -131,7 +131,7 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "unchecked-source",
       { name: "permit.pdf", bytes },
       {
-        en: /copy of a sealed document\. Whether that was revoked could not be asked/,
+        en: /copy of a certified document\. Whether that was revoked could not be asked/,
         es: /copia de un documento sellado\. No se pudo preguntar si fue revocado/,
         command: /copy of a sealed document, and whether that was revoked could not be asked/,
       },

@@ -83,7 +83,7 @@ async function identify(day: Day, name: string, known?: PasskeyHolder): Promise<
   await phone.open(people.senior, address);
   await press(page, "Show with your passkey");
   await approve(page);
-  await approveAtDesk(day, "land", "Passkey of a holder");
+  await approveAtDesk(day, "land", "Passkey of an owner");
   return who;
 }
 

@@ -91,7 +91,7 @@ const en: ExtractMessages = {
     unnamed: "Name not shown",
     joint: "held jointly",
     whole: "In full",
-    none: "The record has no holders.",
+    none: "The record has no owners.",
   },
   entries: {
     none: "There are none.",

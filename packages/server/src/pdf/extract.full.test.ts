@@ -42,7 +42,7 @@ test("a birth is shown by its labeled fields, without the sections of a land tit
   const fields = ["mother", "date-of-birth", "name", "own"].map((name) => ({ name, digest: "", value: "x" }));
   const text = textOf(await createExtract(extractOf([], { register: "births", fields })));
   assert.match(text, /The birth.*Child’s full name.*Date of birth.*Mother.*Own.*History/s);
-  assert.doesNotMatch(text, /Holders|Charges/);
+  assert.doesNotMatch(text, /Owners|Mortgages/);
 });
 
 test("steps are named in words, with who acted for whom; a step of an office's own is named by its rule file", {

@@ -8,10 +8,10 @@ export type TermGroup = "parts" | "states" | "steps" | "entries" | "offices" | "
 
 /** The names that mean the same in every register. */
 const commonLabels: Readonly<Record<string, LocalizedText>> = {
-  "parts holders": { en: "Holders", es: "Titulares" },
+  "parts holders": { en: "Owners", es: "Titulares" },
   "parts entries": { en: "Entries", es: "Anotaciones" },
   "parts parcels": { en: "Parcels", es: "Parcelas" },
-  "parts fields": { en: "Particulars", es: "Datos" },
+  "parts fields": { en: "Details", es: "Datos" },
   "states expired": { en: "Expired", es: "Vencida" },
   "states undisclosed": { en: "Not disclosed", es: "No se muestra" },
   "steps change": { en: "Change", es: "Cambio" },

@@ -12,7 +12,7 @@ import { useSessionState } from "../parts/use-session-state.ts";
 const en = {
   shortTitle: "Forge a deed",
   title: "Verify a deed, then forge it",
-  intro: "The county has sealed this deed. Change one digit, and anybody can tell.",
+  intro: "The county has certified this deed. Change one digit, and anybody can tell.",
   finishedSummary: "Your forgery was caught.",
   verify: { title: "Check the deed as it is", button: "Verify the deed" },
   change: { title: "Change its price", button: "Forge and verify" },

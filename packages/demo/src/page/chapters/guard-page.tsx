@@ -21,8 +21,8 @@ const en = {
   acknowledge: { title: "Now be the officer on duty", button: "Acknowledge the alarm" },
   prove: { title: "Prove what the row was", button: "Prove it, without the name" },
   hint: "Scan the table first.",
-  scanned: (rows: number) => `${rows} rows, sealed`,
-  scannedDetail: "The audit trail has one seal for the whole table, and none of its values.",
+  scanned: (rows: number) => `${rows} rows, signed`,
+  scannedDetail: "The audit trail has one signature for the whole table, and none of its values.",
   alarm: "Alarm: the row is named",
   alarmDetail: (key: string, columns: string) =>
     `Account ${key} changed in the column “${columns}”. The people on duty are told.`,

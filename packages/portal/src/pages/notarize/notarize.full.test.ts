@@ -407,9 +407,12 @@ test("a clerk downloads a sealed PDF, which verifies alone and in a mail, but no
     const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);
     return readFileSync(await download.path());
   };
-  const sealed = await saved(state(page, "deed.pdf").getByRole("button", { name: "Sealed PDF" }));
-  assert.ok((await saved(page.getByText("Download all sealed PDFs"))).includes(sealed));
-  await page.getByRole("alert").getByText("cut.pdf was not sealed: it is damaged or cut short.").waitFor();
+  const sealed = await saved(state(page, "deed.pdf").getByRole("button", { name: "PDF with proof" }));
+  assert.ok((await saved(page.getByText("Download all PDFs with proof"))).includes(sealed));
+  await page
+    .getByRole("alert")
+    .getByText("The proof could not be put into cut.pdf: it is damaged or cut short.")
+    .waitFor();
   await screenshot(page, "notarize-sealed");
 
   await page.goto(server.url);

@@ -43,7 +43,7 @@ async function enter(t: TestContext): Promise<Workplace | undefined> {
 
 async function chooseVault(page: Page): Promise<void> {
   await page.getByText("Each file’s own name, without its extension").click();
-  await page.getByLabel("Also store the files in the vault").check();
+  await page.getByLabel("Also store the files").check();
 }
 
 async function drop(page: Page, ...files: TestFile[] | string[]): Promise<void> {
@@ -51,7 +51,7 @@ async function drop(page: Page, ...files: TestFile[] | string[]): Promise<void> 
 }
 
 const line = (page: Page, name: string) => page.locator(".items__one", { hasText: name });
-const kept = (page: Page, name: string) => line(page, name).locator(".items__kept", { hasText: "In the vault" });
+const kept = (page: Page, name: string) => line(page, name).locator(".items__kept", { hasText: "Stored" });
 
 interface Stored {
   readonly id: string;
@@ -108,7 +108,7 @@ test("after a tab was closed during an upload, the same file resumes it", async 
     else await route.continue();
   });
   await drop(page, ...paths);
-  await line(page, "Bodycam 7.mp4").getByText("The vault cannot be reached.").waitFor();
+  await line(page, "Bodycam 7.mp4").getByText("The file cannot be stored right now.").waitFor();
   await checkAccessibility(page);
   await page.goto("about:blank");
   await page.goto(`${server.url}/notarize`);
@@ -136,11 +136,11 @@ test("an interrupted upload is listed as unfinished until it is resumed or cance
   await kept(page, "Whole.txt").waitFor();
   await page.route("**/v1/uploads/*", (route) => route.abort());
   await drop(page, testFile("Cut.txt", randomBytes(1000)));
-  await line(page, "Cut.txt").getByText("The vault cannot be reached.").waitFor();
+  await line(page, "Cut.txt").getByText("The file cannot be stored right now.").waitFor();
   await page.unroute("**/v1/uploads/*");
   await page.goto("about:blank");
   await page.goto(`${server.url}/notarize`);
-  await page.getByText("1 of 2 in the vault").waitFor();
+  await page.getByText("1 of 2 stored").waitFor();
   await page.getByText("One file is not finished. Drop it here again").waitFor();
   assert.equal(await page.locator(".items__one--done", { hasText: "Whole.txt" }).count(), 1);
   assert.equal(await page.locator(".items__one--unfinished", { hasText: "Cut.txt" }).count(), 1);
@@ -169,7 +169,7 @@ test("uploads resume after the session has ended and the person signs in again",
   await line(page, "3.txt").getByText("you are no longer signed in").waitFor();
   await page.context().addCookies(cookies);
   await page.evaluate(() => dispatchEvent(new Event("focus"))); // as when the person comes back to the tab
-  await page.getByText("3 of 3 in the vault").waitFor();
+  await page.getByText("3 of 3 stored").waitFor();
   assert.equal((await objectsOf(server)).length, 3);
 });
 
@@ -183,7 +183,7 @@ test("a lost last response makes no second object; an ended session is shown, an
     await route.abort();
   });
   await drop(page, unheard);
-  await line(page, "Unheard.txt").getByText("The vault cannot be reached.").waitFor();
+  await line(page, "Unheard.txt").getByText("The file cannot be stored right now.").waitFor();
   await page.goto("about:blank");
   await page.unroute("**/commit?**");
   const late = testFile("Late.txt", randomBytes(1000));
@@ -217,9 +217,9 @@ test("work continues while other pages of the portal are open, which link to it"
   await drop(page, ...onDisk(t, testFile("one.txt", Buffer.from("1")), testFile("two.bin", randomBytes(5_000_000))));
   await page.locator(".items__one[data-state=reading]").waitFor();
   await page.getByRole("link", { name: "Find a record" }).click();
-  const note = page.getByRole("link", { name: "2 files are still being sealed" });
+  const note = page.getByRole("link", { name: "2 files are still being certified" });
   await note.waitFor();
-  await page.getByRole("status").getByText("Sealing continues while you look at this page.").waitFor();
+  await page.getByRole("status").getByText("Certifying continues while you look at this page.").waitFor();
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "notarize-goes-on");
@@ -237,7 +237,7 @@ test("work continues while other pages of the portal are open, which link to it"
   await page.locator(".under-way a").waitFor({ state: "detached" }); // both files are done
   await page.getByRole("link", { name: "Check a document" }).waitFor();
   assert.deepEqual((await objectsOf(server)).map(({ subject }) => subject).toSorted(), ["one", "two"]);
-  await page.getByRole("link", { name: "Seal a file", exact: true }).click();
+  await page.getByRole("link", { name: "Certify a file", exact: true }).click();
   await page.getByText("2 of 2 registered").waitFor();
   await kept(page, "two.bin").waitFor();
 });

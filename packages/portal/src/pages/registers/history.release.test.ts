@@ -59,7 +59,7 @@ test("a deed is known, a former owner is found, and the day book is saved, by co
   await visitor.getByText(/A later step, of .*, has ended its effect/).waitFor();
   await look(visitor, "paper-behind-step");
   await visitor.getByRole("link", { name: "See the record and its history" }).click();
-  await visitor.getByText("The whole changed hands").first().waitFor();
+  await visitor.getByText("Full ownership was transferred").first().waitFor();
   await visitor.getByRole("link", { name: "C-1" }).waitFor();
   assert.doesNotMatch(await visitor.locator("main").innerText(), /Diaz|120,000/);
 
@@ -77,10 +77,10 @@ test("a deed is known, a former owner is found, and the day book is saved, by co
   await page.getByText("Narrow the search").click();
   await page.getByLabel("Role of the name").selectOption("holder");
   await page.getByRole("button", { name: "Search", exact: true }).click();
-  await page.getByText("Holder (formerly): Ben Diaz").waitFor();
+  await page.getByText("Owner (formerly): Ben Diaz").waitFor();
   await look(page, "search-former");
   await page.getByRole("link", { name: "1", exact: true }).click();
-  await page.getByText("The whole from A. Moreau to Ben Diaz").waitFor();
+  await page.getByText("Full ownership from A. Moreau to Ben Diaz").waitFor();
   await look(page, "history-names");
   await page.goto(`${server.url}/registers/land/day-book?from=2020-01-01`);
   const saving = page.waitForEvent("download");

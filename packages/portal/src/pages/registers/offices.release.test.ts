@@ -116,7 +116,7 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
       const ana = await openOwnPhone(t, title, owner);
       await ana.getByText("No mortgage, restriction or notice is on this record.").waitFor();
       await choose(ana, en, "KT2", "Correction");
-      await ana.locator("summary", { hasText: "Particulars change too" }).click();
+      await ana.locator("summary", { hasText: "Details change too" }).click();
       await ana.locator("#set-place").fill("Mill Lane 3");
       await look(ana, "correct-phone");
       await send(ana, en, "You have approved");

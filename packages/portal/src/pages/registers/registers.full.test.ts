@@ -127,7 +127,7 @@ test("an objection gives a reason and blocks the application, and a registrar en
   await phone.getByRole("button", { name: "Use an existing passkey" }).click();
   assert.equal(await phone.locator(".own-passkey__code").textContent(), owner.party);
   await phone.goto(`${site}/registers/land/applications/${application}`);
-  await phone.getByText("No holder or officer has signed this application").waitFor();
+  await phone.getByText("No owner, lender or officer has signed this application").waitFor();
   await phone.getByText("I object").waitFor();
   await look(phone, "application-withheld-phone");
   await phone.getByRole("button", { name: "Show with your passkey" }).click();

@@ -168,7 +168,10 @@ test("an owner splits a title and merges it with another, and each record links 
 
   // Somebody who is neither a holder, an official nor the heir applies for an inheritance, and learns who acts next.
   // The first application is pending at once. The second is past the limit for strangers, and stays unlisted.
-  for (const progress of ["Approvals can be given until", "It counts once an official or a holder approves it too."]) {
+  for (const progress of [
+    "Approvals can be given until",
+    "It counts once an official, an owner or a lender approves it too.",
+  ]) {
     const outsider = await openOwnPhone(t, `${site}/registers/land/apply?record=KT3&step=inherit`, passkeyHolder());
     await fill(outsider, "to-code", buyer.party);
     await outsider.locator("input[type=file]").last().setInputFiles(deed);

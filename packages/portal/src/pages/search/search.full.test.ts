@@ -56,10 +56,10 @@ test("entries are found by record number, issuer and day, page by page, and each
   await page.getByRole("searchbox").fill("");
   await page.getByText("More ways to search").click();
   await page.getByLabel("Signed by").fill(server.issuer.name);
-  await page.getByLabel("Sealed until").fill("2020-01-01");
+  await page.getByLabel("Certified until").fill("2020-01-01");
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByText("Nothing was found.").waitFor();
-  await page.getByLabel("Sealed until").fill(new Date().toISOString().slice(0, 10));
+  await page.getByLabel("Certified until").fill(new Date().toISOString().slice(0, 10));
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByText("20 documents on this page").waitFor();
 });

@@ -11,8 +11,8 @@ test("a clerk without a role has a key enrolled, which ends when they leave, wha
   const server = await startPortal(t, { agency: { name: "Kent County" } });
   const ana = await acceptInvitation(t, (await server.inviteAdministrator()).link, { name: "Ana Lee" });
   const dora = await acceptInvitation(t, await invite(ana, "Dora Clerk", []));
-  await dora.getByText("To seal files you need no role").waitFor();
-  await dora.locator("main").getByRole("link", { name: "Seal a file" }).click();
+  await dora.getByText("To certify files you need no role").waitFor();
+  await dora.locator("main").getByRole("link", { name: "Certify a file" }).click();
   await ana.goto((await dora.locator(".hand-over__link").textContent()) ?? "");
   for (const [label, holder, button] of [
     ["Name in the statements", "Dora Clerk", "Enroll"],
@@ -31,7 +31,7 @@ test("a clerk without a role has a key enrolled, which ends when they leave, wha
   const deed = { name: "deed.pdf", mimeType: "application/pdf", buffer: await deedPdf("2026-4711") };
   await dora.locator(".file-drop input").setInputFiles(deed);
   const saving = dora.waitForEvent("download");
-  await dora.getByRole("button", { name: "Sealed PDF" }).click();
+  await dora.getByRole("button", { name: "PDF with proof" }).click();
   const sealed = { ...deed, buffer: readFileSync(await (await saving).path()) };
 
   await goTo(ana, "/admin/people");

@@ -86,7 +86,7 @@ test("a case from filing to disposal", async (t) => {
   await reader.goto(new URL("/vault", link).href);
   await reader.getByText("2 on this page").waitFor();
   await reader.goto(new URL(`/vault/${other.id}`, link).href);
-  await reader.getByText("The vault has no such record.").waitFor();
+  await reader.getByText("There is no such stored file.").waitFor();
 
   await server.ask("POST", `/v1/objects/${other.id}/cases`, { body: { number: "still open" } });
   ahead += 2 * day;

@@ -74,7 +74,7 @@ test("a recording is found by record number, by the file itself, by state, and b
   await page.getByText("More ways to search").click();
   await page.getByLabel("State").selectOption("Erased");
   await page.getByRole("button", { name: "Find" }).click();
-  await page.getByText("The vault has no matching records.").waitFor();
+  await page.getByText("No stored file matches.").waitFor();
   await page.getByRole("link", { name: "Clear" }).click();
   await page.getByText("More ways to search").click();
   await page.getByLabel("Digital fingerprint of the file (SHA-256)").fill("12ab");
@@ -415,16 +415,16 @@ test("each role sees its own actions; without a role nothing is requested from t
   const stranger = await enter(t, server, ["administrator"], `/vault/${id}`);
   stranger.on("request", (request) => asked.push(new URL(request.url()).pathname));
   await stranger.reload();
-  await stranger.getByText("Your account has no access to the vault").waitFor();
+  await stranger.getByText("Your account has no access to stored files").waitFor();
   const known = await stranger.locator("main").innerText();
   await stranger.goto(`${server.url}/vault/${"a".repeat(26)}`);
-  await stranger.getByText("Your account has no access to the vault").waitFor();
+  await stranger.getByText("Your account has no access to stored files").waitFor();
   assert.equal(await stranger.locator("main").innerText(), known, "what exists looks like what does not");
   assert.deepEqual(
     asked.filter((path) => path.startsWith("/v1/objects")),
     [],
   );
-  assert.equal(await stranger.getByRole("link", { name: "Evidence" }).count(), 0);
+  assert.equal(await stranger.getByRole("link", { name: "Stored files" }).count(), 0);
   await checkAccessibility(stranger);
   await screenshot(stranger, "vault-forbidden-desktop");
 

@@ -1,4 +1,4 @@
-/** Hardware evidence on the verify page: which code signed a recording, and where it ran. */
+/** Hardware attestation on the verify page: which code signed a recording, and where it ran. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeEvidenceBundle, encodeHex, evidenceData } from "@attestry/core";

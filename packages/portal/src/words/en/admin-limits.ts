@@ -34,7 +34,7 @@ export const limitTexts: AuditLimitTexts = {
     `In version ${version} of the rules of “${register}”, the operator alone replaced the officers, and ${name} acknowledged it. Ask them whether they did.`,
   "replaced-passkey": ({ version, register }) =>
     `In version ${version} of the rules of “${register}”, the operator replaced an officer’s passkey without its approval. Ask that officer whether it was lost.`,
-  "renewal-sealers": ({ file, names }) => `Whether ${file} was sealed by whom it should be. It names ${names}.`,
+  "renewal-sealers": ({ file, names }) => `Whether ${file} was signed by whom it should be. It names ${names}.`,
   "predecessor-heads": ({ file }) => `${file}: the version that wrote it recorded no hash of it.`,
   "foreign-actions": ({ count }) =>
     `Whether administrators created all tokens: ${count} stored actions are signed by no key of this system. Review attestry token list.`,

@@ -12,7 +12,7 @@ export const words = {
     text: "Open the one whose signer and date match your paper. If you have the file, checking it tells you which one it is.",
   },
   none: {
-    heading: "No sealed document has this number",
+    heading: "No certified document has this number",
     text: "Check that the number was copied correctly. If it was, do not rely on the paper, and ask the agency.",
   },
   similar: "Documents with a similar number",

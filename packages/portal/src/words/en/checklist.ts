@@ -77,7 +77,7 @@ export const checklist = {
   intro: "What an office needs before it relies on this notary.",
   progress: (done: number, all: number): string => `${done} of ${all} done`,
   allDone: "Everything is done.",
-  results: { pass: "Done.", warn: "To do.", fail: "Needs mending.", unknown: "Not known." },
+  results: { pass: "Done.", warn: "To do.", fail: "Needs fixing.", unknown: "Not known." },
   codes: codes as typeof codes,
   checks: {
     name: { title: "The agency’s name", why: "Without it, nobody who checks your documents learns who issued them." },

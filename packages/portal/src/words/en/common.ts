@@ -18,8 +18,8 @@ export const words = {
     work: "Work queue",
     dayBook: "Daily report",
     cases: "Cases",
-    vault: "Evidence",
-    notarize: "Seal a file",
+    vault: "Stored files",
+    notarize: "Certify a file",
     guards: "Database monitoring",
     admin: "Administration",
   },
@@ -51,8 +51,8 @@ export const words = {
   signOutFailed: "The sign-out failed. Try again.",
   notarizing: {
     count: (files: number): string =>
-      files === 1 ? "1 file is still being sealed" : `${files} files are still being sealed`,
-    continues: "Sealing continues while you look at this page. Keep this tab open until it is done.",
+      files === 1 ? "1 file is still being certified" : `${files} files are still being certified`,
+    continues: "Certifying continues while you look at this page. Keep this tab open until it is done.",
   },
   problem: {
     unreachable: "The system cannot be reached.",

@@ -82,7 +82,7 @@ export const words: HelpWords = {
         },
         staff: {
           heading: "For staff and developers",
-          text: "The manual explains how to seal files, keep registers and run this system.",
+          text: "The manual explains how to certify files, keep registers and run this system.",
           link: "Open the manual",
         },
       },
@@ -125,7 +125,7 @@ export const words: HelpWords = {
       sections: {
         files: {
           heading: "Your files",
-          text: "A file that you check is read in your browser, and is never sent. This site learns only which digital fingerprint or registration you ask about; the file cannot be rebuilt from that. A file is sent only when staff store it in the vault, where it is encrypted.",
+          text: "A file that you check is read in your browser, and is never sent. This site learns only which digital fingerprint or registration you ask about; the file cannot be rebuilt from that. A file is sent only when staff store it, where it is encrypted.",
         },
         public: {
           heading: "What is public",
@@ -148,7 +148,7 @@ export const words: HelpWords = {
             "That your passkey has asked for alerts by email, but not the address.",
             "Which passkeys you used here. Their secret part stays on your device.",
             "Other people’s cards, if you chose to keep them.",
-            "For staff: cookies for signing in, a signing key, and the list of files being sealed.",
+            "For staff: cookies for signing in, a signing key, and the list of files being certified.",
           ],
           text: "To remove all this, clear this site’s data in your browser. Staff then need to have a new key enrolled.",
         },

@@ -1,11 +1,11 @@
 /** English words of the page `notarize`. */
 import { words as share } from "./share.ts";
 export const words = {
-  title: "Seal a file",
+  title: "Certify a file",
   intro:
-    "Sign files and register them, so that anybody can check them later. The files stay on this device, unless you also store them in the vault.",
+    "Sign files and register them, so that anybody can check them later. The files stay on this device, unless you also store them.",
   loading: "One moment…",
-  signIn: "Sealing is for the agency’s staff. Checking a file needs no account.",
+  signIn: "Certifying is for the agency’s staff. Checking a file needs no account.",
   storageUnavailable:
     "This browser does not let this page store data, so it cannot keep your key. Leave private browsing, or use another browser.",
   enrolment: {
@@ -43,20 +43,20 @@ export const words = {
     choose: "choose from this device",
     hint: "Any kind and size. The files themselves are not sent.",
     vault: {
-      alsoStore: "Also store the files in the vault",
-      hint: "Then they are sent to the vault, which encrypts them and records every use.",
+      alsoStore: "Also store the files",
+      hint: "Then they are sent to Stored files, where they are encrypted and every use is recorded.",
       recordClass: "Record class",
-      dropHint: "Any kind and size. The files are sent to the vault.",
-      sending: "Being stored in the vault",
-      stored: "In the vault",
-      refused: "The vault refused it.",
-      progress: (done: number, all: number): string => `${done} of ${all} in the vault`,
+      dropHint: "Any kind and size. The files are sent to Stored files.",
+      sending: "Being stored",
+      stored: "Stored",
+      refused: "It could not be stored.",
+      progress: (done: number, all: number): string => `${done} of ${all} stored`,
       signedOut:
-        "You are no longer signed in. Sign in again in another tab and return to this one: the upload to the vault continues automatically.",
+        "You are no longer signed in. Sign in again in another tab and return to this one: the upload continues automatically.",
       pausedStates: {
-        "no file": "Not in the vault yet: drop the file again, and the upload continues where it stopped.",
-        away: "The vault cannot be reached. The upload continues as soon as it answers.",
-        "signed out": "Not in the vault yet: you are no longer signed in.",
+        "no file": "Not stored yet: drop the file again, and the upload continues where it stopped.",
+        away: "The file cannot be stored right now. The upload continues as soon as the system answers.",
+        "signed out": "Not stored yet: you are no longer signed in.",
       },
     },
     blockers: {
@@ -84,7 +84,7 @@ export const words = {
     junkSkipped: (names: readonly string[]): string =>
       `Temporary files of the system or an office program were skipped: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     proofsSkipped: (count: number): string =>
-      `${count === 1 ? "One proof file was" : `${count} proof files were`} skipped: proofs are not sealed.`,
+      `${count === 1 ? "One proof file was" : `${count} proof files were`} skipped: proofs are not certified.`,
     alreadyListed: (names: readonly string[]): string =>
       `${names.length === 1 ? "One file was" : `${names.length} files were`} already in the list, with the same content: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     progress: (done: number, all: number): string => `${done} of ${all} registered`,
@@ -121,9 +121,10 @@ export const words = {
     entry: (index: number): string => `Registration ${index}`,
     proof: "Proof",
     sealed: {
-      saveOne: "Sealed PDF",
-      saveAll: "Download all sealed PDFs (ZIP)",
-      refused: (name: string, why: string): string => `${name} was not sealed: ${why} Keep its proof file with it.`,
+      saveOne: "PDF with proof",
+      saveAll: "Download all PDFs with proof (ZIP)",
+      refused: (name: string, why: string): string =>
+        `The proof could not be put into ${name}: ${why} Keep its proof file with it.`,
       reasons: {
         not_pdf: "it is not a PDF.",
         too_large: "it is larger than 500 MB.",

@@ -17,7 +17,7 @@ export const words = {
   name: "Name",
   nameHint: "As colleagues know them.",
   roles: "Roles",
-  rolesHint: "Somebody who only seals files, or only approves, such as a judge, needs none.",
+  rolesHint: "Somebody who only certifies files, or only approves, such as a judge, needs none.",
   caseNumber: "Only one case: its number",
   caseHint: "They see that case’s exhibits, and no others. Repeat this for more cases.",
   caseWrong: "Enter the case number, with at most 60 characters.",
@@ -67,7 +67,7 @@ export const words = {
     text: "Their sessions, roles, signing keys and unused invitations end at once, and their removal from each office is proposed.",
     keys: "These keys are withdrawn; what they signed before stays valid:",
     issuers:
-      "A key that neither bears their name nor was asked for on their “Seal a file” page stays in force. If they have one, withdraw it under Signers.",
+      "A key that neither bears their name nor was asked for on their “Certify a file” page stays in force. If they have one, withdraw it under Signers.",
   },
   givenOut: {
     choose: "This person gave these out. Check those that should end:",

@@ -118,7 +118,7 @@ export const words = {
   headings: {
     record: "What one record is called",
     extract: "Title of an extract",
-    holders: "Above the holders",
+    holders: "Above the owners",
     entries: "Above the entries",
     parcels: "Above the parcels",
     fields: "Above the fields",

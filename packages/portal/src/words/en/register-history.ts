@@ -1,19 +1,19 @@
 /** English words for a register's history: what a step changed, the filters of a search, and the day book. */
 export const history = {
   change: {
-    share: (share: string): string => (share === "1/1" ? "The whole" : `A share of ${share}`),
+    share: (share: string): string => (share === "1/1" ? "Full ownership" : `A share of ${share}`),
     from: (name: string): string => `from ${name}`,
     to: (name: string): string => `to ${name}`,
     for: (name: string): string => `for ${name}`,
-    moved: "changed hands",
-    entered: "was entered for its holder",
+    moved: "was transferred",
+    entered: "was recorded for its owner",
     ended: "ended",
     rekey: (name: string | undefined): string => `${name ?? "A party"} got a passkey`,
   },
   filter: {
     heading: "Narrow the search",
     role: "Role of the name",
-    holder: "Holder",
+    holder: "Owner",
     kind: "Kind",
     any: "Any",
     from: "First day",

@@ -29,7 +29,7 @@ export const words = {
   naming: naming as typeof naming,
   drop: "Drop the proof of identity here or",
   pick: "choose it",
-  dropHint: "It is stored in the vault, with the first application.",
+  dropHint: "It is kept in Stored files, with the first application.",
   noRecordChosen: "Choose at least one record.",
   noDocument: "The proof of identity is missing.",
   submit: "Apply and approve with your passkey",

@@ -17,11 +17,11 @@ export const terms = {
   },
   /** Describes a party whose name the reader may not see, by their role in the step. */
   partyRoles: {
-    owner: "Current holder",
+    owner: "Current owner",
     lender: "Current lender",
     entitled: "Entitled person",
-    formerOwner: "Former holder",
-    newOwner: "New holder",
+    formerOwner: "Former owner",
+    newOwner: "New owner",
     newLender: "New lender",
     newKey: "New passkey",
     applicant: "Applicant",
@@ -37,7 +37,7 @@ export const terms = {
     after: "Afterwards",
     endsBadge: "ends",
     newBadge: "new",
-    share: (share: string): string => (share === "1/1" ? "The whole" : `${share} of the whole`),
+    share: (share: string): string => (share === "1/1" ? "Full ownership" : `A share of ${share}`),
     from: "from",
     to: "to",
     rightsOf: "The rights of",

@@ -25,7 +25,7 @@ export const words = {
   older: "Earlier ones",
   unlisted: {
     heading: "Not listed yet",
-    text: "No officer or holder has signed these. Each is deleted after a day unless one does.",
+    text: "No officer, owner or lender has signed these. Each is deleted after a day unless one does.",
   },
   columns: { application: "Application", record: "Record", received: "Received", next: "What it waits for" },
   record: (number: string): string => `Record ${number}`,
@@ -51,7 +51,7 @@ export const words = {
       page: "Address where passkeys approve",
       ledger: "Ledger that decides as well",
       states: "States of a record",
-      held: "States with holders",
+      held: "States with owners",
       revoked: "States that read “revoked”",
       days: "Days to collect approvals",
       holidays: "Holidays",

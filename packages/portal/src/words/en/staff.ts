@@ -12,7 +12,7 @@ export const words = {
   recovery: recoveryKeys as typeof recoveryKeys,
   welcome: (name: string): string => `Welcome, ${name}`,
   review: "Review applications",
-  addFiles: "Add evidence",
+  addFiles: "Store files",
   openCase: "Open a case",
   people: "Manage people and roles",
   audit: "Run an audit",
@@ -41,11 +41,11 @@ export const words = {
   age: "Waiting",
   hasOlder: "Older applications are not listed here. Open each register’s own queue below.",
   byRegister: "Start an application, or see one register’s queue",
-  sealWithKey: "Seal a file with a key that is enrolled on this device",
+  sealWithKey: "Certify a file with a key that is enrolled on this device",
   approvals: "Applications that await your approval",
   offices: (register: string, offices: string): string => `${register}: you approve as ${offices}.`,
   noRole:
-    "To seal files you need no role, only an enrolled key: that page helps you ask for it. For other work, an administrator can give you a role.",
+    "To certify files you need no role, only an enrolled key: that page helps you ask for it. For other work, an administrator can give you a role.",
   awaitingApproval: (register: string): string => `${register}: changes that await your approval`,
   pending: {
     intro: "Those in office approve them with their passkeys. They need not sign in.",

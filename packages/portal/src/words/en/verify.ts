@@ -127,7 +127,8 @@ export const words = {
     endedTitle: "Not found, and it seems to be a copy of a record that is no longer in force",
     entry: (index: number): string => `Registration ${index}`,
     unknown: "Nothing is known here about that record. The file names this address for it:",
-    advice: "Nothing shows that this copy is true. Ask its sender or the agency for the sealed file, as it was issued.",
+    advice:
+      "Nothing shows that this copy is true. Ask its sender or the agency for the certified file, as it was issued.",
   },
   attachments: {
     heading: "Files inside this file",
@@ -137,10 +138,10 @@ export const words = {
   },
   proofInside: "inside the file",
   seals: {
-    decides: "This PDF contains a sealed document, and this verdict is about that document.",
-    decidesCopy: "This PDF is a copy of a sealed document, and this verdict is about that document.",
-    damaged: "This PDF contains an earlier seal that is damaged or forged. Do not rely on what that seal claims.",
-    madeFrom: "This PDF was made from an earlier sealed document, whose signer does not vouch for what was added.",
+    decides: "This PDF contains a certified document, and this verdict is about that document.",
+    decidesCopy: "This PDF is a copy of a certified document, and this verdict is about that document.",
+    damaged: "This PDF contains an earlier proof that is damaged or forged. Do not rely on what that proof claims.",
+    madeFrom: "This PDF was made from an earlier certified document, whose signer does not vouch for what was added.",
   },
   cutShort: {
     title: "This file was cut short",
@@ -196,11 +197,12 @@ export const words = {
       "This server says that the signer is no longer accepted, but does not prove that this applies to the record. Ask the agency itself.",
   },
   unchecked: {
-    content: "The file itself was not read, so a seal in it was not checked.",
+    content: "The file itself was not read, so a proof inside it was not checked.",
     registers: "The registers could not be asked whether they have recorded this file.",
     closed_records:
       "Records that are closed to the public, in whole or in part, are not shown. If it was recorded, ask the office.",
-    source: "This is a copy of a sealed document. Whether that was revoked could not be asked: ask whoever issued it.",
+    source:
+      "This is a copy of a certified document. Whether that was revoked could not be asked: ask whoever issued it.",
   },
   lesserClaims: {
     quoted: (name: string): string => `“${name}”`,

@@ -40,7 +40,7 @@ export const en: CertificateMessages = {
   },
   sourceWithdrawn: {
     heading: "Its original is no longer in force",
-    text: "This is a copy of a sealed document that was revoked or replaced, or whose signer is no longer accepted. The QR code shows which.",
+    text: "This is a copy of a certified document that was revoked or replaced, or whose signer is no longer accepted. The QR code shows which.",
   },
   issuerRevoked: {
     heading: "Signer no longer accepted",

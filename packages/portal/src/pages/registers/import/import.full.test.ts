@@ -34,7 +34,7 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await page.getByRole("group", { name: couple }).getByText("Row 2").waitFor();
   await look(page, "register-import-questions");
   assert.doesNotMatch((await page.locator("main").textContent()) ?? "", /[[{]|":/, "the page shows no JSON");
-  await answer(couple, "2 holders: MILLER JOHN A + MILLER MARY B");
+  await answer(couple, "2 owners: MILLER JOHN A + MILLER MARY B");
   await page.getByText("MILLER MARY B, 1/2, jointly").waitFor();
   await page.getByLabel(words.otherNames.label).fill("Al Ash; Bo Ash");
   await answer(words.questionTexts.names("ASH AL ET UX"), words.otherNames.submit);
