@@ -177,3 +177,28 @@ test("a stopped notary's values are inherited even if its row is deleted, or aft
   await pass(2);
   assert.deepEqual(taken, ["first", "second"]);
 });
+
+test("a lease lasts while the heartbeats go on, lapses before the others take over, and never revives", async (t) => {
+  const { cutOff, start, pass } = setScene(t);
+  const first = await start(leaderDuty);
+  await start(leaderDuty);
+  const lease = first.currentLease();
+  await pass(60);
+  lease.check();
+
+  cutOff.add(first);
+  assert.equal(await pass(5), "A A A A -");
+  assert.equal(lease.signal.aborted, true);
+  assert.throws(first.currentLease().check, { code: "UNAVAILABLE_STORAGE" });
+
+  cutOff.clear();
+  await pass(1);
+  first.currentLease().check();
+  assert.throws(lease.check, /another may have taken over/);
+});
+
+test("a notary that wakes finds its lease lapsed before any timer has fired", async (t) => {
+  const lease = (await setScene(t).start()).currentLease();
+  t.mock.method(performance, "now", () => Date.now() + 6000);
+  assert.throws(lease.check, /another may have taken over/);
+});

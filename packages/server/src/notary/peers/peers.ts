@@ -11,6 +11,7 @@ import { runEvery, type Schedule } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
+import { createLeases, type Lease } from "./lease.ts";
 import type { SealedRows } from "./sealed-rows.ts";
 import { watchVacancy } from "./vacancy.ts";
 
@@ -32,6 +33,8 @@ export interface Peers {
    * has been a leader for equally long.
    */
   isLeaderless(): boolean;
+  /** For work that this notary has announced to the others: it lapses before they count this notary as ended. */
+  currentLease(): Lease;
   /** The notary that leads, and the number of running notaries including this one. */
   status(): PeersStatus;
   /** Publishes a value to the other notaries with each beat. It must be small. */
@@ -129,6 +132,7 @@ export function createPeers({ heartbeatRows, notes, canTakeDuties, times = defau
   /** When each ended notary's values were taken over, in milliseconds of Unix time. */
   const takenOverAt = new Map<string, number>();
   const lock = createLock();
+  const leases = createLeases();
   let storedBeats: Map<string, Heartbeat | undefined> | undefined;
   let ownBeat: Peer | undefined;
   let hasLeft = false;
@@ -173,6 +177,7 @@ export function createPeers({ heartbeatRows, notes, canTakeDuties, times = defau
     };
     await heartbeatRows.write(id, beat);
     ownBeat = { ...beat, id, seenAt };
+    if (!hasLeft) leases.extendTo(seenAt + times.leaseMs - times.beatIntervalMs);
   }
 
   const sendHeartbeat = (): Promise<void> =>
@@ -229,6 +234,7 @@ export function createPeers({ heartbeatRows, notes, canTakeDuties, times = defau
     offerDuty: (duty) => void offeredDuties.add(duty),
     hasDuty: (duty) => !hasLeft && (isActingLeader() ? offeredDuties.has(duty) : holderOf(duty)?.id === id),
     isLeaderless: () => vacancy.isLong,
+    currentLease: leases.current,
     status() {
       const leader = isActingLeader() ? undefined : holderOf(leaderDuty);
       return {
@@ -246,6 +252,7 @@ export function createPeers({ heartbeatRows, notes, canTakeDuties, times = defau
     async leave() {
       if (hasLeft) return;
       hasLeft = true;
+      leases.extendTo(0);
       void heartbeatTask.stop();
       void vacancy.stop();
       const finalWrite = Promise.all(tasks.map((task) => task.stop())).then(() =>
