@@ -11,7 +11,7 @@ export { openNotary as createNotary } from "./app/upgrade/open-notary.ts";
 export { startWitness } from "./app/upgrade/start-witness.ts";
 export type { VaultAuditSummary } from "./features/vault/audit/audit-vault.ts";
 export type { AuditSummary } from "./log/audit/audit-log.ts";
-export type { Finding, Finding as VaultFinding } from "./log/audit/finding.ts";
+export type { AuditFinding, AuditFinding as Finding, AuditFinding as VaultFinding } from "./log/audit/finding.ts";
 export { cordaLedger } from "./notary/anchoring/corda.ts";
 export {
   type EvmLedgerSettings,

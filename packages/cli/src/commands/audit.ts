@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
 import { formatIsoTime } from "@attestry/core/internal/report";
-import type { DataAuditSummary, Finding } from "@attestry/server";
+import type { AuditFinding, DataAuditSummary } from "@attestry/server";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
@@ -124,7 +124,7 @@ function explainMissingLog(error: unknown, data: string): unknown {
 }
 
 interface AuditReporter {
-  add(finding: Finding): void;
+  add(finding: AuditFinding): void;
   end(summary: DataAuditSummary, findingCount: number): void;
 }
 

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
-import type { AuditDataOptions, Finding } from "@attestry/server";
+import type { AuditDataOptions, AuditFinding } from "@attestry/server";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
 import { settingGroups } from "@attestry/server/internal/settings";
 import { Command, Option } from "commander";
@@ -246,7 +246,7 @@ function parseWitnessUrl(text: string): string {
  */
 async function auditCopy(options: AuditDataOptions, { erased }: RestoreResult, output: Output): Promise<number> {
   const { auditData } = await import("@attestry/server");
-  const isExpected = ({ problem, at: location }: Finding): boolean =>
+  const isExpected = ({ problem, at: location }: AuditFinding): boolean =>
     problem === "missing" &&
     erased.some((erasure) =>
       "object" in erasure

@@ -3,7 +3,7 @@
  * one's `previousSize` adjusted, which gives the deleted head's entries a later time. Nobody without the log's keys can
  * add a head, so counting the heads reveals the deletion.
  */
-import type { Finding } from "./audit/finding.ts";
+import type { AuditFinding } from "./audit/finding.ts";
 import { scanPages } from "./audit/scan-store.ts";
 import type { LogStore } from "./store/log-store.ts";
 
@@ -21,7 +21,11 @@ export function joinRuns(earlier: HeadRange | undefined, later: HeadRange | unde
 }
 
 /** Reports the runs that lack heads. The log's own audit must have passed. */
-export async function checkHeadRanges(store: LogStore, runs: readonly HeadRange[], findings: Finding[]): Promise<void> {
+export async function checkHeadRanges(
+  store: LogStore,
+  runs: readonly HeadRange[],
+  findings: AuditFinding[],
+): Promise<void> {
   const counts = await countHeads(
     store,
     runs.flatMap(({ from, size }) => [from, size]),
@@ -48,7 +52,7 @@ export async function checkHeadRanges(store: LogStore, runs: readonly HeadRange[
 async function countHeads(
   store: LogStore,
   sizes: readonly number[],
-  findings: Finding[],
+  findings: AuditFinding[],
 ): Promise<Map<number, number>> {
   const remainingSizes = [...new Set(sizes)].sort((a, b) => b - a);
   const counts = new Map<number, number>();

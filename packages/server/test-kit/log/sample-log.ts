@@ -8,7 +8,7 @@ import { AttestryError, concatBytes, decodeUtf8, encodeHex, encodeUtf8, leafHash
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import type { AuditOptions } from "../../src/log/audit/audit-context.ts";
 import { type AuditSummary, auditLog } from "../../src/log/audit/audit-log.ts";
-import type { Finding } from "../../src/log/audit/finding.ts";
+import type { AuditFinding } from "../../src/log/audit/finding.ts";
 import { createSequencer, type Sequencer, type SequencerOptions } from "../../src/log/sequencer.ts";
 import type { AdmittedEntry, CurrentHead, Head, LogStore, SignedHead } from "../../src/log/store/log-store.ts";
 
@@ -89,9 +89,9 @@ export function openSequencer(store: LogStore, options: Partial<SequencerOptions
 export async function collectAudit(
   store: LogStore,
   options: Partial<AuditOptions> = {},
-): Promise<{ findings: Finding[]; summary: AuditSummary }> {
+): Promise<{ findings: AuditFinding[]; summary: AuditSummary }> {
   const audit = auditLog({ store, deriveEntry, checkHead, checkNote, ...options });
-  const findings: Finding[] = [];
+  const findings: AuditFinding[] = [];
   for (;;) {
     const step = await audit.next();
     if (step.done === true) return { findings, summary: step.value };

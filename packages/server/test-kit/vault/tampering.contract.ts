@@ -16,7 +16,7 @@ import type {
 import { segmentStart, segmentsOfRange } from "../../src/features/vault/format/segment-geometry.ts";
 import { createSegmentStream } from "../../src/features/vault/format/segment-stream.ts";
 import type { VaultObject } from "../../src/features/vault/vault.ts";
-import type { Finding } from "../../src/log/audit/finding.ts";
+import type { AuditFinding } from "../../src/log/audit/finding.ts";
 import { access, openTestVault, sampleContent, type TestVault, type VaultLocation } from "./sample-vault.ts";
 
 export interface TamperFixture extends VaultLocation {
@@ -101,7 +101,7 @@ async function findings({ vault, deed, film, gone }: Scene): Promise<string[]> {
   return found.map((finding) => lineOf(finding, names)).sort();
 }
 
-function lineOf({ record, problem, at, found = "" }: Finding, names: ReadonlyMap<string, string>): string {
+function lineOf({ record, problem, at, found = "" }: AuditFinding, names: ReadonlyMap<string, string>): string {
   const name = at["subject"] ?? names.get(String(at["object"])) ?? "?";
   const [id = "", index] = problem === "moved" && record === "segment" ? found.split(" ") : [];
   const origin = index === undefined ? "" : ` is ${names.get(id)} ${index}`;

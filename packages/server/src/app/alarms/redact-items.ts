@@ -2,7 +2,7 @@
  * Administrators and the people on duty may not read registers. So alarms and audit reports tell them that a non-public
  * register is damaged, but not which of its items.
  */
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 import type { Mismatch } from "../../log/map/mismatches.ts";
 import type { AuditReport } from "../audit/audit-report.ts";
 
@@ -19,7 +19,7 @@ export function redactReport(report: AuditReport, isVisible: IsRegisterVisible):
   return { ...report, named: report.named.map((finding) => redactFinding(finding, isVisible)) };
 }
 
-function redactFinding(finding: Finding, isVisible: IsRegisterVisible): Finding {
+function redactFinding(finding: AuditFinding, isVisible: IsRegisterVisible): AuditFinding {
   const { record, problem, at } = finding;
   if (!["step", "record", "casework"].includes(record) || isVisible(String(at["register"] ?? ""))) return finding;
   const message = "Stored data of a register differs from the log. An auditor, or attestry audit, can see which.";

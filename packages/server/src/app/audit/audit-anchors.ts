@@ -1,6 +1,6 @@
 /** Audits and repairs the stored anchors (`notary/anchoring/anchor-collection.ts`), in the data folder's file while that still exists. */
 import { hasCode } from "@attestry/core/internal/fallback";
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 import { loadNotaryEvents } from "../../log/audit/load-notary-events.ts";
 import { reasonOf } from "../../log/audit/scan-store.ts";
 import { openLogKeys, readLogPublicKeys } from "../../log/head-signer.ts";
@@ -38,7 +38,7 @@ export async function* auditAnchors(
   storage: Storage,
   log: LogStore,
   notaryState: NotaryState,
-): AsyncGenerator<Finding, AnchorCounts> {
+): AsyncGenerator<AuditFinding, AnchorCounts> {
   await using resources = new AsyncDisposableStack();
   const sources = { ...(await createSources(resources, storage, log, true)), notaryState };
   const { isShared } = currentStorage(storage, anchorsSchema);

@@ -15,7 +15,7 @@ import { auditPredecessors } from "../../log/audit/audit-predecessors.ts";
 import { createAuthorityAudit } from "../../log/audit/authority-audit.ts";
 import { type AuditBookmarks, runBookmarked } from "../../log/audit/bookmarks.ts";
 import { checkDatabaseFiles } from "../../log/audit/check-database-files.ts";
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 import { loadNotaryEvents } from "../../log/audit/load-notary-events.ts";
 import { createNoteChecker } from "../../log/audit/note-checker.ts";
 import { isClockCorrection } from "../../log/clock-correction.ts";
@@ -87,7 +87,7 @@ export interface DataAuditSummary extends AuditSummary {
  * @throws NOT_FOUND when a log or one of its keys is missing, FATAL_CORRUPT when not even the newest head can be read,
  *   FATAL_VERSION
  */
-export async function* auditData(options: AuditDataOptions): AsyncGenerator<Finding, DataAuditSummary> {
+export async function* auditData(options: AuditDataOptions): AsyncGenerator<AuditFinding, DataAuditSummary> {
   const folder = dataFolder(options.data);
   if (isWitnessFolder(folder)) {
     const { auditWitness } = await import("../../notary/witness/audit/audit-witness.ts");
@@ -123,11 +123,11 @@ async function* auditAll(
   storage: Storage,
   store: LogStore,
   options: AuditDataOptions,
-): AsyncGenerator<Finding, Omit<DataAuditSummary, "findings">> {
+): AsyncGenerator<AuditFinding, Omit<DataAuditSummary, "findings">> {
   const { database, passphrase, bookmarks } = options;
   function runPart<Result>(
     part: AuditPart,
-    startPart: () => AsyncGenerator<Finding, Result>,
+    startPart: () => AsyncGenerator<AuditFinding, Result>,
   ): ReturnType<typeof startPart> {
     options.onPart?.(part);
     return runBookmarked(bookmarks, part, startPart);
@@ -219,7 +219,7 @@ async function* auditEntries(
   store: LogStore,
   verifier: HeadVerifier,
   { witnessKeys = [], onProgress }: AuditDataOptions,
-): AsyncGenerator<Finding, AuditedEntries> {
+): AsyncGenerator<AuditFinding, AuditedEntries> {
   yield* auditKeyChanges(store, verifier.keyChanges);
   const noteChecker = createNoteChecker(verifier, witnessKeys.map(parseVerifierKey));
   const certificates = new Set<string>();
@@ -257,8 +257,8 @@ async function* auditSideData(
     certificates: chainlessCertificateHashes,
     isLogIntact,
   }: { readonly certificates: ReadonlySet<string>; readonly isLogIntact: boolean },
-): AsyncGenerator<Finding, { readonly unknown: readonly string[]; readonly limits: readonly string[] }> {
-  const findings: Finding[] = [];
+): AsyncGenerator<AuditFinding, { readonly unknown: readonly string[]; readonly limits: readonly string[] }> {
+  const findings: AuditFinding[] = [];
   const { folder } = storage;
   const { keys } = notaryState;
   // The mark and the actions are read first: a running notary can only add to what they list.

@@ -1,6 +1,6 @@
 /** Runs the parts of an audit, so that damage that stops one part does not hide what the others find. */
 import { isAttestryError } from "@attestry/core";
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan-store.ts";
 
 export interface AuditPartInfo {
@@ -17,9 +17,9 @@ export interface AuditPartInfo {
  */
 export async function* auditPart<Result>(
   { name, files }: AuditPartInfo,
-  damagedFiles: readonly Finding[],
-  partAudit: AsyncGenerator<Finding, Result>,
-): AsyncGenerator<Finding, Result | undefined> {
+  damagedFiles: readonly AuditFinding[],
+  partAudit: AsyncGenerator<AuditFinding, Result>,
+): AsyncGenerator<AuditFinding, Result | undefined> {
   try {
     return yield* partAudit;
   } catch (error) {

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { type TSchema, Type } from "typebox";
 import { Check } from "typebox/schema";
 import type { VaultAuditSummary } from "../../features/vault/audit/audit-vault.ts";
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 import { defineResource } from "../../platform/http/resource.ts";
 
 /** The parts of an audit, in their order. */
@@ -32,7 +32,7 @@ export interface AuditReport {
   /** Number of inconsistencies. */
   readonly findings: number;
   /** The first findings, at most 1,000. `attestry audit` prints all of them. */
-  readonly named: readonly Finding[];
+  readonly named: readonly AuditFinding[];
   /** What the audit did not or cannot check, as sentences. */
   readonly limits: readonly string[];
   /**

@@ -6,7 +6,7 @@ import { accessSchema } from "../../access/access-schema.ts";
 import { actionContentType, actionSubject, type RecordedAction } from "../../access/action-event.ts";
 import { type AccessSources, readRecordedActions, withHistory } from "../../access/collections/recorded-actions.ts";
 import { readVaultConfig } from "../../features/vault/vault-config.ts";
-import { type Finding, formatNameList } from "../../log/audit/finding.ts";
+import { type AuditFinding, formatNameList } from "../../log/audit/finding.ts";
 import { lacksIssuers } from "../../log/issuers/sql-issuer-store.ts";
 import { auditCollections } from "../../log/state/audit-collections.ts";
 import { createTablesOpener } from "../../log/state/stored-rows.ts";
@@ -22,7 +22,7 @@ export interface SettingsAuditOptions
 }
 
 export interface SettingsAudit {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly AuditFinding[];
   /** Sentences that describe stored data which could not be checked, because there is nothing to compare it with. */
   readonly uncheckable: readonly string[];
   /** The valid administrative actions, oldest first. */
@@ -66,8 +66,8 @@ async function compareWithActions(options: SettingsAuditOptions, count: number):
     hasValidSeal: createSealCheck(notaryState.keys),
     mayBeUnrecorded,
   });
-  const findings: Finding[] = [];
-  const reportMissing = (problem: string, extraFields?: Partial<Finding>): void => {
+  const findings: AuditFinding[] = [];
+  const reportMissing = (problem: string, extraFields?: Partial<AuditFinding>): void => {
     const message = `${problem} Run attestry repair --from BACKUP.`;
     findings.push({ record: "storage", problem: "missing", at: {}, ...extraFields, message });
   };

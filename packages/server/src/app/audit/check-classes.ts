@@ -2,7 +2,7 @@
 
 import type { ExpectedClass } from "../../access/state/expected-settings.ts";
 import { defaultRecordClasses, type RecordClasses, type Retention } from "../../features/vault/retention.ts";
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 
 /**
  * Adds inconsistencies to `findings`, and returns the classes that the operator wrote into the file, which no action
@@ -11,7 +11,7 @@ import type { Finding } from "../../log/audit/finding.ts";
 export function checkClasses(
   storedClasses: RecordClasses,
   expectedClasses: ReadonlyMap<string, ExpectedClass>,
-  findings: Finding[],
+  findings: AuditFinding[],
 ): string[] {
   for (const [name, { retention, setAtEntry }] of expectedClasses) {
     const storedRetention = storedClasses.get(name);

@@ -9,7 +9,7 @@ import type { PublicKey } from "@attestry/core";
 import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import type { RecordedAction } from "../../access/action-event.ts";
 import { type MarkerCounts, type NotaryMarker, readNotaryMarker } from "../../access/notary-marker.ts";
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan-store.ts";
 import { checkHeadRanges } from "../../log/head-run.ts";
 import { highWaterPath } from "../../log/store/high-water.ts";
@@ -22,7 +22,7 @@ import type { AnchorCounts } from "./audit-anchors.ts";
 export async function readMarkerFile(
   { mark }: DataFolder,
   keys: readonly PublicKey[],
-  findings: Finding[],
+  findings: AuditFinding[],
 ): Promise<NotaryMarker | undefined> {
   try {
     return await readNotaryMarker({ path: mark, keys, readLegacy: readLegacyNotaryMarker });
@@ -49,7 +49,7 @@ export interface CountsAuditOptions {
 }
 
 /** Adds what is missing to `findings`, and returns a sentence for each thing that cannot be checked. */
-export async function checkCounts(options: CountsAuditOptions, findings: Finding[]): Promise<string[]> {
+export async function checkCounts(options: CountsAuditOptions, findings: AuditFinding[]): Promise<string[]> {
   const { folder, log, marker, actions, anchorCounts } = options;
   const uncheckable: string[] = [];
   const actionCounts = actions.flatMap(({ markerCounts, entryIndex }) =>
@@ -80,7 +80,7 @@ export async function checkCounts(options: CountsAuditOptions, findings: Finding
 function checkAnchors(
   anchorCounts: ReadonlyMap<string, number>,
   recordedCounts: readonly MarkerCounts[],
-  findings: Finding[],
+  findings: AuditFinding[],
 ): void {
   const maxCounts = new Map<string, number>();
   for (const [name, count] of recordedCounts.flatMap((counts) => [...counts.anchors]))
@@ -104,7 +104,7 @@ function checkAnchors(
 async function checkCosigned(
   log: CountsAuditOptions["log"],
   recordedCounts: readonly MarkerCounts[],
-  findings: Finding[],
+  findings: AuditFinding[],
 ): Promise<void> {
   const size = Math.max(0, ...recordedCounts.map(({ cosignedSize }) => cosignedSize));
   const storedSize = (await log.readLatestCosigned().catch(() => undefined))?.size ?? 0; // harmless: reported
@@ -122,7 +122,7 @@ async function checkCosigned(
   });
 }
 
-async function checkLogMarker({ folder, log }: CountsAuditOptions, findings: Finding[]): Promise<void> {
+async function checkLogMarker({ folder, log }: CountsAuditOptions, findings: AuditFinding[]): Promise<void> {
   const size = (await log.readHead())?.size ?? 0;
   if (size === 0 || existsSync(highWaterPath(folder.folder))) return;
   const message =

@@ -4,7 +4,7 @@
  * notary.
  */
 import { encodeHex, errorCatalogue, isAttestryError } from "@attestry/core";
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 import { type AuditDataOptions, auditData, type DataAuditSummary } from "./audit-data.ts";
 import { type AuditPart, type AuditReport, type AuditScope, maxListedFindings } from "./audit-report.ts";
 
@@ -28,7 +28,7 @@ export interface AuditProgress {
 
 export type AuditMessage =
   | { readonly progress: AuditProgress; readonly bookmarks: ReadonlyMap<string, unknown> }
-  | { readonly finding: Finding }
+  | { readonly finding: AuditFinding }
   | { readonly ended: Pick<AuditReport, "scope" | "limits" | "unknown" | "findings"> }
   | { readonly problem: NonNullable<AuditReport["problem"]> };
 

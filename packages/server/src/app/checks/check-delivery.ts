@@ -4,13 +4,13 @@ import { channelsOf } from "../../access/notices/notice-channels.ts";
 import type { NoticeChannel, NoticeConfig } from "../../access/notices/notice-config.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { daySeconds } from "./expiry.ts";
-import type { Finding } from "./finding.ts";
+import type { CheckResult } from "./finding.ts";
 
 /** The notary tries its mail server every hour. A webhook cannot be tried without a message. */
 const maxSilenceSeconds: Readonly<Record<NoticeChannel, number>> = { mail: 2 * daySeconds, webhook: 90 * daySeconds };
 
 /** @param now seconds of Unix time */
-export function checkDelivery(config: NoticeConfig, record: DeliveryRecord, now: number): Finding {
+export function checkDelivery(config: NoticeConfig, record: DeliveryRecord, now: number): CheckResult {
   const names = channelsOf(config);
   if (names.length === 0) return { code: "notices-missing" };
   const [failure] = names.flatMap((channel) => record[channel]?.failure ?? []);

@@ -2,7 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { findNameProblem, type Tls } from "../../platform/http/tls.ts";
 import { checkTlsExpiry } from "./expiry.ts";
-import type { CheckItem, Finding, Findings } from "./finding.ts";
+import type { CheckItem, CheckResult, CheckResults } from "./finding.ts";
 import { probe } from "./probe.ts";
 
 export interface TlsSubject {
@@ -18,12 +18,12 @@ export interface TlsSubject {
 const probeTimeoutMs = 10_000;
 
 /** @param url where clients meet the certificate, if they do */
-function checkCertificate(certificate: X509Certificate, url: string | undefined, now: number): Finding {
+function checkCertificate(certificate: X509Certificate, url: string | undefined, now: number): CheckResult {
   const problem = url === undefined ? undefined : findNameProblem(certificate, url);
   return problem === undefined ? checkTlsExpiry(certificate, now) : { code: "tls-misnamed", problem };
 }
 
-export async function checkTls({ tls, publicUrl, proxyUrl, now }: TlsSubject): Promise<Findings> {
+export async function checkTls({ tls, publicUrl, proxyUrl, now }: TlsSubject): Promise<CheckResults> {
   const own = tls && checkCertificate(new X509Certificate(tls.cert), proxyUrl ? undefined : publicUrl, now);
   if (own !== undefined && own.code !== "tls-valid") return own;
   if (!proxyUrl?.startsWith("https:")) return own ?? [];

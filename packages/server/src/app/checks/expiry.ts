@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { parsePemCertificates } from "@attestry/core";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { ExpiringThing } from "./codes/expiry-codes.ts";
-import type { Finding } from "./finding.ts";
+import type { CheckResult } from "./finding.ts";
 
 export const daySeconds = 86_400;
 
@@ -15,14 +15,14 @@ export function checkExpiry(
   expiresAt: number,
   now: number,
   leadSeconds: number = warningSeconds,
-): Finding {
+): CheckResult {
   const deadline = toIsoTime(expiresAt);
   if (expiresAt <= now) return { code: `${thing}-expired`, deadline };
   return { code: expiresAt - now < leadSeconds ? `${thing}-expiring` : `${thing}-valid`, deadline };
 }
 
 /** Programs renew a certificate when a third of its life is left, so an earlier warning would be a false one. */
-export function checkTlsExpiry(certificate: X509Certificate, now: number): Finding {
+export function checkTlsExpiry(certificate: X509Certificate, now: number): CheckResult {
   const expiresAt = certificate.validToDate.getTime() / 1000;
   const lifeSeconds = expiresAt - certificate.validFromDate.getTime() / 1000;
   return checkExpiry("tls", expiresAt, now, Math.min(warningSeconds, lifeSeconds / 5));
@@ -42,7 +42,7 @@ export function checkLapse(
   { about, expiresAt }: { readonly about: string; readonly expiresAt: number },
   now: number,
   leadSeconds: number,
-): Finding[] {
+): CheckResult[] {
   if (expiresAt - now >= leadSeconds || now - expiresAt > 7 * daySeconds) return [];
   return [{ code: expiresAt > now ? `${thing}-expiring` : `${thing}-lapsed`, about, deadline: toIsoTime(expiresAt) }];
 }

@@ -1,13 +1,13 @@
 /** The check of the feeds from offices' own systems. */
 import { listConditions } from "../../features/feeds/describe-feed.ts";
 import type { Feeds } from "../../features/feeds/feeds.ts";
-import type { Checks, Finding } from "./finding.ts";
+import type { CheckResult, Checks } from "./finding.ts";
 
 export const feedChecks: Checks<Pick<Feeds, "list"> | undefined> = {
   feeds: async (feeds) =>
     ((await feeds?.list()) ?? []).flatMap((feed) =>
       listConditions(feed).map(
-        ({ condition, ...facts }): Finding => ({ code: `feed-${condition}`, about: feed.name, ...facts }),
+        ({ condition, ...facts }): CheckResult => ({ code: `feed-${condition}`, about: feed.name, ...facts }),
       ),
     ),
 };

@@ -1,6 +1,6 @@
 /** What a check finds, and how a group of checks is run. */
 import { withTimeout } from "../../platform/system/with-timeout.ts";
-import type { CheckResult, CodeDefinition, Facts } from "./codes/code-definition.ts";
+import type { CheckOutcome, CodeDefinition, Facts } from "./codes/code-definition.ts";
 import { type ExpiryCode, expiryCodes } from "./codes/expiry-codes.ts";
 import { type FeedCode, feedCodes } from "./codes/feed-codes.ts";
 import { type OfficeCode, officeCodes } from "./codes/office-codes.ts";
@@ -19,30 +19,36 @@ export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
   ...expiryCodes,
 };
 
-export interface Finding extends Facts {
+export interface CheckResult extends Facts {
   readonly code: FindingCode;
 }
 
 /** A finding with its check, and in English. */
-export interface CheckItem extends Finding {
+export interface CheckItem extends CheckResult {
   /** The check's stable name, for scripts. */
   readonly check: string;
-  readonly result: CheckResult;
+  readonly result: CheckOutcome;
   readonly message: string;
   /** The remedy. */
   readonly cure?: string;
 }
 
 /** An empty list means that there is nothing to check. */
-export type Findings = Finding | readonly Finding[];
+export type CheckResults = CheckResult | readonly CheckResult[];
 
 /** Checks by their names. */
-export type Checks<Subject> = Readonly<Record<string, (subject: Subject) => Findings | Promise<Findings>>>;
+export type Checks<Subject> = Readonly<Record<string, (subject: Subject) => CheckResults | Promise<CheckResults>>>;
 
-export function toCheckItem(check: string, finding: Finding): CheckItem {
+export function toCheckItem(check: string, finding: CheckResult): CheckItem {
   const { result, describe } = definitionByCode[finding.code];
   const [message, cure] = describe(finding);
-  return { check, result, message, ...(cure !== undefined && { cure }), ...finding };
+  return { check, result, message, ...(cure !== undefined && { cure }), ...toReleasedMembers(finding) };
+}
+
+/** Scripts read these facts as `count` and `names`, as the first releases printed them. */
+function toReleasedMembers({ freeMegabytes, ownerId, hasObjectLock, remedy, ...result }: CheckResult): CheckResult {
+  const count = freeMegabytes ?? ownerId ?? (hasObjectLock === undefined ? undefined : Number(hasObjectLock));
+  return { ...result, ...(count !== undefined && { count }), ...(remedy !== undefined && { names: [remedy] }) };
 }
 
 /** Longer than any request that a check makes. */
@@ -51,10 +57,10 @@ const checkTimeoutMs = 60_000;
 /** Runs the checks in order. One that throws or hangs is `not-checked`, and does not stop the others. */
 export async function runChecks<Subject>(checks: Checks<Subject>, subject: Subject): Promise<CheckItem[]> {
   const items: CheckItem[] = [];
-  const noAnswer = (): Finding => ({ code: "not-checked", problem: "There was no answer within a minute." });
+  const noAnswer = (): CheckResult => ({ code: "not-checked", problem: "There was no answer within a minute." });
   for (const [check, run] of Object.entries(checks)) {
     const findings = await withTimeout(checkTimeoutMs, (async () => run(subject))(), noAnswer).catch(
-      ({ message }: Error): Finding => ({ code: "not-checked", problem: message }),
+      ({ message }: Error): CheckResult => ({ code: "not-checked", problem: message }),
     );
     items.push(...[findings].flat().map((finding) => toCheckItem(check, finding)));
   }

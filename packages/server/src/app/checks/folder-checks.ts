@@ -22,7 +22,7 @@ import { type IncrementState, maxLagSeconds } from "../backup/increments/increme
 import type { StopHoldState } from "../backup/stop-hold.ts";
 import { checkDelivery } from "./check-delivery.ts";
 import { checkExpiry, daySeconds, earliestExpiryOf } from "./expiry.ts";
-import type { Checks, Finding } from "./finding.ts";
+import type { CheckResult, Checks } from "./finding.ts";
 
 export interface FolderSubject {
   readonly folder: DataFolder;
@@ -52,10 +52,10 @@ export const folderChecks: Checks<FolderSubject> = {
     const dataFiles = listPaths(folder).filter((path) => /\.(db(-wal|-shm)?|mark|log|time)$/.test(path));
     const foreignFiles = [...dataFiles, ...listPaths(keys)].filter((path) => (statOf(path)?.uid ?? owner) !== owner);
     const findings = [
-      ...exposures.flatMap((exposure): Finding[] =>
-        exposure.state === "open" ? [{ code: "permissions-open", about: exposure.path, names: [exposure.cure] }] : [],
+      ...exposures.flatMap((exposure): CheckResult[] =>
+        exposure.state === "open" ? [{ code: "permissions-open", about: exposure.path, remedy: exposure.cure }] : [],
       ),
-      ...foreignFiles.map((about): Finding => ({ code: "permissions-foreign", about, count: owner })),
+      ...foreignFiles.map((about): CheckResult => ({ code: "permissions-foreign", about, ownerId: owner })),
     ];
     if (findings.length > 0) return findings;
     const unknownExposure = exposures.find(({ state }) => state === "unknown");
@@ -77,7 +77,7 @@ export const folderChecks: Checks<FolderSubject> = {
   },
 
   leftovers({ folder: { folder, keys } }) {
-    const findings: Finding[] = [];
+    const findings: CheckResult[] = [];
     const problem = readRetirementReason(folder);
     if (problem !== undefined) findings.push({ code: "folder-retired", problem });
     const previousKeyPath = join(keys, "previous-log-es256.pem");
@@ -93,7 +93,7 @@ export const folderChecks: Checks<FolderSubject> = {
       await readSignInConfig(portal);
       await readNoticeConfig(notices);
       if (sealProblem === undefined) return { code: "settings-valid" };
-      return { code: "settings-seal", problem: sealProblem[0], names: [sealProblem[1]] };
+      return { code: "settings-seal", problem: sealProblem[0], remedy: sealProblem[1] };
     } catch (error) {
       return { code: "settings-invalid", problem: (error as Error).message };
     }
@@ -159,7 +159,7 @@ export const folderChecks: Checks<FolderSubject> = {
     checkDelivery(await readNoticeConfig(folder.notices), running?.deliveryRecord ?? readDeliveryRecord(folder), now),
 
   async secrets({ folder: { notices, portal }, now }) {
-    const checkSecret = (about: string, setting: string, expiresAt: number | undefined): Finding =>
+    const checkSecret = (about: string, setting: string, expiresAt: number | undefined): CheckResult =>
       expiresAt === undefined
         ? { code: "secret-undated", about, names: [setting] }
         : { ...checkExpiry("secret", expiresAt, now), about };
@@ -184,9 +184,8 @@ export const folderChecks: Checks<FolderSubject> = {
   },
 };
 
-/** The finding's `count` is the free space in megabytes. */
-export function checkSpace(about: string, { bavail, blocks, bsize }: fs.StatsFs): Finding {
-  const count = Math.floor((bavail * bsize) / 1e6);
-  if (count < 100) return { code: "disk-full", about, count };
-  return { code: bavail < blocks / 10 ? "disk-low" : "disk-free", about, count };
+export function checkSpace(about: string, { bavail, blocks, bsize }: fs.StatsFs): CheckResult {
+  const freeMegabytes = Math.floor((bavail * bsize) / 1e6);
+  if (freeMegabytes < 100) return { code: "disk-full", about, freeMegabytes };
+  return { code: bavail < blocks / 10 ? "disk-low" : "disk-free", about, freeMegabytes };
 }

@@ -6,7 +6,7 @@ import { isAdministrator, type Person, providerOf } from "../../access/people/pe
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { findHttpsProblem } from "./check-tls.ts";
 import { warningSeconds } from "./expiry.ts";
-import type { CheckItem, Checks, Finding } from "./finding.ts";
+import type { CheckItem, CheckResult, Checks } from "./finding.ts";
 import { checkRecovery } from "./recovery-check.ts";
 
 export interface OfficeSubject {
@@ -64,13 +64,13 @@ export const officeChecks: Checks<OfficeSubject> = {
   },
 
   officers: async (office) =>
-    (await listRulesWithWorkingKeys(office)).map((rules): Finding => {
+    (await listRulesWithWorkingKeys(office)).map((rules): CheckResult => {
       const [about, names] = [rules.register, listVacantOffices(rules)];
       return names.length > 0 ? { code: "officers-missing", about, names } : { code: "officers-appointed", about };
     }),
 
   deputies: async (office) =>
-    (await listRulesWithWorkingKeys(office)).map((rules): Finding => {
+    (await listRulesWithWorkingKeys(office)).map((rules): CheckResult => {
       if (listVacantOffices(rules).length > 0) return { code: "deputies-waiting", about: rules.register };
       const holders = Object.values(rules.officials).flat();
       const vacancies = holders.flatMap((party) => listVacantOffices(withoutKeys(rules, new Set([party]))));
@@ -79,7 +79,7 @@ export const officeChecks: Checks<OfficeSubject> = {
     }),
 
   "ledger-members": ({ listLedgerWaits }) =>
-    listLedgerWaits().map(({ rules, wait }): Finding => {
+    listLedgerWaits().map(({ rules, wait }): CheckResult => {
       const { members: names, needed: count, message: problem } = wait;
       return { code: "members-awaited", about: rules.register, names, count, problem };
     }),
@@ -87,7 +87,7 @@ export const officeChecks: Checks<OfficeSubject> = {
   recovery: async ({ listRecoveries }) => (await listRecoveries()).flatMap(checkRecovery),
 
   holidays: ({ listRules, now }) =>
-    listRules().flatMap(({ register: about, holidays }): Finding[] => {
+    listRules().flatMap(({ register: about, holidays }): CheckResult[] => {
       const lastHoliday = holidays.toSorted().at(-1);
       if (lastHoliday === undefined) return [];
       const time = Date.parse(lastHoliday) / 1000;

@@ -1,7 +1,7 @@
 /** The check of the offices that this one is paired with. Whether they cosign is checked with the other witnesses. */
 import type { Pairing, PairingList } from "@attestry/core/client";
 import { endNoticeSeconds } from "../../features/pairing/partner-watch.ts";
-import type { Checks, Finding } from "./finding.ts";
+import type { CheckResult, Checks } from "./finding.ts";
 
 export interface PartnerSubject {
   listPairings(): Promise<PairingList>;
@@ -14,7 +14,10 @@ export const partnerChecks: Checks<PartnerSubject> = {
     (await listPairings()).pairings.flatMap((pairing) => toFinding(pairing, now)),
 };
 
-function toFinding({ organization: about = "", condition, problem, endedBy, since }: Pairing, now: number): Finding[] {
+function toFinding(
+  { organization: about = "", condition, problem, endedBy, since }: Pairing,
+  now: number,
+): CheckResult[] {
   if (condition !== undefined)
     return [{ code: `partner-${condition}`, about, ...(problem !== undefined && { problem }) }];
   const isRecentEnd = endedBy === "them" && now - Date.parse(since) / 1000 < endNoticeSeconds;

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Finding, toCheckItem } from "./finding.ts";
+import { type CheckResult, toCheckItem } from "./finding.ts";
 import { type NoticePlan, planNotices } from "./plan-notices.ts";
 
 const start = Date.parse("2030-01-01T00:00:00Z") / 1000;
 const runsPerDay = 24;
 
 interface Case {
-  readonly finding: Finding;
+  readonly finding: CheckResult;
   /** For how many days the checks find it. They run for one day more. */
   readonly days: number;
   /** By the hour of each notice, its subject. */
@@ -29,7 +29,7 @@ function listNotices({ finding, days }: Case): Case["notices"] {
 const over = "Attestry: a warning is over";
 
 /** Its feature has sent the first notice, so only the daily reminders follow. */
-function remindersOnly(finding: Finding, subject: string): Case {
+function remindersOnly(finding: CheckResult, subject: string): Case {
   return { finding, days: 3, notices: { 25: `Attestry: ${subject}`, 49: `Attestry: ${subject}`, 73: over } };
 }
 
@@ -60,3 +60,12 @@ const cases: Readonly<Record<string, Case>> = {
 
 for (const [title, testCase] of Object.entries(cases))
   test(title, () => assert.deepEqual(listNotices(testCase), testCase.notices));
+
+test("a check's item keeps the members that scripts read", () => {
+  const disk = toCheckItem("disk", { code: "disk-low", about: "/data", freeMegabytes: 900 });
+  assert.equal(disk.message, "/data has 0.9 GB free.");
+  assert.equal(disk.count, 900);
+  assert.equal(toCheckItem("permissions", { code: "permissions-foreign", about: "a", ownerId: 0 }).count, 0);
+  const open = toCheckItem("permissions", { code: "permissions-open", about: "a", remedy: "chmod 600 a" });
+  assert.deepEqual(open.names, ["chmod 600 a"]);
+});

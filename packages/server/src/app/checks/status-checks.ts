@@ -2,7 +2,7 @@
 import type { NotaryStatus } from "@attestry/core/client";
 import { describeSource } from "../../notary/anchoring/ledger-worker.ts";
 import { daySeconds } from "./expiry.ts";
-import type { Checks, Finding } from "./finding.ts";
+import type { CheckResult, Checks } from "./finding.ts";
 
 export interface StatusSubject {
   readonly status: NotaryStatus;
@@ -17,8 +17,8 @@ export interface StatusSubject {
 export const statusChecks: Checks<StatusSubject> = {
   notary: ({ checkReady }) =>
     checkReady().then(
-      (): Finding => ({ code: "notary-ready" }),
-      ({ message }: Error): Finding => ({ code: "notary-unready", problem: message }),
+      (): CheckResult => ({ code: "notary-ready" }),
+      ({ message }: Error): CheckResult => ({ code: "notary-unready", problem: message }),
     ),
 
   integrity: ({ status }) => (status.repairNeeded === true ? { code: "repair-needed" } : []),
@@ -27,7 +27,7 @@ export const statusChecks: Checks<StatusSubject> = {
 
   witnesses({ status: { witnesses = [] }, now, findWitnessProblem }) {
     if (witnesses.length === 0) return { code: "witness-missing" };
-    return witnesses.map(({ name: about, url, healthy, code, lastSize, lastTime: time }): Finding => {
+    return witnesses.map(({ name: about, url, healthy, code, lastSize, lastTime: time }): CheckResult => {
       if (code === "VERIFY_CONSISTENCY") return { code: "witness-forked", about };
       if (!healthy)
         return {
@@ -53,7 +53,7 @@ export const statusChecks: Checks<StatusSubject> = {
     if (anchoring?.problem !== undefined)
       return { code: "anchors-overdue", about: "Nothing is anchored", problem: anchoring.problem };
     const places = anchoring?.places ?? [];
-    const findings = places.flatMap((place): Finding[] => {
+    const findings = places.flatMap((place): CheckResult[] => {
       const { name, kind, problem, problemReason, isOverdue, fundedDays, finalSize: count } = place;
       const about = describeSource({ ledger: name, kind });
       if (problem !== undefined && problemReason !== undefined)

@@ -109,7 +109,7 @@ export const storageChecks: Checks<StorageSubject> = {
     try {
       const bucket = await openConfiguredBucket(config, folder.folder);
       await bucket.versions("", { pageSize: 1 }).next();
-      return { code: "objects-listed", about: config.url, count: Number(await bucket.hasObjectLock()) };
+      return { code: "objects-listed", about: config.url, hasObjectLock: await bucket.hasObjectLock() };
     } catch (error) {
       return { code: "objects-unavailable", problem: (error as Error).message };
     }

@@ -8,14 +8,14 @@ import { Registry } from "prom-client";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { checkExpiry, daySeconds } from "./expiry.ts";
-import { type Finding, toCheckItem } from "./finding.ts";
+import { type CheckResult, toCheckItem } from "./finding.ts";
 import { type CheckWatchDeps, watchChecks } from "./watch-checks.ts";
 
 /** Notaries with one clock and one mailbox, whose checks find what the test says. */
 function createOffice(t: TestContext) {
   const lines: string[] = [];
   const clock = { now: 2_000_000_000 };
-  function start(findings: Record<string, Finding>, deps: Partial<CheckWatchDeps> = {}) {
+  function start(findings: Record<string, CheckResult>, deps: Partial<CheckWatchDeps> = {}) {
     const watch = watchChecks({
       runList: async () => Object.entries(findings).map(([check, finding]) => toCheckItem(check, finding)),
       notices: {
@@ -40,8 +40,8 @@ function createOffice(t: TestContext) {
   return { clock, start, told };
 }
 
-const low: Finding = { code: "disk-low", about: "/data", count: 900 };
-const free: Finding = { code: "disk-free", about: "/data", count: 90_000 };
+const low: CheckResult = { code: "disk-low", about: "/data", freeMegabytes: 900 };
+const free: CheckResult = { code: "disk-free", about: "/data", freeMegabytes: 90_000 };
 
 test("a warning is told once, also across a restart, and so is its end; one that passes at once is not", async (t) => {
   const { start, told } = createOffice(t);
@@ -63,9 +63,9 @@ test("a warning is told once, also across a restart, and so is its end; one that
 test("an overdue anchor is over when a newer one is final, not when a restart begins the wait anew", async (t) => {
   const { start, told } = createOffice(t);
   const path = join(temporaryFolder(t), "told.json");
-  const overdue: Finding = { code: "anchors-overdue", about: "l", count: 5, problem: "Late." };
+  const overdue: CheckResult = { code: "anchors-overdue", about: "l", count: 5, problem: "Late." };
   assert.deepEqual(await told(2, start({ anchors: overdue }, { path })), ["l: Late."]);
-  const findings: Record<string, Finding> = { anchors: { code: "anchors-final", about: "l", count: 5 } };
+  const findings: Record<string, CheckResult> = { anchors: { code: "anchors-final", about: "l", count: 5 } };
   const restarted = start(findings, { path });
   assert.deepEqual(await told(3, restarted), []);
   findings["anchors"] = { code: "anchors-final", about: "l", count: 6 };
@@ -75,7 +75,7 @@ test("an overdue anchor is over when a newer one is final, not when a restart be
 test("a deadline is told again as it nears, and a failure daily; what is not set up only once", async (t) => {
   const { clock, start, told } = createOffice(t);
   const expiresAt = clock.now + 40 * daySeconds;
-  const findings: Record<string, Finding> = { witnesses: { code: "witness-missing" } };
+  const findings: Record<string, CheckResult> = { witnesses: { code: "witness-missing" } };
   const watch = start(findings);
   assert.equal((await told(2, watch)).length, 1);
   const daysLeft = [];
@@ -119,9 +119,9 @@ test("the notaries of a database tell each thing once, whoever leads", async (t)
         status: () => ({ leader: { name: leader } }),
       },
     }) as unknown as Partial<CheckWatchDeps>;
-  const admins: Finding = { code: "admins-one" };
+  const admins: CheckResult = { code: "admins-one" };
   const a = start({ admins, disk: free, backup: { code: "backup-recent" } }, depsOf("a"));
-  const ofB: Record<string, Finding> = { admins, disk: low, backup: { code: "backup-failed" } };
+  const ofB: Record<string, CheckResult> = { admins, disk: low, backup: { code: "backup-failed" } };
   const b = start(ofB, depsOf("b"));
   assert.deepEqual(await told(4, b, a), ["There is only one administrator.", "On b: /data has 0.9 GB free."]);
   assert.equal(b.hasFailure(), false, "only the leader makes backups");
@@ -138,7 +138,7 @@ test("the outside service is pinged, unless a failure cannot be told; its secret
   const service = createServer((_request, response) => response.writeHead(status).end(String(++pings)));
   await once(service.listen(0, "127.0.0.1"), "listening");
   t.after(() => service.close().closeAllConnections());
-  const findings: Record<string, Finding> = { disk: { ...low, code: "disk-full" } };
+  const findings: Record<string, CheckResult> = { disk: { ...low, code: "disk-full" } };
   const watch = start(findings, { pingUrl: `http://127.0.0.1:${(service.address() as AddressInfo).port}/s3cret` });
   await watch.run();
   assert.deepEqual([pings, (await watch.list()).at(-1)?.code], [1, "ping-answered"]);

@@ -8,7 +8,7 @@ import type { Notices } from "../../access/notices/notices.ts";
 import { addLabeledGauge } from "../../notary/metrics/gauge.ts";
 import { leaderDuty, type Peers } from "../../notary/peers/peers.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
-import { type CheckItem, definitionByCode, type Finding, toCheckItem } from "./finding.ts";
+import { type CheckItem, type CheckResult, definitionByCode, toCheckItem } from "./finding.ts";
 import { type PlacedItem, planNotices, type Streaks } from "./plan-notices.ts";
 import { loadToldFindings } from "./told-findings.ts";
 
@@ -156,7 +156,7 @@ export function watchChecks(deps: CheckWatchDeps): CheckWatch {
 }
 
 /** Only the host is named, because the address's path is the service's secret. */
-async function ping(url: string): Promise<Finding> {
+async function ping(url: string): Promise<CheckResult> {
   const about = new URL(url).host;
   const request = { redirect: "manual", signal: AbortSignal.timeout(pingTimeoutMs) } as const;
   try {

@@ -5,7 +5,7 @@ import { createSqlCatalogue } from "../../features/vault/catalogue/sql-catalogue
 import { isObjectId } from "../../features/vault/objects/object-store.ts";
 import { objectsSchema } from "../../features/vault/objects/objects-schema.ts";
 import { listOrphanedSegmentIds, scanObjects } from "../../features/vault/objects/sql-object-store.ts";
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 import { openTables } from "../../platform/db/open-tables.ts";
 import type { Storage } from "../../platform/db/storage.ts";
 import { openVaultObjectStore } from "../backup/vault-objects.ts";
@@ -17,7 +17,7 @@ export interface OrphanedContentDeps {
   readonly evidence: RepairEvidence;
 }
 
-const isErasedButStored = ({ record, problem }: Finding): boolean => record === "object" && problem === "older";
+const isErasedButStored = ({ record, problem }: AuditFinding): boolean => record === "object" && problem === "older";
 
 /**
  * Call it only after the catalogue is fully repaired. It does nothing while a vault object is damaged, since the
@@ -27,7 +27,7 @@ const isErasedButStored = ({ record, problem }: Finding): boolean => record === 
  */
 export async function removeOrphanedContent(
   deps: OrphanedContentDeps,
-  findings: readonly Finding[],
+  findings: readonly AuditFinding[],
 ): Promise<string[]> {
   const { storage, evidence } = deps;
   if (findings.some((finding) => "object" in finding.at && !isErasedButStored(finding))) return [];

@@ -12,7 +12,7 @@ import { catalogueSchema } from "../../features/vault/catalogue/catalogue-schema
 import type { KeyWrapper } from "../../features/vault/keys/key-wrapper.ts";
 import { hasKeyStore, loadKeysToRead } from "../../features/vault/load-vault-keys.ts";
 import { repairVault } from "../../features/vault/repair-vault.ts";
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 import { openLogKeys } from "../../log/head-signer.ts";
 import { issuersSchema } from "../../log/issuers/issuers-schema.ts";
 import { ledgerPart } from "../../log/map/mismatches.ts";
@@ -66,7 +66,7 @@ export interface RepairResult extends RepairOutcome, WriteOffLists {
   /** Whether no problem remains. */
   readonly ok: boolean;
   /** The first 1,000 findings of the audit after the repair. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly AuditFinding[];
   /** Descriptions of the alarms that a repair cannot clear. */
   readonly alarms: readonly string[];
   /** The file with the replaced rows; undefined if none was replaced. */
@@ -243,9 +243,9 @@ async function openVaultKeys({ storage, passphrase }: RepairJob): Promise<Pick<K
   return loadKeysToRead({ folder, passphrase }, neededIds);
 }
 
-async function collectFindings(job: RepairJob): Promise<Finding[]> {
+async function collectFindings(job: RepairJob): Promise<AuditFinding[]> {
   const { data, database, passphrase, witnessKeys = [] } = job;
-  const findings: Finding[] = [];
+  const findings: AuditFinding[] = [];
   try {
     for await (const finding of auditData({
       data,

@@ -1,6 +1,6 @@
 /** Shared by the parts of the log's audit. */
 import type { AdmittedEntry, CurrentHead, Head, LogStore, SignedHead } from "../store/log-store.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 
 export interface AuditOptions {
   readonly store: LogStore;
@@ -22,7 +22,7 @@ export interface AuditOptions {
 
 /** Shared by the parts of the audit. They add to `findings`, which is passed on to the caller as they go. */
 export interface AuditContext extends AuditOptions {
-  readonly findings: Finding[];
+  readonly findings: AuditFinding[];
   /** The newest head at the start of the audit. */
   readonly newestHead: CurrentHead | undefined;
   /**

@@ -2,9 +2,9 @@
 import type { KeyChange } from "@attestry/core";
 import { hasKeyChange } from "../key-change-files.ts";
 import type { LogStore } from "../store/log-store.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 
-export async function* auditKeyChanges(store: LogStore, changes: readonly KeyChange[]): AsyncGenerator<Finding> {
+export async function* auditKeyChanges(store: LogStore, changes: readonly KeyChange[]): AsyncGenerator<AuditFinding> {
   for (const change of changes) {
     if (await hasKeyChange(store, change).catch(() => false)) continue; // harmless: reported
     const message = `The log's keys were replaced in entry ${change.size}, but this copy of the log does not have that change.`;

@@ -17,7 +17,7 @@ import {
 } from "../../../test-kit/log/sample-log.ts";
 import { type LogStore, lookUpKeyBytes, splitKeys } from "../store/log-store.ts";
 import { openSqliteStore } from "../store/sqlite/sqlite-log-store.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 
 type TestContext = Parameters<typeof temporaryFolder>[0];
 
@@ -51,7 +51,7 @@ function copyLog(t: TestContext): string {
 }
 
 /** Changes the stored rows directly in the database, then audits. */
-async function auditAfter(t: TestContext, tamper: (db: DatabaseSync) => void): Promise<Finding[]> {
+async function auditAfter(t: TestContext, tamper: (db: DatabaseSync) => void): Promise<AuditFinding[]> {
   const folder = copyLog(t);
   const db = new DatabaseSync(join(folder, "log.db"));
   tamper(db);
@@ -62,7 +62,7 @@ async function auditAfter(t: TestContext, tamper: (db: DatabaseSync) => void): P
 }
 
 /** What a finding names, in one line. */
-function named({ record, problem, at }: Finding): string {
+function named({ record, problem, at }: AuditFinding): string {
   return `${record} ${problem} ${Object.entries(at)
     .map(([name, value]) => `${name}=${value}`)
     .join(" ")}`;
@@ -314,7 +314,7 @@ for (const [what, { tamper, finds }] of Object.entries(tamperings)) {
 test("the audit reports a removed newest head and the entries left of its batch", async (t) => {
   const findings = await auditAfter(t, (db) => db.exec("DELETE FROM head WHERE size = 700"));
   assert.match(String(findings[0]?.message), /had 700 entries and now has 601/);
-  assert.equal(named(findings[1] as Finding), "checkpoint changed size=601");
+  assert.equal(named(findings[1] as AuditFinding), "checkpoint changed size=601");
   const rest = findings.slice(2);
   assert.ok(rest.every(({ problem, at }) => problem === "extra" && Number(at.index) >= (at.level === 0 ? 2 : 601)));
   assert.equal(rest.filter(({ record }) => record === "entry").length, 99);

@@ -8,7 +8,7 @@ import type { SignedHead } from "../store/log-store.ts";
 import type { AuditContext, AuditOptions } from "./audit-context.ts";
 import { checkTileRows, checkUnexpectedEntries } from "./check-extra-rows.ts";
 import { checkTree } from "./check-tree.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 import { checkStorage } from "./scan-store.ts";
 import { createSeenChecker } from "./seen-checker.ts";
 
@@ -26,7 +26,7 @@ const auditLimitations: readonly string[] = [describeAuditLimit("older-copy"), d
  * Yields each finding at once, and returns the summary. The log may grow meanwhile: it is audited up to its size at the
  * start. Rejects only when not even the newest head can be read.
  */
-export async function* auditLog(options: AuditOptions): AsyncGenerator<Finding, AuditSummary> {
+export async function* auditLog(options: AuditOptions): AsyncGenerator<AuditFinding, AuditSummary> {
   const context = await createContext(options);
   let findingCount = 0;
   for await (const _step of auditSteps(context)) {

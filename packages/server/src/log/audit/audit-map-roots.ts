@@ -6,7 +6,7 @@ import { subjectKey } from "../look-up-keys.ts";
 import { openMapFile } from "../map/map-file.ts";
 import { receiptKeysOf } from "../notary-keys.ts";
 import type { Head, LogStore } from "../store/log-store.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 
 const batchSize = 2048;
 
@@ -15,7 +15,7 @@ export async function* auditMapRoots(
   store: Pick<LogStore, "lookUp" | "readEntries">,
   verifier: Pick<HeadVerifier, "receiptKeyThumbprint" | "keyChanges">,
   head: Head,
-): AsyncGenerator<Finding> {
+): AsyncGenerator<AuditFinding> {
   const range = { from: 0, to: head.size, limit: 1, order: "descending" } as const;
   const [newestRootIndex] = await store.lookUp(subjectKey(mapRootKind.subject), range);
   if (newestRootIndex === undefined) return;

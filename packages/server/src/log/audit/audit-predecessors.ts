@@ -12,7 +12,7 @@ import { v } from "@attestry/core/internal/schema";
 import { parseStoredJson } from "../../platform/system/stored-json.ts";
 import { hashHeadsFile, listSuccessions } from "../log-succession.ts";
 import type { LogStore } from "../store/log-store.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 
 export interface PredecessorsOptions {
   readonly dataFolder: string;
@@ -26,7 +26,7 @@ export interface PredecessorsOptions {
 const successionSchema = v.object({ headsHash: v.optional(v.string()) });
 
 /** @returns what was not checked, as sentences */
-export async function* auditPredecessors(options: PredecessorsOptions): AsyncGenerator<Finding, string[]> {
+export async function* auditPredecessors(options: PredecessorsOptions): AsyncGenerator<AuditFinding, string[]> {
   const { dataFolder, log, notaryKeyNames, isShared } = options;
   if (isShared && !existsSync(join(dataFolder, "predecessors"))) return [];
   const limitations: string[] = [];
@@ -34,7 +34,7 @@ export async function* auditPredecessors(options: PredecessorsOptions): AsyncGen
   for (const [position, { index, digest }] of (await listSuccessions(log, notaryKeyNames).catch(() => [])).entries()) {
     const successionFile = `predecessors/${position + 1}/succession.json`;
     const headsFile = `predecessors/${position + 1}/heads.db`;
-    const createFinding = (file: string): Finding => {
+    const createFinding = (file: string): AuditFinding => {
       const problem = existsSync(join(dataFolder, file)) ? "changed" : "missing";
       const description =
         problem === "missing" ? "is missing" : `is not the file that entry ${index} of the log vouches for`;

@@ -1,5 +1,5 @@
 /** How far an audit has come, so that one that was interrupted need not begin again. */
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 
 /**
  * Named values that can be cloned. A part of the audit writes one only after it has yielded the findings up to there. They
@@ -14,8 +14,8 @@ export interface AuditBookmarks {
 export async function* runBookmarked<Result>(
   bookmarks: AuditBookmarks | undefined,
   name: string,
-  run: () => AsyncGenerator<Finding, Result>,
-): AsyncGenerator<Finding, Result> {
+  run: () => AsyncGenerator<AuditFinding, Result>,
+): AsyncGenerator<AuditFinding, Result> {
   const bookmark = bookmarks?.get(name) as { readonly result: Result } | undefined;
   if (bookmark !== undefined) return bookmark.result;
   const result = yield* run();

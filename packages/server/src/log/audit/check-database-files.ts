@@ -12,7 +12,7 @@ import { toStorageError } from "../../platform/db/sqlite/folder-lock-and-errors.
 import { openReadOnly } from "../../platform/db/sqlite/read-only.ts";
 import { createSqliteTables } from "../../platform/db/sqlite/sqlite-tables.ts";
 import type { Storage } from "../../platform/db/storage.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 
 export interface DatabaseFile {
   readonly file: string;
@@ -32,9 +32,9 @@ export async function checkDatabaseFiles(
   { folder: { folder }, isShared, database }: Storage,
   schemas: readonly DatabaseSchema[],
   triggers: KnownTriggers = {},
-): Promise<Finding[]> {
+): Promise<AuditFinding[]> {
   const foreignObjects = database === undefined ? [] : await findForeignCode(database);
-  const findings = foreignObjects.map((foreignObject): Finding => {
+  const findings = foreignObjects.map((foreignObject): AuditFinding => {
     const { type, name, table } = foreignObject;
     const hint = replacesTable(foreignObject, schemas)
       ? "Put the table back, or restore a backup."
@@ -51,7 +51,7 @@ export async function checkDatabaseFiles(
 }
 
 /** @throws UNAVAILABLE_STORAGE */
-export async function checkDatabaseFile(folder: string, databaseFile: DatabaseFile): Promise<Finding[]> {
+export async function checkDatabaseFile(folder: string, databaseFile: DatabaseFile): Promise<AuditFinding[]> {
   try {
     using database = openReadOnly(join(folder, databaseFile.file));
     return await checkDatabase(database, databaseFile);
@@ -62,8 +62,11 @@ export async function checkDatabaseFile(folder: string, databaseFile: DatabaseFi
   }
 }
 
-async function checkDatabase(database: DatabaseSync, { file, tables, triggers }: DatabaseFile): Promise<Finding[]> {
-  const findings: Finding[] = [];
+async function checkDatabase(
+  database: DatabaseSync,
+  { file, tables, triggers }: DatabaseFile,
+): Promise<AuditFinding[]> {
+  const findings: AuditFinding[] = [];
   const objects = database.prepare("SELECT lower(type) AS type, name, sql FROM sqlite_schema").all();
   const hasOwnCheck = "migrations" in tables ? tables.file?.hasOwnCheck : undefined;
   const requiredTables = "migrations" in tables ? await listExpectedTables(database, tables) : tables;
@@ -102,6 +105,6 @@ async function listExpectedTables(database: DatabaseSync, schema: DatabaseSchema
     .filter((name) => name in schema.tables && !schema.tables[name]?.isOptional);
 }
 
-function fileFinding(file: string, problem: Finding["problem"], description: string): Finding {
+function fileFinding(file: string, problem: AuditFinding["problem"], description: string): AuditFinding {
   return { record: "storage", problem, at: { file }, message: `${file} ${description}. Restore it from a backup.` };
 }

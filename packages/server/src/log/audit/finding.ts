@@ -1,7 +1,7 @@
 /** The findings of every part of the audit. */
 
 /** One inconsistency in stored data. Hashes are hexadecimal. */
-export interface Finding {
+export interface AuditFinding {
   /**
    * The kind of data. Log: an `entry`; a hash of a `tile`; a row for duplicates (`seen`) or for searches (`lookUp`);
    * the `head` of a batch; the `checkpoint` that is served; a `cosigned` checkpoint; an `anchor` or time stamp. Vault:

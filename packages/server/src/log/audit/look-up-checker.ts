@@ -2,7 +2,7 @@
 import { encodeHex } from "@attestry/core";
 import { entriesPerRun, type LogRows, splitKeys } from "../store/log-store.ts";
 import type { AuditContext } from "./audit-context.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 import { createCursor } from "./scan-store.ts";
 
 export interface LookUpChecker {
@@ -31,7 +31,7 @@ export function createLookUpChecker(context: AuditContext): LookUpChecker {
     wrongEntries = new Set();
   }
 
-  function report({ run, key, index }: RowLocation, problem: Finding["problem"]): void {
+  function report({ run, key, index }: RowLocation, problem: AuditFinding["problem"]): void {
     const at = { run, key: typeof key === "string" ? key : encodeHex(key), index };
     const message = `The look-up row of entry ${index} under ${at.key} is ${problem}.`;
     context.findings.push({ record: "lookUp", problem, at, message });

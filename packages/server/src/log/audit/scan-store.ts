@@ -2,9 +2,9 @@
 import { encodeHex, isAttestryError } from "@attestry/core";
 import type { LogRows } from "../store/log-store.ts";
 import type { AuditContext } from "./audit-context.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 
-const recordByTable: { readonly [T in keyof LogRows]: Finding["record"] } = {
+const recordByTable: { readonly [T in keyof LogRows]: AuditFinding["record"] } = {
   entries: "entry",
   tiles: "tile",
   seen: "seen",
@@ -120,7 +120,7 @@ export interface PresentEntries {
 }
 
 /** What a storage's own check finds. */
-export async function checkStorage(storage: { check(): Promise<string[]> }): Promise<Finding[]> {
+export async function checkStorage(storage: { check(): Promise<string[]> }): Promise<AuditFinding[]> {
   const messages = await storage.check().catch((error: unknown) => [reasonOf(error)]);
   return messages.map((message) => ({ record: "storage", problem: "unreadable", at: {}, message }));
 }

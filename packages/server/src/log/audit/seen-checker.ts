@@ -2,7 +2,7 @@
 import { encodeHex, equalBytes, leafHash } from "@attestry/core";
 import type { AdmittedEntry, LogRows } from "../store/log-store.ts";
 import type { AuditContext } from "./audit-context.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 import { reasonOf, scanPages } from "./scan-store.ts";
 
 type SeenKey = Pick<AdmittedEntry, "issuedAt" | "leafHash">;
@@ -63,7 +63,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
    * Yields the table in pages. A log may grow faster than it is read, so the scan stops early: once it is past the
    * audited entries' rows, at the first page whose rows were all added since the scan began.
    */
-  async function* scanRows(readFindings: Finding[]): AsyncGenerator<LogRows["seen"][]> {
+  async function* scanRows(readFindings: AuditFinding[]): AsyncGenerator<LogRows["seen"][]> {
     const size = (await store.readHead())?.size ?? 0;
     for await (const page of scanPages({ store, findings: readFindings }, "seen", 1024)) {
       yield page;

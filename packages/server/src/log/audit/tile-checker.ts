@@ -1,7 +1,7 @@
 /** Audits tiles: their leaf hashes against the entries, and all higher hashes against the derived ones. */
 import { encodeHex, equalBytes, fullWidth, hashLength } from "@attestry/core";
 import type { AuditContext } from "./audit-context.ts";
-import type { Finding } from "./finding.ts";
+import type { AuditFinding } from "./finding.ts";
 import { reasonOf } from "./scan-store.ts";
 
 export interface TileChecker {
@@ -93,9 +93,9 @@ type TileLocation = { readonly level: number; readonly index: number; readonly p
 function report(
   { findings }: AuditContext,
   at: TileLocation,
-  problem: Finding["problem"],
+  problem: AuditFinding["problem"],
   description: string,
-  difference: Pick<Finding, "expected" | "found"> = {},
+  difference: Pick<AuditFinding, "expected" | "found"> = {},
 ): void {
   const message = `The tile at level ${at.level}, index ${at.index} ${description}.`;
   findings.push({ record: "tile", problem, at: { ...at }, ...difference, message });

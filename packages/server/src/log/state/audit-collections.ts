@@ -3,7 +3,7 @@
 import { encodeHex, sha256 } from "@attestry/core";
 import { describeOversized, type OversizedValue } from "../../platform/db/sql/column-widths.ts";
 import { differingColumns } from "../../platform/db/sql/compare-tables.ts";
-import type { Finding } from "../audit/finding.ts";
+import type { AuditFinding } from "../audit/finding.ts";
 import type { Collection, CollectionDeclaration, CollectionSources } from "./collection.ts";
 import { compareCollection, findUnstorable, isAsExpected, type RowComparison } from "./compare-rows.ts";
 import { rowKeyOf, withoutSecrets } from "./stored-rows.ts";
@@ -17,7 +17,7 @@ export async function* auditCollections<TSources extends CollectionSources>(
   collections: readonly Collection<object, TSources>[],
   sources: TSources,
   onTolerated?: (collection: CollectionDeclaration<object>, difference: RowComparison) => void,
-): AsyncGenerator<Finding> {
+): AsyncGenerator<AuditFinding> {
   for (const collection of collections) {
     const isFile = (await sources.tablesOf(collection.schema))?.dialect.name === "sqlite";
     const storageName = (isFile && collection.schema.file?.name) || "the database";
@@ -40,7 +40,7 @@ function toFindings(
   difference: RowComparison,
   storageName: string,
   unstorable: OversizedValue | undefined,
-): Finding[] {
+): AuditFinding[] {
   const { findingKind, table, columnLabels = {}, secondaryColumns = [] } = collection;
   const { target, stored, expected } = difference;
   const row = { ...target, ...expected.row };
@@ -61,7 +61,11 @@ function toFindings(
     unstorable === undefined
       ? repairHint
       : `It is too long for SQL Server: ${describeOversized(sharedName, unstorable)}. There, have the database's owner widen that column first. ${repairHint}`;
-  const toFinding = (problem: Finding["problem"], description: string, overrides: Partial<Finding> = {}): Finding => {
+  const toFinding = (
+    problem: AuditFinding["problem"],
+    description: string,
+    overrides: Partial<AuditFinding> = {},
+  ): AuditFinding => {
     return {
       record: findingKind,
       problem,

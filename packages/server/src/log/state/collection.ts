@@ -5,7 +5,7 @@
 import type { CborValue } from "@attestry/core";
 import type { DatabaseSchema, Tables } from "../../platform/db/sql/schema-types.ts";
 import type { SealCheck, SealedContent } from "../../platform/keys/row-seal.ts";
-import type { Finding } from "../audit/finding.ts";
+import type { AuditFinding } from "../audit/finding.ts";
 import type { NotaryState } from "../map/notary-state.ts";
 import type { StoredItem } from "../map/stored-item.ts";
 
@@ -46,11 +46,11 @@ export interface CollectionDeclaration<Row extends object> {
   readonly table: string;
   readonly key: readonly [string, ...string[]];
   /** The kind of row in the audit's findings. */
-  readonly findingKind: Finding["record"];
+  readonly findingKind: AuditFinding["record"];
   /** A row's name within a sentence, such as `the token "clerk"`. */
   describeRow(row: Partial<Row>): string;
   /** A row's location in findings. Default: the table and the key. */
-  locationOf?(row: Partial<Row>): Finding["at"];
+  locationOf?(row: Partial<Row>): AuditFinding["at"];
   /** A row's name in alarms, from its expected values if it has any. Default: the table and the key. */
   storedItemOf?(
     expected: Partial<Row> | undefined,
@@ -89,11 +89,11 @@ export interface RowExpectation<Row> {
   /** What the repair lists as needing a backup. Default: the name of a `lost` row. */
   readonly missingData?: string | undefined;
   /** One finding for the whole difference, instead of one per column. `description` follows the row's name. */
-  readonly finding?: { readonly problem: Finding["problem"]; readonly description: string } | undefined;
+  readonly finding?: { readonly problem: AuditFinding["problem"]; readonly description: string } | undefined;
   /** The row's name, with what the log adds to it. */
   readonly name?: string;
   /** What the log adds to the row's location. */
-  readonly at?: Finding["at"];
+  readonly at?: AuditFinding["at"];
 }
 
 /** Opens a schema's tables; undefined if they do not exist. */

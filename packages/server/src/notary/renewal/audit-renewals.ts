@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
 import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { checkDatabaseFile } from "../../log/audit/check-database-files.ts";
-import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
 import { renewalsFolder } from "./renewer.ts";
 
@@ -17,7 +17,7 @@ const repairHint = "Run attestry repair --from BACKUP.";
  * Reports only the first flaw of each renewal file, since a file is restored as a whole.
  * @returns a sentence for each thing that was not checked
  */
-export async function* auditRenewals(dataDir: string, store: LogStore): AsyncGenerator<Finding, string[]> {
+export async function* auditRenewals(dataDir: string, store: LogStore): AsyncGenerator<AuditFinding, string[]> {
   const folder = renewalsFolder(dataDir);
   if (!existsSync(folder)) return [];
   const { listRenewals } = await import("./stored-renewals.ts");

@@ -1,7 +1,7 @@
 /** What a finding's code means: its result, its words, and when the people on duty hear of it. */
 
 /** `warn`: it works today, but needs attention. `unknown`: it was not seen to work. */
-export type CheckResult = "pass" | "warn" | "fail" | "unknown";
+export type CheckOutcome = "pass" | "warn" | "fail" | "unknown";
 
 /** What a finding says besides its code. */
 export interface Facts {
@@ -9,6 +9,12 @@ export interface Facts {
   readonly about?: string;
   readonly names?: readonly string[];
   readonly count?: number;
+  readonly freeMegabytes?: number;
+  /** The id of the user who ought to own a file. */
+  readonly ownerId?: number;
+  readonly hasObjectLock?: boolean;
+  /** A command or a sentence that says what to do. */
+  readonly remedy?: string;
   /** When it was last seen to work, or failed. RFC 3339. */
   readonly time?: string;
   /** When it expires. RFC 3339. */
@@ -18,7 +24,7 @@ export interface Facts {
 }
 
 export interface CodeDefinition {
-  readonly result: CheckResult;
+  readonly result: CheckOutcome;
   /** In English. The advice goes to chat programs, so it must not contain anything that a user wrote. */
   describe(facts: Facts): readonly [message: string, advice?: string];
   /** The subject of its notice. Without one, it is told with the other things that are not set up, and only once. */

@@ -21,7 +21,8 @@ export type StorageCode =
   | "vault-key-missing"
   | `registers-key-${"present" | "unfinished" | "missing"}`;
 
-const describeSpace = ({ about, count = 0 }: Facts): string => `${about} has ${(count / 1000).toFixed(1)} GB free.`;
+const describeSpace = ({ about, freeMegabytes = 0 }: Facts): string =>
+  `${about} has ${(freeMegabytes / 1000).toFixed(1)} GB free.`;
 const spaceAdvice =
   "Enlarge the disk. Delete only what docs/operate.md lists, and never a backup's files by hand. Nothing can be stored on a full disk.";
 const backupsAdvice =
@@ -36,13 +37,13 @@ const afterNextJob = { runsBeforeNotice: 25 };
 
 export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   "permissions-private": pass(() => "Only the notary's user can read the keys."),
-  "permissions-open": fail("others can read a secret", ({ about, names = [] }) => [
+  "permissions-open": fail("others can read a secret", ({ about, remedy }) => [
     `Others can read or change ${about}.`,
-    `Restrict it: ${names.join()}`,
+    `Restrict it: ${remedy}`,
   ]),
-  "permissions-foreign": fail("a file belongs to another user", ({ about, count }) => [
+  "permissions-foreign": fail("a file belongs to another user", ({ about, ownerId }) => [
     `${about} belongs to another user.`,
-    `Give it to the owner of the folder keys: chown ${count} FILE.`,
+    `Give it to the owner of the folder keys: chown ${ownerId} FILE.`,
   ]),
   "keys-encrypted": pass(() => "The keys are encrypted, and their passphrase is elsewhere."),
   "keys-exposed": toDo(({ names = [] }) => [
@@ -66,7 +67,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
     problem,
     "Fix this before you restart: the next start may fail.",
   ]),
-  "settings-seal": toDo(({ problem = "", names = [] }) => [problem, names.join()]),
+  "settings-seal": toDo(({ problem = "", remedy = "" }) => [problem, remedy]),
   "disk-free": pass(describeSpace),
   "disk-low": warn("a disk is nearly full", (facts) => [describeSpace(facts), spaceAdvice]),
   "disk-full": fail("a disk is full", (facts) => [describeSpace(facts), spaceAdvice]),
@@ -162,7 +163,8 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
     { hasOwnNotice: true },
   ),
   "objects-listed": pass(
-    ({ about, count }) => `The records' bucket ${about} can be listed, and has ${count ? "" : "no "}Object Lock.`,
+    ({ about, hasObjectLock }) =>
+      `The records' bucket ${about} can be listed, and has ${hasObjectLock ? "" : "no "}Object Lock.`,
   ),
   "objects-unavailable": fail("stored records cannot be reached", ({ problem = "" }) => [
     problem,

@@ -11,7 +11,7 @@ import { type AccessTables, accessSchema } from "../../../access/access-schema.t
 import type { RecordedAction } from "../../../access/action-event.ts";
 import { createAccessStore } from "../../../access/sql-access-store.ts";
 import { readActionHistory } from "../../../access/state/action-history.ts";
-import type { Finding } from "../../../log/audit/finding.ts";
+import type { AuditFinding } from "../../../log/audit/finding.ts";
 import type { NotaryState } from "../../../log/map/notary-state.ts";
 import { createTablesOpener } from "../../../log/state/stored-rows.ts";
 import type { Tables } from "../../../platform/db/sql/schema-types.ts";
@@ -32,7 +32,7 @@ export async function* auditAmendments(
   store: RegisterStore,
   registers: Iterable<string>,
   sources: ActionSources,
-): AsyncGenerator<Finding, string[]> {
+): AsyncGenerator<AuditFinding, string[]> {
   const recoveries: string[] = [];
   for (const register of registers) {
     const files = (await listRules(store)).filter((file) => file.register === register);

@@ -7,7 +7,7 @@ import { isAttestryError } from "@attestry/core";
 import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { parseErasure, rulesContentType } from "@attestry/core/register";
 import { type AuditBookmarks, runBookmarked } from "../../../log/audit/bookmarks.ts";
-import type { Finding } from "../../../log/audit/finding.ts";
+import type { AuditFinding } from "../../../log/audit/finding.ts";
 import { reasonOf } from "../../../log/audit/scan-store.ts";
 import type { NotaryState } from "../../../log/map/notary-state.ts";
 import { auditCollections } from "../../../log/state/audit-collections.ts";
@@ -58,7 +58,7 @@ export interface RegistersAuditOptions {
   readonly onProgress?: ((replayedCount: number) => void) | undefined;
 }
 
-type FindingStream<Result> = AsyncGenerator<Finding, Result>;
+type FindingStream<Result> = AsyncGenerator<AuditFinding, Result>;
 
 /** Yields each inconsistency, but only one for each record. Returns undefined if there never was a register. */
 export async function* auditRegisters(
@@ -178,7 +178,7 @@ async function* auditStore(
 
 async function* auditItems(inspector: RegisterInspector): FindingStream<void> {
   const reported = new Set<string>();
-  function* reportDamaged(): Generator<Finding> {
+  function* reportDamaged(): Generator<AuditFinding> {
     for (const [name, item] of inspector.damagedItems) {
       if (reported.has(name)) continue;
       reported.add(name);

@@ -7,7 +7,7 @@ import { isAttestryError } from "@attestry/core";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { createReplay, parseRules, type Rules } from "@attestry/core/register";
 import type { JoinBuilder } from "kysely";
-import type { Finding } from "../../../log/audit/finding.ts";
+import type { AuditFinding } from "../../../log/audit/finding.ts";
 import { selectRows } from "../../../platform/db/sql/simple-queries.ts";
 import { readRelatedSteps } from "../records/related-steps.ts";
 import type { RegisterStore, StoredStep } from "../store/register-store.ts";
@@ -25,7 +25,7 @@ export interface RecordRange {
 
 export interface CheckedRange {
   readonly recordCount: number;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly AuditFinding[];
 }
 
 /** How many records a thread gets in one request, and reads at once. */
@@ -55,7 +55,7 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
     register: string,
     record: string,
     state: string,
-  ): Promise<Finding[]> {
+  ): Promise<AuditFinding[]> {
     const recordRef = { register, number: record };
     let problem = await checkRecord(readPrefetched, recordRef, state, await rulesOf(register));
     const mayHaveChanged = problem !== undefined && tryParseJson(state, v.unknown()) !== undefined;
@@ -75,7 +75,7 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
   }
 
   return async ({ register, after, to }) => {
-    const findings: Finding[] = [];
+    const findings: AuditFinding[] = [];
     let recordCount = 0;
     for (let cursor = after; ; ) {
       const scanned = await scanRecords(store, register, cursor, recordsPerRange);
@@ -110,7 +110,7 @@ async function prefetchSteps(store: RegisterStore, register: string, records: re
 }
 
 /** The replay starts from the records, so by itself it would miss one that was deleted. */
-export async function* findMissingRecords({ db }: RegisterStore): AsyncGenerator<Finding> {
+export async function* findMissingRecords({ db }: RegisterStore): AsyncGenerator<AuditFinding> {
   const joinRecords = (join: JoinBuilder<RegisterTables, "touched" | "records">) =>
     join.onRef("records.register", "=", "touched.register").onRef("records.record", "=", "touched.record");
   const query = db.selectFrom("touched").leftJoin("records", joinRecords).where("records.record", "is", null);
@@ -130,7 +130,7 @@ async function checkRecord(
   recordRef: { readonly register: string; readonly number: string },
   storedState: string,
   { files, startEntries }: RulesInForce,
-): Promise<Pick<Finding, "problem" | "message"> | undefined> {
+): Promise<Pick<AuditFinding, "problem" | "message"> | undefined> {
   const name = `Record ${recordRef.number} of the register "${recordRef.register}"`;
   const replay = createReplay(files);
   const readHistory = async (register: string, record: string): Promise<HistoryStep[]> =>

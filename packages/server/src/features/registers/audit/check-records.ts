@@ -3,7 +3,7 @@
 import { availableParallelism } from "node:os";
 import { createThreadPool } from "@attestry/files/internal/threads";
 import type { AuditBookmarks } from "../../../log/audit/bookmarks.ts";
-import type { Finding } from "../../../log/audit/finding.ts";
+import type { AuditFinding } from "../../../log/audit/finding.ts";
 import type { RegisterStore } from "../store/register-store.ts";
 import { findNthRecordAfter } from "../store/tables/record-queries.ts";
 import { type CheckedRange, createRangeCheck, type RecordRange, recordsPerRange } from "./check-record-range.ts";
@@ -32,7 +32,7 @@ export async function* checkRecords(
   { location, store, bookmarks, onProgress }: CheckRecordsOptions,
   registers: Iterable<string>,
   threads: number = availableParallelism(),
-): AsyncGenerator<Finding, number> {
+): AsyncGenerator<AuditFinding, number> {
   const savedProgress = bookmarks?.get(progressBookmark) as ReplayProgress | undefined;
   const lastRanges = new Map(savedProgress?.last);
   let recordCount = savedProgress?.records ?? 0;
@@ -45,7 +45,7 @@ export async function* checkRecords(
   const checkOnCallingThread = createRangeCheck(store);
   const pendingRanges: (readonly [RecordRange, Promise<CheckedRange>])[] = [];
 
-  async function* collectOldest(): AsyncGenerator<Finding> {
+  async function* collectOldest(): AsyncGenerator<AuditFinding> {
     const [range, pendingResult] = pendingRanges.shift() as (typeof pendingRanges)[number];
     const result = await pendingResult;
     yield* result.findings;

@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { AttestryError, type Content, concatBytes, encodeHex, equalBytes } from "@attestry/core";
 import { fallbackIf, hasCode, isRefusal } from "@attestry/core/internal/fallback";
-import type { Finding } from "../../../log/audit/finding.ts";
+import type { AuditFinding } from "../../../log/audit/finding.ts";
 import { reasonOf } from "../../../log/audit/scan-store.ts";
 import type { NotaryState } from "../../../log/map/notary-state.ts";
 import type { Catalogue, ObjectFacts, StoredObject } from "../catalogue/catalogue.ts";
@@ -41,10 +41,10 @@ const maxDamagedSegments = 1000;
 /** A finding about an object, or about one of its segments. @param sentenceEnd what follows the object's name */
 function createFinding(
   { id, subject }: ObjectFacts,
-  problem: Finding["problem"],
+  problem: AuditFinding["problem"],
   sentenceEnd: string,
   segment?: number,
-): Finding {
+): AuditFinding {
   const location = { object: id, subject };
   const name = `${id} (${subject})`;
   if (segment === undefined)
@@ -62,7 +62,7 @@ export async function* checkContent(
   audit: ContentAudit,
   facts: ObjectFacts,
   row: StoredObject | undefined,
-): AsyncGenerator<Finding> {
+): AsyncGenerator<AuditFinding> {
   const { objects, damagedSegments } = audit;
   const { segments } = facts;
   const storageId = row?.storageId ?? facts.id;
@@ -162,7 +162,7 @@ async function openStream(
 }
 
 /** Checks that the content's statement is in the log, at the entry that the first event names. */
-async function* checkStatement({ notaryState }: ContentAudit, facts: ObjectFacts): AsyncGenerator<Finding> {
+async function* checkStatement({ notaryState }: ContentAudit, facts: ObjectFacts): AsyncGenerator<AuditFinding> {
   const { id, subject, entryIndex: entry } = facts;
   const { statement } = (await notaryState.log.readEntry(entry).catch(fallbackIf(isRefusal, undefined))) ?? {};
   if (statement?.subject === subject && equalBytes(statement.digest, facts.contentHash)) return;
@@ -179,7 +179,7 @@ async function wasErased({ catalogue }: ContentAudit, id: string): Promise<boole
 async function* loadStream(
   audit: ContentAudit,
   object: StoredObject,
-): AsyncGenerator<Finding, SegmentStream | undefined> {
+): AsyncGenerator<AuditFinding, SegmentStream | undefined> {
   const { id, subject, header, segments } = object;
   let dataKey: Uint8Array | undefined;
   try {
@@ -231,7 +231,7 @@ const maxTries = 256;
 const maxTriesElsewhere = 8;
 
 /** Reports for each damaged segment whether it was moved within its object, moved from another object, or changed. */
-export async function* reportDamage(audit: ContentAudit): AsyncGenerator<Finding> {
+export async function* reportDamage(audit: ContentAudit): AsyncGenerator<AuditFinding> {
   if (audit.damagedSegments.length === 0) return;
   const listedObjects = await audit.catalogue.listObjects(undefined, maxTries).catch(() => []); // harmless: optional
   const byId = new Map(

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { custodyContentType } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { AuditBookmarks } from "../../../log/audit/bookmarks.ts";
-import type { Finding } from "../../../log/audit/finding.ts";
+import type { AuditFinding } from "../../../log/audit/finding.ts";
 import type { NotaryState } from "../../../log/map/notary-state.ts";
 import type { Storage } from "../../../platform/db/storage.ts";
 import type { Catalogue } from "../catalogue/catalogue.ts";
@@ -33,7 +33,7 @@ export async function* auditVaultData({
   onProgress,
   bookmarks,
   ...location
-}: AuditVaultOptions): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
+}: AuditVaultOptions): AsyncGenerator<AuditFinding, VaultAuditSummary | undefined> {
   await using resources = new AsyncDisposableStack();
   const vault = await openVaultStorage(storage, location.folder, true).catch(
     fallbackIf(hasCode("NOT_FOUND"), undefined),
@@ -48,7 +48,7 @@ export async function* auditVaultData({
 /** Audits a vault without a catalogue. If the log has custody events, the missing catalogue is a finding. */
 async function* auditMissingCatalogue(
   notaryState: NotaryState,
-): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
+): AsyncGenerator<AuditFinding, VaultAuditSummary | undefined> {
   let eventCount = 0;
   let firstIndex = -1;
   for await (const index of notaryState.scanEvents(custodyContentType)) {
@@ -65,7 +65,7 @@ async function* auditMissingCatalogue(
 async function* loadKeys(
   catalogue: Catalogue,
   location: VaultLocation,
-): AsyncGenerator<Finding, Pick<KeyWrapper, "unwrap"> | undefined> {
+): AsyncGenerator<AuditFinding, Pick<KeyWrapper, "unwrap"> | undefined> {
   const { folder, passphrase } = location;
   // harmless: reported; problems of the catalogue are reported later
   const wrapperIds = await catalogue.listWrapperIds().catch(() => []);

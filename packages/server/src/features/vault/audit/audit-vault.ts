@@ -6,7 +6,7 @@
 
 import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { type AuditBookmarks, runBookmarked } from "../../../log/audit/bookmarks.ts";
-import type { Finding } from "../../../log/audit/finding.ts";
+import type { AuditFinding } from "../../../log/audit/finding.ts";
 import { checkStorage } from "../../../log/audit/scan-store.ts";
 import { auditCollections } from "../../../log/state/audit-collections.ts";
 import type { Tables } from "../../../platform/db/sql/schema-types.ts";
@@ -41,7 +41,7 @@ type ContentBookmark = Partial<
 >;
 
 /** Yields each finding at once, and returns the summary. The vault may be in use meanwhile. */
-export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Finding, VaultAuditSummary> {
+export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<AuditFinding, VaultAuditSummary> {
   const {
     after,
     bytes: checkedBytes = 0,
@@ -79,7 +79,7 @@ async function* collectFindings(
   audit: ContentAudit & VaultAuditOptions,
   totals: Record<"objects" | "events", number>,
   afterId: string | undefined,
-): AsyncGenerator<Finding> {
+): AsyncGenerator<AuditFinding> {
   const { catalogue, objects, keys, notaryState, bookmarks } = audit;
   const tablesOf = async <DB>() => catalogue.tables as unknown as Tables<DB>;
   const sources: VaultSources = { notaryState, hasValidSeal: createSealCheck(notaryState.keys), tablesOf, keys };

@@ -16,7 +16,7 @@ import {
   signatureType,
 } from "@attestry/core";
 import { checkDatabaseFile } from "../../../log/audit/check-database-files.ts";
-import type { Finding } from "../../../log/audit/finding.ts";
+import type { AuditFinding } from "../../../log/audit/finding.ts";
 import { reasonOf } from "../../../log/audit/scan-store.ts";
 import { type DataFolder, witnessKeyFiles } from "../../../platform/folder/data-folder.ts";
 import { readPublicKey } from "../../../platform/keys/file-signer.ts";
@@ -38,7 +38,7 @@ export interface WitnessAuditSummary {
 }
 
 export interface WitnessAudit extends WitnessAuditSummary {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly AuditFinding[];
   readonly unknown: readonly string[];
   readonly limits: readonly string[];
 }
@@ -58,7 +58,7 @@ export async function auditWitness(
 ): Promise<WitnessAudit> {
   const readKey = (name: string): Promise<PublicKey> => readPublicKey(join(keys, name));
   const ownKeys: WitnessPublicKeys = [await readKey(witnessKeyFiles.ed25519), await readKey(witnessKeyFiles.mlDsa44)];
-  const findings: Finding[] = [];
+  const findings: AuditFinding[] = [];
   // The watermark is read before the database, which is never behind it.
   const watermarks = await readWitnessWatermark(folder, ownKeys[0], legacyFormat).catch((error: unknown) => {
     findings.push({ record: "mark", problem: "signature", at: { file: watermarkFileName }, message: reasonOf(error) });
@@ -106,8 +106,8 @@ async function checkLog(
   state: WitnessState,
   ownKeys: WitnessPublicKeys,
   watermarks: readonly Watermarks[],
-): Promise<Finding[]> {
-  const findings: Finding[] = [];
+): Promise<AuditFinding[]> {
+  const findings: AuditFinding[] = [];
   const head = state.getHead(origin);
   const location = { origin };
   const problem = head && (await findHeadProblem(origin, head, ownKeys).catch(reasonOf));
