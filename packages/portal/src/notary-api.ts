@@ -12,11 +12,9 @@ export async function fetchCheckpoint(): Promise<string> {
 }
 
 /** An entry's certificate, a PDF. @throws UNAVAILABLE_SERVER, POLICY_RATE */
-export async function fetchCertificate(index: number, language: string): Promise<Blob> {
+export async function fetchCertificate(index: number): Promise<Blob> {
   const signal = AbortSignal.timeout(120_000); // certificates wait in a queue
-  return (
-    await requestNotary(`/v1/entries/${index}/certificate.pdf?lang=${language}`, rateLimitCodes, { signal })
-  ).blob();
+  return (await requestNotary(`/v1/entries/${index}/certificate.pdf`, rateLimitCodes, { signal })).blob();
 }
 
 /** The number of empty pages to skip before asking the user whether to continue. */

@@ -46,6 +46,9 @@ export function VerdictSummary({ words, result, file, proofName }: VerdictSummar
   // The PDF certificate is fetched by entry index, so it is offered only if the entry is in this notary's log. In
   // another log, or a rewritten one, that index would be a different entry.
   const hasCertificate = caption === undefined && isInThisLog(result) && !isMirror;
+  const certificateHref =
+    hasCertificate && isOwnEntry && report?.entry && `/v1/entries/${report.entry.index}/certificate.pdf`;
+  const recordText = extract === undefined ? record : words.extract.of(...extract, result.registerTitle);
   return (
     <>
       <div class="summary">
@@ -57,24 +60,29 @@ export function VerdictSummary({ words, result, file, proofName }: VerdictSummar
               <dd>
                 {describeSigner(facts, { ...report, ...(result.registeredBy && { issuedBy: result.registeredBy }) })}
               </dd>
-              <dt>{summary.record}</dt>
-              <dd>
-                {extract === undefined
-                  ? (record ?? summary.noRecord)
-                  : words.extract.of(...extract, result.registerTitle)}
-              </dd>
+              {recordText !== undefined && (
+                <>
+                  <dt>{summary.record}</dt>
+                  <dd>{recordText}</dd>
+                </>
+              )}
               <dt>{facts.existedBy}</dt>
               <dd>{report.notAfter === undefined ? facts.noTime : <Time at={report.notAfter.time} />}</dd>
             </dl>
             <p class="buttons">
-              {hasCertificate && isOwnEntry && report.entry !== undefined && (
+              {certificateHref && (
+                <a class="usa-button" href={certificateHref} target="_blank" rel="noopener">
+                  {summary.certificate}
+                </a>
+              )}
+              {certificateHref && language === "es" && (
                 <a
-                  class="usa-button"
-                  href={`/v1/entries/${report.entry.index}/certificate.pdf?lang=${language}`}
+                  class="usa-button usa-button--outline"
+                  href={`${certificateHref}?lang=es`}
                   target="_blank"
                   rel="noopener"
                 >
-                  {summary.certificate}
+                  {summary.translatedCertificate}
                 </a>
               )}
               {proof !== undefined && proofName !== undefined && (

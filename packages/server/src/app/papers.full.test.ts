@@ -28,6 +28,8 @@ const outline = JSON.stringify({ type: "Polygon", coordinates: [corners] });
 const machineText =
   /[{}]|[0-9a-f]{16}|\b(register|urn|ni):\S|USD|UTC|\b(notary|log|issuer|checkpoint|hash|sha-256|ledger|attestry|bitácora|emisor)\b/i;
 
+const spanishText = /\b(el|la|del|que|Página|Documento)\b/;
+
 const pagesOf = (pdf: Uint8Array): string[] =>
   textOf(pdf)
     .split("\f")
@@ -115,15 +117,43 @@ test("papers", { skip: noScanner }, async (t) => {
   };
   for (const [name, [issue, officer, address]] of Object.entries(papers))
     for (const language of ["en", "es"] as const)
-      await t.test(`${name} (${language}): the first page is the agency's, in an office's words`, async () => {
-        const pdf = await issue(language);
-        save(`${name} ${language}`, pdf);
-        const [firstPage = ""] = pagesOf(pdf);
-        assert.match(firstPage, /^ ?Kent County .*Kent County (certifi|has |ha |no ha ).*\d:\d\d:\d\d .{2,5} C[SD]T/);
-        assert.match(firstPage, officer);
-        assert.doesNotMatch(firstPage, machineText);
-        if (address !== undefined) assert.ok(scan(pdf).startsWith(server.url + address), scan(pdf));
-      });
+      await t.test(
+        `${name} (${language}): the first page is the agency's, in an office's words and language`,
+        async () => {
+          const pdf = await issue(language);
+          save(`${name} ${language}`, pdf);
+          const pages = pagesOf(pdf);
+          const [firstPage = ""] = pages;
+          assert.match(firstPage, /^ ?Kent County .*Kent County (certifies|has ).*\d:\d\d:\d\d [AP]M C[SD]T/);
+          assert.doesNotMatch(firstPage, spanishText);
+          const translation = pages.find((text) => spanishText.test(text));
+          if (language === "en") assert.equal(translation, undefined);
+          else
+            assert.match(
+              translation ?? "",
+              /^ ?Kent County .*Traducción.*Kent County (certifica|ha |no ha ).*\d:\d\d:\d\d .{2,5} C[SD]T/,
+            );
+          for (const page of [firstPage, translation ?? firstPage]) {
+            assert.match(page, officer);
+            assert.doesNotMatch(page, machineText);
+          }
+          if (address !== undefined) assert.ok(scan(pdf).startsWith(server.url + address), scan(pdf));
+        },
+      );
+
+  for (const kind of ["stamped-copy", "certified-copy"] as const)
+    await t.test(`the recorded pages of a ${kind} are the same, whatever language is asked for`, async () => {
+      const recordedPages = async (language: Language) => pagesOf(await clerk.paper(deed, kind, language)).slice(-2);
+      const inEnglish = await recordedPages("en");
+      assert.match(inEnglish[0] ?? "", /Instrument \S+ Recorded /);
+      assert.deepEqual(await recordedPages("es"), inEnglish);
+    });
+
+  await t.test("a receipt names the parties, but only those that the public index shows", async () => {
+    assert.match(pagesOf(await clerk.paper(deed, "receipt"))[0] ?? "", /Grantor WREN, OTTO Grantee LARK, IDA/);
+    const { number } = await record(await paper("DD-214", "", 1), "military-discharge", "FINCH, AL", "ARMY");
+    assert.doesNotMatch(textOf(await clerk.paper(number, "receipt")), /FINCH/);
+  });
 
   await t.test("a parcel is drawn, and its area is in acres", async () => {
     const { pdf } = await county.admin.extract("land", "1089");

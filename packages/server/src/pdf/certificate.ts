@@ -8,7 +8,7 @@ import type { JudgedContent, UnknownCause } from "@attestry/core/client/judge";
 import { formatDay, formatTime } from "@attestry/core/internal/format";
 import { type CertificateFacts, type EntryToCertify, readCertificateFacts } from "./certificate-facts.ts";
 import { type CertificateMessages, certificateMessages, type TimeStyle } from "./localization.ts";
-import { createPaper } from "./paper.ts";
+import { createPaper, type Paper, withTranslation } from "./paper.ts";
 import type { Letterhead, PaperNotice } from "./paper-heading.ts";
 import { paperMessages } from "./paper-messages.ts";
 import type { LabeledRow, PaperSection } from "./paper-sections.ts";
@@ -26,8 +26,14 @@ export interface CertificateOptions extends EntryToCertify, TimeStyle {
 
 /** @throws FATAL_CORRUPT when the proof is not valid: then there is nothing to certify; UNAVAILABLE_FONT */
 export async function createCertificate(options: CertificateOptions): Promise<Uint8Array> {
-  const { agency, language, timeZone, base, now } = options;
   const facts = await readCertificateFacts(options);
+  return createPaper(
+    withTranslation(options.language, (language) => describeCertificate(facts, { ...options, language })),
+  );
+}
+
+function describeCertificate(facts: CertificateFacts, options: CertificateOptions): Paper {
+  const { agency, language, timeZone, base, now } = options;
   const messages = certificateMessages[language];
   const text: CertificateFormatters = {
     messages,
@@ -36,7 +42,7 @@ export async function createCertificate(options: CertificateOptions): Promise<Ui
   };
   const entryUrl = `${base}/entry/${facts.index}${language === "en" ? "" : `?lang=${language}`}`;
   const { steps, limits } = messages;
-  return createPaper({
+  return {
     agency,
     language,
     timeZone,
@@ -64,7 +70,7 @@ export async function createCertificate(options: CertificateOptions): Promise<Ui
         ],
       },
     ],
-  });
+  };
 }
 
 interface CertificateFormatters {

@@ -17,7 +17,7 @@ import { isByName, type Money } from "@attestry/core/register";
 import { buildExtractLink, geometryOf, sortPrintedFields } from "./extract-code.ts";
 import { type ExtractMessages, extractMessages } from "./extract-messages.ts";
 import { formatIfDate, type TimeStyle } from "./localization.ts";
-import { createPaper } from "./paper.ts";
+import { createPaper, type Paper, withTranslation } from "./paper.ts";
 import type { Letterhead, PaperNotice } from "./paper-heading.ts";
 import type { LabeledRow, PaperSection } from "./paper-sections.ts";
 import { parcelIndexMessages, parcelIndexSection } from "./parcel-index-section.ts";
@@ -58,6 +58,10 @@ interface ExtractFormatters {
 
 /** @throws UNAVAILABLE_FONT */
 export async function createExtract(options: ExtractOptions): Promise<Uint8Array> {
+  return createPaper(withTranslation(options.language, (language) => describeExtract({ ...options, language })));
+}
+
+function describeExtract(options: ExtractOptions): Paper {
   const { record, profile, language, timeZone, agency, base, fragment, now } = options;
   const messages = extractMessages[language];
   const toSeconds = (iso: string): number => Math.floor(Date.parse(iso) / 1000);
@@ -69,7 +73,7 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
     money: (sum) => formatAmount(sum, language),
   };
   const link = buildExtractLink(base, record, language);
-  return createPaper({
+  return {
     agency,
     language,
     timeZone,
@@ -85,7 +89,7 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
     issuedAt: now,
     code: { link, fragment },
     technical: technicalSections(options, text, link),
-  });
+  };
 }
 
 function pendingSections({ pending }: ExtractOptions, text: ExtractFormatters): PaperSection[] {

@@ -8,6 +8,9 @@ export type { CertificateLanguage, CertificateMessages } from "./words/certifica
 
 export const certificateMessages: Readonly<Record<CertificateLanguage, CertificateMessages>> = { en, es };
 
+/** Every paper is in this language, and a recording stamp in no other. */
+export const officeLanguage: CertificateLanguage = "en";
+
 /** How a document writes times. */
 export interface TimeStyle {
   readonly language: CertificateLanguage;

@@ -14,6 +14,8 @@ export interface PaperMessages {
   readonly qrAlt: (url: string) => string;
   readonly parcel: { readonly alt: (width: string, height: string) => string } & Record<"feet" | "note", string>;
   readonly technical: { readonly heading: string; readonly remark: string };
+  /** Below the title of a paper's second part, which repeats the first in the reader's language. */
+  readonly translation: string;
   readonly page: (number: number, count: number) => string;
 }
 
@@ -37,6 +39,7 @@ const en: PaperMessages = {
     heading: "Technical details",
     remark: "For an expert who checks this paper without relying on the office. Nobody else needs them.",
   },
+  translation: "Translation. The preceding text is the official one.",
   page: (number, count) => `Page ${number} of ${count}`,
 };
 
@@ -60,6 +63,7 @@ const es: PaperMessages = {
     heading: "Detalles técnicos",
     remark: "Para un perito que compruebe este documento sin depender de la oficina. Nadie más los necesita.",
   },
+  translation: "Traducción. El texto oficial es el anterior, en inglés.",
   page: (number, count) => `Página ${number} de ${count}`,
 };
 

@@ -4,6 +4,7 @@
  * The first page has the agency and its seal, the facts, and at its foot the certification with the QR code. Facts that
  * do not fit go on. Hashes, keys and commands are only for `technical`, which comes last, and never on the first page.
  */
+import { type CertificateLanguage, officeLanguage } from "./localization.ts";
 import { layOutCertification, type PaperCertification } from "./paper-certification.ts";
 import {
   drawHeading,
@@ -22,6 +23,7 @@ import {
   createTaggedWriter,
   finishDocument,
   pageSize,
+  type StructureElement,
   type TaggedPdfWriter,
 } from "./pdf-document.ts";
 
@@ -34,19 +36,54 @@ export interface Paper extends PaperHeading, PaperCertification {
   readonly isCover?: boolean;
 }
 
+/** A paper as it is issued: in the office's language, and perhaps once more in the reader's. */
+export interface IssuedPaper {
+  readonly original: Paper;
+  readonly translation?: Paper;
+}
+
+/** @param readerLanguage the language that was asked for. Its pages follow those in the office's language. */
+export function withTranslation(
+  readerLanguage: CertificateLanguage,
+  describe: (language: CertificateLanguage) => Paper,
+): IssuedPaper {
+  const original = describe(officeLanguage);
+  return readerLanguage === officeLanguage ? { original } : { original, translation: describe(readerLanguage) };
+}
+
 /** @throws UNAVAILABLE_FONT */
-export async function createPaper(paper: Paper): Promise<Uint8Array> {
-  const { agency, title, subtitle, language, notices = [], lead, sections = [], technical = [] } = paper;
+export async function createPaper({ original, translation }: IssuedPaper): Promise<Uint8Array> {
+  const { agency, title, subtitle, language, issuedAt } = original;
   const doc = await createPdfDocument({
     title: `${title}, ${subtitle}`,
     language,
     subject: subtitle,
     author: agency?.name ?? "Attestry",
-    createdAt: new Date(paper.issuedAt * 1000),
+    createdAt: new Date(issuedAt * 1000),
   });
   const root = doc.struct("Document");
   doc.addStructure(root);
   const writer = createTaggedWriter(doc);
+  drawPaper(writer, root, original);
+  const originalPages = doc.bufferedPageRange().count;
+  if (translation !== undefined) {
+    doc.addPage();
+    const part = doc.struct("Part", { lang: translation.language });
+    root.add(part);
+    const remark = paperMessages[translation.language].translation;
+    drawPaper(writer, part, { ...translation, subtitle: `${translation.subtitle}\n${remark}` });
+    part.end();
+  }
+  root.end();
+  drawBordersAndFooters(writer, (pageIndex) => (translation && pageIndex >= originalPages ? translation : original));
+  return finishDocument(doc);
+}
+
+/** Begins on the document's last page, which must be empty. */
+function drawPaper(writer: TaggedPdfWriter, root: StructureElement, paper: Paper): void {
+  const { doc } = writer;
+  const { language, notices = [], lead, sections = [], technical = [] } = paper;
+  const firstPage = doc.bufferedPageRange().count - 1;
   const certification = layOutCertification(writer, paper);
   const certificationTop = doc.page.maxY() - certification.height;
   doc.page.margins.bottom += certification.height + 4;
@@ -57,13 +94,13 @@ export async function createPaper(paper: Paper): Promise<Uint8Array> {
   for (const section of sections) drawSection(writer, root, section, language);
 
   const [factPages, factsBottom] = [doc.bufferedPageRange().count, doc.y];
-  doc.switchToPage(0);
+  doc.switchToPage(firstPage);
   doc.page.margins.bottom = 0; // otherwise text below the margin would start a new page
   doc.y = certificationTop;
   certification.draw(root);
 
   if (technical.length > 0) {
-    if (factPages === 1) doc.addPage();
+    if (factPages === firstPage + 1) doc.addPage();
     else {
       doc.switchToPage(factPages - 1);
       doc.y = factsBottom + 24;
@@ -71,12 +108,9 @@ export async function createPaper(paper: Paper): Promise<Uint8Array> {
     const { heading, remark } = paperMessages[language].technical;
     for (const section of [{ heading, remark }, ...technical]) drawSection(writer, root, section, language);
   }
-  root.end();
-  drawBordersAndFooters(writer, paper);
-  return finishDocument(doc);
 }
 
-function drawBordersAndFooters({ doc, drawArtifact }: TaggedPdfWriter, paper: Paper): void {
+function drawBordersAndFooters({ doc, drawArtifact }: TaggedPdfWriter, paperOn: (pageIndex: number) => Paper): void {
   const { count } = doc.bufferedPageRange();
   const drawBorder = (inset: number, lineWidth: number, lineColour: string): void =>
     void doc
@@ -84,6 +118,7 @@ function drawBordersAndFooters({ doc, drawArtifact }: TaggedPdfWriter, paper: Pa
       .lineWidth(lineWidth)
       .stroke(lineColour);
   for (let index = 0; index < count; index++) {
+    const paper = paperOn(index);
     doc.switchToPage(index);
     doc.page.margins.bottom = 0;
     drawArtifact(() => {

@@ -6,7 +6,7 @@ import { isDay, type Rules } from "@attestry/core/register";
 import type { ExtractOptions } from "./extract.ts";
 import { buildExtractLink, sortPrintedFields } from "./extract-code.ts";
 import { formatIfDate } from "./localization.ts";
-import { createPaper } from "./paper.ts";
+import { createPaper, type Paper, withTranslation } from "./paper.ts";
 import type { PaperNotice } from "./paper-heading.ts";
 import { certificationOf } from "./profile-certification.ts";
 import { recordCertificateMessages } from "./record-certificate-messages.ts";
@@ -42,6 +42,10 @@ export interface Certifier {
 
 /** @throws UNAVAILABLE_FONT */
 export async function createRecordCertificate(options: RecordCertificateOptions): Promise<Uint8Array> {
+  return createPaper(withTranslation(options.language, (language) => describeCertificate({ ...options, language })));
+}
+
+function describeCertificate(options: RecordCertificateOptions): Paper {
   const { record, profile, language, timeZone, base, fragment, certifier, registeredAt, registeredOn } = options;
   const messages = recordCertificateMessages[language];
   const layout = new Map(Object.entries(profile.certificates)).get(options.kind);
@@ -51,7 +55,7 @@ export async function createRecordCertificate(options: RecordCertificateOptions)
     ...(registeredOn === undefined ? [] : [messages.registered(formatValue(options, "", registeredOn))]),
     registeredAt === undefined ? messages.takenOver : messages.registered(formatDay(registeredAt, options)),
   ];
-  return createPaper({
+  return {
     agency: options.agency ?? { name: registerTitle },
     language,
     timeZone,
@@ -63,7 +67,7 @@ export async function createRecordCertificate(options: RecordCertificateOptions)
     officer: certifier && { act: "signed", name: nameWithTitle(options, certifier), signedAt: certifier.approvedAt },
     issuedAt: options.now,
     code: { link: buildExtractLink(base, record, language), fragment },
-  });
+  };
 }
 
 function markLabelOf({ profile, language }: RecordCertificateOptions, kind: string): string {

@@ -143,7 +143,6 @@ interface ItemRowProps {
 }
 
 function ItemRow({ words, item, decide, mayRead }: ItemRowProps): VNode {
-  const { language } = useShell();
   const { name, state } = item;
   const status = displayStatusOf(item);
   const earlierEntry = item.state === "signed" && status === "undecided" ? item.earlier : undefined;
@@ -188,7 +187,7 @@ function ItemRow({ words, item, decide, mayRead }: ItemRowProps): VNode {
           </Button>
           <SaveSealedButton words={words.sealed} item={item} />
           {/* Opens in a new tab: the browser displays the PDF, and this tab may still be processing files. */}
-          <a href={`/v1/entries/${item.index}/certificate.pdf?lang=${language}`} target="_blank" rel="noopener">
+          <a href={`/v1/entries/${item.index}/certificate.pdf`} target="_blank" rel="noopener">
             {words.certificate} <span class="usa-sr-only">{words.ofFile(name)}</span>
           </a>
         </p>

@@ -7,7 +7,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { fetchSession, hasPermissionIn } from "../../session.ts";
-import { useShell } from "../../shell.ts";
+import { usePaperLanguage } from "../../parts/paper-language.tsx";
 import { useAction } from "../../use-action.ts";
 import { useRemote } from "../../use-remote.ts";
 import { readCurrentPass, signPass } from "./pass.ts";
@@ -70,7 +70,7 @@ export function DocumentDownload({
   isPublic = false,
   hasWallet = true,
 }: DocumentDownloadProps): VNode {
-  const { language } = useShell();
+  const paper = usePaperLanguage();
   const { busy, error, run } = useAction();
   const [objectUrl, setObjectUrl] = useState<string>();
   const link = useRef<HTMLAnchorElement>(null);
@@ -80,6 +80,7 @@ export function DocumentDownload({
     link.current?.click();
     return () => URL.revokeObjectURL(objectUrl);
   }, [objectUrl]);
+  useEffect(() => setObjectUrl(undefined), [paper.language]);
   const { register, number } = record;
   const issue = (): Promise<boolean> =>
     run(async () => {
@@ -87,7 +88,12 @@ export function DocumentDownload({
       const isStaff = kind !== undefined && hasPermissionIn(session, register, "register:read");
       if (!isStaff && !isPublic && readCurrentPass() === undefined) await signPass();
       const client = createRegistersClient(session);
-      const pdf = await client[kind === undefined ? "ownExtract" : "certificate"](register, number, language, kind);
+      const pdf = await client[kind === undefined ? "ownExtract" : "certificate"](
+        register,
+        number,
+        paper.language,
+        kind,
+      );
       setObjectUrl(URL.createObjectURL(new Blob([pdf as BlobPart], { type: "application/pdf" })));
     });
   const { documents: words } = terms;
@@ -95,6 +101,7 @@ export function DocumentDownload({
   return (
     <div class="own-document">
       {error && <FailureAlert words={words} error={error} />}
+      {paper.choice}
       <div class="buttons">
         {objectUrl === undefined ? (
           <Button

@@ -17,6 +17,8 @@ import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { createZip, type ZipFile } from "../../zip.ts";
 import { CheckedTimeline } from "./custody-timeline.tsx";
 import { publicRecordName } from "./describe-object.ts";
+import { words as commonWords } from "../../words/en/common.ts";
+import { words } from "../../words/en/vault.ts";
 import { fileNameOf } from "./download-content.ts";
 import type { ExportedClip } from "./export-clip.ts";
 import { VerdictWarning, verifyObject } from "./registration-warning.tsx";
@@ -38,7 +40,7 @@ interface PackageContext {
 export async function preparePackage(packageContext: PackageContext): Promise<(clip: ExportedClip) => Promise<Blob>> {
   const { context, object, shell, signal } = packageContext;
   const [certificate, custodyDeps, verifyResult] = await Promise.all([
-    fetchCertificate(object.entryIndex, shell.language),
+    fetchCertificate(object.entryIndex),
     loadCustodyContext(),
     verifyObject(object),
   ]);
@@ -83,17 +85,18 @@ svg { vertical-align: middle }
 [data-status=broken], .verdict { color: #b50909; font-weight: bold }`;
 
 /**
- * Writes the report as a standalone HTML page. The browser serializes the page, which escapes any markup in names and
+ * Writes the report as a standalone HTML page, in the office's language. The browser serializes the page, which escapes any markup in names and
  * purposes.
  */
 function writeReport(
-  { context: { words }, object, shell }: PackageContext,
+  { object, shell: readerShell }: PackageContext,
   origin: string,
   verifyResult: VerifyResult,
   events: readonly CheckedEvent[],
   { withheld = [] }: Custody,
   clip: ExportedClip,
 ): string {
+  const shell: Shell = { ...readerShell, language: "en", words: commonWords };
   const { report, facts } = words;
   const formatSeconds = (seconds: number): string => formatTimecode(seconds, shell.language);
   const title = `${report.title}: ${publicRecordName(object, words)}`;

@@ -270,8 +270,8 @@ export const verdicts = {
   summary: {
     signer: "Signed by",
     record: "Record number",
-    noRecord: "None was given",
     certificate: "Certificate to print",
+    translatedCertificate: "Certificate in English and Spanish",
     proof: "Download the proof",
     preview: "The file that was checked",
     noPreview: "This browser has no preview of this file.",

@@ -139,7 +139,7 @@ export const words: typeof en = {
         unreadable: "se movió o cambió desde que lo añadió.",
       },
     },
-    certificate: "Certificado",
+    certificate: "Certificado (en inglés)",
     ofFile: (name) => `de ${name}`,
   },
 };

@@ -269,8 +269,8 @@ export const verdicts: typeof en = {
   summary: {
     signer: "Firmado por",
     record: "Número del documento",
-    noRecord: "No se indicó ninguno",
-    certificate: "Certificado para imprimir",
+    certificate: "Certificado para imprimir (en inglés)",
+    translatedCertificate: "Certificado en inglés y español",
     proof: "Descargar la prueba",
     preview: "El archivo que se comprobó",
     noPreview: "Este navegador no tiene vista previa de este archivo.",

@@ -4,7 +4,7 @@ import type { CounterClient } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Button } from "../../../parts/button.tsx";
 import { saveFile } from "../../../parts/save-file.ts";
-import { useShell } from "../../../shell.ts";
+import { usePaperLanguage } from "../../../parts/paper-language.tsx";
 import { useAction } from "../../../use-action.ts";
 import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
@@ -19,10 +19,10 @@ interface PaperButtonsProps {
 }
 
 export function PaperButtons({ words, context, number, kinds }: PaperButtonsProps): VNode {
-  const { language } = useShell();
+  const paper = usePaperLanguage();
   const { busy, error, run } = useAction();
   async function save(kind: Paper): Promise<void> {
-    const pdf = await context.client.paper(number, kind === "notice" ? "receipt" : kind, language);
+    const pdf = await context.client.paper(number, kind === "notice" ? "receipt" : kind, paper.language);
     saveFile(new Blob([pdf as BlobPart], { type: "application/pdf" }), `${number.replaceAll("/", "-")}-${kind}.pdf`);
   }
   return (
@@ -37,6 +37,7 @@ export function PaperButtons({ words, context, number, kinds }: PaperButtonsProp
           />
         ))}
       </div>
+      {kinds.some((kind) => kind !== "stamped-copy") && paper.choice}
       <p role="status">{busy && words.generatingPdf}</p>
       <CounterError words={words} error={error} />
     </>

@@ -4,9 +4,9 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { ChoiceField } from "../../../parts/field.tsx";
+import { usePaperLanguage } from "../../../parts/paper-language.tsx";
 import { Preview } from "../../../parts/preview.tsx";
 import type { Session } from "../../../session.ts";
-import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { ApplyForm } from "../apply/apply-form.tsx";
 import { findForms } from "../apply/step-forms.ts";
@@ -76,7 +76,7 @@ export function DesignPreview(props: DesignPreviewProps): VNode {
 type CertificatePreviewProps = DesignPreviewProps & Readonly<Record<"kind" | "title", string>>;
 
 function CertificatePreview({ words, checkedDesign: { texts }, session, kind, title }: CertificatePreviewProps): VNode {
-  const { language } = useShell();
+  const { language, choice } = usePaperLanguage();
   const { value: file, problem } = useRemote(async () => {
     const pdf = await createRegistersClient(session).previewCertificate({ ...texts, kind, language });
     return new File([pdf as BlobPart], `${title}.pdf`);
@@ -84,6 +84,7 @@ function CertificatePreview({ words, checkedDesign: { texts }, session, kind, ti
   return (
     <section aria-label={title}>
       <h2>{title}</h2>
+      {choice}
       {problem && <FailureAlert words={words} error={problem} />}
       {file ? (
         <Preview words={words.application.documents} file={file} />

@@ -6,6 +6,7 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
 import { useOrderWords } from "../../../parts/order-words.ts";
+import { usePaperLanguage } from "../../../parts/paper-language.tsx";
 import { ProblemAlert } from "../../../parts/problem-alert.tsx";
 import { formatIsoDate } from "../../../parts/time.tsx";
 import type { Session } from "../../../session.ts";
@@ -21,6 +22,7 @@ interface OrderCopyButtonsProps {
 
 export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsProps): VNode | null {
   const { language } = useShell();
+  const paper = usePaperLanguage();
   const { copy: words } = useOrderWords().words;
   const { busy, error, run } = useAction();
   const [objectUrl, setObjectUrl] = useState<string>();
@@ -35,7 +37,7 @@ export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsPro
   const issue = (hash: string): Promise<boolean> =>
     run(async () => {
       setObjectUrl(undefined);
-      const pdf = await createRegistersClient(session).orderCopy(register, number, language, hash);
+      const pdf = await createRegistersClient(session).orderCopy(register, number, paper.language, hash);
       setObjectUrl(URL.createObjectURL(new Blob([pdf as BlobPart], { type: "application/pdf" })));
     });
   const ownProblems = new Map([
@@ -53,6 +55,7 @@ export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsPro
       ) : (
         error && <ProblemAlert error={error} />
       )}
+      {paper.choice}
       <div class="buttons">
         {[...timeByHash].reverse().map(([hash, time]) => (
           <Button

@@ -5,7 +5,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import type { Session } from "../../../session.ts";
-import { useShell } from "../../../shell.ts";
+import { usePaperLanguage } from "../../../parts/paper-language.tsx";
 import { useAction } from "../../../use-action.ts";
 import type { RegisterWords } from "../display-context.ts";
 import { createRegistersClient } from "../register-client.ts";
@@ -17,13 +17,14 @@ export interface IssueExtractProps {
 }
 
 export function IssueExtract({ words, record: { register, number, steps }, session }: IssueExtractProps): VNode {
-  const { language } = useShell();
+  const paper = usePaperLanguage();
   const { busy, error, run } = useAction();
   const [issuedUrls, setIssuedUrls] = useState<{ readonly pdf: string; readonly proof: string }>();
   useEffect(() => () => Object.values(issuedUrls ?? {}).forEach(URL.revokeObjectURL), [issuedUrls]);
+  useEffect(() => setIssuedUrls(undefined), [paper.language]);
   const issue = (): Promise<boolean> =>
     run(async () => {
-      const { pdf, proof } = await createRegistersClient(session).extract(register, number, language);
+      const { pdf, proof } = await createRegistersClient(session).extract(register, number, paper.language);
       const toObjectUrl = (bytes: Uint8Array, type: string): string =>
         URL.createObjectURL(new Blob([bytes as BlobPart], { type }));
       setIssuedUrls({ pdf: toObjectUrl(pdf, "application/pdf"), proof: toObjectUrl(proof, "application/cose") });
@@ -37,6 +38,7 @@ export function IssueExtract({ words, record: { register, number, steps }, sessi
       {error && (
         <FailureAlert words={hasSealedStep ? { errors: { POLICY_FORBIDDEN: extract.sealed } } : words} error={error} />
       )}
+      {paper.choice}
       <div class="buttons">
         {issuedUrls === undefined ? (
           <Button label={extract.issue} disabled={busy} onClick={issue} />

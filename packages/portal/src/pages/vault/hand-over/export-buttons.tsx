@@ -10,7 +10,7 @@ import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { formatBytes } from "../../../parts/format-bytes.ts";
 import { Progress } from "../../../parts/progress.tsx";
 import { ShareLink } from "../../../parts/share-link.tsx";
-import { useShell } from "../../../shell.ts";
+import { usePaperLanguage } from "../../../parts/paper-language.tsx";
 import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { useWorkingCopyWords } from "../player/working-copy/use-media.ts";
@@ -60,7 +60,7 @@ function ExportDialog({
   onDone,
 }: ExportButtonsProps & { readonly mode: ExportMode }): VNode {
   const words = useHandOverWords();
-  const { language } = useShell();
+  const paper = usePaperLanguage();
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   const hasMail = useRemote(async () => (await (await loadSenderClient()).list({})).hasMail, mode).value;
@@ -106,7 +106,7 @@ function ExportDialog({
       key: idempotencyKey,
       ...scope,
       purpose,
-      language,
+      language: paper.language,
       reveal: entriesWith(true),
       withhold: entriesWith(false),
     };
@@ -169,6 +169,7 @@ function ExportDialog({
               onInput={(text) => setValues((previous) => ({ ...previous, [name]: text }))}
             />
           ))}
+        {!isDone && paper.choice}
         {!isDone && preview && !needsCase && (
           <PackagePreviewList
             preview={preview}

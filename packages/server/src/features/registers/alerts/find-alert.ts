@@ -1,7 +1,7 @@
 /** Decides whether an application's event is worth a mail to a subscriber, and which one. */
 
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { certificateKindsOf, feedStepKindOf } from "@attestry/core/internal/register";
+import { choiceLabel, certificateKindsOf, feedStepKindOf, profileLabelOf } from "@attestry/core/internal/register";
 import { isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";
@@ -15,12 +15,14 @@ import type { ReadContext } from "../store/state/register-context.ts";
 import { createRegisterView, type RegisterView } from "../views/register-view.ts";
 import type { AlertKind } from "./alert-mail-texts.ts";
 import type { Mailbox } from "./mailbox.ts";
-import { isRecordedUnderName } from "./name-alerts.ts";
+import { findRecordedUnderName } from "./name-alerts.ts";
 
 export interface Alert {
   readonly kind: AlertKind;
   /** Whether the subscriber may open the application's page. */
   readonly canOpenApplication: boolean;
+  /** For a watched name, what the public index shows: "Deed" and "Grantor: WREN, OTTO". */
+  readonly document?: { readonly kind: string | undefined; readonly party: string };
 }
 
 /** Undefined if the event does not concern the subscriber, or is hidden from them. */
@@ -33,13 +35,17 @@ export async function findAlert(
   if (await hasEndedKey(context, mailbox)) return undefined;
   const { register, step } = application;
   const view = createRegisterView(context, register, withParties(anonymousViewer, mailbox.parties));
-  const { states } = await readProfile(context, register);
+  const profile = await readProfile(context, register);
+  const { states } = profile;
   const awaitsOffice = (state = ""): boolean => states[state]?.next !== undefined;
   const alertWithPage = (kind: AlertKind): Alert => ({ kind, canOpenApplication: true });
   if (mailbox.name !== undefined) {
-    const matchesName =
-      item.state === "registered" && (await isRecordedUnderName(context, application, mailbox.name.text));
-    return matchesName ? alertWithPage("recorded") : undefined;
+    const found = item.state === "registered" && (await findRecordedUnderName(context, application, mailbox.name.text));
+    if (!found) return undefined;
+    const { language } = mailbox;
+    const kind = found.kind && choiceLabel(profile, "kind", found.kind, language);
+    const party = `${profileLabelOf(profile, "entries", found.role, language)}: ${found.name}`;
+    return { ...alertWithPage("recorded"), document: { kind, party } };
   }
   if (isRequestEvent(item.state)) {
     const isAsked = await mustAnswerRequest(context, application, view.viewer);

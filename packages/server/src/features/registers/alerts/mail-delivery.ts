@@ -65,7 +65,7 @@ export function createMailDelivery({ context, mail, baseUrl, logger }: MailDeliv
   function composeMail(
     { address, language, token }: Mailbox,
     { register, number, record }: RegisterApplication,
-    { kind, canOpenApplication }: Alert,
+    { kind, canOpenApplication, document }: Alert,
   ): PublicMailMessage {
     const texts = alertMailTexts[language];
     const { subject, text } = texts.alerts[kind];
@@ -77,8 +77,12 @@ export function createMailDelivery({ context, mail, baseUrl, logger }: MailDeliv
     );
     const registerPath = encodeURIComponent(register);
     const linkParagraphs =
-      kind === "recorded"
-        ? [`${record}:`, pageUrl(`${registerPath}/records/${encodeURIComponent(record)}`)]
+      document !== undefined
+        ? [
+            document.party,
+            `${document.kind ?? ""} ${record}:`.trim(),
+            pageUrl(`${registerPath}/records/${encodeURIComponent(record)}`),
+          ]
         : [heading, pageUrl(canOpenApplication ? `${registerPath}/applications/${number}` : "mine")];
     const unsubscribeUrl = pageUrl("alerts", `#stop=${token}`);
     return {

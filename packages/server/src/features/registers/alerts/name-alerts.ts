@@ -45,17 +45,27 @@ export async function findFollowedNameTargets(
   return targets.filter((_, index) => followers[index]?.length);
 }
 
-/** Whether the public sees now that the step has added, or scanned again, a name that a search for this one finds. */
-export async function isRecordedUnderName(
+/** What anybody can see of a document on its page. */
+interface RecordedDocument {
+  /** As the index spells it. */
+  readonly name: string;
+  readonly role: string;
+  readonly kind: string | undefined;
+}
+
+/** Undefined unless the public sees now that the step has added, or scanned again, a name that a search for this one finds. */
+export async function findRecordedUnderName(
   context: ReadContext,
   { register, record, step }: RegisterApplication,
   name: string,
-): Promise<boolean> {
+): Promise<RecordedDocument | undefined> {
   const view = createRegisterView(context, register, anonymousViewer);
   const stored = await view.readRecord(record);
   const visibleRecord = stored && isGranted(view.grants, "names") ? await view.showRecord(stored) : undefined;
   const addedParties = new Set(partiesIn(step.change));
   const followedName = parseName(name);
   const entries = visibleRecord?.entries.filter(({ party = "" }) => setsScan(step) || addedParties.has(party)) ?? [];
-  return entries.some((entry) => compareNames(followedName, parseName(entry.name ?? "")) !== undefined);
+  const match = entries.find((entry) => compareNames(followedName, parseName(entry.name ?? "")) !== undefined);
+  const kind = visibleRecord?.fields.find((field) => field.name === "kind")?.value;
+  return match && { name: match.name ?? "", role: match.kind, kind };
 }

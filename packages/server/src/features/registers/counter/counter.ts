@@ -25,7 +25,7 @@ import type { Notary } from "../../../notary/notary.ts";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import type { DocumentVault } from "../applications/application-documents.ts";
 import { readAccess } from "../records/audience/restricted-kinds.ts";
-import type { Viewer } from "../records/audience/viewer.ts";
+import { anonymousViewer, type Viewer } from "../records/audience/viewer.ts";
 import { readProfile } from "../store/state/profile-store.ts";
 import { type RegisterContext, recordNotFoundError } from "../store/state/register-context.ts";
 import type { ReadScanHash } from "../views/record-standing-view.ts";
@@ -167,6 +167,8 @@ export function createCounter(
         ...record,
         recordedValues: await readRecordedValues(context, storedRecord),
         versions: await readInstrumentVersions(context, storedRecord),
+        listPublicParties: async () =>
+          (await createRegisterView(context, register, anonymousViewer).showRecord(storedRecord))?.entries ?? [],
         notary,
         scans,
         redrawnScans,

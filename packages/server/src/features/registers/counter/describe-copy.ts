@@ -30,15 +30,16 @@ interface CopyFacts {
   readonly version: number;
   readonly pages: number;
   readonly isRedacted: boolean;
+  /** Whole seconds of Unix time. */
+  readonly issuedAt: number;
 }
 
 export function describeCopy(
   input: PaperInput,
-  { version, pages, isRedacted }: CopyFacts,
+  { version, pages, isRedacted, issuedAt }: CopyFacts,
 ): { readonly cover: Paper; readonly footersByPage: string[] } {
-  const { context, rules, profile, notary, number, language, officer } = input;
+  const { rules, profile, notary, number, language, officer } = input;
   const messages = copyMessages[language];
-  const issuedAt = context.now();
   const publicFields = ["kind", "recorded"].filter((field) => isGranted(rules.visibility.public, "field", field));
   const facts = fieldRows(input, publicFields).map(({ label, value }) => [label, value] as const);
   const day = formatDay(issuedAt, timeStyleOf(input));

@@ -1,14 +1,19 @@
 /** The receipt for an instrument's fees, or the notice that a paper was rejected. */
 import { AttestryError } from "@attestry/core";
-import type { InstrumentVersion } from "@attestry/core/client";
+import type { InstrumentVersion, RegisterRecord } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { formatTime } from "@attestry/core/internal/format";
-import { type Bill, describeBill, localize } from "@attestry/core/internal/register";
+import { type Bill, describeBill, localize, profileLabelOf } from "@attestry/core/internal/register";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import type { Paper } from "../../../pdf/paper.ts";
 import { paperMessages } from "../../../pdf/paper-messages.ts";
 import type { LabeledRow } from "../../../pdf/paper-sections.ts";
 import { billOf, fieldRows, type PaperInput, portalLinkOf, timeStyleOf } from "./paper-input.ts";
+
+export type IndexLine = Pick<RegisterRecord["entries"][number], "kind" | "name">;
+
+/** For each role. A plat may have hundreds. */
+const maxNames = 6;
 
 const receiptMessages = {
   en: {
@@ -55,7 +60,11 @@ const receiptMessages = {
  * @param versions after a correction of the price, the receipt has the last bill, and its difference from the one before
  * @throws NOT_FOUND for a record that did not come over the counter
  */
-export function describeReceipt(input: PaperInput, versions: readonly InstrumentVersion[] = []): Paper {
+export function describeReceipt(
+  input: PaperInput,
+  versions: readonly InstrumentVersion[] = [],
+  parties: readonly IndexLine[] = [],
+): Paper {
   const { context, profile, notary, number, fieldValues, language, officer } = input;
   const messages = receiptMessages[language];
   const [last, previous] = versions.filter((version) => version.bill !== undefined).toReversed();
@@ -70,7 +79,14 @@ export function describeReceipt(input: PaperInput, versions: readonly Instrument
     title: bill === undefined ? messages.rejection : correction ? messages.correction.title : messages.receipt,
     subtitle: `${localize(profile.title, language) ?? input.rules.title} · ${messages.number(number)}`,
     sections: [
-      { heading: messages.paper, rows: fieldRows(input, ["recorded", "kind", "pages", "reason", "clerk"]) },
+      {
+        heading: messages.paper,
+        rows: [
+          ...fieldRows(input, ["recorded", "kind"]),
+          ...partyRows(input, parties),
+          ...fieldRows(input, ["pages", "reason", "clerk"]),
+        ],
+      },
       ...(bill === undefined ? [] : [{ heading: messages.fees, rows: feeRows(bill, language) }]),
       ...(correction ? [{ heading: messages.correction.heading, rows: correction }] : []),
     ],
@@ -79,6 +95,21 @@ export function describeReceipt(input: PaperInput, versions: readonly Instrument
     issuedAt: context.now(),
     code: bill && portalLinkOf(input, "records"),
   };
+}
+
+function partyRows({ profile, language }: PaperInput, parties: readonly IndexLine[]): LabeledRow[] {
+  return Array.from(
+    Map.groupBy(
+      parties.filter(({ name }) => name !== undefined),
+      ({ kind }) => kind,
+    ),
+    ([role, lines]) => ({
+      label: profileLabelOf(profile, "entries", role, language),
+      value: [...lines.slice(0, maxNames).map(({ name }) => name), ...(lines.length > maxNames ? ["…"] : [])].join(
+        "; ",
+      ),
+    }),
+  );
 }
 
 function feeRows(bill: Bill, language: CertificateLanguage): LabeledRow[] {

@@ -1,4 +1,4 @@
-/** The stamp on each page of an instrument, as the profile words it. */
+/** The stamp on each page of an instrument, as the profile words it. It is never translated. */
 import type { InstrumentVersion } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { formatDay, formatIsoDate, formatTime, localeOf } from "@attestry/core/internal/format";
@@ -6,7 +6,7 @@ import { choiceLabel, formatStampLines, type StampLayout } from "@attestry/core/
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { zoneNameAt } from "@attestry/core/internal/time-zone";
 import { formatMoney, isGranted, type MoneyWithCurrency } from "@attestry/core/register";
-import type { TimeStyle } from "../../../pdf/localization.ts";
+import { officeLanguage, type TimeStyle } from "../../../pdf/localization.ts";
 import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
 import { billOf, type PaperInput, timeStyleOf } from "./paper-input.ts";
 
@@ -23,13 +23,15 @@ function formatTimeAsFirstReleased(seconds: number, { language, timeZone = "UTC"
   return `${new Intl.DateTimeFormat(locale, options).format(seconds * 1000)} ${zoneNameAt(seconds, timeZone, locale)}`;
 }
 
-const rescanMarks = { en: "Scanned again", es: "Escaneado de nuevo el" } as const;
+function stampTimeStyleOf(input: PaperInput): TimeStyle {
+  return timeStyleOf({ ...input, language: officeLanguage });
+}
 
 /** A line for the stamp if the pages are not those that were first recorded. */
 export function describeRescan(input: PaperInput, versions: readonly InstrumentVersion[]): string[] {
   const last = versions.slice(1).findLast(({ scan }) => scan !== undefined);
   if (last === undefined) return [];
-  return [`${rescanMarks[input.language]} ${formatDay(Date.parse(last.registeredAt) / 1000, timeStyleOf(input))}`];
+  return [`Scanned again ${formatDay(Date.parse(last.registeredAt) / 1000, stampTimeStyleOf(input))}`];
 }
 
 const paidEarlierSchema = v.object({ paidEarlier: v.number() });
@@ -48,7 +50,8 @@ export function stampedFeeOf(input: PaperInput): MoneyWithCurrency | undefined {
 
 /** @param extraLines added on every page */
 export function describeStamp(input: PaperInput, pages: number, extraLines: readonly string[] = []): Endorsement {
-  const { rules, profile, language, notary, fieldValues, number } = input;
+  const { rules, profile, notary, fieldValues, number } = input;
+  const language = officeLanguage;
   const { lines, laterPages = { en: "{number}" }, ...frame } = profile.stamp as StampLayout;
   const fee = stampedFeeOf(input);
   const recorded = fieldValues["recorded"];
@@ -59,8 +62,8 @@ export function describeStamp(input: PaperInput, pages: number, extraLines: read
   // An office's own system may give only the day.
   const formatRecorded = (text: string): string =>
     /^.{10}T/.test(text)
-      ? formats.time(Date.parse(text) / 1000, timeStyleOf(input))
-      : (formatIsoDate(text, timeStyleOf(input)) ?? text);
+      ? formats.time(Date.parse(text) / 1000, stampTimeStyleOf(input))
+      : (formatIsoDate(text, stampTimeStyleOf(input)) ?? text);
   const publicValues = Object.entries(fieldValues).filter(([field]) =>
     isGranted(rules.visibility.public, "field", field),
   );

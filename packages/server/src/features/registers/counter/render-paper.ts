@@ -8,6 +8,8 @@ import { v } from "@attestry/core/internal/schema";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { logSubjectOf } from "@attestry/core/register";
 import type { Notary } from "../../../notary/notary.ts";
+import { type CertificateLanguage, officeLanguage } from "../../../pdf/localization.ts";
+import { withTranslation } from "../../../pdf/paper.ts";
 import { createScanError } from "../../../pdf/scan/scan-error.ts";
 import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
 import { parseStoredJson } from "../../../platform/system/stored-json.ts";
@@ -15,7 +17,7 @@ import { publicVoidSubjects, revokeAsVoid } from "../records/voiding-order.ts";
 import { findCopySources, withUpgradeNotice } from "./copy-sources.ts";
 import { toLocalTimeText } from "./counter-steps.ts";
 import { describeCopy } from "./describe-copy.ts";
-import { describeReceipt } from "./describe-receipt.ts";
+import { describeReceipt, type IndexLine } from "./describe-receipt.ts";
 import { describeRescan, describeStamp, stampedFeeOf, stampFormatMark } from "./describe-stamp.ts";
 import { parseKeptPages } from "./instrument-versions.ts";
 import { type PaperInput, portalLinkOf } from "./paper-input.ts";
@@ -41,24 +43,37 @@ export type PaperRequest = CounterContext &
     readonly recordedValues: PaperInput["fieldValues"];
     /** The scans and bills that it has had. */
     readonly versions: readonly InstrumentVersion[];
+    /** The lines of the index that anybody may see, since a receipt goes to whoever brought the paper. */
+    listPublicParties(): Promise<readonly IndexLine[]>;
   };
-
-const specimenMarks = { en: "SPECIMEN", es: "MUESTRA" } as const;
 
 /** @throws NOT_FOUND if the record has no such paper, POLICY_FORBIDDEN for a public copy that is withheld */
 export async function renderPaper(request: PaperRequest, kind: PaperKind): Promise<Uint8Array> {
   const { context, rules, notary, pdfWorker, number, version } = request;
   const asRecorded = { ...request, fieldValues: request.recordedValues };
-  if (kind === "receipt") return pdfWorker.run("paper", describeReceipt(asRecorded, request.versions));
+  if (kind === "receipt") {
+    const parties = await request.listPublicParties();
+    const describe = (language: CertificateLanguage) =>
+      describeReceipt({ ...asRecorded, language }, request.versions, parties);
+    return pdfWorker.run("paper", withTranslation(request.language, describe));
+  }
   const { scan, receivedScan, hiddenAreas, redraw } = await loadRecordedScan(request, kind);
   const isRedacted = hiddenAreas.length > 0;
   const marks = [
     ...describeRescan(request, request.versions),
-    ...(request.voidedBy === undefined ? [] : [describeVoid(request.voidedBy, request.language)]),
+    ...(request.voidedBy === undefined ? [] : [describeVoid(request.voidedBy, officeLanguage)]),
   ];
-  const copy = kind === "certified" ? describeCopy(request, { version, pages: scan.pages, isRedacted }) : undefined;
-  const certificate = copy && { ...copy, cover: await pdfWorker.run("paper", copy.cover) };
-  const address = (copy?.cover.code ?? portalLinkOf(request, "records"))?.link;
+  const copyFacts = { version, pages: scan.pages, isRedacted, issuedAt: context.now() };
+  const describeIn = (language: CertificateLanguage) => describeCopy({ ...request, language }, copyFacts);
+  const copy = kind === "certified" ? describeIn(officeLanguage) : undefined;
+  const certificate = copy && {
+    ...copy,
+    cover: await pdfWorker.run(
+      "paper",
+      withTranslation(request.language, (language) => describeIn(language).cover),
+    ),
+  };
+  const address = (copy?.cover.code ?? portalLinkOf({ ...request, language: officeLanguage }, "records"))?.link;
   const endorsement = { ...describeStamp(asRecorded, scan.pages, marks), address };
   const stamp = async (pdf: Uint8Array) => {
     const recording = kind === "stamped" ? describeRecording(request, pdf.length) : undefined;
@@ -133,7 +148,7 @@ export async function renderSpecimen(
   specimenInput: Omit<PaperInput, "fieldValues" | "baseUrl" | "officer"> & Pick<PaperRequest, "pdfWorker">,
   fields: Record<string, string>,
 ): Promise<Uint8Array> {
-  const { profile, pdfWorker, context, language } = specimenInput;
+  const { profile, pdfWorker, context } = specimenInput;
   const day = formatLocalDay(context.now(), context.timeZone ?? "UTC");
   const bill = JSON.stringify({
     ...billFor(profile, { day, price: 10_000_000, pages: 3, lines: [], fieldValues: fields }),
@@ -142,8 +157,11 @@ export async function renderSpecimen(
   const recorded = toLocalTimeText(context.now(), context.timeZone);
   const fieldValues = { ...fields, pages: "3", recorded, "counter-bill": bill };
   const input = { ...specimenInput, fieldValues, baseUrl: undefined, officer: undefined };
-  const receipt = await pdfWorker.run("paper", describeReceipt(input));
-  return (await pdfWorker.run("stamp", receipt, describeStamp(input, 3, [specimenMarks[language]]))) as Uint8Array;
+  const receipt = await pdfWorker.run(
+    "paper",
+    withTranslation(input.language, (language) => describeReceipt({ ...input, language })),
+  );
+  return (await pdfWorker.run("stamp", receipt, describeStamp(input, 3, ["SPECIMEN"]))) as Uint8Array;
 }
 
 const numberSchema = v.number();

@@ -7,7 +7,8 @@ import { AttestryError, sealPdf, sha256 } from "@attestry/core";
 import { copySubjects } from "@attestry/core/internal/proofs";
 import { encodeOrderCode, isExpunged, keepsOrders, orderCodeSubject } from "@attestry/core/internal/register";
 import { closedSubject, type Hash, type RecordState } from "@attestry/core/register";
-import type { CertificateLanguage } from "../../../pdf/localization.ts";
+import { type CertificateLanguage, officeLanguage } from "../../../pdf/localization.ts";
+import { withTranslation } from "../../../pdf/paper.ts";
 import { createScanError } from "../../../pdf/scan/scan-error.ts";
 import { type DocumentVault, documentsOf, readDocument } from "../applications/application-documents.ts";
 import { findCopySources } from "../counter/copy-sources.ts";
@@ -42,7 +43,7 @@ interface OrderCopyDeps {
 /** @throws NOT_FOUND, POLICY_FORBIDDEN, POLICY_ERASED, MALFORMED_REQUEST for a document that is no PDF or TIFF */
 export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequest): Promise<Uint8Array> {
   const { context, notary, pdfWorker } = deps;
-  const { register, number, language, baseUrl, clerk } = request;
+  const { register, number, baseUrl, clerk } = request;
   const { rules } = context.ruleBook.current(register);
   if (!keepsOrders(rules)) {
     const message = `The rules of "${register}" have no certified copies of orders. If it is a court's register, its officers can approve the new rules.`;
@@ -54,21 +55,24 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
   const { paper, hash, content } = await readOrderDocument(deps, record, request);
   const scan = await pdfWorker.run("read", content);
   const code = { hash, key: await computeOrderKey(context, register, hash) };
-  const query = new URLSearchParams({ order: encodeOrderCode(code), ...(language !== "en" && { lang: language }) });
-  const link = `${baseUrl}/registers/${encodeURIComponent(register)}/copies/${encodeURIComponent(number)}?${query}`;
-  const { cover, footersByPage } = describeOrderCopy({
+  const page = `${baseUrl}/registers/${encodeURIComponent(register)}/copies/${encodeURIComponent(number)}`;
+  const facts = {
     profile: await context.profiles.readParsed(register),
     number,
     caption: await readCaption(context, paper),
     outcome: await readOrderOutcome(context, paper),
     pages: scan.pages,
-    link,
-    language,
     timeZone: context.timeZone,
     agency: notary.agency,
     officer: { act: "issued", name: clerk },
     issuedAt: context.now(),
-  });
+  } as const;
+  const describeIn = (language: CertificateLanguage) => {
+    const query = new URLSearchParams({ order: encodeOrderCode(code), ...(language !== "en" && { lang: language }) });
+    return describeOrderCopy({ ...facts, language, link: `${page}?${query}` });
+  };
+  const cover = withTranslation(request.language, (language) => describeIn(language).cover);
+  const { footersByPage } = describeIn(officeLanguage);
   const certificate = { cover: await pdfWorker.run("paper", cover), footersByPage };
   const certify = (pdf: Uint8Array) => pdfWorker.run("stamp", pdf, noStamp, certificate);
   // The pages are drawn anew if the judge has signed the file digitally, since it then cannot be added to. So are those

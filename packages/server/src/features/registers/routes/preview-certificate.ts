@@ -12,6 +12,7 @@ import {
 import { formatLocalDay, formatLocalTime } from "@attestry/core/internal/time-zone";
 import { parseRules } from "@attestry/core/register";
 import type { Notary } from "../../../notary/notary.ts";
+import { officeLanguage } from "../../../pdf/localization.ts";
 import { numberDigits } from "../counter/instrument-numbers.ts";
 import { createPdfWorker } from "../counter/pdf-worker.ts";
 import { renderSpecimen } from "../counter/render-paper.ts";
@@ -31,7 +32,7 @@ export function previewCertificate(
   const numberOf = (count: string): string =>
     rules.numbers.replaceAll("{year}", today.slice(0, 4)).replaceAll("{application}", count);
   const placeholderFor = (group: "fields" | "parts" | "entries", name: string): string =>
-    `[${profileLabelOf(profile, group, name, language)}]`;
+    `[${profileLabelOf(profile, group, name, officeLanguage)}]`;
   const sampleValueOf = (name: string): string => {
     const { type = "text", of: choices = [] } = rules.fields[name] ?? {};
     const samples = {

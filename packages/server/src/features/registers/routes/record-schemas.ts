@@ -66,7 +66,10 @@ export interface ExtractBody {
   readonly language?: "en" | "es";
 }
 export const languageSchema: TSchema = Type.Optional(
-  Type.Union([Type.Literal("en"), Type.Literal("es")], { default: "en" }),
+  Type.Union([Type.Literal("en"), Type.Literal("es")], {
+    default: "en",
+    description: "`es` adds a Spanish translation after the English pages",
+  }),
 );
 export const extractBody: TSchema = Type.Object({ language: languageSchema }, strict);
 export const extractResponse: TSchema = Type.Object(

@@ -20,7 +20,7 @@ import { encodeManifest, type ListedFile, manifestContentType } from "@attestry/
 import { readTrustDraft } from "../../../../access/published-trust.ts";
 import { toIsoTime } from "../../../../platform/system/iso-time.ts";
 import type { AttributedRecord } from "../../../vault/event-cases.ts";
-import { type DisclosureDeps, type Language, mapInBatches } from "../disclosure-deps.ts";
+import { type DisclosureDeps, mapInBatches } from "../disclosure-deps.ts";
 import { type Archive, type ArchiveMember, buildArchive } from "./archive.ts";
 import { renderDeclaration } from "./declaration.ts";
 import { isRecordNumber } from "./exhibit-title.ts";
@@ -73,9 +73,7 @@ export async function assemblePackage(
       ? event.who === by && event.purpose === request.purpose && !request.withhold?.includes(entryIndex)
       : event.action === "disclosed" && event.order === `Disclosure ${id}`;
   const isShown = (record: AttributedRecord): boolean => scope.isShown(record) || isOwnEvent(record);
-  const exhibits = await Array.fromAsync(inspectedExhibits, (exhibit) =>
-    describeExhibit(deps, exhibit, isShown, request.language),
-  );
+  const exhibits = await Array.fromAsync(inspectedExhibits, (exhibit) => describeExhibit(deps, exhibit, isShown));
   const { origin, timeZone } = notary;
   const trustHash = encodeHex(sha256(trustDocument.bytes));
   const description: PackageDescription = {
@@ -166,7 +164,6 @@ async function describeExhibit(
   { notary, vault, access }: DisclosureDeps,
   exhibit: InspectedExhibit,
   isShown: (record: AttributedRecord) => boolean,
-  language: Language,
 ): Promise<DescribedExhibit> {
   const folder = `exhibit-${exhibit.number}`;
   const files = await Array.fromAsync(exhibit.files, async (file) => {
@@ -179,8 +176,7 @@ async function describeExhibit(
       ...record,
       isWithheld: !isShown(record),
     }));
-    const redactedFrom =
-      statement.redaction && (await nameOriginal(vault, file.object.id, statement.redaction, language));
+    const redactedFrom = statement.redaction && (await nameOriginal(vault, file.object.id, statement.redaction));
     const redactionFields = { redactedFrom, redactedBy: statement.recipe?.by };
     return {
       ...file,
@@ -202,13 +198,12 @@ async function nameOriginal(
   vault: DisclosureDeps["vault"],
   copyId: string,
   { subject, source }: NonNullable<Statement["redaction"]>,
-  language: Language,
 ): Promise<string> {
   if (isRecordNumber(subject) && !isPublicFileSubject(subject)) return subject;
   const { sourceId } = await vault.readExhibit(copyId);
   const exhibit = sourceId === undefined ? undefined : await vault.readExhibit(sourceId);
   const original = exhibit && [exhibit.object, ...exhibit.parts].find((file) => file.subject === subject);
-  return original === undefined ? encodeHex(source) : packageMessages[language].entry(original.entryIndex);
+  return original === undefined ? encodeHex(source) : packageMessages.en.entry(original.entryIndex);
 }
 
 function toPackageList({ id, agency, madeAt, exhibits }: PackageDescription): ExhibitList {

@@ -50,5 +50,6 @@ ${renderLabelTable(["Executed on", blank], ["Signature", blank])}
 <p>Rules 902(13) and (14) require the notice of Rule 902(11): give the adverse party reasonable written notice before the
 trial or hearing, and make the records and this certification available for inspection. The certification concerns
 authenticity only, and not hearsay or confrontation. A state court may require its own form.</p>`;
-  return renderPage(description, "Certification under Federal Rules of Evidence 902(13) and 902(14)", body);
+  const title = "Certification under Federal Rules of Evidence 902(13) and 902(14)";
+  return renderPage(description.agency, { language: description.language, title, body });
 }

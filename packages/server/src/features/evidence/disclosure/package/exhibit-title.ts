@@ -1,7 +1,6 @@
 /** What a recipient reads as an exhibit's title. The name that its file had is private. */
 import { encodeHex } from "@attestry/core";
 import type { VaultObject } from "../../../vault/vault.ts";
-import type { Language } from "../disclosure-deps.ts";
 import { packageMessages } from "./package-messages.ts";
 
 /** False for a subject that only repeats the hash (RFC 6920), or that the system gave to a file which it stored. */
@@ -13,11 +12,10 @@ export function isRecordNumber(subject: string): boolean {
 export function exhibitTitleOf(
   { subject, contentType = "", contentHash }: Pick<VaultObject, "subject" | "contentType" | "contentHash">,
   notedTitle: string | undefined,
-  language: Language,
 ): string {
   if (notedTitle) return notedTitle;
   if (isRecordNumber(subject)) return subject;
   const mediaKind = (["video", "audio", "image"] as const).find((kind) => contentType.startsWith(`${kind}/`));
   const kind = subject.startsWith("scan ") ? "scan" : (mediaKind ?? "other");
-  return `${packageMessages[language].untitled[kind]} (${encodeHex(contentHash).slice(0, 8)})`;
+  return `${packageMessages.en.untitled[kind]} (${encodeHex(contentHash).slice(0, 8)})`;
 }

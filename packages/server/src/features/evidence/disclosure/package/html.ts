@@ -32,20 +32,28 @@ header p { margin: 0; font-size: 14pt }
 h1 { margin: 0 0 .5rem }
 code { font-size: 9.5pt }
 a { color: #005ea2 }
+section[lang] { margin-top: 4rem; break-before: page }
 li { margin-bottom: .5rem }
 .warning { color: #b50909; font-weight: bold }`;
 
-export function renderPage(
-  { language, agency }: { readonly language: string; readonly agency: string },
-  title: string,
-  body: Html,
-): string {
+export interface PageText {
+  readonly language: string;
+  readonly title: string;
+  readonly body: Html;
+}
+
+/** @param translation follows the original, on a new sheet */
+export function renderPage(agency: string, original: PageText, translation?: PageText): string {
   const policy = "default-src 'none'; style-src 'unsafe-inline'";
-  return html`<!doctype html>
-<html lang="${language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<meta http-equiv="Content-Security-Policy" content="${policy}"><title>${title}</title><style>${{ markup: style }}</style></head>
-<body><main><header><p><bdi>${agency}</bdi></p><h1>${title}</h1></header>
+  const renderText = ({
+    title,
+    body,
+  }: PageText): Html => html`<header><p><bdi>${agency}</bdi></p><h1>${title}</h1></header>
 ${body}
-</main></body></html>
+`;
+  return html`<!doctype html>
+<html lang="${original.language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<meta http-equiv="Content-Security-Policy" content="${policy}"><title>${original.title}</title><style>${{ markup: style }}</style></head>
+<body><main>${renderText(original)}${translation && html`<section lang="${translation.language}">${renderText(translation)}</section>`}</main></body></html>
 `.markup;
 }

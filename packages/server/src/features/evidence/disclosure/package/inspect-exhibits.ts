@@ -109,7 +109,7 @@ export async function inspectExhibits(
     return {
       id: object.id,
       number,
-      title: exhibitTitleOf(object, notes?.title, language),
+      title: exhibitTitleOf(object, notes?.title),
       officer: notes?.officer || undefined,
       files: await Array.fromAsync(files, async (fileObject, position) => ({
         object: fileObject,

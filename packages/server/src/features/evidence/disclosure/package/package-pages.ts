@@ -3,9 +3,11 @@ import { encodeHex, sha256 } from "@attestry/core";
 import { formatTime } from "@attestry/core/internal/format";
 import { vaultActionOf } from "@attestry/core/internal/orders";
 import { type ExhibitFile, packageFileNames } from "@attestry/core/internal/package";
+import { officeLanguage } from "../../../../pdf/localization.ts";
+import { paperMessages } from "../../../../pdf/paper-messages.ts";
 import type { CustodyRecord } from "../../../vault/custody-record.ts";
 import { isRecordNumber } from "./exhibit-title.ts";
-import { type Html, html, renderLabelTable, renderPage } from "./html.ts";
+import { type Html, html, type PageText, renderLabelTable, renderPage } from "./html.ts";
 import type { InspectedExhibit, InspectedFile, PackageRequest } from "./inspect-exhibits.ts";
 import { packageMessages } from "./package-messages.ts";
 
@@ -75,7 +77,28 @@ function renderPackageDetails(description: PackageDescription): Html {
   );
 }
 
+/** The page in the office's language, followed by its translation if another language was asked for. */
+function renderWithTranslation(
+  description: PackageDescription,
+  write: (inLanguage: PackageDescription) => PageText,
+): string {
+  const { agency, language } = description;
+  const original = write({ ...description, language: officeLanguage });
+  if (language === officeLanguage) return renderPage(agency, original);
+  const translation = write(description);
+  const body = html`<p>${paperMessages[language].translation}</p>${translation.body}`;
+  return renderPage(agency, original, { ...translation, body });
+}
+
 export function renderIndex(description: PackageDescription): string {
+  return renderWithTranslation(description, writeIndex);
+}
+
+export function renderCustodyReport(description: PackageDescription, exhibit: DescribedExhibit): string {
+  return renderWithTranslation(description, (inLanguage) => writeCustodyReport(inLanguage, exhibit));
+}
+
+function writeIndex(description: PackageDescription): PageText {
   const messages = packageMessages[description.language];
   const exhibits = description.exhibits.map(
     ({ number, title, officer, folder, files }) => html`
@@ -88,13 +111,10 @@ ${officer !== undefined && renderLabelTable([messages.officer, officer])}${files
 <h2>${messages.trust.heading}</h2>${messages.trust.paragraphs.map((text) => html`<p>${text}</p>`)}
 ${renderLabelTable([messages.trust.hash, html`<code>${description.trustHash}</code>`])}
 <p><code>attestry verify . --manifest --offline --trust ${messages.trust.ownFile}</code></p>`;
-  return renderPage(description, messages.index, body);
+  return { language: description.language, title: messages.index, body };
 }
 
-export function renderCustodyReport(
-  description: PackageDescription,
-  { number, title, files }: DescribedExhibit,
-): string {
+function writeCustodyReport(description: PackageDescription, { number, title, files }: DescribedExhibit): PageText {
   const messages = packageMessages[description.language];
   const renderEvent = ({ event, entryIndex }: CustodyRecord): Html =>
     html`<li data-action="${event.action}"><strong>${messages.actions[vaultActionOf(event) ?? event.action]}</strong>${renderLabelTable(
@@ -117,5 +137,5 @@ export function renderCustodyReport(
   );
   const body = html`<p>${messages.exhibit(Number(number))}: <bdi>${title}</bdi></p>
 ${renderPackageDetails(description)}${sections}<p>${messages.custodyNote}</p>${hasWithheld && html`<p>${messages.withheldNote}</p>`}`;
-  return renderPage(description, messages.custody, body);
+  return { language: description.language, title: messages.custody, body };
 }

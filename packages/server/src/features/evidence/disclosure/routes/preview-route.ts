@@ -94,7 +94,7 @@ export function addPreviewRoute(app: FastifyInstance, deps: DisclosureDeps): voi
     const files = [object, ...parts.filter(({ role }) => role === "sidecar")];
     const records = (await Array.fromAsync(files, (file) => vault.readCustodyByCase(file.id))).flat();
     const events = records.map((record) => toEventJson(scope, record));
-    const title = exhibitTitleOf(object, notes?.title, "en");
+    const title = exhibitTitleOf(object, notes?.title);
     const names = await listRevealedNames(deps, position, [object, ...files.slice(1).filter(isUnerased)]);
     return { id: object.id, title, officer: notes?.officer || undefined, names, events };
   }

@@ -124,11 +124,17 @@ test("the sender's routes", async (t) => {
     assert.equal((await ask(custodian("Ben"), url)).code, "NOT_FOUND");
   });
 
-  await t.test("write a package in the language that is asked for, but its declaration in English", async () => {
-    const made = await ask(ana, "packages", { ...exportOf(await storeIn()), language: "es" });
-    const { body } = await send(ana, `packages/${made.package.id}`);
-    assert.match(body, /<html lang="es">.*<h2>Schedule<\/h2><h3>Exhibit 1.*?<th scope="row">File</s);
-  });
+  await t.test(
+    "write a package in English and the language that is asked for, but its declaration in English alone",
+    async () => {
+      const made = await ask(ana, "packages", { ...exportOf(await storeIn()), language: "es" });
+      const { body } = await send(ana, `packages/${made.package.id}`);
+      assert.match(
+        body,
+        /<html lang="en">.*<section lang="es">.*Traducción.*<h2>Schedule<\/h2><h3>Exhibit 1.*?<th scope="row">File</s,
+      );
+    },
+  );
 
   await t.test("mail a link to the public address, whatever host the request names", async (t) => {
     const address = { publicUrl: "https://notary.example.gov" };
