@@ -182,8 +182,10 @@ export function createWebhookAlerts({
   async function* claimDueDeliveries(maxCount: number): AsyncGenerator<Delivery> {
     if ((await closure.check()) !== undefined) return;
     void maintenanceTask.run();
-    for (const delivery of await listDueDeliveries(store, now(), maxCount, maxRetryDelaySeconds + reservationSeconds))
-      if (await claimDelivery(store, delivery, now() + reservationSeconds)) yield delivery;
+    const deliveries = await listDueDeliveries(store, now(), maxCount, maxRetryDelaySeconds + reservationSeconds);
+    // Concurrent claims share one transaction, and the deliveries that follow them share their reads and writes.
+    const isClaimed = await Promise.all(deliveries.map((one) => claimDelivery(store, one, now() + reservationSeconds)));
+    yield* deliveries.filter((_, position) => isClaimed[position]);
   }
 
   async function msUntilDue(): Promise<number> {

@@ -56,16 +56,37 @@ interface RecordedDocument {
 /** Undefined unless the public sees now that the step has added, or scanned again, a name that a search for this one finds. */
 export async function findRecordedUnderName(
   context: ReadContext,
-  { register, record, step }: RegisterApplication,
+  application: RegisterApplication,
   name: string,
 ): Promise<RecordedDocument | undefined> {
+  const followedName = parseName(name);
+  const documents = await shareRecordedNames(context, application);
+  return documents.find((document) => compareNames(followedName, parseName(document.name)) !== undefined);
+}
+
+/** The reads that are under way, by register and application. A finished read is not kept, since a name may be hidden later. */
+const runningReads = new WeakMap<ReadContext, Map<string, Promise<RecordedDocument[]>>>();
+
+/** The alerts about one step are delivered together, and most concern other names. So they share one read of its record. */
+function shareRecordedNames(context: ReadContext, application: RegisterApplication): Promise<RecordedDocument[]> {
+  const reads = runningReads.get(context) ?? new Map<string, Promise<RecordedDocument[]>>();
+  runningReads.set(context, reads);
+  const key = `${application.register}/${application.number}`;
+  const read = reads.get(key) ?? readRecordedNames(context, application).finally(() => reads.delete(key));
+  reads.set(key, read);
+  return read;
+}
+
+/** The document once for each name that the step has added or scanned again. */
+async function readRecordedNames(
+  context: ReadContext,
+  { register, record, step }: RegisterApplication,
+): Promise<RecordedDocument[]> {
   const view = createRegisterView(context, register, anonymousViewer);
   const stored = await view.readRecord(record);
   const visibleRecord = stored && isGranted(view.grants, "names") ? await view.showRecord(stored) : undefined;
   const addedParties = new Set(partiesIn(step.change));
-  const followedName = parseName(name);
   const entries = visibleRecord?.entries.filter(({ party = "" }) => setsScan(step) || addedParties.has(party)) ?? [];
-  const match = entries.find((entry) => compareNames(followedName, parseName(entry.name ?? "")) !== undefined);
   const kind = visibleRecord?.fields.find((field) => field.name === "kind")?.value;
-  return match && { name: match.name ?? "", role: match.kind, kind };
+  return entries.map((entry) => ({ name: entry.name ?? "", role: entry.kind, kind }));
 }
