@@ -117,7 +117,7 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await take("insider/repair", /^Repaired.*Eleanor Whitfield/);
   await seeOnScreen(page, "insider", /Eleanor Whitfield/);
 
-  await take("guard/begin", /^200 rows, sealed/);
+  await take("guard/begin", /^200 rows, signed/);
   await take("guard/edit", /^Alarm.*Account 3 changed in the column “value”/);
   await seeOnScreen(page, "guard", /1 open alarm/);
   await take("guard/acknowledge", /^Acknowledged/);
@@ -244,7 +244,7 @@ async function reloadAndUnfold(page: Page): Promise<void> {
   await page.reload();
   assert.deepEqual(await foldedChapters(page), folded);
   answer.resolve();
-  await page.getByRole("heading", { name: /^Corte cuatro segundos de un vídeo ?, hecho$/ }).waitFor();
+  await page.getByRole("heading", { name: /^Corte cuatro segundos de un video ?, hecho$/ }).waitFor();
   await page.locator("#network > details > summary").focus();
   for (const _ of folded) {
     await page.keyboard.press("Shift+Tab");

@@ -132,7 +132,7 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       { name: "permit.pdf", bytes },
       {
         en: /copy of a certified document\. Whether that was revoked could not be asked/,
-        es: /copia de un documento sellado\. No se pudo preguntar si fue revocado/,
+        es: /copia de un documento certificado\. No se pudo preguntar si fue revocado/,
         command: /copy of a sealed document, and whether that was revoked could not be asked/,
       },
       reader,
@@ -146,7 +146,7 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       await sealed(stage, stamped(forged.bytes)),
       {
         en: /Verified .* an earlier seal that is damaged or forged/,
-        es: /Verificado .* un sello anterior dañado o falsificado/,
+        es: /Verificado .* una prueba anterior dañada o falsificada/,
         command: /verified.* an earlier seal that is damaged or forged/,
       },
       reader,

@@ -19,7 +19,7 @@ const register = "instruments";
 
 /** Fifty cents for each $500 of the price, or part of that. */
 const transferTax = {
-  label: { en: "Transfer tax", es: "Impuesto de transmisión" },
+  label: { en: "Transfer tax", es: "Impuesto de transferencia" },
   for: ["record"],
   when: { kind: ["deed"] },
   amount: 0,

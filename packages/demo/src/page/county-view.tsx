@@ -61,7 +61,7 @@ const es: typeof en = {
     discharge: "Hipoteca cancelada",
     freeze: "Bloqueo judicial",
   },
-  entry: (index) => `asiento ${index}`,
+  entry: (index) => `entrada ${index}`,
   waiting: "espera firmas",
   mismatch: "Rechazado: esta inscripción no concuerda con el historial de auditoría. Repárela en el capítulo 3.",
   stopped: "El registro no responde mientras el servidor está detenido.",

@@ -32,15 +32,15 @@ const es: typeof en = {
   intro: "El condado tiene más. Estos botones inician la sesión de administración, que puede abrir todas las páginas.",
   destinations: {
     "/staff/work": ["Los pendientes", "Solicitudes que esperan a la oficina."],
-    "/registers/instruments/day-book": ["El informe diario", "Lo inscrito hoy y las tasas cobradas."],
+    "/registers/instruments/day-book": ["El informe diario", "Lo inscrito hoy y las cuotas cobradas."],
     "/registers?in=instruments&q=Larkspur+Savings": [
       "El índice de otorgantes y beneficiarios",
       "Una hipoteca y su cancelación, con copias certificadas.",
     ],
     "/registers/births/records/B-101": ["Un nacimiento", "Cerrado al público, abierto al personal."],
     "/registers/court-orders/records/CV-17": ["Una orden judicial", "Bloquea un título hasta conocer a los herederos."],
-    "/vault": ["La evidencia", "Vídeos, el trayecto de un autobús y escrituras guardadas."],
-    "/notarize": ["Sellar un archivo", "Uno suyo. No sale de su equipo."],
+    "/vault": ["Archivos guardados", "Videos, el trayecto de un autobús y escrituras guardadas."],
+    "/notarize": ["Certificar un archivo", "Uno suyo. No sale de su computadora."],
     "/admin/people": ["El personal", "Quién trabaja aquí y qué puede hacer."],
     "/status": ["El estado del sistema", "Su historial de auditoría y quién responde de él."],
   },

@@ -1,4 +1,5 @@
 /** The mail that the county has sent. It is shown as text, and only addresses of the demo itself become links. */
+import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { useContext, useEffect, useState } from "preact/hooks";
 import type { SentMail } from "../stage/office-protocol.ts";
@@ -13,7 +14,7 @@ const en = {
 };
 const es: typeof en = {
   title: "El correo enviado por el condado",
-  intro: "Ningún correo sale de este equipo. Llega aquí, el más reciente primero, y sus enlaces funcionan.",
+  intro: "Ningún correo sale de esta computadora. Llega aquí, el más reciente primero, y sus enlaces funcionan.",
   to: "Para",
   none: "El condado aún no ha enviado ningún correo.",
 };
@@ -49,7 +50,7 @@ export function MailList(): VNode {
                   <strong>{subject}</strong>{" "}
                   <span class="label">
                     {texts.to} {to.join(", ")} ·{" "}
-                    {new Date(time).toLocaleString(language, {
+                    {new Date(time).toLocaleString(localeOf(language), {
                       dateStyle: "long",
                       timeStyle: "long",
                       timeZone,

@@ -38,14 +38,14 @@ const en = {
 };
 const es: typeof en = {
   documentTitle: "Recorrido de la demo | Attestry",
-  banner: "Un condado inventado, solo en este equipo.",
+  banner: "Un condado inventado, solo en esta computadora.",
   portal: "Portal",
   mail: "Correo",
   back: "Volver al recorrido",
   language: "Idioma",
   title: "Intente engañar al condado de Larkspur",
   intro:
-    "Attestry guarda los documentos públicos de modo que nadie pueda cambiarlos sin que se note. El condado es inventado, pero su sistema es real y funciona en su equipo.",
+    "Attestry guarda los documentos públicos de modo que nadie pueda cambiarlos sin que se note. El condado es inventado, pero su sistema es real y funciona en su computadora.",
   chapters: "Haga el recorrido de cinco minutos",
   stopped: "El servidor del condado está detenido.",
   start: "Iniciarlo",

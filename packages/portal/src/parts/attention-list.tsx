@@ -1,5 +1,6 @@
 /** What the notary's checks warn of, the worst first. For those who may manage access. */
 import { type CheckItem, createAccessClient } from "@attestry/core/client";
+import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import type { Language } from "../language.ts";
 import { useShell } from "../shell.ts";
@@ -69,7 +70,7 @@ export function useFacts(item: Omit<CheckItem, "message">, nameWords: Readonly<R
     day:
       deadline === undefined
         ? ""
-        : new Date(deadline).toLocaleDateString(language, { dateStyle: "long", timeZone: "UTC" }),
+        : new Date(deadline).toLocaleDateString(localeOf(language), { dateStyle: "long", timeZone: "UTC" }),
   };
 }
 

@@ -29,12 +29,12 @@ const words: Readonly<Record<Language, ProblemPageWords>> = {
     defaultProblem: "The sign-in failed. Try again, or ask an administrator.",
   },
   es: {
-    title: "No ha iniciado sesión",
+    title: "No se inició la sesión",
     retryLabel: "Intentar de nuevo",
     homeLabel: "Ir a la página principal",
     problems: {
       UNAVAILABLE_SIGN_IN:
-        "No se puede contactar con el servicio de inicio de sesión en este momento. No se perdió nada. Inténtelo en unos minutos.",
+        "No se puede conectar con el servicio de inicio de sesión en este momento. No se perdió nada. Inténtelo en unos minutos.",
       POLICY_SIGN_IN:
         "Este inicio de sesión no se puede usar: tardó demasiado, ya se usó o fue rechazado. Empiece de nuevo.",
       POLICY_FORBIDDEN: "Su cuenta es conocida, pero no tiene ninguna función aquí. Pídasela a un administrador.",

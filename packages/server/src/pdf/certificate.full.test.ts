@@ -157,7 +157,7 @@ test("a certificate of a statement that quotes a checkpoint states the earliest 
   const bare = await log.proof(index, { evidence: { coseKey: issuer.publicKey } });
   assertInOrder(textOf(await certify(bare, log.trust)), ["Signed no earlier than", "Not proven"]);
   const spanish = textOf(await certify(proof, log.trust, { language: "es" }));
-  assertInOrder(spanish, ["No se firmó antes del", "1 de junio de 2026", "con 1 asiento,"]);
+  assertInOrder(spanish, ["No se firmó antes del", "1 de junio de 2026", "con 1 entrada,"]);
 });
 
 test("a certificate lists witnesses, ledgers and authorities with their times, and the issuer's certificate", {

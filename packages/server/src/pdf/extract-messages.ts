@@ -180,7 +180,7 @@ const es: ExtractMessages = {
   entries: {
     none: "No hay ninguna.",
     rank: (rank) => `prioridad ${rank}`,
-    amount: (amount) => `importe ${amount.toLocaleString("es-US")}, en la unidad menor de la moneda`,
+    amount: (amount) => `monto ${amount.toLocaleString("es-US")}, en la unidad menor de la moneda`,
     until: (time) => `hasta el ${time}`,
   },
   parcels: { notDrawn: "Los linderos inscritos no se pueden dibujar aquí. Pídalos a la oficina." },
@@ -205,7 +205,7 @@ const es: ExtractMessages = {
     text: "La prueba que contiene este PDF muestra que cada paso desde la primera inscripción está en la bitácora pública y cumplió las reglas vigentes ese día.",
     log: "Bitácora",
     record: "Inscripción",
-    entries: "Asientos de la bitácora",
+    entries: "Entradas de la bitácora",
     key: (name) => `Clave de ${name}`,
   },
   decidedBy: {

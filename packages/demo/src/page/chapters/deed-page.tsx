@@ -29,7 +29,7 @@ const en = {
 const es: typeof en = {
   shortTitle: "Falsifique una escritura",
   title: "Verifique una escritura y falsifíquela",
-  intro: "El condado ha sellado esta escritura. Cambie una cifra y cualquiera lo notará.",
+  intro: "El condado certificó esta escritura. Cambie una cifra y cualquiera lo notará.",
   finishedSummary: "Su falsificación se detectó.",
   verify: { title: "Compruebe la escritura tal como está", button: "Verificar la escritura" },
   change: { title: "Cambie su precio", button: "Falsificar y verificar" },

@@ -40,13 +40,13 @@ const en = {
 };
 const es: typeof en = {
   shortTitle: "Comparta una cadena",
-  title: "Cree una cadena con otros organismos",
+  title: "Cree una cadena con otras agencias",
   intro:
-    "El condado ancla su historial en una cadena que opera él solo. Ningún organismo puede reescribir una que operan varios. Planifíquela y vea qué resistiría.",
+    "El condado ancla su historial en una cadena que opera él solo. Ninguna agencia puede reescribir una que operan varias. Planifíquela y vea qué resistiría.",
   finishedSummary: "Usted planificó una cadena común.",
   plan: { title: "Elija organismos y regiones", button: "Crear plan y claves" },
   files: { title: "Escriba lo que la ejecuta en Azure Government", button: "Escribir los archivos" },
-  run: { title: "Ejecútela en este equipo", button: "Iniciar, comprobar y detener" },
+  run: { title: "Ejecútela en esta computadora", button: "Iniciar, comprobar y detener" },
   members: "Organismos",
   regions: "Regiones",
   planFirst: "Cree primero un plan.",
@@ -59,12 +59,12 @@ const es: typeof en = {
   },
   filesWritten: (count) => (count === 0 ? "Los archivos están al día" : `${count} archivos escritos`),
   preview:
-    "Cada organismo tiene su carpeta en azure/. Estas plantillas ejecutan Besu y son preliminares. No se desplegó nada.",
+    "Cada agencia tiene su carpeta en azure/. Estas plantillas ejecutan Besu y son preliminares. No se desplegó nada.",
   nodesRan: (count) => `${count} ${count === 1 ? "nodo creó" : "nodos crearon"} bloques`,
   stopped: "Eran nodos reales de geth, con el contrato de los anclajes. Ya están detenidos.",
   install: "Con geth, este paso ejecuta nodos reales. La demo no lo descarga. Para obtenerlo, ejecute",
   blockReached: (height) => `llegó al bloque ${height}`,
-  caveat: "Todas las claves están en la carpeta de la demo. En un uso real, cada organismo crea las suyas.",
+  caveat: "Todas las claves están en la carpeta de la demo. En un uso real, cada agencia crea las suyas.",
 };
 
 interface PlannedNode {

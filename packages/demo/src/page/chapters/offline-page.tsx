@@ -59,7 +59,7 @@ const es: typeof en = {
   isRunning: "Está en marcha.",
   followed: "Cada eslabón superado se acaba de calcular, empezando por los bytes de la escritura.",
   offline: "El servidor no respondió. Bastaron la escritura, su prueba y las claves que publica el condado.",
-  altered: "El archivo files/deed.txt se ha cambiado.",
+  altered: "El archivo files/deed.txt se cambió.",
   running: "El servidor vuelve a estar en marcha",
   server: { running: "El servidor del condado está en marcha", stopped: "El servidor del condado está detenido" },
   links: {
@@ -71,14 +71,14 @@ const es: typeof en = {
   },
   content: "Nada en ella ha cambiado.",
   signature: "La firmó el registro del condado.",
-  entry: (index) => `Es el asiento ${index}, y no se puede quitar ninguno.`,
+  entry: (index) => `Es la entrada ${index}, y no se puede quitar ninguna.`,
   witness: "El archivo estatal firmó el mismo historial.",
   block: (block) => `Está anclada en el bloque ${block} de una cadena Ethereum.`,
   chainNotQueried: "No se consultó a la propia cadena.",
   noBlock: "La prueba aún no tiene bloque. Sígala con la cadena en marcha.",
   status: { pass: "Superada", fail: "Fallida", unknown: "Sin comprobar" },
-  portalLink: "Ver este asiento en el portal",
-  caveat: "Aquí el testigo y la cadena funcionan en su equipo. En un uso real los operan otros.",
+  portalLink: "Ver esta entrada en el portal",
+  caveat: "Aquí el testigo y la cadena funcionan en su computadora. En un uso real los operan otros.",
 };
 
 function Body(): VNode {

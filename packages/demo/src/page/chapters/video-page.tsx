@@ -32,11 +32,11 @@ const en = {
   withFfmpeg: "With ffmpeg installed, the evidence custodian can also cover faces in a video.",
 };
 const es: typeof en = {
-  shortTitle: "Corte un vídeo",
-  title: "Corte cuatro segundos de un vídeo",
-  intro: "Una cámara corporal vio quién derribó el buzón y firmó cada segundo. Haga desaparecer el coche rojo.",
+  shortTitle: "Corte un video",
+  title: "Corte cuatro segundos de un video",
+  intro: "Una cámara corporal vio quién derribó el buzón y firmó cada segundo. Haga desaparecer el carro rojo.",
   finishedSummary: "Se señaló qué segundos faltan.",
-  verify: { title: "Compruebe la grabación tal como está", button: "Verificar el vídeo" },
+  verify: { title: "Compruebe la grabación tal como está", button: "Verificar el video" },
   cut: { title: "Elija cuatro segundos y córtelos", button: "Cortar y verificar" },
   from: "Cortar",
   span: (from, to) => `de ${from} a ${to}`,
@@ -45,9 +45,9 @@ const es: typeof en = {
   missing: "Falta",
   original: "La grabación",
   copy: "Su copia cortada",
-  originalCaption: "Una calle dibujada, sin sonido. En 0:10 un coche rojo derriba un buzón.",
+  originalCaption: "Una calle dibujada, sin sonido. En 0:10 un carro rojo derriba un buzón.",
   cutCaption: "Los segundos que faltan en el archivo están marcados en la tira.",
-  withFfmpeg: "Con ffmpeg instalado, quien custodia la evidencia puede además cubrir caras en un vídeo.",
+  withFfmpeg: "Con ffmpeg instalado, quien custodia la evidencia puede además cubrir caras en un video.",
 };
 
 const formatClock = (seconds: number): string => `0:${String(Math.round(seconds)).padStart(2, "0")}`;

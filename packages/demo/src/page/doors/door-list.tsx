@@ -16,7 +16,7 @@ const en = {
   demoUnreachable: "The demo does not answer. Start it again in your terminal.",
 };
 const es: typeof en = {
-  title: "O tome asiento en el portal real",
+  title: "O entre en el portal real",
   opening: "Abriendo…",
   failed: "La puerta no se abrió.",
   demoUnreachable: "La demo no responde. Iníciela de nuevo en su terminal.",

@@ -46,7 +46,7 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
     custodian: {
       title: "Custodie la evidencia",
       role: "custodia de evidencia",
-      task: "Seleccione el vídeo de la cámara 14, entréguelo a la defensa y lea el correo enviado.",
+      task: "Seleccione el video de la cámara 14, entréguelo a la defensa y lea el correo enviado.",
     },
     auditor: {
       title: "Audite el condado",

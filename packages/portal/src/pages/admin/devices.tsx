@@ -1,5 +1,6 @@
 /** The recorders and their status, those with a problem first; enrolling one, and revoking a lost one. */
 import type { DeviceState } from "@attestry/core/client";
+import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { formatBytes } from "../../parts/format-bytes.ts";
@@ -165,12 +166,12 @@ function useDurationFormat(): (seconds: number) => string {
   const { language } = useShell();
   return (seconds) => {
     const [value, unit] = toLargestUnit(seconds);
-    return new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(value);
+    return new Intl.NumberFormat(localeOf(language), { style: "unit", unit, unitDisplay: "long" }).format(value);
   };
 }
 
 function RelativeTime({ at, now }: { readonly at: string; readonly now: number }): VNode {
   const { language } = useShell();
   const [value, unit] = toLargestUnit((now - Date.parse(at)) / 1000);
-  return <time dateTime={at}>{new Intl.RelativeTimeFormat(language).format(-value, unit)}</time>;
+  return <time dateTime={at}>{new Intl.RelativeTimeFormat(localeOf(language)).format(-value, unit)}</time>;
 }

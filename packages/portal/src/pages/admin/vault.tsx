@@ -1,6 +1,7 @@
 /** Retention periods, the vault's keys and their rotation, and the clean-up. Nothing here concerns a single record. */
 
 import type { RecordClass, VaultKeys } from "@attestry/core/client";
+import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Checkbox } from "../../parts/checkbox.tsx";
@@ -70,9 +71,12 @@ const secondsPerDay = 86_400;
 function useRetentionFormat(words: AdminWords["vault"]): (retention: RecordClass["retention"]) => string {
   const { language } = useShell();
   const format = (value: number, unit: "year" | "day"): string =>
-    new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long", maximumFractionDigits: 2 }).format(
-      value,
-    );
+    new Intl.NumberFormat(localeOf(language), {
+      style: "unit",
+      unit,
+      unitDisplay: "long",
+      maximumFractionDigits: 2,
+    }).format(value);
   return (retention) => {
     if (retention === "forever") return words.forever;
     if (retention === 0) return words.noRetention;

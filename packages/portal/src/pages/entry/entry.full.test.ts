@@ -157,10 +157,10 @@ test("a revocation shows first, on a phone and in Spanish, with a link to its st
   await screenshot(page, "entry-revoked-phone-es");
   await tabTo(page, ".verdict a");
   await page.keyboard.press("Enter");
-  await page.locator(".intro", { hasText: "asiento 1" }).waitFor();
-  await page.locator(".verdict[data-outcome=revoked]").getByText("Este asiento revoca uno anterior").waitFor();
+  await page.locator(".intro", { hasText: "entrada 1" }).waitFor();
+  await page.locator(".verdict[data-outcome=revoked]").getByText("Esta entrada revoca una anterior").waitFor();
   await page.locator(".details > summary").click();
-  await page.getByText("Revoca el asiento con el hash de hoja").waitFor();
+  await page.getByText("Revoca la entrada con el hash de hoja").waitFor();
   assert.match(page.url(), /\/entry\/1\?lang=es/);
   assert.equal(await page.locator("h1").textContent(), "Acta 17");
 });

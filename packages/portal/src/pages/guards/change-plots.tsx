@@ -1,5 +1,6 @@
 /** A guard's changes over time: for each of its latest scans, and for each day once there are several. */
 import type { GuardDay, GuardState } from "@attestry/core/client";
+import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { Plot, type PlotProps } from "../../parts/plot.tsx";
 import { useNumberFormat, useShell } from "../../shell.ts";
@@ -46,7 +47,7 @@ export function ChangePlots({ words, guard: { scans, days } }: { words: GuardWor
     { length: dayCount },
     (_, index) => lastDayStart - (dayCount - 1 - index) * secondsPerDay,
   );
-  const dayFormat = new Intl.DateTimeFormat(language, { month: "short", day: "numeric", timeZone: "UTC" });
+  const dayFormat = new Intl.DateTimeFormat(localeOf(language), { month: "short", day: "numeric", timeZone: "UTC" });
   return (
     <div class="guard__plots">
       {scans.length > 0 && (

@@ -1,5 +1,6 @@
 /** The page `guards`: each guard's last scan, its alarms, and its changes over time. Those with an alarm come first. */
 import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
+import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import type { PageProps } from "../../page-props.ts";
@@ -85,7 +86,9 @@ const units = [
 
 function formatInterval(seconds: number, language: string): string {
   const [unit, secondsPerUnit] = units.find(([, unitSeconds]) => seconds % unitSeconds === 0) ?? units[3];
-  return new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(seconds / secondsPerUnit);
+  return new Intl.NumberFormat(localeOf(language), { style: "unit", unit, unitDisplay: "long" }).format(
+    seconds / secondsPerUnit,
+  );
 }
 
 const maxInlineTables = 5;

@@ -1,6 +1,7 @@
 /** The page `registers`: finds a record by its number, its parcel or its place. The address holds the whole search. */
 
 import type { RegisterSummary } from "@attestry/core/client";
+import { localeOf } from "@attestry/core/internal/format";
 import { type Profile, profileLabelOf, searchableFieldsOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -178,7 +179,7 @@ function RegisterList({ words, registerList, isStaffIn }: RegisterListProps): VN
   const { search } = words;
   const offeredSteps = useOfferedSteps(staffedRegisters);
   const describeCount = (records: number): string =>
-    records === 0 ? search.empty : search.records(records.toLocaleString(language));
+    records === 0 ? search.empty : search.records(records.toLocaleString(localeOf(language)));
   return (
     <>
       <section aria-labelledby="all">

@@ -1,7 +1,7 @@
 /** A record at one moment: its holders, charges and other entries. */
 
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatExactArea } from "@attestry/core/internal/format";
+import { formatExactArea, localeOf } from "@attestry/core/internal/format";
 import {
   charges,
   type Holder,
@@ -118,7 +118,7 @@ export function EntryLine({ terms, people, entry }: EntryLineProps): VNode {
         <>
           ,{" "}
           {currency === undefined
-            ? terms.amount(amount.toLocaleString(language))
+            ? terms.amount(amount.toLocaleString(localeOf(language)))
             : formatAmount({ amount, currency }, language)}
         </>
       )}

@@ -154,10 +154,10 @@ test("an owner splits a title and merges it with another, and each record links 
   const staff = await sessionOf(server, "Olga", "registrar");
   const desk = await openPage(t, `${server.url}/registers/land/work`, { ...staff, locale: "es" });
   assert.ok(desk);
-  await desk.getByRole("link", { name: "Agrupación de fincas" }).waitFor();
+  await desk.getByRole("link", { name: "Unión de propiedades" }).waitFor();
   await look(desk, "work-merge-es");
   await desk.goto(`${server.url}/registers/land/records/KT2`);
-  await desk.getByRole("link", { name: "Agrupación de fincas" }).click();
+  await desk.getByRole("link", { name: "Unión de propiedades" }).click();
   await desk.getByText("Kent Bank").first().waitFor();
   await look(desk, "application-merge-es");
   await sign(bank, officer);

@@ -106,6 +106,6 @@ test("the search works in Spanish, on a phone, by keyboard alone, and reports an
   await screenshot(page, "search-phone-es");
   await page.route("**/v1/search?**", (route) => route.abort());
   await page.goto(`${server.url}/search?lang=es&q=x`);
-  await page.getByText("No se puede contactar con el sistema.").waitFor();
+  await page.getByText("No se puede conectar con el sistema.").waitFor();
   await checkAccessibility(page);
 });

@@ -93,7 +93,7 @@ test("staff are invited, appointed, helped after a lost passkey, and leave", asy
   for (const officer of [ben, ana]) await approve(officer, /Ben <b>Ruiz/);
   await ana.setViewportSize({ width: 360, height: 740 });
   await goTo(ana, "/admin/people?lang=es");
-  await ana.getByText("Se han ido (1)").waitFor();
+  await ana.getByText("Se fueron (1)").waitFor();
   assert.equal(await ana.locator(".offices__held dd").first().innerText(), "Eva Berg");
   await look(ana, "people-phone");
 });

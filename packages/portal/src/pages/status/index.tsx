@@ -1,5 +1,6 @@
 /** The page `status`: the log's current state, for everybody. */
 import type { NotaryStatus } from "@attestry/core/client";
+import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { notary } from "../../notary-api.ts";
@@ -57,9 +58,11 @@ function KeyFigures({ status, words }: { readonly status: NotaryStatus; readonly
   const upToDateWitnesses = witnesses.filter(({ lastSize, healthy }) => healthy && lastSize >= treeSize).length;
   const places = anchoring?.places ?? [];
   const externalPlaces = places.filter((place) => !isOwnChain(place));
-  const anchoredCount = Math.max(0, ...externalPlaces.map(({ finalSize }) => finalSize)).toLocaleString(language);
+  const anchoredCount = Math.max(0, ...externalPlaces.map(({ finalSize }) => finalSize)).toLocaleString(
+    localeOf(language),
+  );
   const figures = [
-    { label: labels.entries, value: treeSize.toLocaleString(language) },
+    { label: labels.entries, value: treeSize.toLocaleString(localeOf(language)) },
     {
       label: labels.cosigned,
       value: witnesses.length === 0 ? labels.noWitness : labels.countOfTotal(upToDateWitnesses, witnesses.length),
@@ -68,7 +71,7 @@ function KeyFigures({ status, words }: { readonly status: NotaryStatus; readonly
       label: labels.anchored,
       value: externalPlaces.length === 0 && places.length > 0 ? labels.onlyOwnChain : anchoredCount,
     },
-    { label: labels.waiting, value: (queue?.entries ?? 0).toLocaleString(language) },
+    { label: labels.waiting, value: (queue?.entries ?? 0).toLocaleString(localeOf(language)) },
   ];
   return (
     <dl class="figures">

@@ -1,6 +1,7 @@
 /** The log's figures over the last hour, day or month: four plots on the same time axis. */
 
 import type { HistorySpan, StatusHistory } from "@attestry/core/client";
+import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { notary } from "../../notary-api.ts";
 import { formatLedgerName } from "../../parts/ledger-name.ts";
@@ -53,7 +54,7 @@ function Plots({ history, words }: { readonly history: StatusHistory; readonly w
   const startSeconds = Date.parse(history.from) / 1000;
   const times = latency.count.map((_, index) => startSeconds + index * step);
   const formatCount = (value: number): string =>
-    new Intl.NumberFormat(language, {
+    new Intl.NumberFormat(localeOf(language), {
       maximumFractionDigits: 1,
       notation: value >= 1e5 ? "compact" : "standard",
     }).format(value);
@@ -131,9 +132,12 @@ function toDisplayUnit(seconds: number): readonly [amount: number, unit: string]
 function formatDuration(seconds: number, language: string): string {
   const [amount, unit] = toDisplayUnit(seconds);
   const maximumFractionDigits = amount < 10 && unit !== "millisecond" ? 1 : 0;
-  return new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "short", maximumFractionDigits }).format(
-    amount,
-  );
+  return new Intl.NumberFormat(localeOf(language), {
+    style: "unit",
+    unit,
+    unitDisplay: "short",
+    maximumFractionDigits,
+  }).format(amount);
 }
 
 function formatAxisTime(time: number, span: HistorySpan, language: string): string {

@@ -184,7 +184,7 @@ test("anybody sees that data needs repair, and an administrator sees which data,
   await checkAccessibility(page);
   await screenshot(page, "repair-notice");
   await page.getByRole("button", { name: "Español" }).click();
-  await page.getByText("No concuerda con el historial de auditoría: inscripción <b>4711</b> en «land»").waitFor();
+  await page.getByText("No concuerda con el historial de auditoría: inscripción <b>4711</b> en “land”").waitFor();
 });
 
 test("the page of a refused record says why, and does not call the notary unreachable", async (t) => {

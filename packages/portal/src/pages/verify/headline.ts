@@ -1,5 +1,6 @@
 /** Chooses the verdict's title and sentence. The usual ones are replaced if they would overstate or understate it. */
 import { hasNoOriginalPicture, type RecordingSpan } from "@attestry/core";
+import { localeOf } from "@attestry/core/internal/format";
 import type { Language } from "../../language.ts";
 import { formatBytes } from "../../parts/format-bytes.ts";
 import { differenceKinds, formatTimecode, matchesNoSegment } from "../../parts/recording/positions.ts";
@@ -78,7 +79,7 @@ function describeAlteredRecording(words: VerifyWords, recording: RecordingReport
     .map(({ from, to }) => labels.range(formatTimecode(from, language), formatTimecode(to, language)));
   const cutsText = labels.cut([...ranges, ...(cuts.length > maxNamedSpans ? ["…"] : [])].join(", "));
   return {
-    title: labels.missing(seconds.toLocaleString(language)),
+    title: labels.missing(seconds.toLocaleString(localeOf(language))),
     sentence: hasOtherChanges ? `${cutsText} ${labels.otherChanges}` : cutsText,
   };
 }

@@ -1,4 +1,5 @@
 /** The legend below every map: a scale bar on the left and a north arrow on the right. */
+import { localeOf } from "@attestry/core/internal/format";
 import { fitScaleBar } from "@attestry/core/internal/outline";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
@@ -33,7 +34,7 @@ export function MapLegend({ width, height, scaleBarMetres, unit, northLabel }: M
       <g transform={`translate(0 ${height + 9 * unit})`}>
         <path class="map__scale" d={`M0 ${-unit}V0H${metres}V${-unit}`} stroke-width={unit * 0.6} />
         <text class="map__text" transform={`translate(0 ${5 * unit}) scale(${unit})`}>
-          {`${length.toLocaleString(language)} ${lengthUnit}`}
+          {`${length.toLocaleString(localeOf(language))} ${lengthUnit}`}
         </text>
       </g>
     </>

@@ -1,5 +1,6 @@
 /** Positions in a recording: what each contains, and how it is formatted. */
 import type { RecordingSpan } from "@attestry/core";
+import { localeOf } from "@attestry/core/internal/format";
 import type { Language } from "../../language.ts";
 import type { RecordingReport } from "../../verify/describe-recording.ts";
 import type { recording as en } from "../../words/en/recording.ts";
@@ -21,7 +22,7 @@ export function createPositionFormat(
   language: Language,
 ): PositionFormat {
   const position = (value: number): string =>
-    unit === "bytes" ? words.byte(value.toLocaleString(language)) : formatTimecode(value, language);
+    unit === "bytes" ? words.byte(value.toLocaleString(localeOf(language))) : formatTimecode(value, language);
   return {
     position,
     span({ from, to, channel }) {
@@ -44,9 +45,9 @@ export function formatTimecode(seconds: number, language: Language): string {
   const hours = Math.floor(rounded / 3600);
   const minutes = Math.floor(rounded / 60) % 60;
   const twoDigits = { minimumIntegerDigits: 2 };
-  const secondsText = (rounded % 60).toLocaleString(language, { ...twoDigits, maximumFractionDigits: 1 });
+  const secondsText = (rounded % 60).toLocaleString(localeOf(language), { ...twoDigits, maximumFractionDigits: 1 });
   return hours > 0
-    ? `${hours}:${minutes.toLocaleString(language, twoDigits)}:${secondsText}`
+    ? `${hours}:${minutes.toLocaleString(localeOf(language), twoDigits)}:${secondsText}`
     : `${minutes}:${secondsText}`;
 }
 

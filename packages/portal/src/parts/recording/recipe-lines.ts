@@ -1,5 +1,6 @@
 /** What the signed recipe of a redacted copy covers, mutes and cuts, in words. */
 import type { Recipe } from "@attestry/core";
+import { localeOf } from "@attestry/core/internal/format";
 import type { Language } from "../../language.ts";
 import { formatTimecode, type RecordingWords } from "./positions.ts";
 
@@ -17,7 +18,9 @@ export function describeRecipe(words: RecordingWords, recipe: Recipe, language: 
     ),
     ...((recipe.from ?? recipe.to) === undefined ? [] : [[labels.released(formatRange(recipe))] as const]),
     ...(recipe.omittedTracks ?? []).map(({ channel, kind }) => [labels.omitted[kind](String(channel))] as const),
-    ...(recipe.droppedSeconds ? [[labels.dropped(recipe.droppedSeconds.toLocaleString(language))] as const] : []),
+    ...(recipe.droppedSeconds
+      ? [[labels.dropped(recipe.droppedSeconds.toLocaleString(localeOf(language)))] as const]
+      : []),
     ...(recipe.without ?? []).map((cut) => [labels.cut(formatRange(cut))] as const),
     ...recipe.boxes.map((box) => {
       const areaFraction = Math.max(...box.moments.map(({ width, height }) => width * height));

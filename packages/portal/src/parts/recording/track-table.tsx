@@ -1,5 +1,6 @@
 /** The positions of a recording as a table. */
 
+import { localeOf } from "@attestry/core/internal/format";
 import type { Track } from "@attestry/core/internal/track";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
@@ -22,7 +23,7 @@ export function TrackTable({
   const rows = downsample(allPositions, maxRows);
   const showsNames = tracks.length > 1;
   const formatDegrees = (value: number): string =>
-    value.toLocaleString(language, { minimumFractionDigits: 5, maximumFractionDigits: 5 });
+    value.toLocaleString(localeOf(language), { minimumFractionDigits: 5, maximumFractionDigits: 5 });
   const formatShownAt = (ms: number | undefined): string =>
     ms === undefined ? "–" : formatTimecode(ms / 1000, language);
   return (

@@ -260,7 +260,7 @@ export const words = {
     entryHolderHint: "Leave it empty if it is yours.",
     entryHolderHintForOfficials: "Leave it empty for somebody without a passkey, and give their name.",
     amount: "Amount",
-    amountHint: "Like 250,000.00 or €250,000",
+    amountHint: "Like 250,000.00",
     parsedAmount: (amount: string): string => `That is ${amount}.`,
     amountErrors: {
       unreadable: "This is not a valid amount. Write it like 250,000.00.",

@@ -5,11 +5,11 @@ export const limitTexts: AuditLimitTexts = {
   "no-witness": () => "Testigos: no se consultó a ninguno. attestry audit --witness comprueba sus firmas.",
   "witness-keys": ({ names }) => `Las firmas de los testigos ${names}. attestry audit --witness las comprueba.`,
   "no-anchors": () =>
-    "La antigüedad del historial de auditoría: no la confirma ningún libro mayor ni autoridad de sellado de tiempo.",
+    "La antigüedad del historial de auditoría: no la confirma ninguna cadena de bloques ni autoridad de sellado de tiempo.",
   "anchors-offline": ({ count }) =>
-    `No se consultó a libros mayores ni autoridades: los anclajes y sellos de tiempo guardados (${count}) solo se comprobaron sin conexión.`,
+    `No se consultó a cadenas de bloques ni autoridades: los anclajes y sellos de tiempo guardados (${count}) solo se comprobaron sin conexión.`,
   "anchors-uncounted": () =>
-    "No hay anclajes guardados, aunque el sistema tiene un libro mayor: una versión anterior no anotó cuántos eran.",
+    "No hay anclajes guardados, aunque el sistema tiene una cadena de bloques: una versión anterior no anotó cuántos eran.",
   sessions: () =>
     "Las sesiones abiertas y las copias de admin.token o de las claves de la carpeta de datos: no constan en el historial de auditoría.",
   "older-copy": () =>
@@ -23,7 +23,7 @@ export const limitTexts: AuditLimitTexts = {
   retained: ({ count }) =>
     `Documentos borrados cuyo contenido cifrado se conserva hasta que termine la retención del almacenamiento: ${count}.`,
   "misread-copy": ({ name }) =>
-    `Si la copia censurada ${name} lleva en su sonido imágenes que se taparon. Una versión anterior leyó mal su original. Haga la copia de nuevo y vea en su informe de custodia quién recibió esta.`,
+    `Si la copia con partes ocultas ${name} lleva en su sonido imágenes que se taparon. Una versión anterior leyó mal su original. Haga la copia de nuevo y vea en su informe de custodia quién recibió esta.`,
   "misread-recording": ({ name }) =>
     `Si los fragmentos de la grabación ${name} llevan otras imágenes en su sonido. Una versión anterior la leyó mal. Su informe de custodia indica los fragmentos que se exportaron.`,
   "unsigned-applications": () =>
@@ -36,8 +36,8 @@ export const limitTexts: AuditLimitTexts = {
   "acknowledged-recovery": ({ version, register, name }) =>
     `En la versión ${version} de las reglas de “${register}”, el operador sustituyó por sí solo a los titulares de los cargos, y ${name} lo confirmó. Pregúntele si fue así.`,
   "replaced-passkey": ({ version, register }) =>
-    `En la versión ${version} de las reglas de «${register}», el operador sustituyó la llave de acceso de un cargo sin su aprobación. Pregúntele si la perdió.`,
-  "renewal-sealers": ({ file, names }) => `Si ${file} fue sellado por quien debía. Nombra a ${names}.`,
+    `En la versión ${version} de las reglas de “${register}”, el operador sustituyó la llave de acceso de un cargo sin su aprobación. Pregúntele si la perdió.`,
+  "renewal-sealers": ({ file, names }) => `Si ${file} fue firmado por quien debía. Nombra a ${names}.`,
   "predecessor-heads": ({ file }) => `${file}: la versión que lo escribió no anotó su huella digital.`,
   "foreign-actions": ({ count }) =>
     `Si todos los tokens los crearon administradores: hay ${count} actos guardados que no firmó ninguna clave de este sistema. Revise attestry token list.`,

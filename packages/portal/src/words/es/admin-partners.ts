@@ -41,18 +41,18 @@ export const partners: typeof en = {
     rewritten:
       "Alarma: la bitácora de ellos contradice aquello por lo que usted respondió. Avise a la dirección de su oficina. Las pruebas están en el historial de acciones.",
     successor:
-      "Han iniciado una bitácora con otro nombre, como tras una restauración. Su oficina solo responderá por ella cuando vuelvan a asociarse.",
+      "Iniciaron una bitácora con otro nombre, como tras una restauración. Su oficina solo responderá por ella cuando vuelvan a asociarse.",
     outdated:
       "Su oficina tiene claves nuevas, como tras una restauración, y ya no responde por ellos. Envíeles una nueva invitación.",
     "memory-lost":
       "Falta su constancia de aquello por lo que respondió, o es antigua, así que ya no responde por ellos. Cree claves nuevas y vuelva a asociarse.",
   },
-  followsSuccessor: "Han iniciado una bitácora con otro nombre. Al confirmar, usted la acepta en lugar de la anterior.",
+  followsSuccessor: "Iniciaron una bitácora con otro nombre. Al confirmar, usted la acepta en lugar de la anterior.",
   missing: (count) =>
     count === 0
-      ? "Su bitácora tiene todos los asientos por los que usted respondió."
-      : `A su bitácora le ${count === 1 ? "falta al menos 1 asiento" : `faltan al menos ${count} asientos`} de aquellos por los que usted respondió. Pregúnteles qué se perdió.`,
-  witnessSilent: "Han dejado de responder por los nuevos documentos de su oficina. Llame a su administrador.",
+      ? "Su bitácora tiene todas las entradas por las que usted respondió."
+      : `A su bitácora le ${count === 1 ? "falta al menos 1 entrada" : `faltan al menos ${count} entradas`} de aquellas por las que usted respondió. Pregúnteles qué se perdió.`,
+  witnessSilent: "Dejaron de responder por los nuevos documentos de su oficina. Llame a su administrador.",
   working: "Funciona",
   attention: "Requiere atención",
   since: "Desde",
@@ -95,7 +95,7 @@ export const partners: typeof en = {
     VERIFY_CONSISTENCY:
       "Su asociación anterior con esta oficina tiene una alarma sobre su historial. Averigüe por qué. Para seguir, termine esa asociación en la lista y luego confirme este código.",
     VERIFY_INCLUSION:
-      "Su bitácora no es como la mostraba esta página. Vuelva a cargarla y vea cuántos asientos faltan.",
+      "Su bitácora no es como la mostraba esta página. Vuelva a cargarla y vea cuántas entradas faltan.",
     VERIFY_SIGNATURE: "La respuesta no vino de la oficina que creó la invitación. Pida una nueva.",
   },
 };

@@ -13,7 +13,7 @@ export const words: typeof en = {
     text: "Abra aquel cuyo firmante y fecha coincidan con su papel. Si tiene el archivo, al comprobarlo sabrá cuál es.",
   },
   none: {
-    heading: "Ningún documento sellado tiene este número",
+    heading: "Ningún documento certificado tiene este número",
     text: "Revise que el número esté bien copiado. Si lo está, no confíe en el papel y consulte a la oficina.",
   },
   similar: "Documentos con un número parecido",

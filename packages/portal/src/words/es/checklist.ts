@@ -5,7 +5,7 @@ export const checklist: typeof en = {
   intro: "Lo que necesita una oficina antes de confiar en este servicio.",
   progress: (done, all) => `Hecho: ${done} de ${all}`,
   allDone: "Todo está hecho.",
-  results: { pass: "Hecho.", warn: "Pendiente.", fail: "Hay que repararlo.", unknown: "No se sabe." },
+  results: { pass: "Hecho.", warn: "Pendiente.", fail: "Hay que corregirlo.", unknown: "No se sabe." },
   codes: {
     "not-checked": () => "No se pudo comprobar.",
     "name-set": ({ about }) => `Las páginas y los documentos nombran a ${about}.`,
@@ -36,7 +36,7 @@ export const checklist: typeof en = {
     "recovery-key-missing": ({ about }) =>
       `${about}: no tiene clave de recuperación. Pida a uno de sus titulares que cree una.`,
     "recovery-announced": ({ about }) => `${about}: el operador sustituirá a sus titulares sin su aprobación.`,
-    "recovery-objected": ({ about }) => `${about}: un titular se ha opuesto a su sustitución.`,
+    "recovery-objected": ({ about }) => `${about}: un titular se opuso a su sustitución.`,
     "recovery-unacknowledged": ({ about }) =>
       `${about}: el operador sustituyó por sí solo a sus titulares. Nadie más lo ha confirmado.`,
     "witness-cosigns": ({ about }) => `${about} cofirma la bitácora.`,
@@ -68,9 +68,9 @@ export const checklist: typeof en = {
     "backup-failed": ({ time }) => `La copia del ${time} falló.`,
     "trust-published": ({ time }) => `Un administrador anotó el ${time} que su huella está anunciada.`,
     "trust-unpublished": () =>
-      "Su huella aún no está anunciada. Añada antes el nombre, los sellos de tiempo, los testigos y los libros mayores, pues cada uno la cambia.",
+      "Su huella aún no está anunciada. Agregue antes el nombre, los sellos de tiempo, los testigos y las cadenas de bloques, pues cada uno de ellos la cambia.",
     "trust-outdated": () =>
-      "El archivo ha cambiado con las claves, el nombre, la dirección, los testigos, los sellos de tiempo o los miembros de un libro mayor. Anuncie la nueva huella.",
+      "El archivo cambió con las claves, el nombre, la dirección, los testigos, los sellos de tiempo o los miembros de una cadena de bloques. Anuncie la nueva huella.",
     "restore-tried": ({ time }) => `Se restauró y auditó una copia el ${time}.`,
     "restore-untried": () => "Todavía no se ha restaurado ninguna copia.",
     "restore-old": ({ time }) => `La última prueba de restauración tiene más de un año: ${time}.`,
@@ -148,14 +148,14 @@ export const checklist: typeof en = {
   backUp: "Hacer una copia ahora",
   waiver: {
     label: "Continuar sin la copia de seguridad",
-    risk: "Si continúa sin ella, a la copia le faltará el trabajo nuevo, pero seguirá diciendo que está completa. Si tiene que restaurarla antes de que el sistema vuelva a acceder a ella, añada --successor y un nombre nuevo al comando. Anótelo en la hoja de recuperación.",
+    risk: "Si continúa sin ella, a la copia le faltará el trabajo nuevo, pero seguirá diciendo que está completa. Si tiene que restaurarla antes de que el sistema vuelva a acceder a ella, agregue --successor y un nombre nuevo al comando. Anótelo en la hoja de recuperación.",
   },
   tryRestore: "Probar una restauración",
   started: "Está en curso. El resultado aparecerá aquí.",
   errors: {
     CONFLICT_EXISTS:
       "No se ha indicado dónde guardar las copias. Indique backupTo en settings.yaml, y reinicie el servicio.",
-    MALFORMED_REQUEST: "La configuración del correo tiene un error. La orden attestry doctor lo indica.",
+    MALFORMED_REQUEST: "La configuración del correo tiene un error. El comando attestry doctor lo indica.",
   },
   stamps: {
     offer:
@@ -172,13 +172,13 @@ export const checklist: typeof en = {
     signers: {
       witness: () => "Testigo",
       validator: (ledger) => `Firmante en ${ledger}`,
-      ledger: () => "Libro mayor",
+      ledger: () => "Cadena de bloques",
       authority: () => "Autoridad de sellado de tiempo",
       other: () => "Firmante",
       unmatched: () => "Nadie, pues ningún firmante tiene este nombre",
     },
     omissions: {
-      "own-chain": () => "Se omite el libro mayor del propio servicio, pues nadie más lo mantiene.",
+      "own-chain": () => "Se omite la cadena de bloques del propio servicio, pues nadie más la mantiene.",
       "block-hash-only": (name) =>
         `Se omite ${name}. Sus bloques no se pueden comprobar sin conexión; quien verifica consulta a uno de sus nodos.`,
       unavailable: (name) => `Se omite ${name}, que no se puede leer ahora. Anuncie la huella más tarde.`,
@@ -188,12 +188,13 @@ export const checklist: typeof en = {
     address: "El archivo vigente está siempre en esta dirección. Enlácela desde el sitio web de la oficina:",
     replaceCopy: (address) => `Si aún hay una copia en ${address}, sustitúyala por ese enlace.`,
     fingerprint: "Su huella SHA-256:",
-    announce: "Anuncie su huella SHA-256 donde este servidor no pueda cambiarla, como en el boletín oficial:",
+    announce: "Anuncie su huella SHA-256 donde este servidor no pueda cambiarla, como en un aviso público:",
     mark: "Marcarla como anunciada",
     errors: {
       CONFLICT_EXISTS:
         "El archivo de confianza acaba de cambiar. Vuelva a cargar esta página y anuncie la nueva huella.",
-      UNAVAILABLE_LEDGER: "Un libro mayor no se puede leer ahora, y el archivo está incompleto. Anúncielo más tarde.",
+      UNAVAILABLE_LEDGER:
+        "Una cadena de bloques no se puede leer ahora, y el archivo está incompleto. Anúncielo más tarde.",
     },
   },
 };

@@ -3,7 +3,7 @@ import type { words as en } from "../en/closed.ts";
 
 export const words: typeof en = {
   behind: {
-    heading: "A este sistema le faltan sus asientos más recientes.",
+    heading: "A este sistema le faltan sus entradas más recientes.",
     text: "Aún puede comprobar documentos. Las inscripciones, las búsquedas y el acceso están cerrados. Pregunte a la oficina.",
   },
   restored: {
@@ -16,7 +16,7 @@ export const words: typeof en = {
   },
   seen: {
     heading: "Apareció un documento que se perdió en la última restauración.",
-    text: "Las búsquedas y el acceso siguen funcionando. Los asientos nuevos pueden quedar en pausa hasta que actúe un administrador.",
+    text: "Las búsquedas y el acceso siguen funcionando. Las entradas nuevas pueden quedar en pausa hasta que actúe un administrador.",
   },
   unrepeated: {
     heading: "En la última restauración pudo perderse trabajo.",

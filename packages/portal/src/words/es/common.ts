@@ -18,8 +18,8 @@ export const words: typeof en = {
     work: "Pendientes",
     dayBook: "Informe diario",
     cases: "Casos",
-    vault: "Evidencia",
-    notarize: "Sellar un archivo",
+    vault: "Archivos guardados",
+    notarize: "Certificar un archivo",
     guards: "Vigilancia de bases de datos",
     admin: "Administración",
   },
@@ -45,31 +45,31 @@ export const words: typeof en = {
       POLICY_SIGN_IN: "El inicio de sesión tardó demasiado o fue rechazado. Inténtelo de nuevo.",
     },
     local:
-      "El personal nuevo recibe un enlace de un administrador. Quien opera el sistema puede abrir el enlace que mostró al iniciarse. Esta orden muestra uno nuevo:",
+      "El personal nuevo recibe un enlace de un administrador. Quien opera el sistema puede abrir el enlace que mostró al iniciarse. Este comando muestra uno nuevo:",
     useLocalhost: "Si ya inició sesión, o tiene una llave de acceso, continúe en",
   },
   signOut: "Cerrar sesión",
   signOutFailed: "No se pudo cerrar la sesión. Inténtelo de nuevo.",
   notarizing: {
     count: (files: number): string =>
-      files === 1 ? "Queda 1 archivo por sellar" : `Quedan ${files} archivos por sellar`,
-    continues: "Se sigue sellando mientras mira esta página. No cierre esta pestaña hasta que termine.",
+      files === 1 ? "Queda 1 archivo por certificar" : `Quedan ${files} archivos por certificar`,
+    continues: "Se sigue certificando mientras mira esta página. No cierre esta pestaña hasta que termine.",
   },
   problem: {
-    unreachable: "No se puede contactar con el sistema.",
+    unreachable: "No se puede conectar con el sistema.",
     mismatch:
       "Lo que el sistema tiene guardado sobre esto no concuerda con el historial de auditoría, así que no se muestra ni se tramita. Quien opera el sistema puede repararlo: pregunte a la oficina.",
     storage:
       "El sistema no puede guardar nada ahora. No cierre esta página e inténtelo más tarde, o avise a la oficina.",
     closed: "Esto está cerrado por ahora. Inténtelo más tarde o pregunte a la oficina.",
-    rate: "Fue demasiado a la vez. Espere unos segundos.",
+    rate: "Hubo demasiadas solicitudes. Espere unos segundos.",
     refused: "El sistema no pudo responder a esto.",
     dataAsOf: "Lo que ve es del",
   },
-  mirror: "Esta es una réplica del sitio de la agencia. No conoce ningún asiento ni revocación posterior al",
+  mirror: "Esta es una réplica del sitio de la agencia. No conoce ninguna entrada ni revocación posterior al",
   noticeAlarm: "No se pueden enviar correos o avisos. Dígaselo a un administrador, que quizá no lo sepa.",
   backupAlarm: "Las copias de seguridad fallan. Un administrador debe revisarlo.",
-  guardAlarm: "Un vigilante ha dado la alarma.",
+  guardAlarm: "Un vigilante dio la alarma.",
   repair: {
     heading: "Hay datos guardados que necesitan reparación.",
     text: "Lo que no concuerda con el historial de auditoría no se muestra ni se tramita. Quien opera el sistema puede repararlo.",
@@ -100,7 +100,7 @@ export const words: typeof en = {
         index: "un índice",
         other: "otros datos",
       }[kind];
-      return [name, id, register && `en «${register}»`].filter(Boolean).join(" ");
+      return [name, id, register && `en “${register}”`].filter(Boolean).join(" ");
     },
     hint: "En el servidor, ejecute:",
     audit: "Después haga una auditoría.",

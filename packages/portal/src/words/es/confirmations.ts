@@ -4,7 +4,7 @@ import type { confirmations as english } from "../en/confirmations.ts";
 export const confirmations: typeof english = {
   history: (names) => `Con confirmación también de ${names}, desde el`,
   historyMeaning: ": la fecha, y que la oficina lleva un único historial.",
-  recordMeaning: ": que el libro mayor del registro tiene esta versión de la inscripción.",
+  recordMeaning: ": que la cadena de bloques del registro tiene esta versión de la inscripción.",
   timeOnly: (names) => `El sello de tiempo de ${names} solo confirma una fecha: ya existía el`,
   late: {
     claimed: "Lleva fecha del",
@@ -14,14 +14,14 @@ export const confirmations: typeof english = {
   named: (keeper) => `Su navegador comprobó estas otras firmas. Sobre de quién son, solo tiene lo que dice ${keeper}:`,
   kinds: {
     witness: "Testigo",
-    ledger: "Libro mayor, firmado por",
-    record: "Libro mayor del registro, firmado por",
+    ledger: "Cadena de bloques, firmada por",
+    record: "Cadena de bloques del registro, firmada por",
     authority: "Sello de tiempo de",
   },
   meanings: {
     witness: "Un testigo confirma una fecha, y que una oficina lleva un único historial.",
-    ledger: "Un libro mayor confirma una fecha, y que una oficina lleva un único historial.",
-    record: "Confirma que el libro mayor tiene esta versión de la inscripción.",
+    ledger: "Una cadena de bloques confirma una fecha, y que una oficina lleva un único historial.",
+    record: "Confirma que la cadena de bloques tiene esta versión de la inscripción.",
     authority: "Una autoridad solo confirma una fecha.",
   },
   followLink: "Siga el enlace para ver si este lo hace.",

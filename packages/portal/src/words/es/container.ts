@@ -4,13 +4,13 @@ import type { words as en } from "../en/container.ts";
 export const words: typeof en = {
   trackView: {
     follows: "Se deriva exactamente de las posiciones firmadas del archivo del mismo nombre.",
-    differs: "No se deriva de posiciones firmadas. No se fíe de este archivo.",
+    differs: "No se deriva de posiciones firmadas. No confíe en este archivo.",
     lacksSource: "Falta el archivo firmado del que se deriva, o su prueba.",
-    asSource: "No es más fiable que el archivo firmado del mismo nombre.",
+    asSource: "No es más confiable que el archivo firmado del mismo nombre.",
   },
   clipReport: {
     title: "Sin comprobar: un resumen para leer",
-    text: "El informe de custodia de un fragmento nunca se firma, así que no prueba nada. Los actos firmados están en la carpeta «custody».",
+    text: "El informe de custodia de un fragmento nunca se firma, así que no prueba nada. Los actos firmados están en la carpeta “custody”.",
   },
   documents: {
     title: (good, all) => `Documentos verificados: ${good} de ${all}`,
@@ -34,11 +34,11 @@ export const words: typeof en = {
     unchecked: "El contenedor no tiene una firma que se pueda comprobar aquí",
     intact: "El contenedor coincide con su propia firma, lo que no demuestra quién lo preparó",
   },
-  askAgain: "Puede que se hayan quitado, añadido o renombrado documentos. Pídalo de nuevo a quien lo envió.",
+  askAgain: "Puede que se hayan quitado, agregado o renombrado documentos. Pídalo de nuevo a quien lo envió.",
   useValidator: "Nada aquí demuestra que esté completo. Compruébelo con un validador de firmas.",
   signer: (subject, hash) =>
-    `Su certificado nombra a «${subject}». Cualquiera puede crear un certificado así; compare su huella digital con la de la agencia: ${hash}`,
-  differences: { missing: "Falta:", added: "Añadido:", changed: "Cambiado:" },
+    `Su certificado nombra a “${subject}”. Cualquiera puede crear un certificado así; compare su huella digital con la de la agencia: ${hash}`,
+  differences: { missing: "Falta:", added: "Agregado:", changed: "Cambiado:" },
   skippedHeading: "Sin comprobar",
   skipReasons: {
     system_file: "Un archivo del sistema o de un programa de oficina",

@@ -8,7 +8,7 @@ export const words: typeof en = {
     heading: "Compárelo con la versión de la oficina",
     text: "Este archivo tiene un código que nombra un documento de esta oficina. Cualquiera puede copiar un código en otras páginas, así que no demuestra que este archivo sea fiel. Abra la versión de la oficina y compare los dos.",
     openRecord: "Abrir el documento",
-    openEntry: "Abrir el asiento",
+    openEntry: "Abrir la entrada",
   },
   foreign:
     "Este archivo tiene un código que no lleva a un documento de este sitio, así que no se siguió. Si lo emitió otra oficina, busque usted mismo el sitio de esa oficina y compruébelo allí. El código dice:",

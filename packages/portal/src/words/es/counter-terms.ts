@@ -3,31 +3,31 @@ import type { words as en } from "../en/counter-terms.ts";
 import { words as counter } from "./counter-charges.ts";
 
 export const words: typeof en = {
-  title: "Tasas y reserva",
+  title: "Cuotas y reserva",
   intro:
-    "Fije lo que cuesta inscribir, y lo que el público ve de cada tipo de documento. Los recibos anteriores conservan sus tasas.",
+    "Fije lo que cuesta inscribir, y lo que el público ve de cada tipo de documento. Los recibos anteriores conservan sus cuotas.",
   loading: "Cargando…",
   signIn: "Esta página es para el registrador.",
   forbidden: {
     heading: "Su cuenta no abre esta página",
-    text: "El registrador o un administrador fija las tasas.",
+    text: "El registrador o un administrador fija las cuotas.",
   },
   charge: counter.charge,
   table: {
-    heading: "Tasas",
+    heading: "Cuotas",
     shown: "Tabla",
     first: "La primera tabla",
     from: (day) => `Desde el ${day}`,
     inForce: (name) => `${name} (vigente hoy)`,
-    addFee: "Añadir una tasa",
+    addFee: "Agregar una cuota",
     remove: "Quitar esta tabla",
-    newHeading: "Otras tasas desde un día posterior",
+    newHeading: "Otras cuotas desde un día posterior",
     firstDay: "Primer día",
     firstDayHint: "La nueva tabla rige desde la medianoche de su oficina. Empieza como una copia.",
-    add: "Añadir una tabla",
+    add: "Agregar una tabla",
   },
   fee: {
-    unnamed: "Nueva tasa",
+    unnamed: "Nueva cuota",
     label: "Nombre en el recibo, en inglés",
     spanishLabel: "Nombre en español (opcional)",
     basis: "Cómo se cobra",
@@ -37,10 +37,10 @@ export const words: typeof en = {
       name: "Por cada nombre",
       parcel: "Por cada parcela",
       reference: "Por cada documento al que remite",
-      unit: "Impuesto: un importe por cada fracción del precio",
+      unit: "Impuesto: un monto por cada fracción del precio",
       percent: "Impuesto: un porcentaje del precio",
     },
-    amount: "Importe",
+    amount: "Monto",
     after: {
       page: "Páginas que no la pagan",
       name: "Nombres que no la pagan",
@@ -55,12 +55,12 @@ export const words: typeof en = {
     },
     unit: "Fracción del precio",
     unitHint: "Para $0.70 por cada $100, escriba 100.",
-    rate: { unit: "Importe por fracción", percent: "Porcentaje" },
+    rate: { unit: "Monto por fracción", percent: "Porcentaje" },
     inBracket: (label, bracket) => `${label} en el tramo ${bracket}`,
     limit: (bracket) => `Precio máximo del tramo ${bracket}`,
-    limitHint: "Para «menos de $1,000,000», escriba 999,999.99.",
+    limitHint: "Para “menos de $1,000,000”, escriba 999,999.99.",
     lastBracketHint: "Para todo precio mayor.",
-    addBracket: "Añadir un tramo",
+    addBracket: "Agregar un tramo",
     removeBracket: "Quitar el último tramo",
     marginal: "Cada tramo grava solo su parte del precio",
     rounding: "Redondeo",
@@ -75,7 +75,7 @@ export const words: typeof en = {
     scope: "Qué documentos",
     scopes: { all: "Todos los tipos", only: "Solo estos tipos", except: "Todos menos estos tipos" },
     waivedBy: "No se cobra con estas exenciones",
-    remove: "Quitar esta tasa",
+    remove: "Quitar esta cuota",
     summaries: {
       page: (amount, free) => `${amount} por página${free > 0 ? ` después de ${free}` : ""}`,
       name: (amount, free) => `${amount} por nombre${free > 0 ? ` después de ${free}` : ""}`,
@@ -87,7 +87,7 @@ export const words: typeof en = {
     },
     problems: {
       label: "Póngale un nombre de 128 caracteres como máximo.",
-      amount: "Escriba un importe como 8.50.",
+      amount: "Escriba un monto como 8.50.",
       count: "Escriba un número entero.",
       percent: "Escriba un porcentaje como 1.78.",
       limit: "Escriba un precio mayor que el del tramo anterior.",
@@ -97,8 +97,8 @@ export const words: typeof en = {
   exemptions: {
     heading: "Exenciones",
     label: "Nueva exención",
-    hint: "Por ejemplo, «De padres a hijos». Luego selecciónela en cada tasa que exime. El funcionario anota un motivo.",
-    add: "Añadir la exención",
+    hint: "Por ejemplo, “De padres a hijos”. Luego selecciónela en cada cuota que exime. El funcionario anota un motivo.",
+    add: "Agregar la exención",
     remove: "Quitar",
   },
   example: {
@@ -110,12 +110,12 @@ export const words: typeof en = {
     parcels: "Parcelas",
     references: "Referencias",
     countHint: "Escriba un número entero hasta 500.",
-    incomplete: "El total aparece cuando todas las tasas están completas.",
+    incomplete: "El total aparece cuando todas las cuotas están completas.",
   },
   access: {
     heading: "Lo que ve el público",
     intro:
-      "Vale también para los documentos ya inscritos o importados. De un documento para personas con derecho, el público ve solo el número, el tipo, el día, las páginas y la tasa.",
+      "Vale también para los documentos ya inscritos o importados. De un documento para personas con derecho, el público ve solo el número, el tipo, el día, las páginas y la cuota.",
     levels: { public: "Público", "image-withheld": "Imagen reservada", entitled: "Solo personas con derecho" },
   },
   save: "Guardar",
@@ -125,7 +125,7 @@ export const words: typeof en = {
     MALFORMED_RULES: "No se guardó nada. Un nombre tiene un carácter que no se puede mostrar, o hay demasiadas tablas.",
     POLICY_FORBIDDEN: "Solo el registrador o un administrador puede guardar cambios aquí.",
     CONFLICT_EXISTS:
-      "Aún no se guardó nada: alguien cambió las tasas mientras tanto. Guarde de nuevo para sustituirlas por las suyas, o recargue la página para verlas.",
+      "Aún no se guardó nada: alguien cambió las cuotas mientras tanto. Guarde de nuevo para sustituirlas por las suyas, o recargue la página para verlas.",
     NOT_FOUND: "Este registro no tiene ventanilla.",
   },
 };

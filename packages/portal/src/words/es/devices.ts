@@ -68,7 +68,7 @@ export const devices: typeof en = {
   createCode: "Crear un código",
   code: "Escriba esto en el dispositivo",
   codeText: (until) =>
-    `La orden lleva el código. Sirve una sola vez, hasta el ${until}, y no se vuelve a mostrar. Crea la clave del dispositivo, que nunca sale de él.`,
+    `El comando lleva el código. Sirve una sola vez, hasta el ${until}, y no se vuelve a mostrar. Crea la clave del dispositivo, que nunca sale de él.`,
   copied: "Copiada.",
   codeDone: "Ya la tengo",
   revoke: "Revocar un dispositivo perdido",

@@ -4,21 +4,21 @@ import { verdicts } from "./verdicts.ts";
 
 export const words: typeof en = {
   verdicts,
-  title: "Asiento",
-  heading: (index) => `Asiento ${index}`,
-  checking: "Comprobando el asiento",
+  title: "Entrada",
+  heading: (index) => `Entrada ${index}`,
+  checking: "Comprobando la entrada",
   missing: {
-    title: "No existe ese asiento",
-    text: "Esta oficina no tiene ningún asiento con ese número. Compruebe que la dirección se copió entera.",
+    title: "No existe esa entrada",
+    text: "Esta oficina no tiene ninguna entrada con ese número. Compruebe que la dirección se copió entera.",
   },
   failed: "No se pudo iniciar la comprobación. Vuelva a cargar la página e inténtelo de nuevo.",
-  unreadable: "No se pudo leer el archivo. Quizá se movió o cambió entretanto. Elíjalo de nuevo.",
+  unreadable: "No se pudo leer el archivo. Quizá se movió o cambió mientras tanto. Elíjalo de nuevo.",
   compare: "Suelte aquí el archivo que recibió, o",
   choose: "elíjalo en este dispositivo",
-  compareHint: "Se compara con este asiento y no sale de su dispositivo.",
+  compareHint: "Se compara con esta entrada y no sale de su dispositivo.",
   scan: {
     title: "La revisión de una base de datos está registrada",
-    sentence: "Un vigilante registró aquí el estado de una base de datos. Sus filas no salen del organismo.",
+    sentence: "Un vigilante registró aquí el estado de una base de datos. Sus filas no salen de la agencia.",
     verify: "Verificar la prueba de una fila",
   },
   inForce: {
@@ -27,10 +27,10 @@ export const words: typeof en = {
   },
   compareAnother: "Comparar otro archivo: suéltelo aquí, o",
   hashing: (name) => `Leyendo ${name}`,
-  agencyLine: (index, agency) => `${agency}, asiento ${index}`,
+  agencyLine: (index, agency) => `${agency}, entrada ${index}`,
   relation: {
-    supersedes: "Este asiento reemplaza una versión anterior.",
-    revokes: "Este asiento revoca uno anterior.",
+    supersedes: "Esta entrada reemplaza una versión anterior.",
+    revokes: "Esta entrada revoca una anterior.",
   },
   paper: {
     heading: "¿Solo tiene el papel?",
@@ -43,19 +43,19 @@ export const words: typeof en = {
   },
   amend: {
     heading: "Reemplazar o revocar",
-    text: "No se puede deshacer. El asiento se conserva, y quien verifique el archivo verá su motivo.",
+    text: "No se puede deshacer. La entrada se conserva, y quien verifique el archivo verá su motivo.",
     otherIssuer: (issuer) =>
-      `Solo su firmante, ${issuer}, puede reemplazar o revocar este asiento. Use un navegador cuya clave esté inscrita con ese nombre (página «Sellar un archivo»), o la orden attestry revoke con la clave del firmante.`,
+      `Solo su firmante, ${issuer}, puede reemplazar o revocar esta entrada. Use un navegador cuya clave esté inscrita con ese nombre (página “Certificar un archivo”), o el comando attestry revoke con la clave del firmante.`,
     kind: "¿Qué quiere hacer?",
     replace: {
-      choice: "Reemplazarlo por una versión nueva",
+      choice: "Reemplazarla por una versión nueva",
       submit: "Reemplazar",
-      question: (reason) => `¿Reemplazar este asiento para siempre? Todos leerán: ${reason}`,
+      question: (reason) => `¿Reemplazar esta entrada para siempre? Todos leerán: ${reason}`,
     },
     revoke: {
-      choice: "Revocarlo",
+      choice: "Revocarla",
       submit: "Revocar",
-      question: (reason) => `¿Revocar este asiento para siempre? Todos leerán: ${reason}`,
+      question: (reason) => `¿Revocar esta entrada para siempre? Todos leerán: ${reason}`,
     },
     drop: "Suelte aquí la versión nueva, o",
     choose: "elíjala",
@@ -67,7 +67,7 @@ export const words: typeof en = {
     reason: "Motivo",
     reasonHint: "Queda a la vista de todos: sin nombres ni otros datos personales.",
     noReason: "Escriba el motivo.",
-    otherCopy: (index) => `El asiento ${index} tiene el mismo archivo con otro número. No se ve afectado.`,
+    otherCopy: (index) => `La entrada ${index} tiene el mismo archivo con otro número. No se ve afectado.`,
     errors: {
       MALFORMED_STATEMENT: "El motivo tiene un carácter invisible. Escríbalo en lugar de pegarlo.",
       POLICY_CLAIMS: "Rechazado: el reloj de este dispositivo está mal. Ajústelo y vuelva a cargar la página.",
@@ -77,7 +77,7 @@ export const words: typeof en = {
   chain: {
     heading: "Qué contiene la prueba",
     intro:
-      "Toda la cadena, desde la huella digital del archivo hasta quienes responden por la bitácora. Su navegador ha comprobado cada eslabón.",
+      "Toda la cadena, desde la huella digital del archivo hasta quienes responden por la bitácora. Su navegador comprobó cada eslabón.",
     none: "Ninguna hasta ahora.",
   },
   statement: {
@@ -92,8 +92,8 @@ export const words: typeof en = {
     issuer: "Emisor",
     algorithm: "Firmada con",
     relation: {
-      supersedes: "Reemplaza el asiento con el hash de hoja",
-      revokes: "Revoca el asiento con el hash de hoja",
+      supersedes: "Reemplaza la entrada con el hash de hoja",
+      revokes: "Revoca la entrada con el hash de hoja",
     },
     reason: "Motivo indicado",
   },
@@ -108,12 +108,12 @@ export const words: typeof en = {
   },
   receipt: {
     heading: "El recibo",
-    description: "La palabra firmada de la bitácora de que el asiento está en su árbol.",
+    description: "La palabra firmada de la bitácora de que la entrada está en su árbol.",
     log: "Bitácora",
     leaf: "Hash de hoja",
     size: "Tamaño del árbol",
     root: "Hash raíz",
-    path: "Hashes del asiento a la raíz",
+    path: "Hashes de la entrada a la raíz",
     registered: "Registrado",
     registeredNote: "por el reloj de la propia bitácora",
   },
@@ -144,10 +144,10 @@ export const words: typeof en = {
   },
   later: {
     heading: "Declaraciones posteriores",
-    description: "Lo que el emisor dijo después sobre este asiento.",
-    none: "La bitácora no contiene ninguna que reemplace o revoque este asiento.",
+    description: "Lo que el emisor dijo después sobre esta entrada.",
+    none: "La bitácora no contiene ninguna que reemplace o revoque esta entrada.",
     unknown: "No se pudo preguntar al sistema.",
-    kinds: { supersedes: "Reemplazado por el asiento", revokes: "Revocado por el asiento" },
+    kinds: { supersedes: "Reemplazada por la entrada", revokes: "Revocada por la entrada" },
     reason: "Motivo",
   },
 };

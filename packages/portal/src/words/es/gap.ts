@@ -4,8 +4,8 @@ import type { words as en } from "../en/gap.ts";
 export const words: typeof en = {
   restored: (time) =>
     `La oficina restauró sus datos de una copia de seguridad, y continúa con otro nombre desde el ${time}.`,
-  maybeLost: "Sus asientos más recientes pueden haberse perdido.",
-  lost: (count) => (count === 1 ? "Se perdió al menos 1 asiento." : `Se perdieron al menos ${count} asientos.`),
-  repeated: "Ha confirmado que su personal repitió el trabajo perdido.",
+  maybeLost: "Sus entradas más recientes pueden haberse perdido.",
+  lost: (count) => (count === 1 ? "Se perdió al menos 1 entrada." : `Se perdieron al menos ${count} entradas.`),
+  repeated: "Confirmó que su personal repitió el trabajo perdido.",
   notRepeated: "Aún no ha confirmado que su personal repitió el trabajo perdido.",
 };

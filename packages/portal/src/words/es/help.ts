@@ -25,7 +25,7 @@ export const words: typeof en = {
           points: [
             "Verificado: el archivo es exactamente lo que se firmó y existía en la fecha indicada. Eso no dice que su contenido sea cierto.",
             "Alterado: el archivo difiere de aquel al que corresponde su prueba. En una grabación verá qué segundos difieren.",
-            "No encontrado: este archivo exacto no se asentó aquí. Pida el original y su prueba a quien se lo envió.",
+            "No encontrado: este archivo exacto no se registró aquí. Pida el original y su prueba a quien se lo envió.",
             "Sustituido o revocado: era auténtico, pero ya no vale.",
             "No se puede decir: falta algo que la comprobación necesita. Eso no dice nada en contra del archivo.",
           ],
@@ -42,12 +42,12 @@ export const words: typeof en = {
         apply: {
           heading: "Solicitar un cambio",
           steps: [
-            "Busque la inscripción y elija «Solicitar un cambio».",
-            "Elija qué debe ocurrir, por ejemplo una venta, y rellene el formulario.",
+            "Busque la inscripción y elija “Solicitar un cambio”.",
+            "Elija qué debe ocurrir, por ejemplo una venta, y llene el formulario.",
             "Apruébelo con su llave de acceso y envíe el enlace de la solicitud a los demás que deban aprobarla.",
             "Cuando hayan aprobado todos los que exigen las reglas, el cambio queda inscrito. El enlace muestra cómo va.",
           ],
-          text: "Si la inscripción aún no tiene su llave de acceso, la oficina del registro comprueba primero su identidad y la añade.",
+          text: "Si la inscripción aún no tiene su llave de acceso, la oficina del registro comprueba primero su identidad y la agrega.",
           link: "Buscar su inscripción",
         },
         passkeys: {
@@ -57,11 +57,11 @@ export const words: typeof en = {
         },
         staff: {
           heading: "Para el personal y los desarrolladores",
-          text: "El manual explica cómo sellar archivos, llevar registros y operar este sistema.",
+          text: "El manual explica cómo certificar archivos, llevar registros y operar este sistema.",
           link: "Abrir el manual (en inglés)",
         },
       },
-      contactText: (agency) => `Si tiene preguntas sobre un documento o una inscripción, contacte con ${agency}.`,
+      contactText: (agency) => `Si tiene preguntas sobre un documento o una inscripción, comuníquese con ${agency}.`,
     },
     accessibility: {
       title: "Accesibilidad",
@@ -93,7 +93,7 @@ export const words: typeof en = {
         },
       },
       contactText: (agency) =>
-        `Si encuentra una barrera o necesita un documento en otro formato, contacte con ${agency}. Indique en qué página fue.`,
+        `Si encuentra una barrera o necesita un documento en otro formato, comuníquese con ${agency}. Indique en qué página fue.`,
     },
     privacy: {
       title: "Privacidad",
@@ -102,11 +102,11 @@ export const words: typeof en = {
       sections: {
         files: {
           heading: "Sus archivos",
-          text: "El archivo que comprueba se lee en su navegador y nunca se envía. Este sitio solo sabe por qué huella digital o asiento pregunta usted; con eso no se puede reconstruir el archivo. Un archivo solo se envía cuando el personal lo guarda en la bóveda, donde se cifra.",
+          text: "El archivo que comprueba se lee en su navegador y nunca se envía. Este sitio solo sabe por qué huella digital o entrada pregunta usted; con eso no se puede reconstruir el archivo. Un archivo solo se envía cuando el personal lo guarda, y entonces se cifra.",
         },
         public: {
           heading: "Qué es público",
-          text: "Cualquiera puede leer la lista de asientos. De cada archivo asentado contiene la huella digital, el firmante, la hora y lo que este añadió, como un número de documento o el motivo de una revocación. De ella no se puede quitar nada.",
+          text: "Cualquiera puede leer la lista de entradas. De cada archivo registrado contiene la huella digital, el firmante, la hora y lo que este agregó, como un número de documento o el motivo de una revocación. De ella no se puede quitar nada.",
         },
         registers: {
           heading: "Registros",
@@ -125,13 +125,13 @@ export const words: typeof en = {
             "Que su llave de acceso ha pedido avisos por correo, pero no la dirección.",
             "Qué llaves de acceso usó aquí. Su parte secreta queda en su dispositivo.",
             "Las tarjetas de otras personas, si decidió guardarlas.",
-            "Para el personal: cookies de inicio de sesión, una clave de firma y la lista de archivos que se están sellando.",
+            "Para el personal: cookies de inicio de sesión, una clave de firma y la lista de archivos que se están certificando.",
           ],
           text: "Para quitar todo esto, borre los datos de este sitio en su navegador. El personal tendrá que hacer inscribir una clave nueva.",
         },
       },
       contactText: (agency) =>
-        `Para ver o corregir lo que se guarda sobre usted, o pedir que se borre, contacte con ${agency}.`,
+        `Para ver o corregir lo que se guarda sobre usted, o pedir que se borre, comuníquese con ${agency}.`,
     },
   },
 };

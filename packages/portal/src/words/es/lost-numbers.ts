@@ -18,7 +18,7 @@ export const words: typeof en = {
     heading: "Inscrito de nuevo",
     text: (first, again) =>
       `Este documento se inscribió el ${first} y conserva ese número y esa hora. La oficina lo perdió en una falla informática y lo volvió a inscribir a partir de su copia sellada el ${again}.`,
-    count: "De ellos, inscritos de nuevo sin tasa",
+    count: "De ellos, inscritos de nuevo sin cuota",
   },
   counter: {
     summary: "Volver a inscribir un documento perdido",
@@ -26,7 +26,7 @@ export const words: typeof en = {
     drop: { label: "Suelte aquí la copia sellada o", action: "elija el PDF" },
     heading: (number) => `Este es el documento perdido ${number}`,
     text: (recorded) =>
-      `Su copia sellada prueba que se inscribió el ${recorded}. Escriba de nuevo su índice. Conserva su número y su hora, y no hay tasa.`,
+      `Su copia sellada prueba que se inscribió el ${recorded}. Escriba de nuevo su índice. Conserva su número y su hora, y no hay cuota.`,
     withheld:
       "Algunas partes no eran públicas. Proteja de nuevo los mismos nombres. La imagen queda reservada hasta que la publique.",
     submit: "Inscribir de nuevo",

@@ -4,16 +4,16 @@ import type { words as en } from "../en/notarize.ts";
 import { words as share } from "./share.ts";
 
 export const words: typeof en = {
-  title: "Sellar un archivo",
+  title: "Certificar un archivo",
   intro:
-    "Firme archivos y regístrelos, para que cualquiera pueda comprobarlos después. Los archivos no salen de este dispositivo, salvo que los guarde en la bóveda.",
+    "Firme archivos y regístrelos, para que cualquiera pueda comprobarlos después. Los archivos no salen de este dispositivo, salvo que también los guarde.",
   loading: "Un momento…",
-  signIn: "Sellar es para el personal de la agencia. Comprobar un archivo no requiere cuenta.",
+  signIn: "Certificar es para el personal de la agencia. Comprobar un archivo no requiere cuenta.",
   storageUnavailable:
     "Este navegador no guarda nada para esta página, así que no puede tener su clave. Salga de la navegación privada o use otro navegador.",
   enrolment: {
     heading: "Haga inscribir su clave",
-    text: "Este navegador ha creado una clave de firma para usted. No se puede copiar fuera de este navegador. El sistema acepta sus firmas cuando un administrador la haya inscrito.",
+    text: "Este navegador creó una clave de firma para usted. No se puede copiar fuera de este navegador. El sistema acepta sus firmas cuando un administrador la haya inscrito.",
     sendToAdministrator: (code) =>
       `Pida a un administrador que lo escanee, o envíele la dirección. Su página debe mostrar ${code}.`,
     share,
@@ -25,13 +25,13 @@ export const words: typeof en = {
     nameHint:
       "Todos lo verán, para siempre: su nombre, o el de su oficina, como https://deeds.example.gov. Si queda vacío, la clave misma es el nombre.",
     enroll: "Inscribir esta clave",
-    checkAgain: "Mirar otra vez",
+    checkAgain: "Revisar de nuevo",
     waiting: "Todavía no está inscrita.",
     errors: {
       POLICY_AUTHORITY:
         "Solo el sistema firma en nombre de la institución, y este nombre se parece al suyo. Escriba el de una persona o una oficina.",
-      POLICY_UNAUTHORISED: "Su sesión ha terminado. Vuelva a cargar la página para iniciar sesión.",
-      CONFLICT_EXISTS: "Esta clave se inscribió entretanto. Vuelva a cargar la página.",
+      POLICY_UNAUTHORISED: "Su sesión terminó. Vuelva a cargar la página para iniciar sesión.",
+      CONFLICT_EXISTS: "Esta clave se inscribió mientras tanto. Vuelva a cargar la página.",
     },
     revoked: "La inscripción de esta clave fue retirada. Ya no puede registrar nada.",
     reason: "Motivo",
@@ -50,24 +50,24 @@ export const words: typeof en = {
     choose: "elíjalos en este dispositivo",
     hint: "De cualquier tipo y tamaño. Los archivos mismos no se envían.",
     vault: {
-      alsoStore: "Guardar también los archivos en la bóveda",
-      hint: "Entonces también se envían a la bóveda, que los cifra y anota cada uso de ellos.",
+      alsoStore: "Guardar también los archivos",
+      hint: "Entonces también se envían a Archivos guardados, donde se cifran y se anota cada uso.",
       recordClass: "Clase documental",
-      dropHint: "De cualquier tipo y tamaño. Los archivos se envían a la bóveda.",
-      sending: "En camino a la bóveda",
-      stored: "En la bóveda",
-      refused: "La bóveda no lo aceptó.",
-      progress: (done, all) => `${done} de ${all} en la bóveda`,
+      dropHint: "De cualquier tipo y tamaño. Los archivos se envían a Archivos guardados.",
+      sending: "Guardando",
+      stored: "Guardado",
+      refused: "No se pudo guardar.",
+      progress: (done, all) => `${done} de ${all} guardados`,
       signedOut:
-        "Su sesión terminó. Iníciela de nuevo en otra pestaña y vuelva a esta: los archivos seguirán solos hacia la bóveda.",
+        "Su sesión terminó. Iníciela de nuevo en otra pestaña y vuelva a esta: los archivos seguirán subiendo solos.",
       pausedStates: {
-        "no file": "Aún no está en la bóveda: suelte el archivo otra vez y seguirá donde se quedó.",
-        away: "No se puede contactar con la bóveda. Seguirá en cuanto responda.",
-        "signed out": "Aún no está en la bóveda: su sesión terminó.",
+        "no file": "Aún no está guardado: suelte el archivo otra vez y seguirá donde se quedó.",
+        away: "El archivo no se puede guardar ahora. Seguirá en cuanto el sistema responda.",
+        "signed out": "Aún no está guardado: su sesión terminó.",
       },
     },
     blockers: {
-      away: "No se puede contactar con el sistema. Lo firmado se guarda aquí y se envía en cuanto responda.",
+      away: "No se puede conectar con el sistema. Lo firmado se guarda aquí y se envía en cuanto responda.",
       keys: "Las claves de este sistema no son las que este navegador conoce. Alguien podría hacerse pasar por él. Lo firmado se guarda aquí. Si el operador del sistema confirma las claves nuevas, olvide las anotadas en la página Verificar, o instale allí un archivo de confianza que las nombre, y abra esta página otra vez.",
     },
     noNumber: {
@@ -91,13 +91,13 @@ export const words: typeof en = {
     junkSkipped: (names) =>
       `Se omitieron archivos temporales del sistema o de un programa de oficina: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     proofsSkipped: (count) =>
-      `${count === 1 ? "Se omitió un archivo de prueba" : `Se omitieron ${count} archivos de prueba`}: las pruebas no se sellan.`,
+      `${count === 1 ? "Se omitió un archivo de prueba" : `Se omitieron ${count} archivos de prueba`}: las pruebas no se certifican.`,
     alreadyListed: (names) =>
       `${names.length === 1 ? "Un archivo ya estaba" : `${names.length} archivos ya estaban`} en la lista, por su contenido: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     progress: (done, all) => `${done} de ${all} registrados`,
     unfinished: {
       text: (count) =>
-        `${count === 1 ? "Un archivo no está terminado. Suéltelo" : `${count} archivos no están terminados. Suéltelos`} aquí otra vez, o la carpeta entera: lo ya hecho no se asienta dos veces.`,
+        `${count === 1 ? "Un archivo no está terminado. Suéltelo" : `${count} archivos no están terminados. Suéltelos`} aquí otra vez, o la carpeta entera: lo ya hecho no se registra dos veces.`,
       abandon: "Renunciar a lo no terminado",
       question: (count) =>
         count === 1
@@ -106,7 +106,7 @@ export const words: typeof en = {
     },
     downloadProofs: "Descargar todas las pruebas (ZIP)",
     clear: "Vaciar la lista",
-    clearNote: "Al vaciarla queda lo no terminado. Los asientos se conservan, y también sus pruebas.",
+    clearNote: "Al vaciarla queda lo no terminado. Las entradas se conservan, y también sus pruebas.",
     states: {
       waiting: "En espera",
       reading: "Leyendo el archivo",
@@ -119,24 +119,24 @@ export const words: typeof en = {
       invalidReceipt: "Registrado, pero el recibo no es válido. Avise al operador del sistema.",
     },
     refusals: {
-      WITHDRAWN: "Su asiento anterior fue revocado o reemplazado. No se registró nada nuevo.",
+      WITHDRAWN: "Su entrada anterior fue revocada o reemplazada. No se registró nada nuevo.",
       POLICY_ISSUER_UNKNOWN: "Rechazado: su clave no está inscrita.",
       POLICY_ISSUER_REVOKED: "Rechazado: la inscripción de su clave fue retirada.",
       POLICY_CLAIMS: "Rechazado: el reloj de este dispositivo está mal. Ajústelo y suelte el archivo otra vez.",
     },
     refused: "Rechazado",
-    entry: (index) => `Asiento ${index}`,
+    entry: (index) => `Entrada ${index}`,
     proof: "Prueba",
     sealed: {
-      saveOne: "PDF sellado",
-      saveAll: "Descargar todos los PDF sellados (ZIP)",
-      refused: (name, why) => `${name} no se selló: ${why} Guarde su archivo de prueba junto a él.`,
+      saveOne: "PDF con prueba",
+      saveAll: "Descargar todos los PDF con prueba (ZIP)",
+      refused: (name, why) => `No se pudo poner la prueba en ${name}: ${why} Guarde su archivo de prueba junto a él.`,
       reasons: {
         not_pdf: "no es un PDF.",
         too_large: "ocupa más de 500 MB.",
         damaged: "está dañado o incompleto.",
         certified: "su firmante lo certificó contra cambios.",
-        unreadable: "se movió o cambió desde que lo añadió.",
+        unreadable: "se movió o cambió desde que lo agregó.",
       },
     },
     certificate: "Certificado (en inglés)",

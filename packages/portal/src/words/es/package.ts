@@ -24,7 +24,7 @@ export const words: typeof en = {
       sentence: "Descomprímalo de nuevo en una carpeta vacía. Si sigue sin coincidir, pídalo otra vez a la agencia.",
     },
     unproven: {
-      title: "Sin verificar. No se fíe de él.",
+      title: "Sin verificar. No confíe en él.",
       sentence: "La lista de sus archivos se cambió, o no la firmó la agencia que nombra el archivo de confianza.",
     },
     none: {
@@ -53,9 +53,9 @@ export const words: typeof en = {
     folder: "Elija la carpeta descomprimida",
     trust: "El archivo de confianza de la agencia, si lo obtuvo por otra vía (opcional)",
     pageTrustNote:
-      "Si esta página vino en el paquete, solo es tan fiable como él. Para una comprobación independiente, use una copia de una fuente de su confianza.",
+      "Si esta página vino en el paquete, solo es tan confiable como él. Para una comprobación independiente, use una copia de una fuente de su confianza.",
     enclosedKeys:
-      "Las claves vinieron dentro del paquete. Revelan daños, y un archivo perdido, añadido o editado, pero no la falsificación del paquete entero. Para descartarla, elija un archivo de confianza que haya obtenido de la agencia por otra vía.",
+      "Las claves vinieron dentro del paquete. Revelan daños, y un archivo perdido, agregado o editado, pero no la falsificación del paquete entero. Para descartarla, elija un archivo de confianza que haya obtenido de la agencia por otra vía.",
     externalKeys: "Las claves son las del archivo de confianza que usted eligió, y no las del paquete.",
     failures: {
       trust: "No se puede leer el archivo de confianza, así que no se comprobó nada.",

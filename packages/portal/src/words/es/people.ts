@@ -19,7 +19,7 @@ export const words: typeof en = {
   name: "Nombre",
   nameHint: "Como la conocen sus colegas.",
   roles: "Funciones",
-  rolesHint: "Quien solo certifica y sella, o solo aprueba, como un juez, no necesita ninguna.",
+  rolesHint: "Quien solo certifica archivos, o solo aprueba, como un juez, no necesita ninguna.",
   caseNumber: "Solo un caso: su número",
   caseHint: "Ve las pruebas de ese caso y ninguna otra. Repítalo para más casos.",
   caseWrong: "Escriba el número del caso, con 60 caracteres como máximo.",
@@ -42,7 +42,7 @@ export const words: typeof en = {
   providerUser: "Usa el inicio de sesión único, que da las funciones. Entró por primera vez el",
   invitedPeople: "Esta persona dio entrada a las siguientes, que conservan su acceso. Compruebe que las conoce:",
   readmit: {
-    label: "Ha vuelto",
+    label: "Regresó",
     title: "¿Puede esta persona volver a iniciar sesión?",
     text: "El inicio de sesión único le dará sus funciones al entrar. Lo que terminó cuando se fue sigue terminado.",
   },
@@ -64,12 +64,12 @@ export const words: typeof en = {
     text: "Ya no podrá iniciar sesión, leer ni aprobar. Recibirá un enlace para una nueva, que luego se propone para los mismos cargos. Asegúrese de que lo pide esta persona.",
   },
   leave: {
-    label: "Se ha ido",
-    title: "¿Se ha ido esta persona?",
+    label: "Se fue",
+    title: "¿Se fue esta persona?",
     text: "Sus sesiones, funciones, claves de firma y invitaciones sin usar terminan de inmediato, y se propone su cese en cada cargo.",
     keys: "Se retiran estas claves; lo que firmaron antes sigue siendo válido:",
     issuers:
-      "Una clave que no lleva su nombre ni se pidió desde su página «Sellar un archivo» sigue vigente. Si tiene alguna, retírela en Firmantes.",
+      "Una clave que no lleva su nombre ni se pidió desde su página “Certificar un archivo” sigue vigente. Si tiene alguna, retírela en Firmantes.",
   },
   givenOut: {
     choose: "Esta persona entregó lo siguiente. Marque lo que debe terminar:",
@@ -85,7 +85,7 @@ export const words: typeof en = {
   },
   requiredApprover: (register) =>
     `${register}: sin esta llave no se puede aprobar ningún cambio de sus cargos, ni siquiera su propio cese. Mientras aún pueda firmar, nombre a un suplente. Si se pierde, el operador puede sustituirla al cabo de una semana, salvo que el registro esté en una cadena de bloques.`,
-  formerMembers: (count) => `Se han ido (${count})`,
+  formerMembers: (count) => `Se fueron (${count})`,
   offices: {
     heading: (register) => `Cargos: ${register}`,
     firstAppointment: (offices) =>
@@ -93,7 +93,7 @@ export const words: typeof en = {
     approvalNeeded: (offices) => `Cada cambio necesita la aprobación de: ${offices}. Lo verán al iniciar sesión.`,
     noApprovalNeeded: "Sus nombramientos valen de inmediato.",
     nobody: "Nadie",
-    add: (office) => `Añadir a una persona: ${office}`,
+    add: (office) => `Agregar a una persona: ${office}`,
     choose: "Elija…",
     formerKeyOf: (name) => `${name} (llave anulada)`,
     key: (start) => `Alguien que no figura en el personal (clave ${start}…)`,
@@ -102,10 +102,10 @@ export const words: typeof en = {
     appoint: "Nombrar",
     propose: "Proponer el cambio",
     pending: "Esperan aprobación",
-    approveAt: "Quien no puede iniciar sesión, como un titular que se ha ido y aprueba su propio cese, aprueba en",
+    approveAt: "Quien no puede iniciar sesión, como un titular que se fue y aprueba su propio cese, aprueba en",
     errors: {
       POLICY_LOCK_OUT:
-        "Así nadie podría aprobar nunca un cambio: hacen falta personas distintas. Añada a otra persona.",
+        "Así nadie podría aprobar nunca un cambio: hacen falta personas distintas. Agregue a otra persona.",
       POLICY_TOO_LARGE: "Hay demasiados cambios esperando aprobación. Primero deben decidirse.",
     },
   },

@@ -17,7 +17,7 @@ export const words: typeof en = {
     VERIFY_DIGEST: "El archivo llegó dañado y no se guardó. Inténtelo de nuevo.",
   },
   auth: {
-    disclosedBy: (agency) => `${agency} le ha entregado pruebas.`,
+    disclosedBy: (agency) => `${agency} le entregó pruebas.`,
     byCode: (address) => `Para comprobar que es usted, enviamos un código a ${address}.`,
     sendCode: "Enviarme un código",
     sendAgain: "Enviar otro código",

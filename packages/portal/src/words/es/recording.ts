@@ -7,7 +7,7 @@ export const recording: typeof en = {
   whole: (span) => `${span}: todo lo que se grabó está aquí, tal como se firmó.`,
   wholeBytes: (span) =>
     `${span}: todo lo que se firmó está aquí. Se firmó como bytes, así que pudo dañarse o truncarse antes.`,
-  part: (spans, name) => `Esto es ${spans} de la grabación «${name}». Nada en ello se cambió.`,
+  part: (spans, name) => `Esto es ${spans} de la grabación “${name}”. Nada en ello se cambió.`,
   changed: "Esta no es la grabación tal como se firmó. Lo que es distinto:",
   noMatch:
     "En este archivo no hay nada de la grabación tal como se firmó: se convirtió o se cambió entero, o la prueba es de otro archivo.",
@@ -23,8 +23,8 @@ export const recording: typeof en = {
     },
     dropped: (seconds) => `Omitido: ${seconds} segundos de sonido antes de la primera imagen.`,
     cut: (when) => `Recortado: ${when}.`,
-    solid: (percent, when) => `Tapado en negro, hasta el ${percent} % de la imagen: ${when}.`,
-    blur: (percent, when) => `Difuminado, hasta el ${percent} % de la imagen: ${when}.`,
+    solid: (percent, when) => `Tapado en negro, hasta el ${percent}% de la imagen: ${when}.`,
+    blur: (percent, when) => `Difuminado, hasta el ${percent}% de la imagen: ${when}.`,
     muted: (when) => `Silenciado: ${when}.`,
     converted: "Toda la grabación se codificó de nuevo. No está probado que ninguna parte sea original.",
     reencoded: (track) =>
@@ -34,17 +34,17 @@ export const recording: typeof en = {
         `Hay partes tachadas en ${count === 1 ? "la página" : "las páginas"} ${pages} del original.`,
       removed: (pages, count) => `Omitido: ${count === 1 ? "la página" : "las páginas"} ${pages} del original.`,
       elsewhere: () =>
-        "Se censuró con otro programa. Solo la palabra de su autor dice que procede de ese original, y nada muestra qué se cambió.",
+        "Las partes se ocultaron con otro programa. Solo la palabra de su autor dice que procede de ese original, y nada muestra qué se cambió.",
     },
     reason: "Motivo:",
   },
   redacted: {
-    heading: "Qué es original en esta grabación censurada",
+    heading: "Qué es original en esta grabación con partes ocultas",
     meaning: "Alguien cambió partes de una grabación y después firmó el archivo tal como está aquí.",
-    original: (name, signer) => `Original, de la grabación «${name}» tal como la firmó ${signer}:`,
+    original: (name, signer) => `Original, de la grabación “${name}” tal como la firmó ${signer}:`,
     changed: (signer) => `Cambiado por ${signer}, que firmó este archivo:`,
     reason: (signer) => `El motivo que firmó ${signer}:`,
-    added: (signer) => `Añadido por ${signer}, que firmó este archivo:`,
+    added: (signer) => `Agregado por ${signer}, que firmó este archivo:`,
   },
   gaps: "El propio dispositivo firmó que aquí no grabó nada:",
   range: (from, to) => `de ${from} a ${to}`,
@@ -59,8 +59,8 @@ export const recording: typeof en = {
     speed: (channel) => `El canal ${channel} se reproduce a otra velocidad, de principio a fin.`,
     length: (channel) =>
       `El canal ${channel} declara otra duración, así que los reproductores pueden terminarlo antes o congelar su final.`,
-    subtitles: (channel) => `Se añadieron subtítulos, como canal ${channel}. No se grabaron.`,
-    added: (channel) => `Se añadió una pista o un adjunto, como canal ${channel}. No se grabó.`,
+    subtitles: (channel) => `Se agregaron subtítulos, como canal ${channel}. No se grabaron.`,
+    added: (channel) => `Se agregó una pista o un adjunto, como canal ${channel}. No se grabó.`,
     off: (channel) => `El canal ${channel} está desactivado, así que los reproductores lo omiten.`,
   },
   byte: (number) => `byte ${number}`,
@@ -75,7 +75,7 @@ export const recording: typeof en = {
     altered: "Alterado",
     moved: "Fuera de su lugar",
     repeated: "Está más de una vez",
-    added: "Añadido",
+    added: "Agregado",
     gap: "Nada grabado",
   },
   meanings: {

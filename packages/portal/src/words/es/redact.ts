@@ -13,13 +13,13 @@ export const redact: typeof en = {
   pause: "Pausar",
   position: "Momento de la grabación",
   muted: "silenciado",
-  addBox: "Añadir un recuadro",
+  addBox: "Agregar un recuadro",
   addMute: "Silenciar desde aquí",
   seeThrough: "Ver a través de los recuadros",
   box: (number) => `Recuadro ${number}`,
   mute: (number) => `Tramo silenciado ${number}`,
   boxPosition: (left, top, width, height) =>
-    `${left} % desde la izquierda, ${top} % desde arriba, ${width} % de ancho, ${height} % de alto`,
+    `${left}% desde la izquierda, ${top}% desde arriba, ${width}% de ancho, ${height}% de alto`,
   releasedRange: "Parte que se entrega",
   reason: "Motivo",
   from: "Desde",
@@ -33,10 +33,10 @@ export const redact: typeof en = {
   errors: {
     tooLong:
       "Una copia admite 200 recuadros, 200 tramos silenciados y 1500 momentos colocados. Entregue la grabación por partes.",
-    reason: "Indique un motivo, como «un menor».",
-    time: "Escriba un tiempo como 1:15 o 1:15,5.",
+    reason: "Indique un motivo, como “un menor”.",
+    time: "Escriba un tiempo como 1:15 o 1:15.5.",
     order: "El final debe ser posterior al principio.",
-    late: "La grabación ya ha terminado en ese momento.",
+    late: "La grabación ya terminó en ese momento.",
     empty: "Todavía no hay nada tapado, silenciado ni recortado.",
   },
   publicNotice:
@@ -82,10 +82,10 @@ export const redact: typeof en = {
   removeMoment: "Quitar este momento",
   keysHeading: "Teclas",
   keys: {
-    boxes: "B añade un recuadro. Las flechas lo mueven, y con Mayús cambian su tamaño.",
+    boxes: "B agrega un recuadro. Las flechas lo mueven, y con Shift cambian su tamaño.",
     playback: [
       "K o la barra espaciadora reproduce y pausa. Menos y más cambian la velocidad.",
-      "J y L saltan 5 segundos, y con Mayús 30. La coma y el punto dan un paso atrás y adelante.",
+      "J y L saltan 5 segundos, y con Shift 30. La coma y el punto dan un paso atrás y adelante.",
       "M silencia desde aquí. I y O hacen que el recuadro o tramo elegido empiece y termine aquí.",
     ],
     history: "Ctrl+Z deshace un cambio, y Ctrl+Y lo rehace.",
@@ -100,7 +100,7 @@ export const redact: typeof en = {
     heading: "Tachar zonas o quitar páginas",
     scan: {
       hiddenAreaCount: (count) => `Zonas tachadas en la copia: ${count}.`,
-      hint: "Arrastre sobre lo que el destinatario no debe ver. Las flechas mueven una zona, con Mayús cambian su tamaño y Supr la quita.",
+      hint: "Arrastre sobre lo que el destinatario no debe ver. Las flechas mueven una zona, con Shift cambian su tamaño y Delete la quita.",
     },
     restore: (page) => `Reponer la página ${page} del original`,
     areaReason: (area, page) => `Motivo de la zona ${area}, en la página ${page} del original`,

@@ -14,18 +14,18 @@ export const words: typeof en = {
   signIn: "Crear un registro es tarea de los administradores.",
   forbidden: {
     heading: "Su cuenta no puede crear ni cambiar registros",
-    text: "Hace falta el rol de administrador. Pídalo a quien gestiona el acceso en su organismo.",
+    text: "Hace falta el rol de administrador. Pídalo a quien gestiona el acceso en su agencia.",
   },
   application,
   templates: "Un registro nuevo",
-  startFrom: (title) => `Partir de «${title}»`,
+  startFrom: (title) => `Partir de “${title}”`,
   existingRegisters: "Los registros de esta oficina",
-  changeWords: (title) => `Cambiar «${title}»`,
+  changeWords: (title) => `Cambiar “${title}”`,
   making: {
     heading: "Un registro nuevo",
     intro: "La plantilla dice qué pasos hay y quién los aprueba. Adapte sus campos y sus textos.",
     permanenceNote:
-      "Un registro no se puede eliminar. Después podrá cambiar sus textos y añadir campos y opciones, pero no quitarlos.",
+      "Un registro no se puede eliminar. Después podrá cambiar sus textos y agregar campos y opciones, pero no quitarlos.",
     submit: "Crear el registro",
     done: "El registro está creado",
     next: "Admitirá solicitudes cuando usted haya nombrado a quienes las deciden.",
@@ -34,7 +34,7 @@ export const words: typeof en = {
     heading: "Cambiar un registro",
     intro:
       "Los textos y el orden cambian enseguida. Un campo o una opción nuevos son un cambio de reglas, que aprueban los funcionarios del registro.",
-    permanenceNote: "El cambio queda asentado. Las solicitudes pendientes siguen su curso.",
+    permanenceNote: "El cambio queda registrado. Las solicitudes pendientes siguen su curso.",
     submit: "Guardar los cambios",
     done: "Los cambios están guardados",
     next: "Los formularios y los nuevos certificados los tienen desde ahora.",
@@ -50,7 +50,7 @@ export const words: typeof en = {
   },
   includesPending: "Un cambio de las reglas de este registro espera aprobación. Lo que ve aquí lo incluye.",
   counter: {
-    checkNewKinds: "Cuando un tipo de documento nuevo esté en vigor, revise sus tasas y si se reserva.",
+    checkNewKinds: "Cuando un tipo de documento nuevo esté en vigor, revise sus cuotas y si se reserva.",
     next: "Dé a su personal el rol Registrador. Encontrarán la ventanilla en Registros.",
     invite: "Invitar a su personal",
   },
@@ -71,7 +71,7 @@ export const words: typeof en = {
   action: "Texto de su enlace",
   fields: {
     heading: "Campos",
-    add: { label: "Nombre de un campo nuevo, en inglés", submitLabel: "Añadir el campo" },
+    add: { label: "Nombre de un campo nuevo, en inglés", submitLabel: "Agregar el campo" },
     type: "Qué se escribe",
     types: {
       text: "Una línea de texto",
@@ -83,13 +83,13 @@ export const words: typeof en = {
     required: "Es obligatorio",
     public: "Cualquiera puede leerlo",
     certified: (title, isForAnybody) =>
-      `Se imprime en «${title}»${isForAnybody ? ", que cualquiera puede obtener" : ""}`,
+      `Se imprime en “${title}”${isForAnybody ? ", que cualquiera puede obtener" : ""}`,
     search: "Las búsquedas lo encuentran, para quien puede leerlo",
     moveUp: "Subirlo",
     remove: "Quitar el campo",
     choice: (number) => `Opción ${number}`,
     removeChoice: (number) => `Quitar la opción ${number}`,
-    addChoice: { label: "Una opción nueva, en inglés", submitLabel: "Añadir la opción" },
+    addChoice: { label: "Una opción nueva, en inglés", submitLabel: "Agregar la opción" },
   },
   certificate: {
     heading: (title) => `Certificado: ${title}`,
@@ -114,7 +114,7 @@ export const words: typeof en = {
     entries: "Anotaciones",
     headings: "Encabezados",
     stamp: "Sello",
-    fees: "Tasas",
+    fees: "Cuotas",
   },
   headings: {
     record: "Cómo se llama una inscripción",
@@ -132,14 +132,14 @@ export const words: typeof en = {
   },
   stampHint: "El sistema pone los datos en lugar de las palabras entre llaves.",
   line: (number) => `Línea ${number}`,
-  feesLater: "Una vez creado, fije sus tasas en «Tasas y reserva».",
-  openFees: "Fijar las tasas, y lo que se reserva",
+  feesLater: "Una vez creado, fije sus cuotas en “Cuotas y reserva”.",
+  openFees: "Fijar las cuotas, y lo que se reserva",
   preview: {
     submit: "Ver el formulario y el certificado",
     heading: "Esto es lo que verá la gente",
     form: "El formulario",
     step: "Paso",
-    stamp: "El sello y las tasas",
+    stamp: "El sello y las cuotas",
     oldVerifiersWarning:
       "Las versiones de Attestry anteriores a la 0.3 no conocen estas reglas y dan por no válidos los extractos de este registro. Este sitio los verifica; quien use una de ellas debe actualizarla.",
     back: "Seguir adaptándolo",
@@ -148,18 +148,18 @@ export const words: typeof en = {
     title: () => `Revise el título y los encabezados. ${text}`,
     register: () => "El nombre corto admite minúsculas, cifras y guiones, 64 en total.",
     numbers: () => "El texto antes de cada número es demasiado largo.",
-    fields: (name) => `Revise el campo «${name}». Una lista necesita una opción. ${text}`,
-    steps: (name) => `Revise los textos del paso «${name}». ${text}`,
-    states: (name) => `Revise el nombre del estado «${name}». ${text}`,
-    offices: (name) => `Revise el nombre del cargo «${name}». ${text}`,
-    entries: (name) => `Revise el nombre de la anotación «${name}». ${text}`,
+    fields: (name) => `Revise el campo “${name}”. Una lista necesita una opción. ${text}`,
+    steps: (name) => `Revise los textos del paso “${name}”. ${text}`,
+    states: (name) => `Revise el nombre del estado “${name}”. ${text}`,
+    offices: (name) => `Revise el nombre del cargo “${name}”. ${text}`,
+    entries: (name) => `Revise el nombre de la anotación “${name}”. ${text}`,
     certificates: () => `Revise el título y la primera frase del certificado. ${text}`,
     stamp: () => "Revise el sello. Ninguna línea puede estar vacía ni nombrar un campo que no sea público.",
-    fees: () => "Revise las tasas. Cada una necesita un nombre en inglés y un importe.",
+    fees: () => "Revise las cuotas. Cada una necesita un nombre en inglés y un monto.",
   },
   errors: {
     CONFLICT_EXISTS:
-      "Ya hay un registro con este nombre corto, o ha cambiado entretanto. Elija otro nombre o recargue la página.",
+      "Ya hay un registro con este nombre corto, o cambió mientras tanto. Elija otro nombre o recargue la página.",
     NOT_FOUND: "No existe tal registro o plantilla.",
   },
 };

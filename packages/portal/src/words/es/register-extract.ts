@@ -12,15 +12,15 @@ export const words: typeof en = {
   heading: (number) => `Extracto de la inscripción ${number}`,
   version: (version) => `versión ${version}`,
   asOf: "Así consta en el registro el",
-  currentAsOf: "Vigente a fecha de",
-  proved: "El historial de auditoría de la agencia lo demuestra, y este dispositivo ha comprobado la prueba.",
+  currentAsOf: "Vigente al",
+  proved: "El historial de auditoría de la agencia lo demuestra, y este dispositivo comprobó la prueba.",
   current: {
     heading: "Este extracto sigue vigente",
     text: "Desde entonces no se ha inscrito nada que cambie lo que dice.",
   },
   unknown: {
     heading: "No hay tal extracto",
-    text: "El registro no tiene esa versión de la inscripción. Mire la dirección o vuelva a escanear el código.",
+    text: "El registro no tiene esa versión de la inscripción. Revise la dirección o vuelva a escanear el código.",
   },
   changedOrder:
     "Solo este extracto está desactualizado. La orden puede seguir vigente: escanee su copia certificada o consulte al tribunal.",
@@ -41,7 +41,7 @@ export const words: typeof en = {
     compare: "Si el papel dice otra cosa, no confíe en él.",
     state: "Estado ese día",
     holders: "Titulares",
-    charges: "Cargas, restricciones y anotaciones",
+    charges: "Hipotecas, gravámenes, restricciones y anotaciones",
     entries: "Personas y anotaciones",
     parcels: "Parcelas",
     fields: "Datos",
@@ -49,8 +49,8 @@ export const words: typeof en = {
     wholeShare: "En su totalidad",
     notKept: "No conservado",
     more: (left, all) =>
-      `El papel debe indicar aquí ${all}. En el código QR no hay sitio para ${left}: compruebe el resto con el archivo PDF.`,
-    shortened: "Un texto que termina en «…» es más largo en el papel. Compruebe el resto con el archivo PDF.",
+      `El papel debe indicar aquí ${all}. En el código QR no hay espacio para ${left}: compruebe el resto con el archivo PDF.`,
+    shortened: "Un texto que termina en “…” es más largo en el papel. Compruebe el resto con el archivo PDF.",
     privacyNote: (host) =>
       `Asegúrese de que ${host} es la dirección de la agencia. Estos datos proceden del código QR y no se le enviaron.`,
   },
@@ -67,11 +67,11 @@ export const words: typeof en = {
     otherExtract: (number, version) =>
       `Este es otro extracto: de la inscripción ${number}, versión ${version}. Se expidió el`,
     unknown: `${office} no ha expedido ningún archivo así. Pida el archivo tal como se expidió.`,
-    unreachable: "No se puede contactar con el sistema.",
+    unreachable: "No se puede conectar con el sistema.",
     record: "Qué consta hoy",
     verify: "Comprobarlo con su archivo de prueba",
   },
   errors: {
-    NOT_FOUND: "No hay ninguna inscripción con este número. Mire la dirección o vuelva a escanear el código.",
+    NOT_FOUND: "No hay ninguna inscripción con este número. Revise la dirección o vuelva a escanear el código.",
   },
 };

@@ -43,10 +43,10 @@ export const words: typeof en = {
       `No llega ninguna exportación desde el ${time}. Compruebe que el sistema de la oficina aún la genera.`,
     differs: "La última exportación aún tiene cambios que se rechazaron. Corríjalos en el sistema de la oficina.",
     waiting: {
-      no_folder: (name) => `La carpeta «${name}» aún no existe.`,
-      no_table: (name, file) => `La exportación «${name}» espera su tabla ${file}.`,
-      no_done_file: (name, file) => `La exportación «${name}» espera su último archivo, ${file}.`,
-      changing: (name) => `La exportación «${name}» se recibirá cuando deje de cambiar.`,
+      no_folder: (name) => `La carpeta “${name}” aún no existe.`,
+      no_table: (name, file) => `La exportación “${name}” espera su tabla ${file}.`,
+      no_done_file: (name, file) => `La exportación “${name}” espera su último archivo, ${file}.`,
+      changing: (name) => `La exportación “${name}” se recibirá cuando deje de cambiar.`,
     },
   },
   toApprovals: "Ver lo que espera aprobación",
@@ -62,7 +62,7 @@ export const words: typeof en = {
     "No se recibirán más exportaciones y se olvidará esta configuración. Las inscripciones, noches y alarmas se conservan.",
   delivery: {
     folder: (name) =>
-      `Haga que el sistema de la oficina escriba cada exportación en la carpeta «${name}», o en una carpeta nueva dentro de ella. «${name}» está en la carpeta de exportaciones nocturnas que su personal de informática eligió con el ajuste «feeds».`,
+      `Haga que el sistema de la oficina escriba cada exportación en la carpeta “${name}”, o en una carpeta nueva dentro de ella. “${name}” está en la carpeta de exportaciones nocturnas que su personal de informática eligió con el ajuste “feeds”.`,
     command: "En la computadora que genera la exportación, ejecute esto como último paso de la tarea nocturna:",
     folderWord: "CARPETA",
   },
@@ -86,10 +86,10 @@ export const words: typeof en = {
       changes: "Cada exportación tiene solo las inscripciones nuevas y cambiadas, así que no se nota si falta una.",
     },
     fileOptional: "Una inscripción nueva se recibe aunque falte su archivo.",
-    fromFolder: (name) => `Las exportaciones se toman de la carpeta «${name}».`,
+    fromFolder: (name) => `Las exportaciones se toman de la carpeta “${name}”.`,
     fromSender: "Las exportaciones las envía otra computadora, que tiene su propio token de acceso.",
     table: (file) => `La tabla ${file}`,
-    quoted: (text) => `«${text}»`,
+    quoted: (text) => `“${text}”`,
     or: (other) => `, o si no, ${other}`,
     anyText: (source) => `${source} tiene cualquier texto`,
     marks: (source, marks) => `${source} tiene ${marks}`,
@@ -99,7 +99,7 @@ export const words: typeof en = {
   night: {
     heading: "Noches",
     none: "Aún no se ha recibido ninguna exportación.",
-    folder: (name) => `Exportación «${name}».`,
+    folder: (name) => `Exportación “${name}”.`,
     outcomes: {
       added: "Nuevas",
       corrected: "Corregidas",
@@ -116,7 +116,7 @@ export const words: typeof en = {
       unreadable: "No se recibió nada de ella.",
     },
     missingColumn: (file, column) =>
-      `La tabla ${file} no tiene la columna «${column}». Corrija la exportación o la configuración.`,
+      `La tabla ${file} no tiene la columna “${column}”. Corrija la exportación o la configuración.`,
     linesLost: "Las listas de esta noche ya no se conservan.",
     hidden: "Las inscripciones que su rol no puede leer se cuentan, pero no se muestran.",
   },
@@ -188,7 +188,7 @@ export const words: typeof en = {
     found: (tables, files) => `Tablas: ${tables}. Otros archivos: ${files}.`,
     fileNames: (names) => `Tienen nombres como ${names}.`,
     noTables:
-      "Una tabla debe ser un archivo de texto, como .csv o .txt. Haga que el sistema de la oficina exporte eso en lugar de un libro de cálculo.",
+      "Una tabla debe ser un archivo de texto, como .csv o .txt. Haga que el sistema de la oficina exporte eso en lugar de una hoja de cálculo.",
     unreadable: "La muestra no se puede leer. Elíjala de nuevo.",
     firstTable: "Esta tabla tiene una fila por inscripción.",
     otherTable: "Esta tabla completa las inscripciones.",
@@ -221,7 +221,7 @@ export const words: typeof en = {
     way: "La exportación llega",
     ways: { folder: "A una carpeta de este servidor", sender: "Desde otra computadora" },
     noFolder:
-      "Este servidor no tiene carpeta para exportaciones nocturnas. Su personal de informática puede indicar una con el ajuste «feeds». O envíela desde otra computadora.",
+      "Este servidor no tiene carpeta para exportaciones nocturnas. Su personal de informática puede indicar una con el ajuste “feeds”. O envíela desde otra computadora.",
     newToken: "Crear un nuevo token de acceso para esa computadora",
     overdue: "Avisar si no llega nada en",
     overdueHint: "Elija 84 horas si no hay exportación los fines de semana.",

@@ -5,12 +5,12 @@ import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
   title: "Identificar a una persona o un banco",
-  intro: "Compruebe su identidad una sola vez y añada su llave de acceso a todos sus títulos e hipotecas.",
+  intro: "Compruebe su identidad una sola vez y agregue su llave de acceso a todos sus títulos e hipotecas.",
   loading: "Buscando…",
   signIn: "Esta página es para los registradores.",
   forbidden: {
     heading: "Su cuenta no puede identificar a personas",
-    text: "Hace falta el rol de registrador. Pregunte a quien gestiona los accesos en su organismo.",
+    text: "Hace falta el rol de registrador. Pregunte a quien gestiona los accesos en su agencia.",
   },
   terms,
   workList: "Pendientes",
@@ -18,7 +18,7 @@ export const words: typeof en = {
   nameHint: "Con solo el apellido encuentra también otras formas del nombre.",
   search: "Buscar",
   none: "Nadie con ese nombre está sin llave de acceso.",
-  lostPasskey: "Ha perdido su llave de acceso. La nueva vale tras un plazo de aviso.",
+  lostPasskey: "Perdió su llave de acceso. La nueva vale tras un plazo de aviso.",
   noneWithKey: "Nadie con ese nombre tiene llave de acceso.",
   choose: "¿Cuáles son suyas?",
   namesakes: "Otras personas pueden llamarse igual. Deje fuera sus inscripciones.",
@@ -31,7 +31,7 @@ export const words: typeof en = {
   naming,
   drop: "Suelte aquí el documento de identidad o",
   pick: "elija el archivo",
-  dropHint: "Se guarda en la bóveda, con la primera solicitud.",
+  dropHint: "Se conserva en Archivos guardados, con la primera solicitud.",
   noRecordChosen: "Elija al menos una inscripción.",
   noDocument: "Falta el documento de identidad.",
   submit: "Solicitar y aprobar con su llave de acceso",
@@ -40,7 +40,7 @@ export const words: typeof en = {
     "Su dispositivo le pregunta una vez por inscripción. Después la persona y un segundo registrador las aprueban todas desde una página.",
   errors: {
     NOT_FOUND: "Esta llave de acceso no es de ningún funcionario de este registro.",
-    USAGE: "Su dispositivo no le preguntó, o usted no quiso. Pulse el botón de nuevo para seguir.",
+    USAGE: "Su dispositivo no le preguntó, o usted no quiso. Presione el botón de nuevo para seguir.",
     POLICY_TOO_LARGE: "Las solicitudes están hechas, pero el documento no se guardó: puede tener como máximo 20 MB.",
   },
 };

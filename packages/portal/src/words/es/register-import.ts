@@ -4,7 +4,7 @@ import { reasons } from "./register-import-reasons.ts";
 import { terms } from "./register-terms.ts";
 
 const counted = (count: number, one: string, several: string): string =>
-  `${count.toLocaleString("es")} ${count === 1 ? one : several}`;
+  `${count.toLocaleString("es-US")} ${count === 1 ? one : several}`;
 const records = (count: number): string => counted(count, "inscripción", "inscripciones");
 const listed = (rows: readonly number[]): string => `${rows.length === 1 ? "fila" : "filas"} ${rows.join(", ")}`;
 
@@ -41,7 +41,7 @@ export const words: typeof en = {
   signIn: "Importar inscripciones es tarea de los registradores.",
   forbidden: {
     heading: "Su cuenta no puede importar inscripciones",
-    text: "Hace falta el rol de registrador. Pídalo a quien gestiona el acceso en su organismo.",
+    text: "Hace falta el rol de registrador. Pídalo a quien gestiona el acceso en su agencia.",
   },
   terms,
   files: "Los archivos y sus columnas",
@@ -59,9 +59,9 @@ export const words: typeof en = {
   mayBeData: "El encabezado parece una fila de datos. Si lo es, marque la casilla siguiente.",
   noHeader: "La tabla no tiene encabezado",
   noColumn: "Ninguna",
-  addColumn: "Añadir una columna",
+  addColumn: "Agregar una columna",
   nthColumn: (part, position) => `${part}, columna ${position}`,
-  inEveryRow: (text) => `«${text}» en todas las filas`,
+  inEveryRow: (text) => `“${text}” en todas las filas`,
   byRow: "El número de fila",
   rowPrefix: { label: "Texto antes de cada número", hint: "Si varios libros empiezan por 1: L2-" },
   inForce: { label: "Estados vigentes", hint: "Separados por comas: A, Activo" },
@@ -69,11 +69,11 @@ export const words: typeof en = {
   keepColumn: (column) => `Conservar ${column}`,
   holders: "Titulares",
   nthHolder: (position) => `Titular ${position}`,
-  nthShare: (position) => `Cuota del titular ${position}`,
+  nthShare: (position) => `Participación del titular ${position}`,
   jointWithFirst: "En común con el primero",
   holderSeparator: {
     label: "Varios titulares en una celda",
-    options: { "": "No separar", ";": "Separar en «;»", " & ": "Separar en «&»", " and ": "Separar en «and»" },
+    options: { "": "No separar", ";": "Separar en “;”", " & ": "Separar en “&”", " and ": "Separar en “and”" },
   },
   doubtfulNames: {
     label: "Nombres dudosos",
@@ -83,9 +83,9 @@ export const words: typeof en = {
       "a holder in each cell": "Un titular por celda",
     },
   },
-  entries: "Hipotecas y otros asientos",
-  currencyFromAmounts: "Según los importes",
-  noCurrency: "Ninguna: los importes enteros son céntimos",
+  entries: "Hipotecas y otras anotaciones",
+  currencyFromAmounts: "Según los montos",
+  noCurrency: "Ninguna: los montos enteros son centavos",
   dayOrder: {
     label: (column) => `Orden de las fechas en ${column}`,
     options: { "": "Según la columna", "day-month-year": "Primero el día", "month-day-year": "Primero el mes" },
@@ -94,21 +94,21 @@ export const words: typeof en = {
     number: "Número de la inscripción",
     state: "Estado",
     holder: "Titular",
-    share: "Cuota",
+    share: "Participación",
     parcel: "Parcela",
     area: "Superficie",
-    address: "Dirección de la finca (pública)",
+    address: "Dirección de la propiedad (pública)",
     outline: "Contorno",
     entryHolder: "Acreedor o beneficiario",
-    entry: "Tipo de asiento",
-    amount: "Importe",
+    entry: "Tipo de anotación",
+    amount: "Monto",
     currency: "Moneda",
     until: "Fecha de fin",
     text: "Para qué es",
   },
   areaUnit: "Unidad de la superficie",
   areaUnits,
-  moreSettings: "Más ajustes",
+  moreSettings: "Más opciones",
   settings: {
     on: {
       label: "Columna que nombra la parcela en ambos archivos",
@@ -127,19 +127,19 @@ export const words: typeof en = {
     save: "Guardar estas opciones",
   },
   questions: (rows) => `Preguntas sobre ${counted(rows, "fila", "filas")}`,
-  questionRow: (row, others) => `Fila ${row}${others > 0 ? `, y ${others.toLocaleString("es")} más` : ""}`,
+  questionRow: (row, others) => `Fila ${row}${others > 0 ? `, y ${others.toLocaleString("es-US")} más` : ""}`,
   questionTexts: {
-    names: (names) => `¿A quién se refiere «${names}»?`,
+    names: (names) => `¿A quién se refiere “${names}”?`,
     number: () => "¿Qué columna tiene el número de la inscripción?",
     holder: () => "¿Qué columna nombra al titular?",
     "further-holder": (column) => `¿Nombra ${column} a otro titular?`,
-    share: (column) => `¿Es ${column} la cuota de un titular?`,
+    share: (column) => `¿Es ${column} la participación de un titular?`,
     lender: (column) => `¿Nombra ${column} a un acreedor? Cada préstamo necesita su propia fila.`,
     role: (column) => `¿Dice ${column} que esta persona no es titular? Si es así, quite la fila de la tabla.`,
     ended: (column) => `¿Dice ${column} que algo ha terminado? Si es así, quítelo de la tabla.`,
     "area-parts": (columns) => `¿Son ${columns} las partes de una misma superficie?`,
     unit: (column) => `¿En qué unidad está ${column}?`,
-    currency: (column) => `¿En qué moneda está ${column}? Hay otras en «Moneda».`,
+    currency: (column) => `¿En qué moneda está ${column}? Hay otras en “Moneda”.`,
     order: (column) => `¿Va primero el día o el mes en ${column}?`,
     mark: (column) => `¿Qué signo precede a los decimales en ${column}?`,
     date: (column) =>
@@ -149,7 +149,7 @@ export const words: typeof en = {
     holders: (names) => `${counted(names.length, "titular", "titulares")}: ${names.join(" + ")}`,
     "all-whole": () => "En todas las filas así: cada parte es un nombre completo",
     "all-one": () => "En todas las filas así: un titular, tal cual",
-    separator: ([mark]) => `En todas las filas: separar en ${mark === "\n" ? "cada línea" : `«${mark}»`}`,
+    separator: ([mark]) => `En todas las filas: separar en ${mark === "\n" ? "cada línea" : `“${mark}”`}`,
     column: ([column]) => `La columna ${column}`,
     rows: () => "Ninguna: numerar las filas",
     yes: () => "Sí",
@@ -160,7 +160,7 @@ export const words: typeof en = {
     mark: ([mark]) => (mark === "." ? "Un punto: 1,234.5" : "Una coma: 1.234,5"),
     date: () => "Conservarlas como texto",
   },
-  otherNames: { label: "O escriba los titulares", hint: "Separados por «;»", submit: "Usar estos nombres" },
+  otherNames: { label: "O escriba los titulares", hint: "Separados por “;”", submit: "Usar estos nombres" },
   previewAgain: "Repetir la vista previa",
   reading: "Leyendo los archivos",
   checking: "Comprobando las inscripciones",
@@ -178,7 +178,7 @@ export const words: typeof en = {
     problem in problems ? `el valor de ${field} ${problems[problem]}` : (refusals[code] ?? sentence),
   warnings: {
     crossed: "su contorno se cruza consigo mismo",
-    deceased: "parece que un titular ha fallecido; se importa tal como está escrito:",
+    deceased: "parece que un titular falleció; se importa tal como está escrito:",
     "doubtful-name": "puede que sus nombres no sean un titular cada uno; se toman como indica la correspondencia",
     duplicate: "tiene el mismo nombre y la misma fecha de nacimiento que",
     overlap: "su contorno se superpone al de",
@@ -193,6 +193,6 @@ export const words: typeof en = {
   rows: "Filas del archivo",
   jointly: "en común",
   permanenceNote: "Una vez importada, una inscripción solo cambia mediante una solicitud.",
-  settingsChanged: "Ha cambiado los ajustes. Repita la vista previa antes de importar.",
+  settingsChanged: "Cambió las opciones. Repita la vista previa antes de importar.",
   submit: (count) => `Importar ${records(count)}`,
 };

@@ -53,7 +53,7 @@ export const mappingWords: typeof en = {
   roleColumn: "Columna del papel",
   shareColumn: "Columna de la participación",
   equalShares: "Ninguna: partes iguales",
-  codeMeans: (code) => `«${code}» significa`,
+  codeMeans: (code) => `“${code}” significa`,
   otherCodes: "Cualquier otro código significa",
   refuseRow: "Nada: rechazar la fila",
   unseenCode: "Un código que no aparece en estas filas",

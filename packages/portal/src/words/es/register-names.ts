@@ -26,7 +26,7 @@ export const names: typeof en = {
   },
   preview: {
     show: "Ver con qué coincide este nombre",
-    heading: (name) => `Ya inscrito a nombre de «${name}»`,
+    heading: (name) => `Ya inscrito a nombre de “${name}”`,
     found:
       "Habría recibido un aviso por documentos como estos. Si falta uno suyo, pida también avisos para el nombre que figura en él.",
     none: "Nada coincide con este nombre. Si tiene una propiedad aquí, compare el nombre con su escritura.",

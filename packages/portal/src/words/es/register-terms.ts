@@ -26,7 +26,7 @@ export const terms: typeof en = {
   grounds: { "signed paper": "un documento firmado", "power of attorney": "un poder" },
   choices: {},
   askWhich: "Un registrador puede ver de qué inscripción se trata.",
-  compareCode: (code) => `En su propio dispositivo, «Su llave de acceso» debe mostrar ${code}.`,
+  compareCode: (code) => `En su propio dispositivo, “Su llave de acceso” debe mostrar ${code}.`,
   handOver: share,
   change: {
     before: "Hoy",
@@ -38,7 +38,7 @@ export const terms: typeof en = {
     to: "a",
     rightsOf: "Los derechos de",
     newPasskey: "se ejercen desde ahora con esta llave de acceso:",
-    formerEntry: (id) => `el asiento ${id}, que ya no consta en la inscripción`,
+    formerEntry: (id) => `la anotación ${id}, que ya no consta en la inscripción`,
     added: "Nuevo",
     ended: "Termina",
     ranks: "Nuevo orden de las hipotecas",
@@ -72,12 +72,12 @@ export const terms: typeof en = {
     done: "aprobado",
     missing: "falta",
     noPasskeyBeforeApplying:
-      "Todavía no tiene llave de acceso y no puede aprobar. Un registrador tiene que añadirla antes de que usted solicite el cambio.",
+      "Todavía no tiene llave de acceso y no puede aprobar. Un registrador tiene que agregarla antes de que usted solicite el cambio.",
     noPasskeyWhilePending:
-      "Todavía no tiene llave de acceso y no puede aprobar. Primero hay que retirar esta solicitud; después un registrador puede añadir la llave.",
+      "Todavía no tiene llave de acceso y no puede aprobar. Primero hay que retirar esta solicitud; después un registrador puede agregar la llave.",
   },
   passkey: {
-    explanation: "Una llave de acceso es una clave en su teléfono u ordenador. Se usa con el dedo, la cara o el PIN.",
+    explanation: "Una llave de acceso es una clave en su teléfono o computadora. Se usa con el dedo, la cara o el PIN.",
     name: "¿Cómo se va a llamar?",
     nameHint: "Su nombre, para que la vuelva a encontrar. No sale de su dispositivo hasta que usted lo comparta.",
     unnamed: "Registros",
@@ -99,13 +99,13 @@ export const terms: typeof en = {
   },
   elsewhere: {
     continueAt:
-      "Las llaves de acceso solo funcionan en una dirección, para que nadie pueda atraerle a otra. Continúe en",
+      "Las llaves de acceso solo funcionan en una dirección, para que nadie pueda engañarlo con otra. Continúe en",
     noOrigin:
       "Las llaves de acceso todavía no funcionan aquí: quien opera este sistema no ha dicho cuál es su dirección pública.",
     noPasskeys: "Este navegador no tiene llaves de acceso. Use uno más nuevo, o su teléfono.",
   },
-  amount: (amount) => `${amount} céntimos`,
-  rank: (rank) => `rango ${rank}`,
+  amount: (amount) => `${amount} centavos`,
+  rank: (rank) => `prioridad ${rank}`,
   until: "hasta el",
   states: { undisclosed: "No se muestra", expired: "Vencida", removed: "Retirado del sistema de la oficina" },
   steps: { change: "Cambio", "take-over": "Traslado de un registro anterior" },
@@ -123,7 +123,7 @@ export const terms: typeof en = {
     losers: "Quien cede algo",
     taker: "Quien recibe la parte",
     owner: "Un titular",
-    holder: "Aquel de quien es el asiento",
+    holder: "El titular de la anotación",
     applicant: "El solicitante",
     order: "Un tribunal",
     officer: "El registrador",
@@ -131,7 +131,7 @@ export const terms: typeof en = {
     keeper: "Quien lleva el registro",
     court: "Un tribunal",
     clerk: "El funcionario",
-    restriction: "Aquel de quien es la restricción",
+    restriction: "El titular de la restricción",
     entitled: "Alguien con derecho a certificados",
   },
   fields: {},
@@ -143,9 +143,9 @@ export const terms: typeof en = {
     NUMBER: "Este número ya se dio antes. Tome otro.",
     RECORD: "No hay ninguna inscripción con este número.",
     VERSION:
-      "La inscripción ha cambiado desde que se hizo esta solicitud. Mire lo que dice ahora y haga la solicitud de nuevo.",
+      "La inscripción ha cambiado desde que se hizo esta solicitud. Vea lo que dice ahora y haga la solicitud de nuevo.",
     STATE: "En el estado en que está la inscripción, esto no se puede hacer.",
-    LAPSED: "El plazo para reunir las aprobaciones ha terminado. Haga la solicitud de nuevo.",
+    LAPSED: "El plazo para reunir las aprobaciones terminó. Haga la solicitud de nuevo.",
     CHANGE: "Las reglas no permiten este cambio de esta manera.",
     SHARES: "Las partes no suman. Nadie puede dar más de lo que tiene.",
     PARTY: "Aquí se nombra a alguien que no tiene tal derecho en la inscripción.",
@@ -161,26 +161,26 @@ export const terms: typeof en = {
     EARLIER:
       "Antes se decide una solicitud anterior sobre esta inscripción. Sus partes deben aprobarla o retirarla, o un registrador rechazarla.",
     RESERVED:
-      "Alguien ha reservado el próximo turno en esta inscripción. Debe presentar su solicitud, o la reserva debe vencer.",
-    RESTRICTED: "Un asiento de la inscripción impide este cambio hasta que lo permita su titular o un tribunal.",
+      "Alguien reservó el próximo turno en esta inscripción. Debe presentar su solicitud, o la reserva debe vencer.",
+    RESTRICTED: "Una anotación de la inscripción impide este cambio hasta que lo permita su titular o un tribunal.",
     OBJECTION: "Alguien se opone. Debe retirar su oposición, o debe desestimarla un registrador o un tribunal.",
-    NOTICE: "Todos lo han aprobado y nadie tiene que hacer nada. Todavía puede oponerse cualquiera.",
+    NOTICE: "Todos lo aprobaron y nadie tiene que hacer nada. Todavía puede oponerse cualquiera.",
   },
   next: {
     approvals: (people) => `Falta que apruebe: ${people}.`,
     firstApproval: (people) => `Cuenta cuando la apruebe una de estas personas: ${people}.`,
-    mustEndEntry: (steps) => `Antes, la oficina debe resolver un asiento de la inscripción, con ${steps}.`,
+    mustEndEntry: (steps) => `Antes, la oficina debe resolver una anotación de la inscripción, con ${steps}.`,
     members: (count, names) =>
       `Las reglas y los cargos del registro esperan la aprobación de ${count} más de estas agencias, que comparten su cadena de bloques: ${names}.`,
     cannotApprove: (people) =>
-      `No puede aprobar sin llave de acceso: ${people}. Primero hay que retirar la solicitud; después un registrador puede añadir la llave.`,
+      `No puede aprobar sin llave de acceso: ${people}. Primero hay que retirar la solicitud; después un registrador puede agregar la llave.`,
     vacant: (offices) =>
       `Nadie puede dar esta aprobación: ${offices}. Nadie actúa en dos cargos, ni en uno para su propia solicitud. Un administrador debe nombrar a alguien, o debe solicitarlo una parte.`,
-    moreRequested: "La oficina ha pedido algo más a las partes.",
-    answered: "Ya se ha respondido a la petición de la oficina.",
+    moreRequested: "La oficina pidió algo más a las partes.",
+    answered: "Ya se respondió a la petición de la oficina.",
     officesTurn: "Ahora le toca a la oficina.",
     ledger:
-      "Todos lo han aprobado y nadie tiene que hacer nada. El sistema lo está enviando a la cadena de bloques del registro.",
+      "Todos lo aprobaron y nadie tiene que hacer nada. El sistema lo está enviando a la cadena de bloques del registro.",
   },
   mail: {
     heading: "Avisos por correo electrónico",
@@ -191,16 +191,16 @@ export const terms: typeof en = {
     address: "Su dirección de correo electrónico",
     hint: "Se guarda cifrada y solo se usa para estos avisos. Cada uno trae un enlace para cancelarlos.",
     submit: "Enviarme avisos",
-    sent: "Le hemos enviado un correo. Abra el enlace que contiene para confirmar su dirección.",
+    sent: "Le enviamos un correo. Abra el enlace que contiene para confirmar su dirección.",
     awaitingConfirmation:
-      "Ya ha pedido los avisos. Empezarán cuando abra el enlace de nuestro correo, que vale durante un día.",
+      "Ya pidió los avisos. Empezarán cuando abra el enlace de nuestro correo, que vale durante un día.",
     subscribed: (addresses) =>
       `Ya recibe avisos sobre sus títulos en ${addresses}. Cada aviso trae un enlace para cancelarlos.`,
     anotherAddress: "Escribir otra dirección",
     errors: {
       MALFORMED_REQUEST: "Escriba la dirección como nombre@example.org.",
       POLICY_UNAUTHORISED: "Recargue la página y muestre de nuevo su llave de acceso.",
-      POLICY_RATE: "Se han pedido demasiados correos. Mire en el correo no deseado, o inténtelo mañana.",
+      POLICY_RATE: "Se pidieron demasiados correos. Revise el correo no deseado, o inténtelo mañana.",
       UNAVAILABLE_SERVER: "No se pudo enviar el correo. Compruebe la dirección, o inténtelo más tarde.",
     },
     confirm: {
@@ -209,14 +209,14 @@ export const terms: typeof en = {
       done: "Su dirección está confirmada",
       doneText: "Cada aviso trae un enlace para cancelarlos.",
       errors: {
-        NOT_FOUND: "Este enlace está incompleto o ha vencido. Pida los avisos de nuevo.",
+        NOT_FOUND: "Este enlace está incompleto o venció. Pida los avisos de nuevo.",
         POLICY_TOO_LARGE: "Hay demasiadas suscripciones. Inténtelo de nuevo en una hora.",
       },
     },
     stop: {
       text: "Ya no se le avisará cuando alguien solicite un cambio ni cuando se necesite su aprobación.",
       submit: "Cancelar los avisos",
-      done: "Los avisos se han cancelado",
+      done: "Los avisos se cancelaron",
       doneText: "Su dirección se borró con ellos.",
       errors: { NOT_FOUND: "Estos avisos ya se cancelaron, o el enlace está incompleto." },
     },
@@ -224,16 +224,16 @@ export const terms: typeof en = {
   documents: {
     extract: "Obtener un extracto (PDF)",
     certificate: (title = "certificado") => `Obtener: ${title} (PDF)`,
-    ready: "La oficina ha aprobado un certificado.",
+    ready: "La oficina aprobó un certificado.",
     busy: "Expidiendo…",
     done: "Está en sus descargas. El archivo contiene su propia prueba; entréguelo sin cambios.",
     saveAgain: "Guardarlo de nuevo",
     wallet: {
-      add: "Añadir a la cartera digital",
+      add: "Agregar a la billetera digital",
       newCode: "Mostrar un código nuevo",
-      scan: "Escanee este código con su cartera digital. Sirve una vez, durante cinco minutos. No se lo muestre a nadie.",
-      code: "Código QR para su cartera digital",
-      open: "Abrir la cartera en este dispositivo",
+      scan: "Escanee este código con su billetera digital. Sirve una vez, durante cinco minutos. No se lo muestre a nadie.",
+      code: "Código QR para su billetera digital",
+      open: "Abrir la billetera en este dispositivo",
     },
     errors: {
       UNAVAILABLE_KEYS: "La oficina todavía no lo ha configurado. Avise a la oficina.",
@@ -251,16 +251,17 @@ export const terms: typeof en = {
   },
   warnings: {
     DUPLICATE:
-      "En el registro ya consta alguien parecido. Asegúrese de que no es la misma criatura. Los gemelos también provocan este aviso.",
+      "En el registro ya consta alguien parecido. Asegúrese de que no es el mismo bebé. Los gemelos también provocan este aviso.",
     REPEATED: "Una solicitud anterior pide lo mismo y sigue pendiente. Rechace esta si se envió dos veces.",
     CHARGE: "Una hipoteca sigue en la inscripción: pasa al nuevo titular.",
     LATE: "Se comunicó con retraso. Compruebe si necesita una inscripción fuera de plazo.",
     IDENTITY: "Compruebe la identidad de la persona.",
     REPRESENTED:
       "Quienes no tienen llave de acceso no lo aprueban en persona. Compruebe el documento firmado o el poder de cada uno.",
-    REMAINDER: "Parte de la cuota sigue a nombre de la persona fallecida. Compruebe que no falta ningún heredero.",
+    REMAINDER:
+      "Parte de la participación sigue a nombre de la persona fallecida. Compruebe que no falta ningún heredero.",
     UNCOMPARED:
-      "No se pudo comparar con todas las inscripciones, así que puede haber un duplicado. Vuelva a mirar más tarde.",
+      "No se pudo comparar con todas las inscripciones, así que puede haber un duplicado. Vuelva a revisar más tarde.",
     RUNS_OUT: "Vence pronto. Faltan aprobaciones, que se pueden dar hasta el",
   },
 };

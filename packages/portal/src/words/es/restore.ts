@@ -4,7 +4,7 @@ import type { restore as en } from "../en/restore.ts";
 export const restore: typeof en = {
   open: "El servicio está abierto. No queda nada por confirmar.",
   behind:
-    "Esta copia no puede leer sus asientos más recientes, así que ahora no se puede reabrir. Revise su base de datos o restaure una copia más reciente.",
+    "Esta copia no puede leer sus entradas más recientes, así que ahora no se puede reabrir. Revise su base de datos o restaure una copia más reciente.",
   behindLink: "Cómo continuar",
   intro: (time) =>
     `El servicio se restauró de la copia de seguridad del ${time}. No sabe nada de lo que se hizo después, así que pregunte al personal.`,
@@ -14,18 +14,18 @@ export const restore: typeof en = {
       "No. El servicio anterior se detuvo correctamente, y esta copia lo tiene todo. La bitácora conserva su nombre.",
     unknown: "Nada demuestra que la copia de seguridad lo tenga todo.",
     missing: (count) => {
-      if (count === undefined) return "Faltan asientos.";
-      return count === 1 ? "Falta al menos 1 asiento." : `Faltan al menos ${count} asientos.`;
+      if (count === undefined) return "Faltan entradas.";
+      return count === 1 ? "Falta al menos 1 entrada." : `Faltan al menos ${count} entradas.`;
     },
-    copyHas: (count) => `Asientos en esta copia: ${count}.`,
+    copyHas: (count) => `Entradas en esta copia: ${count}.`,
     kinds: { witness: "El testigo", partner: "La oficina asociada", ledger: "La cadena de bloques" },
     seen: (count) => `ha visto ${count}.`,
     noAnswer: "no respondió, lo que no demuestra nada.",
     whileClosed:
       "Si aún existe el disco del servidor anterior o una copia más reciente, restaure eso. No se registra nada hasta que usted continúe.",
     whileOpen:
-      "Las búsquedas, el acceso y la comprobación de documentos siguen funcionando. Los asientos nuevos y la apertura de archivos guardados solo quedan en pausa si recibirían el número de un asiento perdido.",
-    text: "Por seguridad, la bitácora continúa con otro nombre, para que ningún número de asiento se use dos veces. Conserva todo lo que tiene esta copia, y todos los documentos siguen siendo válidos.",
+      "Las búsquedas, el acceso y la comprobación de documentos siguen funcionando. Las entradas nuevas y la apertura de archivos guardados solo quedan en pausa si recibirían el número de una entrada perdida.",
+    text: "Por seguridad, la bitácora continúa con otro nombre, para que ningún número de entrada se use dos veces. Conserva todo lo que tiene esta copia, y todos los documentos siguen siendo válidos.",
     label: "Continuar con otro nombre",
     title: "¿Es esta la única copia en marcha?",
     confirmText:
@@ -47,7 +47,7 @@ export const restore: typeof en = {
     trustFileLink: "Está en la lista de tareas.",
     notice: "Ponga un aviso en su sitio web, por ejemplo:",
     noticeText: (time) =>
-      `Hemos restaurado nuestros datos de una copia de seguridad. Todos nuestros documentos siguen siendo válidos. Si presentó algo alrededor del ${time}, tráiganos su copia.`,
+      `Restauramos nuestros datos de una copia de seguridad. Todos nuestros documentos siguen siendo válidos. Si presentó algo alrededor del ${time}, tráiganos su copia.`,
     witnesses:
       "Si tiene testigos o una cadena de bloques compartida, pida a quienes los operan que acepten el nuevo nombre de la bitácora. Está en la página de estado.",
     links: "Los enlaces enviados para entregar pruebas ya no funcionan. Pida a los custodios que envíen otros.",
@@ -55,8 +55,8 @@ export const restore: typeof en = {
     partnersLink: "Oficinas asociadas",
   },
   repeated: {
-    label: "Todo se ha hecho de nuevo",
-    title: "¿Se ha hecho todo de nuevo?",
+    label: "Todo se hizo de nuevo",
+    title: "¿Se hizo todo de nuevo?",
     confirmText: "Desde entonces, al comprobar un documento anterior se vuelve a indicar si fue revocado.",
   },
   access: {
@@ -73,8 +73,8 @@ export const restore: typeof en = {
   grants: {
     person: {
       heading: "Personal e invitaciones",
-      label: "Se ha ido",
-      title: "¿Se ha ido esta persona?",
+      label: "Se fue",
+      title: "¿Se fue esta persona?",
       text: "Terminan sus funciones, sus claves y sus enlaces sin usar.",
     },
     token: {
@@ -106,7 +106,7 @@ export const restore: typeof en = {
       "Inscripciones reservadas, y nombres y archivos borrados",
       "Revocaciones, retenciones y órdenes judiciales",
       "Trámites en los registros, y cambios de reglas y de cargos",
-      "Cambios de tasas, y de qué tipos de documento se reservan",
+      "Cambios de cuotas, y de qué tipos de documento se reservan",
       "Suscripciones a avisos: pida al público que se suscriba de nuevo",
       "Sustituciones de las claves del servicio y cambios de su configuración",
     ],
@@ -114,7 +114,7 @@ export const restore: typeof en = {
     file: (name) => `El archivo guardado ${name}`,
     record: (register, record) => `${register}: inscripción ${record}`,
     label: "Abrir los registros al público",
-    title: "¿Se ha hecho todo de nuevo?",
+    title: "¿Se hizo todo de nuevo?",
     confirmText: "Un nombre que se ocultó después de la copia, y no otra vez, se hace público de inmediato.",
   },
 };

@@ -15,13 +15,13 @@ export const route: typeof en = {
   allVehicles: "Todos los vehículos",
   typeVehicle:
     "Esta grabación es larga y solo se dibuja su inicio. Escriba el número del vehículo tal como figura en los datos.",
-  chooseVehicle: "Para añadir una tabla y un mapa al fragmento, elija arriba un vehículo.",
+  chooseVehicle: "Para agregar una tabla y un mapa al fragmento, elija arriba un vehículo.",
   vehicleTimes: (count) => `La tabla y el mapa tendrán ${count} de sus posiciones. Primera y última:`,
   noVehiclePositions: "El vehículo no tiene posiciones entre estos tiempos.",
   otherVehicles: (count, names) =>
     `Los datos firmados también muestran ${count === 1 ? "otro vehículo" : `otros ${count} vehículos`}: ${names}. No se pueden quitar sin romper la prueba, así que el destinatario también los recibe.`,
   tooLong: "Es demasiado para una tabla y un mapa. Elija un tiempo más corto. No se exportó nada.",
-  include: "Añadir las posiciones, con una tabla y un mapa",
+  include: "Agregar las posiciones, con una tabla y un mapa",
   embeddedNote: "Las posiciones son parte del video, así que el fragmento lleva las de sus segundos.",
   noPositions: "No hay posiciones entre estos tiempos.",
   included: (from, to) => `Las posiciones de ${from} a ${to} van con el fragmento.`,

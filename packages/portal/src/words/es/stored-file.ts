@@ -5,7 +5,7 @@ export const storedFile: typeof en = {
   scan: "Documento escaneado",
   instrument: "Inscrito como",
   applicationDocument: "Documento de una solicitud",
-  databaseScan: (guard) => `Revisión de la base de datos «${guard}»`,
+  databaseScan: (guard) => `Revisión de la base de datos “${guard}”`,
   kinds: {
     video: "Video",
     audio: "Grabación de sonido",

@@ -6,19 +6,20 @@ export const words: typeof en = {
   verdicts,
   recordingVerified: {
     part: "Esta es una parte de una grabación que se firmó y se registró. Nada en la parte ha cambiado.",
-    redacted: "Esta es una grabación censurada, exactamente como se firmó y se registró.",
+    redacted: "Esta es una grabación con partes ocultas, exactamente como se firmó y se registró.",
   },
   recipe: {
     title: "Verificado: una copia con partes ocultas",
     sentence: (name, maker) =>
-      `Quien lo firmó dice que es una copia de ${name.startsWith("ni:///") ? "un archivo registrado sin número" : `«${name}»`}, con partes que ocultó «${maker}». Que no se cambió nada más es la palabra de esa persona; quien tenga el original puede comprobarlo.`,
+      `Quien lo firmó dice que es una copia de ${name.startsWith("ni:///") ? "un archivo registrado sin número" : `“${name}”`}, con partes que ocultó “${maker}”. Que no se cambió nada más es la palabra de esa persona; quien tenga el original puede comprobarlo.`,
   },
   remuxed: {
     title: "Las mismas imágenes y el mismo sonido, en otro archivo",
     sentence:
       "Este no es el archivo que se firmó. Cada fotograma está como se firmó; cambian el contenedor o sus metadatos.",
   },
-  noPicture: "Esta es una grabación censurada, y no se puede mostrar que ninguna de sus imágenes sea de la grabación.",
+  noPicture:
+    "Esta es una grabación con partes ocultas, y no se puede mostrar que ninguna de sus imágenes sea de la grabación.",
   recordingAltered: {
     missing: (seconds) => (seconds === "1" ? "Alterado: falta 1 segundo" : `Alterado: faltan ${seconds} segundos`),
     missingBytes: (size) => `Alterado: faltan ${size}`,
@@ -29,7 +30,7 @@ export const words: typeof en = {
   },
   row: {
     verified: "La base de datos tenía esta fila cuando su vigilante la revisó.",
-    altered: "La revisión del vigilante no tenía la fila como la muestra este archivo. No se fíe de él.",
+    altered: "La revisión del vigilante no tenía la fila como la muestra este archivo. No confíe en él.",
     heading: (table, guard, scan) => `Tabla ${table}, en la revisión ${scan} de ${guard}`,
     hidden: (count) => (count === 1 ? "Una columna está oculta." : `${count} columnas están ocultas.`),
     none: "sin valor",
@@ -57,9 +58,9 @@ export const words: typeof en = {
     heading: "¿Qué más desea hacer?",
     lookUp: {
       title: "Hacer una consulta",
-      text: "Vea de quién es una propiedad y su historial, o cuándo se asentó un documento.",
+      text: "Vea de quién es una propiedad y su historial, o cuándo se registró un documento.",
       registers: "Propiedades y otras inscripciones",
-      textWithoutLand: "Vea cuándo se asentó un documento, y quién lo hizo.",
+      textWithoutLand: "Vea cuándo se registró un documento, y quién lo hizo.",
       otherRegisters: "Los registros de esta oficina",
     },
     apply: {
@@ -73,7 +74,7 @@ export const words: typeof en = {
     },
     staff: {
       title: "Para el personal",
-      text: "Asiente los documentos de la oficina, guarde grabaciones y resuelva solicitudes.",
+      text: "Registre los documentos de la oficina, guarde grabaciones y resuelva solicitudes.",
       signIn: "Iniciar sesión para trabajar",
       manual: "Leer el manual (en inglés)",
     },
@@ -94,7 +95,7 @@ export const words: typeof en = {
   },
   link: {
     title: "Siguió el enlace de un certificado",
-    text: "Abajo se muestra el asiento que nombra. Añada el archivo que recibió, y se compara con ese asiento.",
+    text: "Abajo se muestra la entrada que nombra. Agregue el archivo que recibió, y se compara con esa entrada.",
   },
   hashing: (name: string): string => `Leyendo ${name}`,
   comparing: (name: string): string => `Comparando ${name} con lo que se firmó`,
@@ -124,10 +125,10 @@ export const words: typeof en = {
       unknown: "El original puede haber sido revocado desde entonces.",
     },
     endedTitle: "No se encontró, y parece ser una copia de un documento que ya no está vigente",
-    entry: (index) => `Asiento ${index}`,
+    entry: (index) => `Entrada ${index}`,
     unknown: "Aquí no se sabe nada de ese documento. El archivo indica esta dirección:",
     advice:
-      "Nada muestra que esta copia sea fiel. Pida a quien la envió o a la agencia el archivo sellado, tal como se expidió.",
+      "Nada muestra que esta copia sea fiel. Pida a quien la envió o a la agencia el archivo certificado, tal como se expidió.",
   },
   attachments: {
     heading: "Archivos dentro de este archivo",
@@ -137,32 +138,33 @@ export const words: typeof en = {
   },
   proofInside: "dentro del archivo",
   seals: {
-    decides: "Este PDF contiene un documento sellado, y este resultado se refiere a ese documento.",
-    decidesCopy: "Este PDF es una copia de un documento sellado, y este resultado se refiere a ese documento.",
-    damaged: "Este PDF contiene un sello anterior dañado o falsificado. No se fíe de lo que afirma ese sello.",
-    madeFrom: "Este PDF se hizo a partir de un documento sellado anterior, cuyo firmante no responde de lo añadido.",
+    decides: "Este PDF contiene un documento certificado, y este resultado se refiere a ese documento.",
+    decidesCopy: "Este PDF es una copia de un documento certificado, y este resultado se refiere a ese documento.",
+    damaged: "Este PDF contiene una prueba anterior dañada o falsificada. No confíe en lo que afirma esa prueba.",
+    madeFrom:
+      "Este PDF se hizo a partir de un documento certificado anterior, cuyo firmante no responde de lo agregado.",
   },
   cutShort: {
     title: "Este archivo está incompleto",
-    sentence: "Le falta el final, como tras una descarga interrumpida. No se fíe de él. Descárguelo o pídalo de nuevo.",
+    sentence: "Le falta el final, como tras una descarga interrumpida. No confíe en él. Descárguelo o pídalo de nuevo.",
   },
   added: {
-    title: "Alterado: se añadió algo",
+    title: "Alterado: se agregó algo",
     sentence:
-      "A este PDF se le añadió algo después de registrarlo, y eso puede cambiar lo que muestra. Confíe solo en la versión registrada.",
+      "A este PDF se le agregó algo después de registrarlo, y eso puede cambiar lo que muestra. Confíe solo en la versión registrada.",
     save: "Descargar la versión registrada",
   },
   proofFromNotary: "de este sitio",
   cautions: {
     behind:
-      "A este sitio pueden faltarle asientos, así que no puede saber si se sustituyó o revocó. Pregunte a la agencia.",
+      "A este sitio pueden faltarle entradas, así que no puede saber si se sustituyó o revocó. Pregunte a la agencia.",
     unreachable:
       "El sistema no responde. La prueba se comprobó de todos modos; solo no se sabe si últimamente se sustituyó o revocó.",
     another_log: "No se registró en este sitio, así que este sitio no puede saber si se sustituyó o revocó.",
     other_keys:
       "Este sitio muestra otras claves que aquellas en las que usted confía, así que no se le preguntó nada más. Vea en Detalles en qué confía.",
     entry_lost:
-      "La prueba muestra un asiento que este sitio ya no tiene: sus archivos se reescribieron, o se repuso una copia antigua. Guarde la prueba: es la evidencia.",
+      "La prueba muestra una entrada que este sitio ya no tiene: sus archivos se reescribieron, o se repuso una copia antigua. Guarde la prueba: es la evidencia.",
     proof_keys_changed:
       "La prueba muestra para su agencia otras claves que las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por esa agencia. Pida la prueba otra vez a la agencia.",
     keys_changed:
@@ -183,50 +185,51 @@ export const words: typeof en = {
     step_unproven:
       "El registro conoce este documento. La prueba muestra el paso entero, así que solo la reciben sus partes y la oficina.",
     behind:
-      "Este sitio no tiene ningún asiento de este contenido, pero sus datos pueden estar desactualizados. Eso no dice nada sobre el archivo. Pregunte a la agencia.",
+      "Este sitio no tiene ninguna entrada de este contenido, pero sus datos pueden estar desactualizados. Eso no dice nada sobre el archivo. Pregunte a la agencia.",
     other_keys:
-      "Este sitio muestra otras claves que aquellas en las que usted confía, así que su respuesta no cuenta. Añada el archivo de prueba para comprobar el archivo sin él.",
+      "Este sitio muestra otras claves que aquellas en las que usted confía, así que su respuesta no cuenta. Agregue el archivo de prueba para comprobar el archivo sin él.",
     too_many:
-      "Este sitio tiene demasiados asientos de este contenido para encontrar el primero. Añada el archivo de prueba.",
+      "Este sitio tiene demasiadas entradas de este contenido para encontrar la primera. Agregue el archivo de prueba.",
     damaged_copy:
-      "Este sitio tiene el contenido, y su copia de la prueba está dañada. Eso no dice nada sobre el archivo. Añada su archivo de prueba, o pídalo a la agencia.",
-    needs_source: "Añada todo el archivo ZIP o la carpeta en que llegó.",
-    needs_content: "Esta prueba cubre una parte de su archivo. Añada el propio archivo para comprobarlo.",
+      "Este sitio tiene el contenido, y su copia de la prueba está dañada. Eso no dice nada sobre el archivo. Agregue su archivo de prueba, o pídalo a la agencia.",
+    needs_source: "Agregue todo el archivo ZIP o la carpeta en que llegó.",
+    needs_content: "Esta prueba cubre una parte de su archivo. Agregue el propio archivo para comprobarlo.",
     issuer_in_doubt:
-      "Este servidor dice que ya no se acepta al firmante, pero no prueba que eso afecte a este asiento. Pregunte a la propia agencia.",
+      "Este servidor dice que ya no se acepta al firmante, pero no prueba que eso afecte a esta entrada. Pregunte a la propia agencia.",
   },
   unchecked: {
-    content: "No se leyó el propio archivo, así que no se comprobó ningún sello que contenga.",
+    content: "No se leyó el propio archivo, así que no se comprobó ninguna prueba que contenga.",
     registers: "No se pudo preguntar a los registros si han inscrito este archivo.",
     closed_records:
       "No se muestran las inscripciones cerradas al público, en todo o en parte. Si se inscribió, pregunte a la oficina.",
-    source: "Es una copia de un documento sellado. No se pudo preguntar si fue revocado: pregunte a quien lo expidió.",
+    source:
+      "Es una copia de un documento certificado. No se pudo preguntar si fue revocado: pregunte a quien lo expidió.",
   },
   lesserClaims: {
-    quoted: (name) => `«${name}»`,
+    quoted: (name) => `“${name}”`,
     entry: (signer) => `${signer} también registró este archivo.`,
     withdrawnEntry: (signer) =>
-      `${signer} también registró este archivo, y ese asiento ya no está vigente. Eso no anula la inscripción. Si es quien redactó el documento, pregúntele si sigue siendo válido.`,
+      `${signer} también registró este archivo, y esa entrada ya no está vigente. Eso no anula la inscripción. Si es quien redactó el documento, pregúntele si sigue siendo válido.`,
     step: "Un registro también tiene este archivo.",
     reason: "Su motivo:",
     unprovenStep: "El sistema dice que un registro también tiene este archivo.",
   },
   unsignedSearch: {
     not_found:
-      "Este servidor no muestra ningún asiento de exactamente este contenido, pero no puede probar que no exista. Puede que el archivo nunca se haya registrado, o que haya cambiado después. Añada su archivo de prueba, o pídalo a la agencia.",
+      "Este servidor no muestra ninguna entrada de exactamente este contenido, pero no puede probar que no exista. Puede que el archivo nunca se haya registrado, o que haya cambiado después. Agregue su archivo de prueba, o pídalo a la agencia.",
     found:
-      "Este servidor no puede probar que no haya un asiento anterior de este contenido, que podría estar revocado. Para asegurarse, añada el archivo de prueba.",
+      "Este servidor no puede probar que no haya una entrada anterior de este contenido, que podría estar revocada. Para asegurarse, agregue el archivo de prueba.",
   },
   issuerEndedSince: "La oficina que lo registró no acepta a este firmante desde el",
-  currentAsOf: "Vigente a fecha de",
-  registeredBefore: "Este asiento es anterior y sigue valiendo.",
+  currentAsOf: "Vigente al",
+  registeredBefore: "Esta entrada es anterior y sigue vigente.",
   otherSigners: (names: string): string =>
-    `Otros también registraron el mismo contenido, y eso sigue vigente; el veredicto es sobre su primer asiento. Son: ${names}`,
+    `Otros también registraron el mismo contenido, y eso sigue vigente; el veredicto es sobre su primera entrada. Son: ${names}`,
   withdrawn: (index: number, reason: string): string =>
-    `El mismo firmante registró este contenido otra vez, en el asiento ${index}, y lo retiró: ${reason}. Pregunte si también se refería a este asiento.`,
-  ownEntry: "Ver el asiento propio del archivo",
+    `El mismo firmante registró este contenido otra vez, en la entrada ${index}, y la retiró: ${reason}. Pregunte si también se refería a esta entrada.`,
+  ownEntry: "Ver la entrada propia del archivo",
   startOver: "Empezar de nuevo",
-  addFile: "Añadir el archivo",
+  addFile: "Agregar el archivo",
   trust: {
     heading: "En qué se apoya este veredicto",
     idle: "En qué confía esta página",
@@ -258,7 +261,7 @@ export const words: typeof en = {
       "El archivo de confianza instalado es de una versión más reciente que la de esta página. Vuelva a cargarla, o quite el archivo, abajo.",
     pins: "No se verificó nada, porque hay claves dañadas entre las que guardó este navegador. Instale el archivo de confianza de la agencia, o quite esas claves, más abajo.",
     largeFolder: "Esta página comprueba hasta 1000 documentos. Si son más, use el programa: attestry verify.",
-    unreadable: "El archivo no se pudo leer. Quizá se movió o cambió entretanto. Elíjalo otra vez.",
+    unreadable: "El archivo no se pudo leer. Quizá se movió o cambió mientras tanto. Elíjalo otra vez.",
     failed: "La comprobación no se pudo iniciar. Recargue la página e inténtelo de nuevo.",
     trust: "El archivo de confianza instalado ya no se puede usar. Quítelo o instálelo de nuevo, abajo.",
     link: "El enlace no nombra ningún documento. Compruebe que se copió entero.",

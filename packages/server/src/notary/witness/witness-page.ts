@@ -47,7 +47,7 @@ const spanish: typeof english = {
     notYet:
       "<strong>Aún sin confirmar.</strong> El registro continúa el historial que ha visto el testigo, pero este no ha visto esta entrada. Inténtelo más tarde.",
     different:
-      "<strong>Sin confirmar.</strong> Lo que muestra la oficina no coincide con el historial que ha visto el testigo. No se fíe del documento, y avise a los responsables de este testigo.",
+      "<strong>Sin confirmar.</strong> Lo que muestra la oficina no coincide con el historial que ha visto el testigo. No confíe en el documento, y avise a los responsables de este testigo.",
     unanswered:
       "<strong>Sin confirmar.</strong> La oficina no ha demostrado que su registro coincida con el historial que ha visto el testigo. Si sigue así, avise a los responsables de este testigo.",
     badLink:

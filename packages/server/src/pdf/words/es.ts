@@ -3,7 +3,7 @@ import type { CertificateMessages } from "./certificate-messages.ts";
 
 export const es: CertificateMessages = {
   title: "Certificado de registro",
-  entry: (index) => `Asiento ${index}`,
+  entry: (index) => `Entrada ${index}`,
   inForce: {
     heading: "Vigente",
     text: (time) =>
@@ -11,11 +11,11 @@ export const es: CertificateMessages = {
   },
   unconfirmed: {
     heading: "Puede haber sido revocado o reemplazado",
-    text: "A esta oficina pueden faltarle asientos posteriores, por lo que no sabe si alguno reemplaza o revoca este. Pregunte al firmante.",
+    text: "A esta oficina pueden faltarle entradas posteriores, por lo que no sabe si alguna reemplaza o revoca esta. Pregunte al firmante.",
   },
   incomplete: {
     heading: "Todavía no se puede saber",
-    text: "Hasta ahora nada está mal, pero la prueba de este asiento no está completa. El código QR muestra qué falta.",
+    text: "Hasta ahora nada está mal, pero la prueba de esta entrada no está completa. El código QR muestra qué falta.",
   },
   ended: {
     headings: {
@@ -40,27 +40,27 @@ export const es: CertificateMessages = {
   },
   sourceWithdrawn: {
     heading: "Su original ya no está vigente",
-    text: "Es una copia de un documento sellado que fue revocado o reemplazado, o cuyo firmante ya no se acepta. El código QR muestra qué ocurrió.",
+    text: "Es una copia de un documento certificado que fue revocado o reemplazado, o cuyo firmante ya no se acepta. El código QR muestra qué ocurrió.",
   },
   issuerRevoked: {
     heading: "Firmante ya no aceptado",
     text: (time, reason) =>
-      `Esta oficina no acepta a este firmante desde el ${time}, y el documento se asentó después. Motivo indicado: «${reason}»`,
+      `Esta oficina no acepta a este firmante desde el ${time}, y el documento se registró después. Motivo indicado: “${reason}”`,
   },
   revoked: {
     heading: "Revocado",
     text: (issuer, time, entry, reason) =>
-      `${issuer} lo revocó el ${time}, en el asiento ${entry}. Motivo indicado: «${reason}»`,
+      `${issuer} lo revocó el ${time}, en la entrada ${entry}. Motivo indicado: “${reason}”`,
   },
   superseded: {
     heading: "Reemplazado",
     text: (issuer, time, entry, reason) =>
-      `${issuer} lo reemplazó el ${time}, con el asiento ${entry}. Motivo indicado: «${reason}»`,
+      `${issuer} lo reemplazó el ${time}, con la entrada ${entry}. Motivo indicado: “${reason}”`,
   },
-  revokes: { heading: "Este asiento revoca uno anterior", text: (reason) => `Motivo indicado: «${reason}»` },
-  supersedes: { heading: "Este asiento reemplaza uno anterior", text: (reason) => `Motivo indicado: «${reason}»` },
+  revokes: { heading: "Esta entrada revoca una anterior", text: (reason) => `Motivo indicado: “${reason}”` },
+  supersedes: { heading: "Esta entrada reemplaza una anterior", text: (reason) => `Motivo indicado: “${reason}”` },
   certifies: (agency) =>
-    `${agency} certifica que este asiento consta en sus registros tal como se describe arriba. Los detalles técnicos del final identifican el archivo con exactitud.`,
+    `${agency} certifica que esta entrada consta en sus registros tal como se describe arriba. Los detalles técnicos del final identifican el archivo con exactitud.`,
   summary: {
     signedBy: "Firmado por",
     unnamedSigner: "Un firmante cuyo nombre no consta",
@@ -70,7 +70,7 @@ export const es: CertificateMessages = {
   record: {
     heading: "El documento",
     file: "El archivo",
-    target: "Hash de hoja del asiento anterior",
+    target: "Hash de hoja de la entrada anterior",
     subject: "Número",
     noSubject: "No se indicó ninguno",
     hash: "Hash SHA-256",
@@ -102,16 +102,16 @@ export const es: CertificateMessages = {
     byLog: "por el reloj de la propia bitácora; la prueba no trae la hora de ningún testigo",
     signedAfter: "No se firmó antes del",
     byQuotedCheckpoint: ({ origin, size }) =>
-      `cita el hash de la bitácora ${origin} con ${size} ${size === 1 ? "asiento" : "asientos"}, que nadie podía conocer antes; por el reloj de esa bitácora`,
+      `cita el hash de la bitácora ${origin} con ${size} ${size === 1 ? "entrada" : "entradas"}, que nadie podía conocer antes; por el reloj de esa bitácora`,
     noLowerBound: "Nada lo muestra aquí: puede haberse firmado mucho antes.",
   },
   log: {
     heading: "Dónde está en la bitácora",
     origin: "Bitácora",
-    index: "Asiento",
+    index: "Entrada",
     leafHash: "Hash de hoja",
     treeSize: "Tamaño del árbol",
-    entries: (count) => (count === 1 ? "1 asiento" : `${count.toLocaleString("es-US")} asientos`),
+    entries: (count) => (count === 1 ? "1 entrada" : `${count.toLocaleString("es-US")} entradas`),
     rootHash: "Hash raíz",
     signedBy: "Punto de control",
     signedByLog: "Firmado por la bitácora, con Ed25519 y con ML-DSA-44",
@@ -122,9 +122,9 @@ export const es: CertificateMessages = {
   anchors: {
     heading: "Anclajes y sellos de tiempo",
     explanation:
-      "Cada uno es evidencia, guardada fuera de la bitácora, de que esta ya contenía este asiento. Se indican tal como se encontraron; si un libro mayor o una autoridad merece confianza lo decide el lector.",
-    none: "Ninguno cubre este asiento todavía.",
-    ledger: "Libro mayor",
+      "Cada uno es evidencia, guardada fuera de la bitácora, de que esta ya contenía esta entrada. Se indican tal como se encontraron; si una cadena de bloques o una autoridad merece confianza lo decide el lector.",
+    none: "Ninguno cubre esta entrada todavía.",
+    ledger: "Cadena de bloques",
     anchor: ({ chainId, contract, channel, chaincode, block, orderers, orderer, endorsers, notary }, time) => {
       if (notary !== undefined) return `Corda, nodo validador ${notary}, a más tardar el ${time}`;
       if (channel === undefined) return `Cadena ${chainId}, contrato ${contract}, bloque ${block} del ${time}`;

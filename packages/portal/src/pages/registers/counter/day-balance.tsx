@@ -3,6 +3,7 @@
 import type { DayBookLine } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { readDayBook } from "@attestry/core/internal/day-book";
+import { localeOf } from "@attestry/core/internal/format";
 import { type Bill, feeCorrectionStepName, findLostRange, localize } from "@attestry/core/internal/register";
 import { type MoneyWithCurrency, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -96,9 +97,9 @@ export function DayBalance({ words: counterWords, register, days }: DayBalancePr
             label: words.numbers,
             value: [...new Set([newLines[0]?.record, newLines.at(-1)?.record])].join(" – ") || "–",
           },
-          { label: words.recorded, value: recorded.length.toLocaleString(language) },
+          { label: words.recorded, value: recorded.length.toLocaleString(localeOf(language)) },
           ...(againCount > 0
-            ? [{ label: counterWords.lost.recordedAgain.count, value: againCount.toLocaleString(language) }]
+            ? [{ label: counterWords.lost.recordedAgain.count, value: againCount.toLocaleString(localeOf(language)) }]
             : []),
           ...rejected.map((line) => ({
             label: words.rejected(line.record),

@@ -4,6 +4,7 @@ import { AttestryError } from "@attestry/core";
 import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
 import { formatCountsTable, formatDayBookTable, readDayBook } from "@attestry/core/internal/day-book";
+import { localeOf } from "@attestry/core/internal/format";
 import { describeBill } from "@attestry/core/internal/register";
 import { parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -65,7 +66,7 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
         {dayBook?.incomplete ? labels.incomplete : dayBook?.lines.length === 0 && labels.nothing}
       </p>
       {dayBook && hasCounter && <CounterPart register={register} days={{ from: dayBook.from, to: dayBook.to }} />}
-      {counts?.imported !== undefined && <p>{labels.imported(counts.imported.toLocaleString(language))}</p>}
+      {counts?.imported !== undefined && <p>{labels.imported(counts.imported.toLocaleString(localeOf(language)))}</p>}
       {counts && counts.counts.length > 0 && <CountsTable words={words} register={register} counts={counts} />}
       {dayBook && dayBook.lines.length > 0 && (
         <DayBookLines words={words} register={register} book={dayBook} hasCounter={hasCounter === true} />
@@ -141,14 +142,14 @@ function CountsTable({
           <tr key={`${period} ${kind}`}>
             <td>{formatIsoDate(period, language) ?? period}</td>
             <td>{formatKind(words, kind)}</td>
-            <td>{count.toLocaleString(language)}</td>
+            <td>{count.toLocaleString(localeOf(language))}</td>
           </tr>
         ))}
         <tr>
           <th scope="row" colSpan={2}>
             {labels.total}
           </th>
-          <td>{counts.reduce((sum, { count }) => sum + count, 0).toLocaleString(language)}</td>
+          <td>{counts.reduce((sum, { count }) => sum + count, 0).toLocaleString(localeOf(language))}</td>
         </tr>
       </Table>
       {!incomplete && (

@@ -1,7 +1,7 @@
 /** The facts in an extract's QR code, for comparison with the paper. */
 
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatExactArea } from "@attestry/core/internal/format";
+import { formatExactArea, localeOf } from "@attestry/core/internal/format";
 import { deceasedKind } from "@attestry/core/internal/register";
 import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -19,7 +19,7 @@ export function ExtractFacts({ words, facts }: { readonly words: Words; readonly
   const { holders, entries, parcels, fields } = facts;
   const describeAmount = (amount: number, currency: string | undefined): string =>
     currency === undefined
-      ? terms.amount(amount.toLocaleString(language))
+      ? terms.amount(amount.toLocaleString(localeOf(language)))
       : formatAmount({ amount, currency }, language);
   const isShortened = [holders, entries, parcels, fields].some(({ rows }) =>
     rows.flat().some((text) => text.endsWith("…")),

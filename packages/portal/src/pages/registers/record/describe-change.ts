@@ -2,6 +2,7 @@
 
 import type { StepChange } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
+import { localeOf } from "@attestry/core/internal/format";
 import { hasCounter } from "@attestry/core/internal/register";
 import type { RegisterWords } from "../display-context.ts";
 import { formatFieldValue, formatTerm } from "../terms.ts";
@@ -27,7 +28,7 @@ export function describeChange({ terms, history }: RegisterWords, change: StepCh
   if (share !== undefined) return `${labels.share(share)} ${partiesText}`.trim();
   const amountText =
     amount !== undefined &&
-    (currency ? formatAmount({ amount, currency }, language) : terms.amount(amount.toLocaleString(language)));
+    (currency ? formatAmount({ amount, currency }, language) : terms.amount(amount.toLocaleString(localeOf(language))));
   const summary = [`${formatTerm(terms.entries, role)} ${partiesText}`.trim(), amountText, text]
     .filter(Boolean)
     .join(", ");

@@ -137,7 +137,7 @@ test("a recipient's credentials", async (t) => {
     assert.deepEqual(subjects, [
       "Evidence was disclosed to you",
       "Your code to open the evidence",
-      "Le han entregado pruebas",
+      "Le entregaron pruebas",
       "Su código para abrir las pruebas",
     ]);
   });

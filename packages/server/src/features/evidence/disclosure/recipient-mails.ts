@@ -21,7 +21,7 @@ export function buildLinkMail(deps: DisclosureDeps, disclosure: Disclosure, to: 
     return {
       to,
       language,
-      subject: "Le han entregado pruebas",
+      subject: "Le entregaron pruebas",
       paragraphs: [`${agencyName} entrega pruebas a ${recipient}:`, link, instructions],
     };
   }

@@ -78,7 +78,7 @@ const es: AlertMailTexts = {
       `Alguien pidió que se avise a esta dirección de las solicitudes ${record === undefined ? "que conciernen a su llave de acceso" : `sobre la inscripción ${record}`}.`,
     nameRequest: "Alguien pidió que se avise a esta dirección cuando se inscriba un documento a un nombre determinado.",
     confirmPrompt: "Si fue usted, confírmelo en el plazo de un día:",
-    ignoreHint: "Si no, ignore este correo. Su dirección no se ha guardado.",
+    ignoreHint: "Si no, ignore este correo. Su dirección no se guardó.",
   },
   alerts: {
     approval: {
@@ -87,27 +87,27 @@ const es: AlertMailTexts = {
     },
     asked: {
       subject: "La oficina necesita algo más",
-      text: "La oficina ha pedido algo más antes de decidir. Lea la petición y añada el documento.",
+      text: "La oficina pidió algo más antes de decidir. Lea la petición y agregue el documento.",
     },
     accepted: {
-      subject: "Se ha aceptado una solicitud",
-      text: "La oficina la ha aceptado, y un registrador aún debe confirmarla. Entonces recibirá otro correo.",
+      subject: "Se aceptó una solicitud",
+      text: "La oficina la aceptó, y un registrador aún debe confirmarla. Entonces recibirá otro correo.",
     },
     lodged: {
-      subject: "Alguien ha solicitado un cambio",
-      text: "Alguien ha solicitado un cambio. Si le afecta y no lo esperaba, opóngase ahora.",
+      subject: "Alguien solicitó un cambio",
+      text: "Alguien solicitó un cambio. Si le afecta y no lo esperaba, opóngase ahora.",
     },
-    ready: { subject: "Su documento está listo", text: "La oficina ha aprobado el documento solicitado." },
-    registered: { subject: "Se ha inscrito un cambio", text: "El cambio solicitado ya consta en el registro." },
+    ready: { subject: "Su documento está listo", text: "La oficina aprobó el documento solicitado." },
+    registered: { subject: "Se inscribió un cambio", text: "El cambio solicitado ya consta en el registro." },
     recorded: {
-      subject: "Se ha inscrito un documento a su nombre",
-      text: "Se ha inscrito un documento al nombre que usted vigila. Puede tratarse de un homónimo. Si le concierne y no lo esperaba, avise a la oficina de inmediato.",
+      subject: "Se inscribió un documento a su nombre",
+      text: "Se inscribió un documento al nombre que usted vigila. Puede tratarse de un homónimo. Si le concierne y no lo esperaba, avise a la oficina de inmediato.",
     },
     changed: {
-      subject: "La oficina ha cambiado una inscripción",
-      text: "La oficina ha cambiado esta inscripción en su propio sistema. Lea qué cambió. Si no lo esperaba, avise a la oficina de inmediato.",
+      subject: "La oficina cambió una inscripción",
+      text: "La oficina cambió esta inscripción en su propio sistema. Lea qué cambió. Si no lo esperaba, avise a la oficina de inmediato.",
     },
-    refused: { subject: "Una solicitud ha terminado", text: "Fue rechazada o retirada. No se cambió nada." },
+    refused: { subject: "Una solicitud terminó", text: "Fue rechazada o retirada. No se cambió nada." },
   },
   applicationHeading: (application, record) =>
     `Solicitud ${application}${record === undefined ? "" : ` sobre la inscripción ${record}`}:`,

@@ -87,7 +87,7 @@ test("alerts by mail", async (t) => {
     for (const _twice of [1, 2]) await anybody.confirmMail(await ask(anybody, "bank", "1", "es"));
     const move = { verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] } as const;
     const sale = await county.apply({ about: ["land", "1", "transfer"], change: [move] }, owner);
-    const spanish = ["Alguien ha solicitado un cambio"];
+    const spanish = ["Alguien solicitó un cambio"];
     assert.deepEqual(await news(), { buyer: [needed], officer: [needed], bank: spanish });
     const request = await smtp.mailTo("buyer@example.org", /awaits/);
     assert.ok(request.headers.some((header) => /^Subject: \[.+\] Your approval is needed$/.test(header)));

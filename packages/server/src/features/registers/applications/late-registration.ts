@@ -34,7 +34,7 @@ export async function findLateRefusals(
     if (!(today - Date.parse(day) > days * 86_400_000)) return [];
     const text = {
       en: `More than ${days} days have passed since the birth. Apply for “${labelOf("en")}” (${lateStep}) instead, with evidence. It also needs a senior officer.`,
-      es: `Han pasado más de ${days} días desde el nacimiento. Solicite «${labelOf("es")}» (${lateStep}), con pruebas. También la debe aprobar un funcionario superior.`,
+      es: `Han pasado más de ${days} días desde el nacimiento. Solicite “${labelOf("es")}” (${lateStep}), con pruebas. También la debe aprobar un funcionario superior.`,
     };
     return { name: lateKind, earlier: name, later: `state ${rules.steps[step.name]?.to}`, otherwise: "refuse", text };
   });

@@ -40,7 +40,7 @@ const receiptMessages = {
     rejection: "Aviso de rechazo",
     number: (number: string) => `Número ${number}`,
     paper: "Documento",
-    fees: "Tasas",
+    fees: "Cuotas",
     total: "Total",
     correction: {
       title: "Recibo corregido",
@@ -51,8 +51,8 @@ const receiptMessages = {
       due: "Falta por pagar",
       refund: "Por devolver",
     },
-    recorded: (agency: string) => `${agency} ha inscrito este documento y ha cargado las tasas indicadas.`,
-    rejected: (agency: string) => `${agency} no ha inscrito este documento, por el motivo indicado.`,
+    recorded: (agency: string) => `${agency} inscribió este documento y cobró las cuotas indicadas.`,
+    rejected: (agency: string) => `${agency} no inscribió este documento, por el motivo indicado.`,
   },
 } as const;
 

@@ -1,4 +1,5 @@
 /** Times to the millisecond, and the pictures that they fall into. A tenth of a second would be three bare pictures. */
+import { localeOf } from "@attestry/core/internal/format";
 import type { Language } from "../../../../language.ts";
 
 /** Like "1:15.533". Without `keepsZeros`, 1:15.500 is "1:15.5". */
@@ -7,7 +8,7 @@ export function formatExactTime(seconds: number, language: Language, keepsZeros 
   const hours = Math.floor(ms / 3_600_000);
   const minutes = Math.floor(ms / 60_000) % 60;
   const digits = { minimumIntegerDigits: 2, minimumFractionDigits: keepsZeros ? 3 : 0, maximumFractionDigits: 3 };
-  const secondsText = ((ms % 60_000) / 1000).toLocaleString(language, digits);
+  const secondsText = ((ms % 60_000) / 1000).toLocaleString(localeOf(language), digits);
   return hours > 0 ? `${hours}:${String(minutes).padStart(2, "0")}:${secondsText}` : `${minutes}:${secondsText}`;
 }
 

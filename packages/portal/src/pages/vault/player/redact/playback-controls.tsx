@@ -1,4 +1,5 @@
 /** The buttons, the speed and the slider under the editor's picture, and the keys that do the same. */
+import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { Button } from "../../../../parts/button.tsx";
 import { useShell } from "../../../../shell.ts";
@@ -86,7 +87,7 @@ export function PlaybackControls({ words, clock, kind, isMuted }: PlaybackContro
         <select value={clock.speed} onChange={(event) => clock.setSpeed(Number(event.currentTarget.value))}>
           {speeds.map((speed) => (
             <option key={speed} value={speed}>
-              {speed.toLocaleString(language)}×
+              {speed.toLocaleString(localeOf(language))}×
             </option>
           ))}
         </select>

@@ -1,4 +1,5 @@
 /** The editor of redactions. It shows nothing to draw on until the notary has decoded the recording, and so can redact it. */
+import { localeOf } from "@attestry/core/internal/format";
 import type { MediaDescription, RedactionClient, TrackChoice } from "@attestry/core/internal/redaction";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -86,7 +87,9 @@ function LoadedEditor({ words, client, media, loaded, onReload, ...props }: Load
       {copy && copy.earlySeconds > 0 && (
         <p>
           <Checkbox
-            label={words.dropEarlySound(copy.earlySeconds.toLocaleString(language, { maximumFractionDigits: 1 }))}
+            label={words.dropEarlySound(
+              copy.earlySeconds.toLocaleString(localeOf(language), { maximumFractionDigits: 1 }),
+            )}
             isChecked={choice.dropsEarlySound}
             isDisabled={choose === undefined}
             onChange={(dropsEarlySound) => choose?.({ ...choice, dropsEarlySound })}

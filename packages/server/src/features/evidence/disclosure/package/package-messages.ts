@@ -103,7 +103,7 @@ const es: PackageMessages = {
     "Estos son todos los actos hasta la creación de este paquete, del más antiguo al más reciente. Cada uno está en la carpeta custody con su prueba. La entrega y la recepción de este paquete son posteriores, y constan en la agencia.",
   withheld: "Reservado",
   withheldNote:
-    "La agencia se ha reservado el texto de algunos actos, pues pueden referirse a otro caso. De ellos, el archivo custody/withheld.json tiene solo el hash y su prueba. Si la agencia presenta uno más adelante, su hash demuestra que no ha cambiado.",
+    "La agencia se reservó el texto de algunos actos, pues pueden referirse a otro caso. De ellos, el archivo custody/withheld.json tiene solo el hash y su prueba. Si la agencia presenta uno más adelante, su hash demuestra que no ha cambiado.",
   certificate: "Certificado de inscripción",
   verify: "Verificar este paquete",
   declaration: "Borrador de la declaración (en inglés)",
@@ -128,14 +128,14 @@ const es: PackageMessages = {
   },
   registered: "Inscrito",
   warning: "Advertencia",
-  redactedFrom: "Copia censurada de",
-  redactedBy: "Censurada por (según el firmante)",
+  redactedFrom: "Copia con partes ocultas de",
+  redactedBy: "Partes ocultadas por (según el firmante)",
   when: "Cuándo",
   recipient: "Destinatario",
   order: "Orden",
   recordClass: "Clase documental",
   exhibit: (number) => `Prueba ${number}`,
-  entry: (index) => `asiento ${index}`,
+  entry: (index) => `entrada ${index}`,
   actions: {
     stored: "Guardado",
     read: "Consultado",
@@ -164,7 +164,7 @@ const es: PackageMessages = {
   trust: {
     heading: "Qué demuestra la comprobación de este paquete",
     paragraphs: [
-      "La página verify.html y las claves de trust.json vinieron dentro de este paquete. Revelan daños, y un archivo perdido, añadido o editado. No pueden revelar la falsificación del paquete entero, pues un falsificador también las sustituiría.",
+      "La página verify.html y las claves de trust.json vinieron dentro de este paquete. Revelan daños, y un archivo perdido, agregado o editado. No pueden revelar la falsificación del paquete entero, pues un falsificador también las sustituiría.",
       "Para descartarla, obtenga el archivo de confianza de la agencia por otra vía, como su sitio web, y compruebe con una copia de la página o del programa que no haya venido en este paquete. Ninguna comprobación sin red muestra lo que se revocó después de crear el paquete. Ninguna demuestra que una grabación sea veraz, ni que la agencia haya entregado todo lo que tiene.",
     ],
     hash: "SHA-256 de trust.json",
