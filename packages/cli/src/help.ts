@@ -3,7 +3,7 @@ import type { Command } from "commander";
 
 /** The commands by task. One that is not named here is listed under the last. */
 const commandsByTask: Readonly<Record<string, string>> = {
-  "Set up": "demo init up service install grant",
+  "Set up": "demo init up service install completion grant",
   "Notarize and check files": "notarize seal container watch verify inspect find revoke proof renew",
   "Keep records": "register vault custody feed guard",
   "Sign recordings": "record devices clip",

@@ -101,6 +101,11 @@ export const commands: readonly CommandEntry[] = [
     summary: "add drivers (Azure, PostgreSQL, HSMs) or ledger nodes",
     load: () => import("./commands/install.ts"),
   },
+  {
+    name: "completion",
+    summary: "let your shell complete commands at the Tab key",
+    load: async () => (await import("./commands/completion.ts")).createCompletionCommand(loadProgram),
+  },
 ];
 
 /** Runs the command line and ends the process. */
@@ -124,15 +129,10 @@ export function runCommandLine(args: readonly string[]): Promise<number> {
 
 async function run(args: readonly string[]): Promise<number> {
   try {
-    const name = args.find((arg) => !arg.startsWith("-"));
     if (args.length === 0) return await run(["--help"]);
     if (args[0] === "help") return await run([...args.slice(1), "--help"]);
     checkNoSingleQuotes(args);
-    const entry = commands.find((command) => command.name === name || (name !== undefined && command.alias === name));
-    const program = createProgram();
-    await addVersion(program, args);
-    for (const command of commands) if (command !== entry) program.command(command.name).summary(command.summary);
-    if (entry !== undefined) await addCommand(program, entry);
+    const program = await loadProgram(args);
     const { command, isUnknown } = findCommand(program, args);
     const normalizedArgs = isUnknown
       ? args.filter((arg) => !isHelp(arg))
@@ -150,6 +150,17 @@ async function run(args: readonly string[]): Promise<number> {
   } catch (thrown) {
     return reportError(thrown);
   }
+}
+
+/** The program with the names of all commands, and the whole definition of the one that `args` name. */
+async function loadProgram(args: readonly string[]): Promise<Command> {
+  const name = args.find((arg) => !arg.startsWith("-"));
+  const entry = commands.find((command) => command.name === name || (name !== undefined && command.alias === name));
+  const program = createProgram();
+  await addVersion(program, args);
+  for (const command of commands) if (command !== entry) program.command(command.name).summary(command.summary);
+  if (entry !== undefined) await addCommand(program, entry);
+  return program;
 }
 
 /**

@@ -27,7 +27,7 @@ const below = (group: string, names: string): string[] => names.split(" ").map((
 /** They only read from a notary, or work on files, a data folder, a database or a ledger. */
 export const sendingNoChange: readonly string[] = [
   ..."anchors audit backup custody demo doctor find init inspect install join mirror monitor repair restore".split(" "),
-  ..."grant status up verify".split(" "),
+  ..."completion grant status up verify".split(" "),
   ...below("devices", "list"),
   ...below("feed", "status"),
   ...below("guard", "add changes list release status"),

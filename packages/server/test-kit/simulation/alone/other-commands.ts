@@ -25,7 +25,7 @@ export const routeCommands: readonly string[] = [
 
 /** By the reason why they cannot change a record, or add nothing to what is played. */
 export const commandsByReason: Readonly<Record<string, readonly string[]>> = {
-  "They only read. The simulation ends with an audit.": named("audit doctor inspect"),
+  "They only read. The simulation ends with an audit.": named("audit completion doctor inspect"),
   "They write files that no register reads.": [
     ...named("clip install"),
     ...below("key", "accept import list new"),
