@@ -3,12 +3,15 @@
 import { clusterDrill } from "./cluster-drill.ts";
 import { type Drill, runDrill } from "./drill.ts";
 import { listInstallCommands } from "./external-programs.ts";
+import { frozenDrill, outdatedDrill } from "./silence-drills.ts";
 import { laggingDrill, synchronousDrill } from "./standby-drills.ts";
 
 process.env["ATTESTRY_TEST_OWN_PROCESS"] = "1"; // a drill runs the real binary
 
 const drills = new Map<string, Drill>([
   ["cluster", clusterDrill],
+  ["frozen", frozenDrill],
+  ["outdated", outdatedDrill],
   ["lagging", laggingDrill],
   ["synchronous", synchronousDrill],
 ]);

@@ -108,9 +108,14 @@ export async function startNotary(
   home: string,
   args: readonly string[] = [],
   env: NonNullable<RunOptions["env"]> = {},
+  program?: string,
 ): Promise<RunningNotary> {
   const data = join(home, "notary");
-  const { process: child, ended } = launch(["up", "--data", data, "--port", "0", "--json", ...args], { home, env });
+  const { process: child, ended } = launch(["up", "--data", data, "--port", "0", "--json", ...args], {
+    home,
+    env,
+    ...(program && { program }),
+  });
   let hasEnded = false;
   const exitCode = ended.then(({ code }) => {
     hasEnded = true;

@@ -272,7 +272,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
   UNAVAILABLE_STORAGE: inconclusive(
     503,
     true,
-    "The storage refused the write (disk full, or not permitted). Nothing was lost. Try again once its operator has corrected that.",
+    "The storage cannot take the write now. Nothing was lost. Try again, and if this lasts, its operator finds the reason in the log.",
   ),
   UNAVAILABLE_STOPPING: inconclusive(503, true, "The notary is stopping. Send the statement again to the next one."),
   UNAVAILABLE_TIMEOUT: inconclusive(504, true, "No answer came in time. Sending the same statement again is safe."),

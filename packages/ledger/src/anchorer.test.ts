@@ -201,3 +201,21 @@ test("every error has a code and a message", async (t) => {
   const { since = 0 } = notary.status().problem ?? {};
   assert.ok(began <= since && since <= Date.now());
 });
+
+test("an anchorer that loses its turn in the middle of a check stores and sends nothing", async (t) => {
+  let hasTurn = true;
+  const turnsLost = Promise.withResolvers<void>();
+  const notary = await newNotary({
+    hasTurn: () => hasTurn,
+    async readCheckpoint() {
+      hasTurn = false; // as if the process had been frozen here
+      turnsLost.resolve();
+      return { size: 1, rootHash: rootOf(1) };
+    },
+  });
+  t.after(notary.close);
+  await turnsLost.promise;
+  await new Promise(setImmediate); // the check has gone on to the ledger, and closing waits for it
+  await notary.close();
+  assert.deepEqual(notary.changes, []);
+});

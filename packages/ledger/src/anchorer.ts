@@ -25,8 +25,9 @@ export interface AnchorerOptions {
   /** An anchor is also made when this many entries were added. The first anchor is made at once. */
   readonly everyEntries: number;
   /**
-   * For anchorers that share a store: whether this one may anchor now. The others only follow the store. If two anchor
-   * at once, an anchor may be sent twice. Default: the store is this anchorer's alone.
+   * For anchorers that share a store: whether this one may anchor now. The others only follow the store. It is asked
+   * again before each write, since the process may have been frozen. If two anchor at once, an anchor may be sent twice.
+   * Default: the store is this anchorer's alone.
    */
   hasTurn?(): boolean;
   /** Called with each record once it is stored. Must not throw. */
@@ -159,7 +160,7 @@ async function reloadCache(options: AnchorerOptions, { unfinishedAnchors }: Anch
     const isLoaded = cache.unfinishedAnchors.some(({ size }) => size === record.size);
     const isFinished =
       storedRecord?.size === record.size && (storedRecord.state === "final" || storedRecord.state === "lost");
-    if (!isLoaded && !isFinished) await saveRecord(options, cache, record);
+    if (!isLoaded && !isFinished) await storeRecord(options, cache, record);
   }
   return cache;
 }
@@ -258,14 +259,25 @@ async function submitAnchor(options: AnchorerOptions, cache: AnchorCache, record
     save: async (journal) => {
       latestRecord = { ...latestRecord, journal };
       await saveRecord(options, cache, latestRecord);
+      checkTurn(options); // the driver sends next
     },
   });
   const cachedRecord = cache.unfinishedAnchors.find(({ size }) => size === record.size);
   if (cachedRecord?.state !== "submitted") await saveRecord(options, cache, latestRecord);
 }
 
-/** Stores the record, then reports it. */
+function checkTurn({ hasTurn }: AnchorerOptions): void {
+  if (hasTurn?.() === false) throw new AttestryError("CONFLICT_LOCKED", "Another notary has taken over the anchoring.");
+}
+
+/** As `storeRecord`, for the anchorer that has the turn. @throws CONFLICT_LOCKED when it has lost it */
 async function saveRecord(options: AnchorerOptions, cache: AnchorCache, record: AnchorRecord): Promise<void> {
+  checkTurn(options);
+  await storeRecord(options, cache, record);
+}
+
+/** Stores the record, then reports it. */
+async function storeRecord(options: AnchorerOptions, cache: AnchorCache, record: AnchorRecord): Promise<void> {
   await options.store.put(record);
   const previous = cache.unfinishedAnchors.find(({ size }) => size === record.size);
   if (previous !== undefined) cache.counts[previous.state] -= 1;

@@ -18,6 +18,7 @@ import type { Vault } from "../features/vault/vault.ts";
 import type { Notary } from "../notary/notary.ts";
 import { addStaleDatabaseHook } from "../notary/routes/behind-hook.ts";
 import { notaryLimits } from "../notary/routes/notary-limits.ts";
+import { addOutdatedHook } from "../notary/routes/outdated-hook.ts";
 import { addResponseSigning } from "../notary/routes/signed-responses.ts";
 import { createHttp, type HttpOptions } from "../platform/http/create-http.ts";
 import { createRateLimiter, type RateLimit } from "../platform/http/rate-limit.ts";
@@ -141,6 +142,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
       ...(principal && options.notices && isDeliveryFailing(options.notices) && { noticeAlarm: true }),
     }),
   };
+  addOutdatedHook(app, notary.storage.database);
   const { admit } = options;
   if (admit !== undefined) app.addHook("onRequest", async (request) => admit(request));
   const isAdminToken =

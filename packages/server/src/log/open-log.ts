@@ -1,6 +1,9 @@
 /** Opens a notary's log with its keys and issuers, and checks that they belong together. */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { checkMayMigrate } from "../platform/db/shared/shared-tables.ts";
+import { createVersionWatch } from "../platform/db/shared/version-watch.ts";
+import type { DatabaseSchema } from "../platform/db/sql/schema-types.ts";
 import { lockFolder } from "../platform/db/sqlite/folder-lock-and-errors.ts";
 import type { Storage } from "../platform/db/storage.ts";
 import { openStorage } from "../platform/db/storage.ts";
@@ -27,6 +30,8 @@ export interface OpenLogOptions {
   readonly passphrase?: string;
   /** Address of a database on PostgreSQL or SQL Server; default: files in the data folder. */
   readonly database?: string;
+  /** The schemas that will be opened in that database. If one cannot be migrated now, nothing is written. */
+  readonly schemas?: readonly DatabaseSchema[];
   /** Opens an existing log for reading only, even if it has lost entries. */
   readonly serveOnly?: boolean | undefined;
   /** Creates no log if there is none. */
@@ -46,7 +51,10 @@ export async function openLog(folder: DataFolder, options: OpenLogOptions): Prom
   await using cleanup = new AsyncDisposableStack();
   // The folder is locked even if the log is in a database, since the folder's marks must have only one writer.
   cleanup.defer(lockFolder(folder.folder));
-  const storage = cleanup.adopt(await openStorage(folder, options.database), (resource) => resource.close());
+  const storage = await openStorage(folder, options.database, { versionWatch: createVersionWatch() });
+  cleanup.defer(storage.close);
+  if (storage.database !== undefined && options.schemas !== undefined)
+    await checkMayMigrate(storage.database, options.schemas);
   if (options.mustExist === true && !(await hasLog(storage))) throw noLogError(folder);
   const { store, signer } = await openStore(storage, folder, options, cleanup);
   const size = (await store.readHead())?.size ?? 0;

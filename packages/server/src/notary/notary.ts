@@ -22,6 +22,7 @@ import type { CertificateOptions } from "../pdf/certificate.ts";
 import type { ExtractOptions } from "../pdf/extract.ts";
 import type { Letterhead } from "../pdf/paper-heading.ts";
 import type { RecordCertificateOptions } from "../pdf/record-certificate.ts";
+import type { DatabaseSchema } from "../platform/db/sql/schema-types.ts";
 import type { Storage } from "../platform/db/storage.ts";
 import type { AnchoringStatus, AnchorSummary, ChosenAuthorities } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
@@ -78,6 +79,8 @@ export interface NotaryOptions {
    * Default: the data folder.
    */
   readonly database?: string;
+  /** The schemas that will be opened in that database. If one cannot be migrated now, the notary writes nothing. */
+  readonly schemas?: readonly DatabaseSchema[];
   /**
    * The heartbeat interval of a database's notaries, and the time after which a silent notary counts as ended. Default:
    * 1 s and 6 s.

@@ -25,6 +25,9 @@ import { createSqlAnchorStore } from "../../src/notary/anchoring/sql-anchor-stor
 import { peersSchema, peerTables } from "../../src/notary/peers/peers-schema.ts";
 import { createSealedRows } from "../../src/notary/peers/sealed-rows.ts";
 import { createSharedTables, prepareTables } from "../../src/platform/db/shared/shared-tables.ts";
+import { endSilentSessionsSql } from "../../src/platform/db/shared/silent-sessions.ts";
+import { tryLock } from "../../src/platform/db/shared/transaction-lock.ts";
+import { buildVersionsQuery, isUnlockedSql, migrationLock } from "../../src/platform/db/shared/version-watch.ts";
 import type { AnyTables, Sql } from "../../src/platform/db/sql/schema-types.ts";
 import { plantedQueries } from "../../src/platform/db/sqlserver/planted-queries.ts";
 import { snapshotOptionsQuery } from "../../src/platform/db/sqlserver/snapshot-options.ts";
@@ -39,7 +42,13 @@ import { recordingDatabase } from "./recorder.ts";
 import { registerStatements } from "./register-statements.ts";
 
 export async function allStatements(): Promise<NamedStatement[]> {
-  const fixed = { log: logSql, database: { rollbackSql, snapshotOptionsQuery }, planted: plantedQueries };
+  const versions = { read: buildVersionsQuery(sharedSchemas), isUnlocked: isUnlockedSql.sqlserver };
+  const fixed = {
+    log: logSql,
+    versions,
+    database: { rollbackSql, snapshotOptionsQuery, endSilentSessionsSql },
+    planted: plantedQueries,
+  };
   const named = Object.entries(fixed).flatMap(([part, statements]) =>
     Object.entries(statements).flatMap(([name, text]) =>
       typeof text === "string" ? [{ name: `${part} ${name}`, text }] : [],
@@ -65,10 +74,7 @@ async function migrationStatements(made: Map<string, NamedStatement>): Promise<v
 
 async function issuerStatements(made: Map<string, NamedStatement>): Promise<void> {
   const database = await recordingDatabase("issuers", made, () => []);
-  await database.session(async (session) => {
-    await logSql.lock.acquire(session);
-    await logSql.lock.release(session);
-  });
+  await (await tryLock(database, migrationLock))?.[Symbol.asyncDispose]();
   const store = createIssuerStore(createSharedTables(database, issuersSchema));
   const bytes = new Uint8Array(32);
   await store.add({ id: "a", kind: "key", issuer: undefined, material: bytes, addedAt: 1, revoked: undefined });

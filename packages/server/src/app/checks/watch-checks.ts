@@ -117,6 +117,7 @@ export function watchChecks(deps: CheckWatchDeps): CheckWatch {
     const plan = planNotices({ items, hosts, told: await toldFindings.read(), streaks, now: now() });
     streaks = plan.streaks;
     for (const notice of plan.notices) {
+      if (!isLeader()) return; // it was frozen, and the new leader tells
       logger.warn(notice.line);
       await notices.send({ ...notice, line: `${notices.formatTime(toIsoTime(now()))} ${notice.line}` });
     }

@@ -10,7 +10,7 @@ import { openDatabase } from "../../platform/db/postgres/postgres-database.ts";
 
 const postgres = postgresForTests();
 
-test("a notary is not ready while its database does not answer, its lock is held or its log is refused", {
+test("a notary is not ready while its database does not answer or its log is refused, but is while another holds the lock", {
   skip: postgres.skip ?? false,
 }, async (t) => {
   const server = await postgres.server();
@@ -50,10 +50,11 @@ test("a notary is not ready while its database does not answer, its lock is held
     await session.query("SELECT pg_advisory_unlock($1)", [0x4174_7375]);
   });
   await waitUntil(() => isHeld);
-  await untilStatus(503);
+  await pause(200); // the last result is reused for a moment
+  const whileHeld = await notary.fetch("/readyz");
   held.resolve();
   await holding;
-  await untilStatus(200);
+  assert.equal(whileHeld.status, 200, "a batch goes on without the lock");
 
   await server.sql(direct, "UPDATE attestry.log SET size = -9");
   assert.match(await untilStatus(503), /FATAL_CORRUPT/);

@@ -1,9 +1,10 @@
 /** Opens a notary on the data of any released version. */
 import { createNotary } from "../../notary/create-notary.ts";
 import type { Notary, NotaryOptions } from "../../notary/notary.ts";
+import { sharedSchemas } from "../all-schemas.ts";
 import { anchorUpgrade } from "./anchors-upgrade.ts";
 
 /** Opens the log of a data folder, or creates one. @throws as `createNotary` of `notary/create-notary.ts` */
 export function openNotary(options: NotaryOptions): Promise<Notary> {
-  return createNotary(options, anchorUpgrade);
+  return createNotary({ ...options, schemas: sharedSchemas }, anchorUpgrade);
 }

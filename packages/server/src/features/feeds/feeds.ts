@@ -20,6 +20,7 @@ import type { FeedDefinition } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";
 import { createNightClaims } from "./night/night-claims.ts";
 import { type NightDeps, planNight, takeNight } from "./night/take-night.ts";
+import { underLease } from "./night/under-lease.ts";
 import { createRegisterTargets } from "./register/register-target.ts";
 import type { ExportSource } from "./sources/export-source.ts";
 import type { Waiting } from "./sources/find-exports.ts";
@@ -150,9 +151,8 @@ export function createFeeds(deps: FeedsDeps): Feeds {
             "The earlier versions stay on show. An officer accepts or rejects each difference on the feed's page.",
         });
       const cachePath = join(deps.cacheFolder, `${name}.rows`);
-      return claims.run(name, () =>
-        work({ definition, target, store, cachePath, signal: stopping.signal, now, notify }),
-      );
+      const nightDeps = { definition, target, store, cachePath, signal: stopping.signal, now, notify };
+      return claims.run(name, (lease) => work(underLease(nightDeps, lease)));
     });
     running.add(result);
     return result.finally(() => running.delete(result));

@@ -133,6 +133,25 @@ test("a webhook", async (t) => {
       assert.deepEqual(await program.received(1), entries);
     });
 
+  await it("sends no further event once its notary has lost the lead", async (f) => {
+    let isLeader = true;
+    let lookedSinceLoss = 0;
+    function hasDuty(): boolean {
+      if (!isLeader) lookedSinceLoss += 1;
+      return isLeader;
+    }
+    await f.restart({ notary: withPeers(f.deps.notary, hasDuty) });
+    const program = await f.subscribe();
+    program.answer = () => {
+      isLeader = false;
+      return 200;
+    };
+    const entries = await program.register(2);
+    await program.received(1);
+    await eventually("the delivery has ended", () => lookedSinceLoss > 1 || program.events.length > 1);
+    assert.deepEqual(await program.received(1), entries.slice(0, 1));
+  });
+
   await it("gets only the kinds of event that it asked for, and only of its own entries", async (f) => {
     const [program, other] = [await f.subscribe(["entry.superseded"]), await f.addProgram()];
     const [[foreign = 0], [revoked = 0, superseded = 0]] = [await other.register(), await program.register(2)];

@@ -106,6 +106,8 @@ export function createProgramWebhooks({ notary, access, allowedNetworks, now, lo
     await progressStore.remove({ id });
   }
 
+  const isLeader = (): boolean => notary.peers?.hasDuty(leaderDuty) ?? true;
+
   /** Sends a feed's next events. Returns the new position, and the status of the attempt that failed. */
   async function sendFeedEvents(
     hook: WebhookRow,
@@ -120,6 +122,7 @@ export function createProgramWebhooks({ notary, access, allowedNetworks, now, lo
     for (const index of indexes.slice(0, eventBatchSize)) {
       const event = await feed.eventOf(await notary.entry(index));
       if (event === undefined || !subscribedTypes.includes(event.type)) continue;
+      if (!isLeader()) return { nextIndex: index };
       const delivery = postEvent(hook, `${feed.name}_${index}`, event);
       const status = await delivery.catch(fallbackIf(hasCode("POLICY_FORBIDDEN"), 0));
       if (status < 200 || status > 299) return { nextIndex: index, failedStatus: status };
@@ -143,7 +146,8 @@ export function createProgramWebhooks({ notary, access, allowedNetworks, now, lo
         }
         break;
       }
-      const isCurrent = (await webhookStore.read({ program: hook.program }))?.url === hook.url;
+      // A notary that was frozen must not put its old progress over that of the new leader.
+      const isCurrent = (await webhookStore.read({ program: hook.program }))?.url === hook.url && isLeader();
       if (isCurrent && progress.failed_with === 410) await unsubscribe(createAbsentPrincipal(hook.program, "token"));
       else if (isCurrent) await saveProgress(progress);
       isFailed = isCurrent && progress.failed_at !== null;
@@ -154,7 +158,7 @@ export function createProgramWebhooks({ notary, access, allowedNetworks, now, lo
   }
 
   async function* takeDueHooks(maxCount: number): AsyncGenerator<WebhookRow> {
-    if (notary.peers?.hasDuty(leaderDuty) === false || isClosedToGrants(notary.closure.current())) return;
+    if (!isLeader() || isClosedToGrants(notary.closure.current())) return;
     let remaining = maxCount;
     for (const hook of await webhookStore.list()) {
       if (remaining === 0 || (retries.get(hook.id)?.dueAt ?? 0) > now()) continue;

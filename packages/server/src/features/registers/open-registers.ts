@@ -104,7 +104,7 @@ export async function openRegisters({
   upgrade,
   ...location
 }: OpenRegistersOptions): Promise<Registers> {
-  const storage = await openStorage(location.folder, database);
+  const storage = await openStorage(location.folder, database, { versionWatch: notary.storage.database?.versionWatch });
   await using resources = new AsyncDisposableStack();
   const store = await openRegisterStore(storage).finally(() => storage.close());
   resources.defer(() => store.close());

@@ -33,7 +33,7 @@ export interface OpenVaultOptions extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
   readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state" | "origin"> &
-    Partial<Pick<Notary, "peers" | "unconfirmedSeconds">>;
+    Partial<Pick<Notary, "peers" | "storage" | "unconfirmedSeconds">>;
   readonly issuer: NotaryIssuer;
   /** The record classes that administrators have set so far. */
   readonly loggedClasses?: () => RecordClasses;
@@ -63,7 +63,9 @@ export async function openVault({
   const recordClasses =
     peers === undefined ? mergeLoggedClasses(configuredClasses, loggedClasses(), issuer) : configuredClasses;
   // The vault has connections of its own, since its large segments would delay the log on shared ones.
-  const storage = await openStorage(location.folder, database);
+  const storage = await openStorage(location.folder, database, {
+    versionWatch: notary.storage?.database?.versionWatch,
+  });
   await using cleanup = new AsyncDisposableStack();
   const { catalogue, objects } = await openVaultStorage(storage, location.folder).finally(() => storage.close());
   cleanup.defer(() => catalogue.close());

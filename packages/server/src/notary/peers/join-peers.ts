@@ -1,9 +1,12 @@
 /** Opens the notaries' tables in a shared database with the log's keys. */
 import type { KeyChange, Signer } from "@attestry/core";
+import type { Logger } from "pino";
 import type { MismatchTracker } from "../../log/map/mismatches.ts";
 import { openTables } from "../../platform/db/open-tables.ts";
+import { watchSilentSessions } from "../../platform/db/shared/silent-sessions.ts";
 import type { Sql } from "../../platform/db/sql/schema-types.ts";
 import type { Storage } from "../../platform/db/storage.ts";
+import { version } from "../../platform/system/version.ts";
 import { createPeers, type Peers, type PeersDeps } from "./peers.ts";
 import { type PeerTables, peersSchema } from "./peers-schema.ts";
 import { createSealedRows, type SealedRows } from "./sealed-rows.ts";
@@ -14,7 +17,8 @@ export interface PeerKeys {
   readonly keyChanges: readonly KeyChange[];
 }
 
-export interface JoinPeersDeps extends PeerKeys, Pick<PeersDeps, "canTakeDuties" | "times" | "logger"> {
+export interface JoinPeersDeps extends PeerKeys, Pick<PeersDeps, "canTakeDuties" | "times"> {
+  readonly logger: Pick<Logger, "warn" | "error">;
   readonly mismatches: Pick<MismatchTracker, "report">;
   /** Whether the notary starts even if it cannot write. */
   readonly serveOnly?: boolean | undefined;
@@ -43,13 +47,22 @@ export async function joinPeers(
   deps: JoinPeersDeps,
   resources: AsyncDisposableStack,
 ): Promise<Peers | undefined> {
-  if (!storage.isShared) return undefined;
-  const { signer, mismatches } = deps;
+  const { database } = storage;
+  if (database === undefined) return undefined;
+  const { signer, mismatches, logger } = deps;
+  const { versionWatch } = database;
   const tables = resources.adopt(await openTables(storage, peersSchema), (openedTables) => openedTables.close());
   const notes = createSharedNotes(tables, deps, () => mismatches.report({ part: "peers", kind: "note" }));
   const heartbeatRows = createSealedRows("peer", { ...tables, signer });
-  const peers = createPeers({ ...deps, heartbeatRows, notes });
+  const readVersions = () => ({ version, schemas: versionWatch?.listKnownVersions() ?? {} });
+  const peers = createPeers({ ...deps, heartbeatRows, notes, readVersions });
   resources.defer(peers.leave);
+  const silentSessions = watchSilentSessions(database, () => peers.status().running > 1, logger);
+  resources.defer(silentSessions.stop);
+  versionWatch?.outdated.addEventListener("abort", () => {
+    logger.error({ err: versionWatch.outdated.reason }, "this notary is outdated, and has stopped serving");
+    void peers.leave(); // otherwise it would act as the leader once it has seen none for a minute
+  });
   await peers.sendHeartbeat().catch((error: unknown) => {
     if (deps.serveOnly !== true) throw error;
   });

@@ -10,6 +10,7 @@ import { hostname } from "node:os";
 import { runEvery, type Schedule } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
+import { maxBeatAgeMs, type ProgramVersions } from "../../platform/db/shared/older-notaries.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { createLeases, type Lease } from "./lease.ts";
 import type { SealedRows } from "./sealed-rows.ts";
@@ -72,12 +73,14 @@ export interface PeersDeps {
   readonly notes: SealedRows;
   /** Whether this notary is fit for duties. */
   readonly canTakeDuties: () => boolean;
+  /** Goes into each beat, so that a newer version does not migrate the database under this notary. */
+  readonly readVersions?: () => ProgramVersions;
   readonly times?: PeerTimes | undefined;
   readonly logger: Pick<Logger, "warn">;
 }
 
 /** A notary's heartbeat. */
-interface Heartbeat {
+interface Heartbeat extends Partial<ProgramVersions> {
   /** The notary's display name. */
   readonly name: string;
   /**
@@ -105,11 +108,6 @@ interface Peer extends Heartbeat {
 
 const defaultTimes: PeerTimes = { beatIntervalMs: 1000, leaseMs: 6000 };
 /**
- * The maximum age of a beat, in milliseconds. Clocks differ by less than a minute, so an older beat either comes from a
- * notary that has ended, or was replayed.
- */
-const maxBeatAgeMs = 120_000;
-/**
  * How many lease periods may pass without a leader. By default that is a minute, twice as long as a database failover
  * may take.
  */
@@ -117,7 +115,8 @@ const maxVacantLeases = 10;
 /** The longest that a notary waits for the database when it stops, in milliseconds. */
 const leaveTimeoutMs = 2000;
 
-export function createPeers({ heartbeatRows, notes, canTakeDuties, times = defaultTimes, logger }: PeersDeps): Peers {
+export function createPeers(deps: PeersDeps): Peers {
+  const { heartbeatRows, notes, canTakeDuties, readVersions, times = defaultTimes, logger } = deps;
   const id = randomBytes(8).toString("hex");
   const name = `${hostname()} (${id.slice(0, 6)})`;
   const offeredDuties = new Set<string>();
@@ -168,6 +167,7 @@ export function createPeers({ heartbeatRows, notes, canTakeDuties, times = defau
     const seenAt = performance.now();
     const beat: Heartbeat = {
       name,
+      ...readVersions?.(),
       rank,
       time: Math.max(Date.now(), (ownBeat?.time ?? 0) + 1),
       duties: canTakeDuties() ? [...offeredDuties] : [],

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { DataFolder } from "../folder/data-folder.ts";
 import { isDatabaseUrl as isPostgresUrl } from "./postgres/postgres-url.ts";
-import type { Database } from "./shared/shared-database.ts";
+import type { Database, DatabaseOptions } from "./shared/shared-database.ts";
 import { isSqlServerUrl } from "./sqlserver/sqlserver-url.ts";
 
 /**
@@ -22,8 +22,12 @@ export interface Storage {
  * @param url address on PostgreSQL or SQL Server; default: files in the data folder
  * @throws as `openSharedDatabase`
  */
-export async function openStorage(folder: DataFolder, url?: string | undefined): Promise<Storage> {
-  return createStorage(folder, url === undefined ? undefined : await openSharedDatabase(url));
+export async function openStorage(
+  folder: DataFolder,
+  url?: string | undefined,
+  options?: DatabaseOptions,
+): Promise<Storage> {
+  return createStorage(folder, url === undefined ? undefined : await openSharedDatabase(url, options));
 }
 
 /** Builds the storage on an open database, or on the folder's files. Closing the storage closes the database. */
@@ -35,9 +39,10 @@ export function createStorage(folder: DataFolder, database?: Database | undefine
  * Connects; the driver is loaded on demand.
  * @throws USAGE when the address, the user or the server's settings cannot be used; USAGE_FILE; UNAVAILABLE_STORAGE
  */
-export async function openSharedDatabase(url: string): Promise<Database> {
-  if (isPostgresUrl(url)) return (await import("./postgres/postgres-database.ts")).openDatabase(url);
-  if (isSqlServerUrl(url)) return (await import("./sqlserver/sqlserver-database.ts")).openDatabase(url);
+export async function openSharedDatabase(url: string, options?: DatabaseOptions): Promise<Database> {
+  if (isPostgresUrl(url)) return (await import("./postgres/postgres-database.ts")).openDatabase(url, options);
+  if (isSqlServerUrl(url))
+    return (await import("./sqlserver/sqlserver-database.ts")).openDatabase(url, undefined, options);
   const formats = "postgres://USER@HOST/DATABASE or sqlserver://USER@HOST/DATABASE";
   throw new AttestryError("USAGE", `A database's address looks like ${formats}.`);
 }

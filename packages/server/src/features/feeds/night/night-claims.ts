@@ -1,19 +1,21 @@
 /**
  * Keeps two notaries of one database from taking a feed's exports at once. Each announces its work before it looks at
- * the others', so at least one of two sees the other. A notary that is killed drops its claim with its heartbeat.
+ * the others', so at least one of two sees the other. A notary that is killed or silent drops its claim with
+ * its heartbeat, so the work gets the lease that the claim rests on.
  */
 import { AttestryError } from "@attestry/core";
+import type { Lease } from "../../../notary/peers/lease.ts";
 import type { Peers } from "../../../notary/peers/peers.ts";
 
 export interface NightClaims {
   /** @throws PUSHBACK while another notary works on the feed */
-  run<T>(feed: string, work: () => Promise<T>): Promise<T>;
+  run<T>(feed: string, work: (lease: Lease | undefined) => Promise<T>): Promise<T>;
 }
 
 const topic = "feeds";
 
 export function createNightClaims(
-  peers: Pick<Peers, "publish" | "readPublished" | "sendHeartbeat"> | undefined,
+  peers: Pick<Peers, "publish" | "readPublished" | "sendHeartbeat" | "currentLease"> | undefined,
 ): NightClaims {
   const claimed = new Set<string>();
   peers?.publish(topic, () => [...claimed]);
@@ -22,6 +24,7 @@ export function createNightClaims(
       claimed.add(feed);
       try {
         await peers?.sendHeartbeat();
+        const lease = peers?.currentLease();
         // A heartbeat reads the others' rows before it writes, so only the next one reads after the claim.
         await peers?.sendHeartbeat();
         if (peers?.readPublished<string[]>(topic).flat().includes(feed))
@@ -29,7 +32,7 @@ export function createNightClaims(
             "PUSHBACK",
             `Another notary is taking an export of the feed ${feed}. Try again later.`,
           );
-        return await work();
+        return await work(lease);
       } finally {
         claimed.delete(feed);
         // harmless: tried again; the next heartbeat ends the claim too.

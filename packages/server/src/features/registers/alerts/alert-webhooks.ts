@@ -79,6 +79,8 @@ const minAttempts = 10;
 const retryPeriodSeconds = 3 * 24 * 3600;
 /** Seconds for which a delivery is reserved for one attempt. After that it is due again. */
 const reservationSeconds = 30;
+
+type ReservedDelivery = Delivery & { readonly reservedUntil: number };
 const mailLimitDelaySeconds = 60;
 /** The most concurrent deliveries. An unanswered one occupies its slot until the timeout. */
 const concurrency = 256;
@@ -145,7 +147,7 @@ export function createWebhookAlerts({
   }
 
   /** If the subscription or the application is damaged, the alert stays queued until after the repair. */
-  async function deliver(delivery: Delivery): Promise<void> {
+  async function deliver({ reservedUntil, ...delivery }: ReservedDelivery): Promise<void> {
     const { follow: subscriptionId, news: newsId, attempts } = delivery;
     const [subscription, row] = await Promise.all([findSubscription(subscriptionId), readNews(store, newsId)]);
     // A subscription with sealed rows has yet to enter the log, so its alert stays queued.
@@ -161,6 +163,7 @@ export function createWebhookAlerts({
       issuer.notaryState.log.mismatches.report({ part: "registers", kind: "subscription" });
       return endDelivery(store, delivery, now());
     }
+    if (now() >= reservedUntil) return; // this notary was frozen, and another may have made the delivery
     const isMail = isMailbox(subscription.url);
     const status = await (isMail
       ? mailAlerts.deliver(subscription, application, item, abortController.signal)
@@ -179,13 +182,14 @@ export function createWebhookAlerts({
   }
 
   /** Reserves each due delivery, so that no other notary makes it. One that is due after the longest pause was edited. */
-  async function* claimDueDeliveries(maxCount: number): AsyncGenerator<Delivery> {
+  async function* claimDueDeliveries(maxCount: number): AsyncGenerator<ReservedDelivery> {
     if ((await closure.check()) !== undefined) return;
     void maintenanceTask.run();
     const deliveries = await listDueDeliveries(store, now(), maxCount, maxRetryDelaySeconds + reservationSeconds);
+    const reservedUntil = now() + reservationSeconds;
     // Concurrent claims share one transaction, and the deliveries that follow them share their reads and writes.
-    const isClaimed = await Promise.all(deliveries.map((one) => claimDelivery(store, one, now() + reservationSeconds)));
-    yield* deliveries.filter((_, position) => isClaimed[position]);
+    const isClaimed = await Promise.all(deliveries.map((one) => claimDelivery(store, one, reservedUntil)));
+    yield* deliveries.flatMap((delivery, position) => (isClaimed[position] ? { ...delivery, reservedUntil } : []));
   }
 
   async function msUntilDue(): Promise<number> {

@@ -5,10 +5,9 @@
 import type { AttestryError } from "@attestry/core";
 import { encodeBigintArray, encodeByteaArray } from "../../../platform/db/postgres/binary-arrays.ts";
 import { mayHaveExecuted } from "../../../platform/db/postgres/postgres-errors.ts";
-import { createSessionLock } from "../../../platform/db/shared/session-lock.ts";
 import { headColumns } from "../log-rows.ts";
 import { type Batch, entriesPerRun, splitKeys } from "../log-store.ts";
-import { type LogSql, logLock } from "../shared/log-sql-dialect.ts";
+import type { LogSql } from "../shared/log-sql-dialect.ts";
 
 const putBatchSql = `
   WITH moved AS (
@@ -72,7 +71,6 @@ export const logSql: LogSql = {
   readState: "SELECT fence, size, (SELECT max(size) FROM head) FROM log",
   isUncertain: (error: AttestryError) => mayHaveExecuted(error),
 
-  lock: createSessionLock("postgres", logLock),
   readTime: "SELECT floor(extract(epoch FROM clock_timestamp()))::bigint",
   tryWrite: "UPDATE log SET fence = fence",
   readSize: "SELECT size FROM log",

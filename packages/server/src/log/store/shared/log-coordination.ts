@@ -6,48 +6,29 @@
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import type { Database, Querier } from "../../../platform/db/shared/shared-database.ts";
+import { type LockName, tryLock } from "../../../platform/db/shared/transaction-lock.ts";
 import { toInteger } from "../log-rows.ts";
 import type { SharedLog } from "../log-store.ts";
 import { checkNoLoss } from "./log-loss.ts";
 import type { LogSql } from "./log-sql-dialect.ts";
 
-/**
- * The write lock is a session lock: granted in the order of requests, and released when the process ends. Without it
- * the process that has just written would usually win the next write too. The lock is only for fairness, so after
- * waiting three seconds a process goes on without it.
- */
-export function createLogLock(database: Database, sql: LogSql): SharedLog["withWriteLock"] {
-  return (write) =>
-    database.session(async (session) => {
-      const hasLock = await sql.lock.acquire(session);
-      const size = await readSize(session, sql);
-      try {
-        return await write(size);
-      } finally {
-        if (hasLock) await sql.lock.release(session).catch(() => {}); // harmless: clean-up
-      }
-    });
-}
+const logLock: LockName = { postgres: 0x4174_7375, sqlserver: "attestry.turn" };
 
 /**
- * Tests whether a batch could be written now, with a dummy update under the write lock. Throws if a hanging process
- * holds the lock.
+ * Without the write lock, the process that has just written would usually win the next write too. The lock is only for
+ * fairness, so after waiting three seconds a process goes on without it.
  */
+export function createLogLock(database: Database, sql: LogSql): SharedLog["withWriteLock"] {
+  return async (write) => {
+    await using lock = await tryLock(database, logLock);
+    return await write(await readSize(lock ?? database, sql));
+  };
+}
+
+/** Tests whether a batch could be written now, with a dummy update. Like a batch, it does not depend on the lock. */
 export async function probeWrite(database: Database, sql: LogSql): Promise<void> {
-  await database.session(async (session) => {
-    if (!(await sql.lock.acquire(session))) {
-      throw new AttestryError(
-        "UNAVAILABLE_STORAGE",
-        "A connection to the database holds the write lock, and does not respond.",
-      );
-    }
-    try {
-      await readSize(session, sql);
-      await database.query(sql.tryWrite);
-    } finally {
-      await sql.lock.release(session).catch(() => {}); // harmless: clean-up
-    }
-  });
+  await readSize(database, sql);
+  await database.query(sql.tryWrite);
 }
 
 /** @throws FATAL_CORRUPT when the row is missing, or says that entries were lost */

@@ -7,12 +7,9 @@
  * conditions.
  */
 import type { AttestryError } from "@attestry/core";
-import type { LockName, SessionLock } from "../../../platform/db/shared/session-lock.ts";
 import type { SqlStatement } from "../../../platform/db/shared/shared-database.ts";
 import type { KeyValue, ScannedTable } from "../log-rows.ts";
 import type { AdmittedEntry, Batch } from "../log-store.ts";
-
-export const logLock: LockName = { postgres: 0x4174_7375, sqlserver: "attestry.turn" };
 
 export interface LogSql {
   /** Returns the origin, or no row if there is no log. */
@@ -32,8 +29,6 @@ export interface LogSql {
   /** Whether a failed statement may nevertheless have been executed, or may still be running. */
   isUncertain(error: AttestryError): boolean;
 
-  /** The lock that a notary holds while it writes. */
-  readonly lock: SessionLock;
   /** Writes the log's row without changing it. */
   readonly tryWrite: string;
   /** The log's size; negative when entries were lost. */

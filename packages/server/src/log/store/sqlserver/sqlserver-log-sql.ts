@@ -5,12 +5,11 @@
  */
 
 import { encodeHex } from "@attestry/core";
-import { createSessionLock } from "../../../platform/db/shared/session-lock.ts";
 import type { SqlValue, TableParameter } from "../../../platform/db/sqlserver/sqlserver-driver.ts";
 import { mayHaveExecuted } from "../../../platform/db/sqlserver/sqlserver-errors.ts";
 import { headColumns, type KeyValue } from "../log-rows.ts";
 import { type Batch, entriesPerRun, splitKeys } from "../log-store.ts";
-import { type LogSql, logLock } from "../shared/log-sql-dialect.ts";
+import type { LogSql } from "../shared/log-sql-dialect.ts";
 import { maxRunsPerQuery } from "../shared/shared-log-store.ts";
 
 /**
@@ -125,7 +124,6 @@ export const logSql: LogSql = {
   readState,
   isUncertain: mayHaveExecuted,
 
-  lock: createSessionLock("sqlserver", logLock),
   readTime: "SELECT DATEDIFF_BIG(second, '1970-01-01', SYSUTCDATETIME())",
   tryWrite: `BEGIN TRANSACTION;${dummyWrite} COMMIT TRANSACTION`,
   readSize: "SELECT size FROM attestry.log",

@@ -6,7 +6,14 @@ import { AttestryError } from "@attestry/core";
 import type { ClientBase, Pool, PoolConfig, QueryArrayConfig, QueryConfig } from "pg";
 import { loadAddOn } from "../../system/add-ons.ts";
 import { createDatabaseHandle } from "../shared/database-handle.ts";
-import type { Connection, Database, PositionalRow, StatementResult } from "../shared/shared-database.ts";
+import {
+  type Connection,
+  type Database,
+  type DatabaseOptions,
+  defaultSilenceLimitMs,
+  type PositionalRow,
+  type StatementResult,
+} from "../shared/shared-database.ts";
 import { checkOwnSessions } from "./check-own-sessions.ts";
 import { postgresErrors, translateOpenError } from "./postgres-errors.ts";
 import { type DatabaseSettings, parseDatabaseUrl } from "./postgres-url.ts";
@@ -17,7 +24,7 @@ const poolSize = 8;
  * In milliseconds. The client's time-out (`query`) is longer than the server's (`statement`), so when the client's
  * expires, the connection is dead.
  */
-const timeoutsMs = { connect: 5000, lock: 3000, statement: 15_000, idleTransaction: 10_000, query: 20_000 };
+const timeoutsMs = { connect: 5000, lock: 3000, statement: 15_000, query: 20_000 };
 /** They are sent as statements, because a pooler such as PgBouncer refuses or drops them as startup parameters. */
 const sessionSettings = [
   "search_path = attestry",
@@ -25,7 +32,11 @@ const sessionSettings = [
   "client_min_messages = warning",
   `lock_timeout = ${timeoutsMs.lock}`,
   `statement_timeout = ${timeoutsMs.statement}`,
-  `idle_in_transaction_session_timeout = ${timeoutsMs.idleTransaction}`,
+  // The server drops a client whose machine has not answered for 20 seconds, even in the middle of a statement.
+  "tcp_keepalives_idle = 10",
+  "tcp_keepalives_interval = 5",
+  "tcp_keepalives_count = 2",
+  "tcp_user_timeout = 20000",
 ];
 
 /**
@@ -34,10 +45,10 @@ const sessionSettings = [
  * @throws USAGE when the address, the user or the server's settings cannot be used; UNAVAILABLE_STORAGE when it cannot
  *   be reached
  */
-export async function openDatabase(url: string): Promise<Database> {
+export async function openDatabase(url: string, options: DatabaseOptions = {}): Promise<Database> {
   const settings = parseDatabaseUrl(url);
   const pg = loadAddOn<typeof import("pg")>("postgres", "pg");
-  const pool = new pg.Pool(toPoolConfig(settings));
+  const pool = new pg.Pool(toPoolConfig(settings, options.silenceLimitMs));
   pool.on("error", ignore); // a connection that breaks while idle is replaced; the next query reports the error
   const connections = { acquire: (timeoutMs?: number) => acquireConnection(pool, timeoutMs), close: () => pool.end() };
   const database = createDatabaseHandle({
@@ -46,6 +57,7 @@ export async function openDatabase(url: string): Promise<Database> {
     maxAttempts: 1,
     maxDeadConnectionRetries: 3,
     ...connections,
+    ...options,
   });
   try {
     await checkServer(pool);
@@ -56,7 +68,10 @@ export async function openDatabase(url: string): Promise<Database> {
   }
 }
 
-function toPoolConfig({ host, port, user, password, database, tls }: DatabaseSettings): PoolConfig {
+function toPoolConfig(
+  { host, port, user, password, database, tls }: DatabaseSettings,
+  silenceLimitMs = defaultSilenceLimitMs,
+): PoolConfig {
   return {
     host,
     port,
@@ -72,17 +87,18 @@ function toPoolConfig({ host, port, user, password, database, tls }: DatabaseSet
     idleTimeoutMillis: 30_000,
     connectionTimeoutMillis: timeoutsMs.connect,
     query_timeout: timeoutsMs.query,
-    onConnect: applySessionSettings,
+    onConnect: (client) => applySessionSettings(client, silenceLimitMs),
     types: { getTypeParser: getParserForType as NonNullable<PoolConfig["types"]>["getTypeParser"] },
   };
 }
 
 /** The pool hands a connection out only after this has succeeded. */
-function applySessionSettings(client: ClientBase): Promise<unknown> {
+function applySessionSettings(client: ClientBase, silenceLimitMs: number): Promise<unknown> {
   // Without a listener, a connection that breaks between two queries would end the process. It is added this early
   // because the server can end a connection in the same packet that accepts it, before `pool.connect` has resolved.
   client.on("error", ignore).on("notice", recordStandbyWarning);
-  const text = sessionSettings.map((setting) => `SET ${setting}`).join("; ");
+  const settings = [...sessionSettings, `idle_in_transaction_session_timeout = ${silenceLimitMs}`];
+  const text = settings.map((setting) => `SET ${setting}`).join("; ");
   const query: QueryConfig & { query_timeout: number } = { text, query_timeout: timeoutsMs.connect };
   return client.query(query);
 }

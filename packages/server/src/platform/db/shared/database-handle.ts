@@ -1,23 +1,42 @@
 /** The `Database` over a driver's pool of connections: sessions, transactions, repeats, and handles that share the pool. */
 import { AttestryError } from "@attestry/core";
-import type { Connection, Database, Querier } from "./shared-database.ts";
+import {
+  type Connection,
+  type Database,
+  type DatabaseOptions,
+  defaultSilenceLimitMs,
+  type Querier,
+} from "./shared-database.ts";
 
 /** What differs between the kinds of database. */
-export interface DriverPool extends Pick<Database, "kind" | "errors" | "acquire" | "close"> {
+export interface DriverPool extends Pick<Database, "kind" | "errors" | "acquire" | "close">, DatabaseOptions {
   /** How often a transaction is run if the server keeps rolling it back in favour of others. */
   readonly maxAttempts: number;
   /** How often a read is repeated on a dead connection. After a server's restart, all idle connections are dead. */
   readonly maxDeadConnectionRetries: number;
 }
 
+/** Milliseconds for which a look at the schemas' versions is trusted. */
+const maxVersionAgeMs = 1000;
+
 export function createDatabaseHandle(pool: DriverPool, refCount: { handles: number } = { handles: 0 }): Database {
-  const { kind, errors } = pool;
+  const { kind, errors, versionWatch, silenceLimitMs = defaultSilenceLimitMs } = pool;
   let isOpen = true;
   refCount.handles += 1;
 
   async function acquire(timeoutMs?: number): Promise<Connection> {
     if (!isOpen) throw new AttestryError("UNAVAILABLE_STORAGE", "The connection to the database was closed.");
-    return pool.acquire(timeoutMs);
+    versionWatch?.outdated.throwIfAborted();
+    for (let retriesLeft = pool.maxDeadConnectionRetries; ; retriesLeft--) {
+      const connection = await pool.acquire(timeoutMs);
+      try {
+        if (versionWatch?.isConfirmed(maxVersionAgeMs) === false) await versionWatch.check(connection, kind);
+        return connection;
+      } catch (error) {
+        connection.release(false);
+        if (retriesLeft === 0 || !errors.isDeadConnection(error)) throw error;
+      }
+    }
   }
 
   /** A connection is not reused after any error: its state is unknown. */
@@ -57,6 +76,8 @@ export function createDatabaseHandle(pool: DriverPool, refCount: { handles: numb
   return {
     kind,
     errors,
+    silenceLimitMs,
+    versionWatch,
     acquire,
     query: (text, values) => run((connection) => connection.query(text, values)),
     read: (text, values) =>

@@ -15,7 +15,11 @@ const messages: Readonly<Record<RefusalReason, string>> = {
   trigger: "A trigger on one of Attestry's tables prevents the write. Run attestry audit, which names it.",
 };
 
+/** What a client is told. A silent notary loses its locks in that time. */
+export const lockedReason = "Another notary or program is writing the same data. Try again in half a minute.";
+
 /** @param data the server's own code */
 export function createRefusalError(reason: RefusalReason, cause: Error, data: AttestryError["data"]): AttestryError {
-  return new AttestryError("UNAVAILABLE_STORAGE", messages[reason], { cause, data: { ...data, storage: reason } });
+  const fullData = { ...data, storage: reason, ...(reason === "locked" && { reason: lockedReason }) };
+  return new AttestryError("UNAVAILABLE_STORAGE", messages[reason], { cause, data: fullData });
 }

@@ -4,6 +4,7 @@
  * faster.
  */
 import type { AttestryError } from "@attestry/core";
+import type { VersionWatch } from "./version-watch.ts";
 
 export type PositionalRow = readonly unknown[];
 
@@ -55,7 +56,19 @@ export interface DatabaseErrors {
   isDeadConnection(error: unknown): boolean;
 }
 
+export interface DatabaseOptions {
+  /** Only tests pass it. Default: `defaultSilenceLimitMs`. */
+  readonly silenceLimitMs?: number | undefined;
+  /** For a notary: no connection is handed out once a newer version has migrated the database. */
+  readonly versionWatch?: VersionWatch | undefined;
+}
+
+export const defaultSilenceLimitMs = 10_000;
+
 export interface Database extends Querier {
+  /** A transaction whose process sends nothing for this many milliseconds is ended, and loses its locks. */
+  readonly silenceLimitMs: number;
+  readonly versionWatch: VersionWatch | undefined;
   readonly kind: "postgres" | "sqlserver";
   readonly errors: DatabaseErrors;
   /** @param timeoutMs Overrides the statement time-out on PostgreSQL. */

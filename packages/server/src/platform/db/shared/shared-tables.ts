@@ -6,8 +6,10 @@ import { postgres, sqlServer } from "../sql/dialect.ts";
 import { isReadable, migrate, readVersion } from "../sql/migrate.ts";
 import { createMigrator } from "../sql/migrator.ts";
 import type { AnyTables, DatabaseSchema, OpenTablesOptions, Sql, Tables } from "../sql/schema-types.ts";
+import { checkNoOlderNotary } from "./older-notaries.ts";
 import { type Database, openWithNewHandle } from "./shared-database.ts";
 import { createSharedDriver } from "./shared-driver.ts";
+import { migrationLock } from "./version-watch.ts";
 
 /** Maximum attempts for a transaction when the server rolls it back as a deadlock victim. */
 const maxAttempts = 5;
@@ -29,7 +31,8 @@ export function openSharedTables<DB>(
 /**
  * Creates or migrates the tables. If they are current, it needs only the right to read.
  * @throws NOT_FOUND when `readOnly` and they do not exist; FATAL_VERSION when a newer program wrote them; USAGE when
- *   they need a migration and the user may not run it; UNAVAILABLE_STORAGE
+ *   they need a migration and the user may not run it; CONFLICT_LOCKED when they need one while an older notary
+ *   is running; UNAVAILABLE_STORAGE
  */
 export async function prepareTables(
   database: Database,
@@ -37,14 +40,41 @@ export async function prepareTables(
   options: OpenTablesOptions = {},
 ): Promise<void> {
   const { readOnly = false, version = schema.migrations.length } = options;
-  const fail = (error: unknown): never => {
-    throw database.errors.translateOpen(error);
-  };
-  const storedVersion = await readVersion(schema, createSharedTables(database, schema)).catch(fail);
+  const storedVersion = await readVersion(schema, createSharedTables(database, schema)).catch(failToOpen(database));
   if (readOnly && storedVersion === 0)
     throw new AttestryError("NOT_FOUND", `The database has no tables of the part "${schema.name}".`);
   if (readOnly && !isReadable(schema, storedVersion)) throw createNeedsOwnerError(schema, storedVersion);
-  if (readOnly || storedVersion >= version) return;
+  if (!readOnly && storedVersion < version) await migrateTables(database, schema, storedVersion, version);
+  database.versionWatch?.add(schema);
+}
+
+/**
+ * Lets a notary refuse before it has written anything, rather than when it comes to the schema that needs a migration.
+ * @throws CONFLICT_LOCKED when one does while an older notary is running; as `prepareTables`
+ */
+export async function checkMayMigrate(database: Database, schemas: readonly DatabaseSchema[]): Promise<void> {
+  async function needsMigration(schema: DatabaseSchema): Promise<boolean> {
+    const storedVersion = await readVersion(schema, createSharedTables(database, schema));
+    return storedVersion > 0 && storedVersion < schema.migrations.length; // a notary may never need some of the schemas
+  }
+  const needsAny = async (): Promise<boolean> => (await Array.fromAsync(schemas, needsMigration)).includes(true);
+  await checkNoOlderNotary(database, schemas, needsAny).catch(failToOpen(database));
+}
+
+function failToOpen({ errors }: Database): (error: unknown) => never {
+  return (error) => {
+    throw errors.translateOpen(error);
+  };
+}
+
+async function migrateTables(
+  database: Database,
+  schema: DatabaseSchema,
+  storedVersion: number,
+  version: number,
+): Promise<void> {
+  const fail = failToOpen(database);
+  await checkNoOlderNotary(database, [schema]).catch(fail);
   await migrate(schema, createSharedTables(database, schema, migrationTimeoutMs), {
     version,
     lock: (tx) => lockForMigration(schema, tx),
@@ -88,15 +118,16 @@ export function createSharedTables<DB>(database: Database, schema: DatabaseSchem
 async function lockForMigration(schema: DatabaseSchema, tx: Sql<AnyTables>): Promise<void> {
   const migrator = createMigrator(schema, tx);
   if (tx.dialect.name === "postgres") {
-    const timeouts = ["statement_timeout", "lock_timeout", "idle_in_transaction_session_timeout"];
+    // The limit of silence stays, so that a process that freezes here loses the lock.
+    const timeouts = ["statement_timeout", "lock_timeout"];
     await migrator.run(...timeouts.map((name) => `SET LOCAL ${name} = ${migrationTimeoutMs}`));
-    await migrator.run(`SELECT pg_advisory_xact_lock(${0x4174_7374})`); // "Atst"
+    await migrator.run(`SELECT pg_advisory_xact_lock(${migrationLock.postgres})`);
     // CREATE SCHEMA IF NOT EXISTS would need the right to create a schema, even if this one exists.
     const { rows } = await sql`SELECT 1 FROM pg_namespace WHERE nspname = 'attestry'`.execute(tx.db);
     if (rows.length === 0) await migrator.run("CREATE SCHEMA attestry");
   } else {
     const { rows } = await sql<{ result: number }>`DECLARE @result int;
-      EXEC @result = sp_getapplock @Resource = N'attestry.schema', @LockMode = N'Exclusive', @LockOwner = N'Transaction', @LockTimeout = 15000;
+      EXEC @result = sp_getapplock @Resource = N'${sql.raw(migrationLock.sqlserver)}', @LockMode = N'Exclusive', @LockOwner = N'Transaction', @LockTimeout = 15000;
       SELECT @result AS result`.execute(tx.db);
     if ((rows[0]?.result ?? -1) < 0)
       throw new AttestryError("UNAVAILABLE_STORAGE", "Another process is changing the database's tables. Try again.");

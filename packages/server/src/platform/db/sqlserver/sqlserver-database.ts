@@ -4,7 +4,7 @@
  */
 import { AttestryError } from "@attestry/core";
 import { createDatabaseHandle } from "../shared/database-handle.ts";
-import type { Connection, Database, PositionalRow } from "../shared/shared-database.ts";
+import type { Connection, Database, DatabaseOptions, PositionalRow } from "../shared/shared-database.ts";
 import { withConnectionAdvice } from "../shared/unreachable-error.ts";
 import { type ConnectionPool, createConnectionPool } from "./connection-pool.ts";
 import { retryDuringFailover } from "./failover.ts";
@@ -25,7 +25,11 @@ const failoverTimeoutMs = 60_000;
  * @param connect replaces the installed driver's function for connecting; only tests pass it
  * @throws USAGE when the address, the user, the driver or the server's settings cannot be used; UNAVAILABLE_STORAGE
  */
-export async function openDatabase(url: string, connect?: ConnectSqlServer): Promise<Database> {
+export async function openDatabase(
+  url: string,
+  connect?: ConnectSqlServer,
+  options: DatabaseOptions = {},
+): Promise<Database> {
   const settings = parseSqlServerUrl(url);
   const openConnection = connect ?? (await loadDriver());
   const closeController = new AbortController();
@@ -50,6 +54,7 @@ export async function openDatabase(url: string, connect?: ConnectSqlServer): Pro
     maxDeadConnectionRetries: poolSize,
     acquire: () => acquireConnection(pool),
     close,
+    ...options,
   });
   try {
     await checkServer(pool, settings);

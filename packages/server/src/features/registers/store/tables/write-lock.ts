@@ -1,14 +1,16 @@
 /**
- * The write lock lets one notary at a time change the registers. Like the log's lock, it is a session lock of the
- * database: granted in the order of requests, and released when the process ends. Each period of holding it is a
- * "lease", which is briefly extended for further changes that arrive. A lost connection releases the lock without its
- * notary knowing. So each new holder increments a counter (the "fence"), and every transaction checks that counter.
+ * The write lock lets one notary at a time change the registers. Like the log's lock, it is a transaction lock of the
+ * database. Each period of holding it is a "lease", which is briefly extended for further changes that arrive. A notary
+ * that is frozen or cut off loses the lock without knowing. So each new holder increments a counter (the "fence"), and
+ * every transaction checks that counter.
  */
 import { randomUUID } from "node:crypto";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { retry } from "@attestry/core/retry";
 import { sql } from "kysely";
-import { createSessionLock } from "../../../../platform/db/shared/session-lock.ts";
-import type { Database, Querier } from "../../../../platform/db/shared/shared-database.ts";
+import { lockedReason } from "../../../../platform/db/shared/refusal-error.ts";
+import type { Database } from "../../../../platform/db/shared/shared-database.ts";
+import { type HeldLock, type LockName, tryLock } from "../../../../platform/db/shared/transaction-lock.ts";
 import type { RegisterSql } from "./store-types.ts";
 
 export interface SharedWriteLock {
@@ -34,19 +36,21 @@ interface LockLease {
 const maxLeaseMs = 200;
 /** Milliseconds that a notary waits for the lock. */
 const lockTimeoutMs = 60_000;
+const registersLock: LockName = { postgres: 0x4174_7376, sqlserver: "attestry.registers" };
 
 export function createSharedWriteLock(database: Database, db: RegisterSql["db"]): SharedWriteLock {
-  const lock = createSessionLock(database.kind, { postgres: 0x4174_7376, sqlserver: "attestry.registers" });
   const holderId = randomUUID();
   let lastLease: LockLease | undefined;
   let fence = -1;
   let isCaughtUp = false;
 
-  async function acquire(session: Querier): Promise<void> {
-    const deadline = performance.now() + lockTimeoutMs;
-    while (!(await lock.acquire(session)))
-      if (performance.now() > deadline)
-        throw new AttestryError("UNAVAILABLE_STORAGE", "Another notary is changing the registers. Try again later.");
+  async function acquire(deadline: number): Promise<HeldLock> {
+    do {
+      const lock = await tryLock(database, registersLock);
+      if (lock !== undefined) return lock;
+    } while (performance.now() < deadline);
+    const message = "Another notary is changing the registers. Try again later.";
+    throw new AttestryError("UNAVAILABLE_STORAGE", message, { data: { reason: lockedReason } });
   }
 
   /**
@@ -68,19 +72,19 @@ export function createSharedWriteLock(database: Database, db: RegisterSql["db"])
   function beginLease(previousFinished: Promise<void>, catchUp: () => Promise<void>): LockLease {
     const started = Promise.withResolvers<void>();
     const ended = Promise.withResolvers<void>();
-    const run = async (session: Querier): Promise<void> => {
-      await acquire(session);
-      try {
-        if (await advanceFence()) await catchUp();
-        isCaughtUp = true;
-        lease.acceptsUntil = performance.now() + maxLeaseMs;
-        started.resolve();
-        await ended.promise;
-      } finally {
-        await lock.release(session); // if that fails, the session is closed, and with it the lock is gone
-      }
+    const run = async (): Promise<void> => {
+      const deadline = performance.now() + lockTimeoutMs;
+      await using _lock = await acquire(deadline);
+      // A silent holder's last transaction may end later than its lock.
+      const delayIfBlocked = (error: unknown): number | undefined =>
+        isAttestryError(error) && error.data["storage"] === "locked" && performance.now() < deadline ? 0 : undefined;
+      if (await retry(advanceFence, delayIfBlocked)) await catchUp();
+      isCaughtUp = true;
+      lease.acceptsUntil = performance.now() + maxLeaseMs;
+      started.resolve();
+      await ended.promise;
     };
-    const finished = previousFinished.then(() => database.session(run)).catch(started.reject);
+    const finished = previousFinished.then(run).catch(started.reject);
     const lease: LockLease = {
       started: started.promise,
       finished,
@@ -133,7 +137,7 @@ export async function checkWritePrivilege({ db }: RegisterSql): Promise<void> {
 }
 
 function lockLostError(): AttestryError {
-  const message =
+  const reason =
     "The connection to the database was lost, and another notary has changed the registers since. Try again.";
-  return new AttestryError("UNAVAILABLE_STORAGE", message);
+  return new AttestryError("UNAVAILABLE_STORAGE", reason, { data: { reason } });
 }

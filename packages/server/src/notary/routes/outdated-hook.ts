@@ -1,0 +1,38 @@
+/** A notary whose database a newer version has migrated refuses every request, and says why. */
+import { AttestryError } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import type { Database } from "../../platform/db/shared/shared-database.ts";
+import { withTimeout } from "../../platform/system/with-timeout.ts";
+
+/** An operator's monitoring goes on. */
+const servedPaths: ReadonlySet<string | undefined> = new Set(["/healthz", "/metrics"]);
+/** A notary that is awake confirms the versions each second, so only one that was silent makes a request wait. */
+const maxAgeMs = 3000;
+/** How long requests wait for a database that does not answer. Nothing is read from it before it has been checked. */
+const timeoutMs = 1000;
+
+export function addOutdatedHook(app: FastifyInstance, database: Database | undefined): void {
+  const watch = database?.versionWatch;
+  if (database === undefined || watch === undefined) return;
+  let pendingCheck: Promise<unknown> | undefined;
+
+  /** Concurrent requests share one check, and its time-out. */
+  function check(): Promise<unknown> {
+    pendingCheck ??= withTimeout(
+      timeoutMs,
+      Promise.allSettled([database?.read("SELECT 1")]).finally(() => {
+        pendingCheck = undefined; // taking the connection has checked the versions, and the watch has the result
+      }),
+    );
+    return pendingCheck;
+  }
+
+  app.addHook("onRequest", (request, _reply, done) => {
+    if (watch.isConfirmed(maxAgeMs) || servedPaths.has(request.routeOptions.url)) return done();
+    void check().then(() => {
+      const error: AttestryError | undefined = watch.outdated.reason;
+      // Clients try again after this code, and a load balancer then takes them to another notary.
+      done(error && new AttestryError("UNAVAILABLE_STOPPING", String(error.data["reason"])));
+    });
+  });
+}
