@@ -35,7 +35,13 @@ export async function invite(administrator: Page, name: string, roles: readonly 
   await goTo(administrator, "/admin/people");
   await administrator.getByRole("heading", { name: "Invite a person" }).click();
   await administrator.getByLabel("Name", { exact: true }).fill(name);
-  for (const role of roles) await administrator.getByRole("checkbox", { name: new RegExp(`^${role}( |$)`) }).check();
+  for (const role of roles) {
+    const [baseRole, register] = role.split(", only: ");
+    const checkbox = administrator.getByRole("checkbox", { name: new RegExp(`^${role}( |$)`) });
+    if (register !== undefined && !(await checkbox.isVisible()))
+      await administrator.getByText(`${baseRole} for only some registers`).click();
+    await checkbox.check();
+  }
   await administrator.getByRole("button", { name: "Create the link" }).click();
   return shownLink(administrator);
 }

@@ -27,22 +27,29 @@ export interface RecordStateProps extends DisplayContext {
 
 export interface HolderListProps extends Omit<RecordStateProps, "state"> {
   readonly state: Pick<RecordState, "holders">;
+  /** Stands for a name that the reader may not see, where a heading already says the party's role. */
+  readonly unnamed?: string;
 }
 
-export function HolderList({ terms, people, state, comparedWith, badge }: HolderListProps): VNode {
+export function HolderList({ terms, people, state, comparedWith, badge, unnamed }: HolderListProps): VNode {
   const { joint, noPasskey, none } = terms.people;
   if (state.holders.length === 0) return <p>{none}</p>;
   return (
     <ul class="holders">
       {state.holders.map((holder) => {
         const { party, share } = holder;
+        const isUnnamed = unnamed !== undefined && people.nameOf(party) === undefined && !people.isYou(party);
         const isMarked =
           comparedWith !== undefined && !comparedWith.holders.some((otherHolder) => isSameHolder(otherHolder, holder));
         return (
           <li key={`${party}-${holder.joint}`} class={isMarked ? "holders__one holders__one--marked" : "holders__one"}>
             {share[1] > 1 && <span class="holders__share">{share.join("/")}</span>}
             <span class="holders__who">
-              <PartyName terms={terms} people={people} party={party} />
+              {isUnnamed ? (
+                <span class="who">{unnamed}</span>
+              ) : (
+                <PartyName terms={terms} people={people} party={party} />
+              )}
               {holder.joint !== undefined && <span class="holders__note">{joint}</span>}
               {isByName(party) && <span class="holders__note">{noPasskey}</span>}
             </span>

@@ -108,6 +108,12 @@ export function Home({ words, session, registers }: HomeProps): VNode {
       </p>
       <SearchBox session={session} />
       <HeldOffices words={words} party={session.party ?? ""} />
+      {may("access:manage") && (
+        <section aria-labelledby="attention">
+          <h2 id="attention">{words.attention}</h2>
+          <AttentionList />
+        </section>
+      )}
       <div class="home__columns">
         {queues.length > 0 && (
           <section aria-labelledby="queues">
@@ -126,12 +132,6 @@ export function Home({ words, session, registers }: HomeProps): VNode {
         ownCounters.map((register) => (
           <CounterPart key={register} register={register} days={{ from: today(), to: today() }} />
         ))}
-      {may("access:manage") && (
-        <section aria-labelledby="attention">
-          <h2 id="attention">{words.attention}</h2>
-          <AttentionList />
-        </section>
-      )}
       <nav aria-labelledby="other-pages">
         <h2 id="other-pages">{words.otherPages}</h2>
         <ul class="home__links">

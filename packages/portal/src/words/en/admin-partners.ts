@@ -22,6 +22,7 @@ export const partners = {
   manual: "In the manual: pair with another office",
   noAddress:
     "The other office must be able to reach your notary. First give it a public address, as the checklist says.",
+  technicalReason: "Reason, for IT staff",
   none: "Your office is not paired with any other.",
   invite: "Invite an office",
   makeInvitation: "Make an invitation",

@@ -184,16 +184,19 @@ export const words = {
     revokeText: "It is refused from the next request on.",
   },
   roles: {
-    reader: { name: "Reader", may: "reads stored records" },
-    creator: { name: "Creator", may: "stores records" },
-    custodian: { name: "Custodian", may: "reads, stores, exports, holds and erases records" },
+    reader: { name: "Reader", may: "reads stored files" },
+    creator: { name: "Creator", may: "stores files" },
+    custodian: { name: "Custodian", may: "reads, stores, exports, holds and erases stored files" },
     administrator: {
       name: "Administrator",
       may: "manages access, issuers and the keys of the stored files; reads no records",
     },
     issuer: { name: "Issuer", may: "is a program that notarizes files; the notary signs for it" },
     auditor: { name: "Auditor", may: "reads custody and the record of actions and runs audits; changes nothing" },
-    registrar: { name: "Registrar", may: "reads registers with their names, imports records, refuses applications" },
+    registrar: {
+      name: "Registrar",
+      may: "records documents, reads registers with their names, imports records, refuses applications",
+    },
   },
   /** This role is granted only by enrollment, so it is not among the roles to choose from. */
   deviceRole: { name: "Device" },

@@ -62,6 +62,7 @@ export const words = {
     partial: "This register is not public. You see only part of the record.",
     since: "since",
     owners: "Owners",
+    unnamedOwner: "Name not shown",
     lastOwners: "Last owners",
     holders: "Owners",
     charges: "Mortgages, liens, restrictions and notices",

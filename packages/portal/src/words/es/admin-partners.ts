@@ -7,6 +7,7 @@ export const partners: typeof en = {
   manual: "En el manual: asociarse con otra oficina",
   noAddress:
     "La otra oficina debe poder llegar a su servicio. Primero dele una dirección pública, como indica la lista de tareas.",
+  technicalReason: "Motivo, para el personal de informática (en inglés)",
   none: "Su oficina no está asociada con ninguna otra.",
   invite: "Invitar a una oficina",
   makeInvitation: "Crear una invitación",

@@ -197,7 +197,7 @@ export const words: typeof en = {
     auditor: { name: "Auditor", may: "lee la custodia y el historial de acciones y hace auditorías; no cambia nada" },
     registrar: {
       name: "Registrador",
-      may: "lee los registros con sus nombres, importa inscripciones y rechaza solicitudes",
+      may: "inscribe documentos, lee los registros con sus nombres, importa inscripciones y rechaza solicitudes",
     },
   },
   deviceRole: { name: "Dispositivo" },

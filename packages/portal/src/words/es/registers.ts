@@ -62,6 +62,7 @@ export const words: typeof en = {
     partial: "Este registro no es público. Solo ve una parte de la inscripción.",
     since: "desde el",
     owners: "Propietarios",
+    unnamedOwner: "No se muestra el nombre",
     lastOwners: "Últimos propietarios",
     holders: "Titulares",
     charges: "Hipotecas, gravámenes, restricciones y anotaciones",

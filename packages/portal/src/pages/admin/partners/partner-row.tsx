@@ -89,10 +89,12 @@ function Condition({ words, pairing }: { readonly words: PartnerWords; readonly 
   return (
     <div role="status">
       <StatusBadge tone={isWorking ? "good" : "warn"}>{isWorking ? words.working : words.attention}</StatusBadge>
-      {(isWorking || condition !== "working") && (
-        <p>
-          {words.conditions[condition]} {condition === "silent" && <span lang="en">{problem}</span>}
-        </p>
+      {(isWorking || condition !== "working") && <p>{words.conditions[condition]}</p>}
+      {condition === "silent" && problem !== undefined && (
+        <details>
+          <summary>{words.technicalReason}</summary>
+          <p lang="en">{problem}</p>
+        </details>
       )}
       {missingEntries !== undefined && <p>{words.missing(missingEntries)}</p>}
       {witnessCondition !== undefined && (

@@ -5,7 +5,8 @@ import { Button } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { type PeopleContext, registerTitle } from "./people-context.ts";
 
-const roles = ["reader", "creator", "custodian", "registrar", "auditor", "administrator"] as const;
+/** The clerk's role is first, since most invitations are for clerks. */
+const roles = ["registrar", "custodian", "reader", "creator", "auditor", "administrator"] as const;
 
 /** @param role such as "creator" or "registrar:land" */
 export function roleName(context: PeopleContext, role: string): string {
@@ -23,9 +24,10 @@ export interface RoleChoicesProps {
 
 export function RoleChoices({ context, selected, onChange }: RoleChoicesProps): VNode {
   const { words, adminWords, registers } = context;
+  const canLimitToRegister = (role: string): boolean =>
+    (role === "registrar" || role === "auditor") && registers.length > 1;
   const limitedRolesOf = (role: string): string[] => {
-    const isOffered = (role === "registrar" || role === "auditor") && registers.length > 1;
-    const registerRoles = isOffered ? registers.map(({ rules }) => `${role}:${rules.register}`) : [];
+    const registerRoles = canLimitToRegister(role) ? registers.map(({ rules }) => `${role}:${rules.register}`) : [];
     return [...new Set([...registerRoles, ...selected.filter((selectedRole) => selectedRole.startsWith(`${role}:`))])];
   };
   const renderCheckbox = (role: string): VNode => (
@@ -41,6 +43,24 @@ export function RoleChoices({ context, selected, onChange }: RoleChoicesProps): 
       }}
     />
   );
+  const [rolesAtStart] = useState(selected);
+  const renderLimitedRoles = (role: (typeof roles)[number]): VNode | VNode[] => {
+    const choices = limitedRolesOf(role).map((limitedRole) => (
+      // biome-ignore lint/a11y/noLabelWithoutControl: `renderCheckbox` is the control
+      <label key={limitedRole} class="choices__inner">
+        {renderCheckbox(limitedRole)} <span>{roleName(context, limitedRole)}</span>
+      </label>
+    ));
+    if (!canLimitToRegister(role)) return choices;
+    // A role that the person has already is never folded away.
+    const hasLimitedRole = rolesAtStart.some((heldRole) => heldRole.startsWith(`${role}:`));
+    return (
+      <details key={`${role}:`} class="choices__limits" open={hasLimitedRole}>
+        <summary>{words.limitToRegister(adminWords.roles[role].name)}</summary>
+        {choices}
+      </details>
+    );
+  };
   return (
     <fieldset class="choices">
       <legend>{words.roles}</legend>
@@ -50,15 +70,11 @@ export function RoleChoices({ context, selected, onChange }: RoleChoicesProps): 
         <label key={role}>
           {renderCheckbox(role)}{" "}
           <span>
-            <strong>{adminWords.roles[role].name}</strong> {adminWords.roles[role].may}
+            <strong>{adminWords.roles[role].name}</strong> {adminWords.roles[role].may}.{" "}
+            <span class="choices__job">{words.jobs[role]}</span>
           </span>
         </label>,
-        ...limitedRolesOf(role).map((limitedRole) => (
-          // biome-ignore lint/a11y/noLabelWithoutControl: `renderCheckbox` is the control
-          <label key={limitedRole} class="choices__inner">
-            {renderCheckbox(limitedRole)} <span>{roleName(context, limitedRole)}</span>
-          </label>
-        )),
+        renderLimitedRoles(role),
       ])}
       <CaseRoleField context={context} selected={selected} onChange={onChange} />
     </fieldset>

@@ -35,7 +35,7 @@ export function RecordRights({ words, terms, people, record, rules, state, isSta
     <section>
       {hasHolders && <h2>{heading}</h2>}
       {holders.length > 1 && <SharesBar state={state} />}
-      {hasHolders && <HolderList terms={terms} people={people} state={state} />}
+      {hasHolders && <HolderList terms={terms} people={people} state={state} unnamed={labels.unnamedOwner} />}
       {isLand && !isStaff && <p>{labels.askForExtract}</p>}
       {unidentifiedParties.map(({ party, name }) => (
         <SharePanel
