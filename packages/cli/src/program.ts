@@ -62,7 +62,7 @@ export const commands: readonly CommandEntry[] = [
   { name: "issuer", summary: "manage who may register at a notary", load: () => import("./commands/issuer.ts") },
   { name: "staff", summary: "invite people, give roles and offices", load: () => import("./commands/staff.ts") },
   { name: "token", summary: "create and revoke tokens, open the portal", load: () => import("./commands/token.ts") },
-  { name: "proof", summary: "refresh proof files: add new evidence", load: () => import("./commands/proof.ts") },
+  { name: "proof", summary: "refresh proof files: add new confirmations", load: () => import("./commands/proof.ts") },
   { name: "trust", summary: "make the trust file that an agency publishes", load: () => import("./commands/trust.ts") },
   { name: "renew", summary: "renew proofs before their algorithms weaken", load: () => import("./commands/renew.ts") },
   { name: "status", summary: "show a notary's status", load: () => import("./commands/status.ts") },
@@ -93,7 +93,7 @@ export const commands: readonly CommandEntry[] = [
   { name: "grant", summary: "give a database's roles their rights", load: () => import("./commands/grant.ts") },
   { name: "resubmit", summary: "register lost entries again", load: () => import("./commands/resubmit.ts") },
   { name: "audit", summary: "check everything that a notary stores", load: () => import("./commands/audit.ts") },
-  { name: "repair", summary: "mend stored data from the log and a backup", load: () => import("./commands/repair.ts") },
+  { name: "repair", summary: "fix stored data from the log and a backup", load: () => import("./commands/repair.ts") },
   { name: "monitor", summary: "check a notary's log from outside", load: () => import("./commands/monitor.ts") },
   { name: "mirror", summary: "copy a log as static files that answer", load: () => import("./commands/mirror.ts") },
   {

@@ -16,7 +16,7 @@ const flags = {
   "--data <dir>": "the data folder of a notary or a witness (default: $ATTESTRY_DATA or ~/.attestry)",
   "--database <url>": "the database with the log (or set ATTESTRY_DATABASE)",
   "--witness <vkey...>": "check the cosignatures of this witness key; repeat it for each key",
-  "--passphrase-file <file>": "the passphrase of the vault's keyring (or set ATTESTRY_PASSPHRASE)",
+  "--passphrase-file <file>": "the passphrase of the stored files' keyring (or set ATTESTRY_PASSPHRASE)",
   "--json": "print one JSON object with ok, treeSize, vault, registers, findings, and what was not checked",
 };
 
@@ -41,7 +41,7 @@ const notes: readonly string[] = [
 export function configure(command: Command): void {
   command.description(
     "Checks a notary's stored data. Derives every leaf hash, tile, root, checkpoint and index row from the entries again, " +
-      "then every custody event, row and stored segment of the vault; replays registers by their rules; compares issuers, " +
+      "then every custody event, row and segment of the stored files; replays registers by their rules; compares issuers, " +
       "tokens and record classes with the administrative actions in the log; and detects missing anchors and cosignatures. " +
       "Each inconsistency is reported with the expected value. No data is changed, and the notary may be running. In a witness's folder it checks the cosigned checkpoints.",
   );

@@ -31,7 +31,7 @@ const resultSymbols = {
 } as const;
 
 export function configure(command: Command): void {
-  addAttestOptions(command, "try this hardware evidence, not a notary").description(
+  addAttestOptions(command, "try this hardware attestation, not a notary").description(
     "Examines a notary: its keys, settings, disk, backup, last audit, certificates, proxy, witnesses, anchors, staff and trust file. " +
       "Reports what to fix. It changes no data, and needs no passphrase.\n\n" +
       "With --attest it examines this machine's hardware instead: it tries each step of getting and checking evidence, " +

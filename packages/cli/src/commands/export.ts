@@ -12,7 +12,7 @@ import { createProgress, formatCount } from "../terminal/progress.ts";
 export function configure(command: Command): void {
   command
     .description(
-      "Writes every record with its versions, links, images and proofs, the vault's files and cases with their custody, " +
+      "Writes every record with its versions, links, images and proofs, the stored files and cases with their custody, " +
         "tables for another system, the trust file, and a page that explains them. Run it again to continue after an " +
         "interruption, or to bring the folder up to date.",
     )

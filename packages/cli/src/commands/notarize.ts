@@ -46,8 +46,8 @@ const flags = {
   "--trust <file>": `with --supersedes, ${revokerHelp}`,
   "--reason <text>": "the reason, shown to everybody who verifies the earlier file or manifest",
   "--force": "notarize again files that have a proof, even if they changed",
-  "--store": "also store the files in the notary's vault; resumes interrupted uploads",
-  "--record-class <name>": "record class, which sets the retention in the vault (attestry vault classes)",
+  "--store": "also store the files at the notary; resumes interrupted uploads",
+  "--record-class <name>": "record class, which sets the retention of the stored files (attestry vault classes)",
   "--purpose <text>": "purpose for the custody record (default: storing)",
   "--token-file <file>":
     "file with your token, role creator (default: $ATTESTRY_TOKEN, or admin.token in the data folder)",
@@ -71,8 +71,8 @@ export function configure(command: Command): void {
   command
     .description(
       "Hashes each file, signs the hash with your key, registers it at the notary, and writes the " +
-        "proof to FILE.proof. The file itself never leaves this machine, except with --store, which keeps it in the notary's " +
-        "vault, encrypted.\n\n" +
+        "proof to FILE.proof. The file itself never leaves this machine, except with --store, which keeps it at the notary, " +
+        "encrypted.\n\n" +
         "In a BagIt bag the proofs go into its folder attestry-proofs, so that the bag stays valid.\n\n" +
         "Folders are searched recursively; symbolic links in them, proof files, .git, and temporary files of systems and office programs " +
         "are skipped. So are files that already have a proof. A file that changed since its proof, " +
@@ -90,7 +90,7 @@ export function configure(command: Command): void {
     "attestry notarize deed-2.pdf --supersedes deed.pdf.proof --reason 'boundary corrected'":
       "replaces an earlier record",
     "attestry notarize --store video/ --record-class bodycam --purpose 'case 2026-1187'":
-      "also stores the files in the vault; run it again after an interruption",
+      "also stores the files; run it again after an interruption",
     "attestry notarize - < deed.pdf > deed.pdf.proof": "from standard input; the proof goes to standard output",
   });
   addNotesHelp(command, notes);

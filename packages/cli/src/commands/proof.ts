@@ -58,7 +58,7 @@ const flags = {
     defaultValue: "10",
   },
   "--no-status": "fetch no status proof",
-  "--force": "also change a sealed PDF that a manifest, a bag or a proof elsewhere covers as a whole",
+  "--force": "also change a PDF with proof that a manifest, a bag or a proof elsewhere covers as a whole",
   "--json": "print one JSON object per proof, each on its own line",
 };
 
@@ -80,11 +80,11 @@ export function configure(command: Command): void {
         "cannot make a proof worse: an invalid one is refused, and evidence that only the old one has is kept. A status proof shows " +
         "offline as of when nothing had superseded or revoked the entry.",
     )
-    .argument("<proof...>", "proof files, the files beside them, sealed PDFs, or folders");
+    .argument("<proof...>", "proof files, the files beside them, PDFs with proof, or folders");
   addOptions(refreshCommand, flags);
   addExamplesHelp(refreshCommand, {
     "attestry proof refresh deed.pdf.proof": "with the first anchor that covers it",
-    "attestry proof refresh deed.sealed.pdf": "the proof inside a sealed PDF, in place",
+    "attestry proof refresh deed.sealed.pdf": "the proof inside a PDF, in place",
     "attestry proof refresh scans/": "every proof in the folder and below it",
   });
   addNotesHelp(refreshCommand, refreshNotes);

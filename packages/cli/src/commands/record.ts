@@ -35,7 +35,7 @@ const flags = {
   "--channels": "sign each video track separately, so that one can be removed later (attestry clip)",
   "--length <time>": "start a new recording after this time: 1h",
   "--store":
-    "also upload the recordings to the notary's vault; on a full disk the oldest uploaded recording is deleted",
+    "also upload the recordings to the notary's stored files; on a full disk the oldest uploaded recording is deleted",
   "--keep <size>": "with --store: delete the oldest uploaded recordings above this size, such as 50G",
   "--bandwidth <size>": "with --store: upload limit per second, such as 500k",
   "--health <address>": "serve a status page and metrics: a port, or HOST:PORT",
@@ -54,7 +54,7 @@ type Options = OptionsOf<typeof flags> &
 const notes: readonly string[] = [
   "--attest-from is by default /dev/attestation for sgx, /sys/kernel/config/tsm/report for tdx and sev-snp, " +
     "0x81000003 for azure-vm, and 0x81010002 for tpm. For azure-token and vbs, give Azure Attestation's address.",
-  "Hardware evidence needs Intel's or AMD's certificates. If they cannot be downloaded when a finished recording is " +
+  "Hardware attestation needs Intel's or AMD's certificates. If they cannot be downloaded when a finished recording is " +
     "registered, its evidence stays unproven. Azure's machines ask the metadata service; --collateral azure=URL " +
     "changes its address.",
   'In the --config file, paths are relative to that file. "data" and "bandwidth" go at the top level. "every", ' +

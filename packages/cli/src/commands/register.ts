@@ -58,7 +58,7 @@ const answerDescription = "as an official: your answer to a question about the d
 
 export function configure(command: Command): void {
   command.description(
-    "A register keeps records, such as a title's holders and charges. Each step is applied for, signed by everyone whom the register's " +
+    "A register keeps records, such as a title's owners and liens. Each step is applied for, signed by everyone whom the register's " +
       "rules require, decided by those rules, and logged. An extract proves offline that every step back to the first followed them. " +
       "The notary's rules engine decides alone, unless the register is on a ledger, whose contract then decides as well.",
   );
@@ -149,7 +149,9 @@ function addShow(command: Command): void {
   );
   extractCommand.requiredOption("--out <file>", "where to write the PDF");
   extractCommand.option("--lang <code>", "en or es", "en");
-  addExamplesHelp(extractCommand, { "attestry register extract land 4711 --out title.pdf": "a sealed PDF" });
+  addExamplesHelp(extractCommand, {
+    "attestry register extract land 4711 --out title.pdf": "a PDF with its proof inside",
+  });
   setAction<Options>(extractCommand, ({ output }, options, register, number) =>
     writeExtract(options, [register as string, number as string], output),
   );
@@ -212,13 +214,13 @@ function addApplications(command: Command): void {
   applyCommand.option("--notified", "completes a birth that a hospital has reported, and that you cannot see yet");
   applyCommand.option("--with <record...>", "the other records to merge");
   applyCommand.option("--holds <record=key...>", "the holder of a record in --into (default: the current holders)");
-  applyCommand.option("--ranks <entry...>", "the charges in their new order");
+  applyCommand.option("--ranks <entry...>", "the liens in their new order");
   applyCommand.option(
     "--link <kind=record...>",
     "links a related record; the link is kept encrypted if the law requires it to be hidden",
   );
   applyCommand.option("--instrument <file...>", "the supporting documents; their hashes are logged");
-  applyCommand.option("--store", "store those documents in the vault, for the examiner");
+  applyCommand.option("--store", "store those documents, for the examiner");
   applyCommand.option("--token-file <file>", "as for show, to find --from by name");
   addExamplesHelp(applyCommand, {
     "attestry register apply land 4711 transfer --to buyer.pem --name 'B. Diaz' --add mortgage --for bank.pem --for-name 'Kent Bank' --amount '250,000.00 EUR' --instrument deed.pdf loan.pdf":

@@ -37,7 +37,7 @@ const notes: readonly string[] = [
 
 export function configure(command: Command): void {
   command.description(
-    "Mends the data of a stopped notary. Rebuilds all that follows from the log, keeps each edited row as evidence, and " +
+    "Fixes the data of a stopped notary. Rebuilds all that follows from the log, keeps each edited row as evidence, and " +
       "names what only a backup can bring back. With --from it takes just that from the backup; nothing newer is lost. " +
       "It ends with an audit (docs/repair.md).",
   );
@@ -46,7 +46,7 @@ export function configure(command: Command): void {
     "attestry repair --data /srv/notary": "rebuilds what the log allows",
     "attestry repair --data /srv/notary --from /mnt/backup": "also brings back what is lost",
   });
-  addExitCodesHelp(command, "0 nothing is left to mend · 1 something is");
+  addExitCodesHelp(command, "0 nothing is left to fix · 1 something is");
   addNotesHelp(command, notes);
   setAction<Options>(command, repair);
 }

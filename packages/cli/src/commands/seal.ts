@@ -28,7 +28,7 @@ import { type Output, printError, sanitize } from "../terminal/output.ts";
 import { findInnerSealWarnings } from "../verify/inner-seals.ts";
 
 const flags = {
-  "--out <path>": "the sealed file; for several, the folder to write them into under their own names",
+  "--out <path>": "the PDF with proof; for several, the folder to write them into under their own names",
   "--subject <id>": { help: "number of the record; no personal data (default: the file's hash)", parse: tidyText },
   "--print-address <url>": "print a link into this portal, and its QR code, below the first page",
   ...excludeFlag,
@@ -55,8 +55,8 @@ export function configure(command: Command): void {
     .description(
       "Notarizes each PDF, and writes NAME.sealed.pdf: the original, byte for byte, with its proof inside. " +
         "That one file is all that a verifier needs. The original is not changed, and never leaves this machine.\n\n" +
-        "A PDF with a proof file beside it is sealed with that proof, and not registered again. In folders, only " +
-        "files named *.pdf are sealed.\n\n" +
+        "A PDF with a proof file beside it gets that proof, and is not registered again. In folders, only " +
+        "files named *.pdf are taken.\n\n" +
         "With --pdf-certificate the copy also gets a PAdES signature, which PDF readers show. Such a copy, and one " +
         "with a printed address, is always registered anew.",
     )

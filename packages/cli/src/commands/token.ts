@@ -41,7 +41,7 @@ const dayMs = 24 * 60 * 60 * 1000;
 
 export function configure(command: Command): void {
   command.description(
-    "Tokens give programs access to a notary's vault and administration, each with its own roles; so do client certificates. Every " +
+    "Tokens give programs access to a notary's stored files and administration, each with its own roles; so do client certificates. Every " +
       "change is recorded in the log.",
   );
   const addCommand = addCommonOptions(

@@ -249,7 +249,7 @@ function configureMaintenance(command: Command): void {
     "--forget",
     "then delete the old keys: what they wrapped, in old backups too, can never be opened again",
   );
-  addExamplesHelp(rotateCommand, { "attestry vault rotate": "a new key for the vault" });
+  addExamplesHelp(rotateCommand, { "attestry vault rotate": "a new key for the stored files" });
   addNotesHelp(rotateCommand, rotateNotes);
   setAction<VaultOptions>(rotateCommand, ({ output }, options) => rotateKeys(options, output));
   const sweepCommand = addCommonOptions(

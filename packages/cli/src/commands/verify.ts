@@ -90,7 +90,7 @@ const notes: readonly string[] = [
 export function configure(command: Command): void {
   command
     .description(
-      "Verifies each file against its proof: FILE.proof beside it, the one named with --proof, the one inside a sealed PDF, or the one that the " +
+      "Verifies each file against its proof: FILE.proof beside it, the one named with --proof, the one inside a PDF, or the one that the " +
         "notary has for this content. A mail (.eml) or ZIP archive without a proof is looked into. In a folder, proofs without their files are reported too, and so is each difference from its manifest. Unless --offline is given, " +
         "the notary is also asked whether the record was superseded or revoked; if it cannot be reached, the verdict " +
         "is given without that and says so.\n\n" +

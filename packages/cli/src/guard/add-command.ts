@@ -40,7 +40,7 @@ const flags = {
   "--stream <publication>": "PostgreSQL: follow this publication's changes between scans",
   "--vouch": "raise an alarm for each change that the application did not vouch for; prints its token",
   "--keep": "keep the rows' values, so that earlier ones can be proved",
-  "--vault <class>": "as --keep, but move earlier values to the notary's vault, in this record class",
+  "--vault <class>": "as --keep, but move earlier values to the notary's stored files, in this record class",
   "--rate <rows>": "read at most so many rows a second",
   "--replace": "give an existing guard these settings; its next scan raises an alarm",
   "--restart": "begin anew, if the guard's state is lost or damaged; its next scan raises an alarm",

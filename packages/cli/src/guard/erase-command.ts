@@ -13,7 +13,7 @@ import { addGuardOptions, addTokenOption, createVaultGetter, type GuardOptions, 
 const flags = {
   "--scan <number>": "only the values that this scan saw (default: all that are no longer current)",
   "--order <text>": required("the order's file number"),
-  "--purpose <text>": required("why; it is in the vault's custody record"),
+  "--purpose <text>": required("why; it is in the chain of custody"),
   "--yes": "do it; without this it only says what would be erased",
 };
 
@@ -32,7 +32,9 @@ export function configureErase(guard: Command): void {
   const eraseCommand = guard
     .command("erase")
     .summary("erase a row's earlier values, by order")
-    .description("Erases what a row held before it was changed or removed, in the vault and in the guard's state.")
+    .description(
+      "Erases what a row held before it was changed or removed, in the stored files and in the guard's state.",
+    )
     .argument("<name>", "the guard's name")
     .argument("<table>", "the table")
     .argument("<key>", "the row's key, as for attestry guard prove");

@@ -47,10 +47,10 @@ export function configureProve(guard: Command): void {
       (names: string, previous: readonly string[] = []) => [...previous, names],
     )
     .option("--scan <number>", "as of this scan (default: the newest)")
-    .option("--purpose <text>", "for values in the vault: why they are read, which it records", "proof of a row")
+    .option("--purpose <text>", "for values in the stored files: why they are read, which it records", "proof of a row")
     .requiredOption("--out <file>", "the JSON file to write");
   addGuardOptions(
-    addTokenOption(proveCommand, "reader", "for values in the vault: "),
+    addTokenOption(proveCommand, "reader", "for values in the stored files: "),
     "print one JSON object with the row and the file",
   );
   addExamplesHelp(proveCommand, {

@@ -83,7 +83,7 @@ export function configureScan(guard: Command): void {
     "print one JSON object for the start, and for each scan or failure",
   );
   addExamplesHelp(runCommand, { "attestry guard run land --every 900": "scans four times an hour" });
-  addNotesHelp(runCommand, ["While the vault is unreachable, earlier versions of rows stay on this machine."]);
+  addNotesHelp(runCommand, ["While the notary cannot store files, earlier versions of rows stay on this machine."]);
   setAction<RunOptions>(runCommand, (context, options, name) =>
     withGuard(options, name, (openedGuard) => runGuardService(context, options, openedGuard)),
   );

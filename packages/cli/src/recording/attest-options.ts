@@ -13,7 +13,7 @@ export interface AttestOptions {
 }
 
 /** @param help what `--attest` does in this command */
-export function addAttestOptions(command: Command, help = "get hardware evidence for your key"): Command {
+export function addAttestOptions(command: Command, help = "get a hardware attestation for your key"): Command {
   return command
     .option("--attest <kind>", `${help}: ${attesterKinds.join(", ")} (default: none)`)
     .option(

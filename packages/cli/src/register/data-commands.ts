@@ -30,7 +30,7 @@ const eraseNotes: readonly string[] = [
   "For a party with a key, --holder erases the name from their other records too.",
   "A name leaves search results at once, and the index's files afterward. Erasing a court order's field Confidential " +
     "hides the whole order.",
-  "In a recorder's index, --holder also erases a shielded name or value. The scan stays in the vault, and the public " +
+  "In a recorder's index, --holder also erases a shielded name or value. The scan stays stored, and the public " +
     "gets no image until a clerk releases it again.",
   "If it fails with UNAVAILABLE_MISMATCH, nothing was erased.",
 ];

@@ -34,7 +34,7 @@ export function addDocuments(command: Command): void {
     );
   const documentsCommand = addApplicationCommand("documents");
   documentsCommand.description(
-    "Lists, adds or saves an application's documents, which are stored in the vault. Their sender, registrars, auditors and " +
+    "Lists, adds or saves an application's documents, which are stored files. Their sender, registrars, auditors and " +
       "the officials who decide can read them; each reading is in the custody record.",
   );
   documentsCommand.option("--add <file...>", "store these files with the application, at most 20 MiB each");

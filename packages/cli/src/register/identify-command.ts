@@ -1,4 +1,4 @@
-/** `attestry register identify`, `approve --all`: a person or bank gets one key for all their titles and charges. */
+/** `attestry register identify`, `approve --all`: a person or bank gets one key for all their titles and liens. */
 import { AttestryError, type Signer } from "@attestry/core";
 import {
   type ApplicationPage,
@@ -48,18 +48,18 @@ export function addIdentify(command: Command): void {
   const identifyCommand = addIdentityOptions(addAdministratorOptions(addRegisterOptions(command.command("identify"))));
   identifyCommand.argument("<name>", "as the older register has it");
   identifyCommand.description(
-    "Gives a person or bank one key for all their titles and charges. It makes an application for each record, and signs them with " +
+    "Gives a person or bank one key for all their titles and liens. It makes an application for each record, and signs them with " +
       "an officer's --key. Requires a registrar's token. Check the list first: namesakes are in it too.",
   );
   identifyCommand.option("--to <key>", "the person's public key, or the code of their passkey");
   identifyCommand.option("--instrument <file...>", "the proof of identity");
-  identifyCommand.option("--store", "store those files in the vault, with the first application");
+  identifyCommand.option("--store", "store those files, with the first application");
   identifyCommand.option("--only <record...>", "just these records, also where the name is written differently");
   identifyCommand.option("--except <record...>", "leave out these records, which are a namesake's");
   identifyCommand.option("--lost", "the person has lost their key: replace it in all their records");
   identifyCommand.option("--dry-run", "change nothing; list the records");
   addExamplesHelp(identifyCommand, {
-    "attestry register identify land 'Old Savings Bank' --dry-run": "lists the bank's titles and charges",
+    "attestry register identify land 'Old Savings Bank' --dry-run": "lists the bank's titles and liens",
     "attestry register identify land 'Old Savings Bank' --to bank.pem --instrument charter.pdf --key officer.pem":
       "applies for all of them",
     "attestry register approve land 17 --all --key bank.pem": "the bank approves them, and so does a senior officer",

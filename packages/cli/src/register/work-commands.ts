@@ -49,7 +49,7 @@ const withdrawNotes: readonly string[] = [
 export function addWorkCommands(command: Command): void {
   const work = addReaderKeyOptions(addAdministratorOptions(addRegisterOptions(command.command("work"))));
   work.description(
-    "Lists applications, newest first. Registrars see warnings to check before approving: a charge that remains, a " +
+    "Lists applications, newest first. Registrars see warnings to check before approving: a lien that remains, a " +
       "possible duplicate, or a deadline that is near. It also lists declared births that still need the step register.",
   );
   work.option("--record <number>", "on one record");

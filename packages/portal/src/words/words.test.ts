@@ -1,6 +1,6 @@
-/** Checks the vocabulary of the portal's texts and of the PDF certificate. */
+/** Checks the vocabulary of the portal, the papers, the mails, the demo and the guides. docs/glossary.md has the choices. */
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
+import { globSync, readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { en } from "../../../server/src/pdf/words/en.ts";
 import { es } from "../../../server/src/pdf/words/es.ts";
@@ -73,4 +73,115 @@ test("the Spanish texts avoid 'notario', which means a lawyer, and never call th
     matching(spanish, /\bregistros?\b/i).filter(([key]) => !isOfRegisters(key)),
     [],
   );
+});
+
+const repository = new URL("../../../../", import.meta.url);
+
+/** Each line of the files that match, by "path:line". Tests and released profiles keep the words that they have. */
+function readLines(...patterns: string[]): Map<string, string> {
+  const paths = globSync(patterns, { cwd: repository }).filter((path) => !/\.test\.|[\\/]released[\\/]/.test(path));
+  assert.notEqual(paths.length, 0, `no file matches ${patterns}`);
+  const linesOf = (path: string): string[] => readFileSync(new URL(path, repository), "utf8").split("\n");
+  return new Map(paths.flatMap((path) => linesOf(path).map((line, index) => [`${path}:${index + 1}`, line] as const)));
+}
+
+/** Only the quoted sentences and labels of source lines, since names and comments keep the formats' terms. */
+function onlyQuotedTexts(lines: Map<string, string>): Map<string, string> {
+  const quotedTextOf = (line: string): string =>
+    (line.replaceAll(/^\s*(\/\*|\*|\/\/).*|\$\{[^}]*\}/g, "").match(/"[^"]*"|`[^`]*`/g) ?? [])
+      .filter((text) => /^.[A-Z]| /.test(text))
+      .join(" ");
+  const texts = [...lines].map(([place, line]) => [place, quotedTextOf(line)] as const);
+  return new Map(texts.filter(([, text]) => text !== ""));
+}
+
+/** A retired word, and what to write instead. */
+type RetiredWords = readonly (readonly [retired: RegExp, instead: string])[];
+
+function findRetired(texts: Map<string, string>, retiredWords: RetiredWords): string[] {
+  return retiredWords.flatMap(([retired, instead]) =>
+    matching(texts, retired).map(([place, text]) => `${place}: "${retired.exec(text)?.[0]}", write ${instead}`),
+  );
+}
+
+const retiredEverywhere: RetiredWords = [
+  [/\bseal (a |the first )?(files?|PDF)\b|\bbeing sealed\b/i, "certify"],
+  [/\bsealed (PDF|document|file)s?\b/i, "PDF with proof, or certified document"],
+  [/\b(the|notary['’]s) \[?vault\b/i, "stored files"],
+  [/\bhardware evidence\b/i, "hardware attestation"],
+  [/\b(and|other) charges\b|\bCharges\b/, "liens"],
+  [/(?<!ok, )\bmend(s|ed|ing)?\b/i, "fix"], // "ok, mended" lists released members of JSON
+  [/\b(un)?tick(s|ed)?\b/i, "check, or select"],
+];
+
+test("pages, papers, mails and profiles use none of the retired English words", () => {
+  const sources = readLines(
+    "packages/portal/src/words/en/*.ts",
+    "packages/demo/src/page/**/*.{ts,tsx}",
+    "packages/server/src/pdf/*.ts",
+    "packages/server/src/pdf/words/en.ts",
+    "packages/server/src/features/**/{*-messages,*-texts,*-mails,describe-*}.ts",
+    "packages/server/templates/*/{profile,changes,comparisons}.json",
+    "packages/core/src/register/profile/profile-labels.ts",
+  );
+  const retiredInPages: RetiredWords = [
+    ...retiredEverywhere,
+    [/"Evidence"/, "Stored files"],
+    [/"(Holders?|(Current|Former) holder)"/, "owner"],
+    [/\bchanged hands\b/, "was transferred"],
+    [/\bParticulars\b/, "Details"],
+  ];
+  assert.deepEqual(findRetired(onlyQuotedTexts(sources), retiredInPages), []);
+});
+
+test("the guides and the commands' help use none of the retired English words", () => {
+  // The glossary explains the older words. The other three pages quote released names and messages.
+  const isGuide = ([place]: [string, string]): boolean =>
+    !/(glossary|errors|library-reference|settings)\.md/.test(place);
+  const guides = new Map([...readLines("README.md", "docs/*.md")].filter(isGuide));
+  assert.deepEqual(findRetired(guides, [...retiredEverywhere, [/\*\*Evidence\*\*/, "Stored files"]]), []);
+});
+
+/** Matches whole words. `\b` would take an accented letter for the end of a word. */
+const spanishWord = (forms: string): RegExp => new RegExp(`(?<![\\p{L}-])(${forms})(?![\\p{L}-])`, "iu");
+
+test("the Spanish is that of the United States", () => {
+  const retiredSpanish: RetiredWords = [
+    [/[«»]/, "“ and ”"],
+    [spanishWord("tasas?"), "cuota"],
+    [spanishWord("asientos?|asent(ar|ó|ad[oa]s?)"), "entrada or anotación, and registrar"],
+    [spanishWord("libros? mayor(es)?"), "cadena de bloques"],
+    [spanishWord("censur\\p{L}+"), "con partes ocultas"],
+    [spanishWord("se fíe|fiarse"), "confiar en"],
+    [spanishWord("añad\\p{L}+"), "agregar"],
+    [spanishWord("pulse|pulsar"), "presionar"],
+    [spanishWord("rellen(e|ar)"), "llenar"],
+    [spanishWord("(el|un|su|los) importes?"), "monto"],
+    [spanishWord("fincas?"), "propiedad"],
+    [spanishWord("catastro"), "tasador"],
+    [spanishWord("de transmisión"), "de transferencia"],
+    [spanishWord("organismos?"), "agencia"],
+    [spanishWord("bóveda"), "archivos guardados"],
+    [spanishWord("sellar (un |el primer )?archivos?|documentos sellados"), "certificar"],
+    [spanishWord("ordenador(es)?|ficheros?|vídeos?|costes?|céntimos?"), "computadora, archivo, video, costo, centavo"],
+    [/\+Intro\b|\bMayús(?!c)|\bSupr\b/, "Enter, Shift, Delete"],
+    [/vosotros|vuestr[oa]|(?<!diecis|veintis)[áé]is\b/i, "usted"],
+    [spanishWord("sesión ha terminado|le hemos enviado"), "the simple past"],
+  ];
+  const sources = readLines(
+    "packages/{portal,server,demo}/src/**/*.{ts,tsx}",
+    "packages/core/src/{text,register}/**/*.ts",
+    "packages/server/templates/*/*.json",
+  );
+  const hasSpanish = /[áéíóúñ¿«]|\bes\b/;
+  const fileOf = (place: string): string => place.replace(/:\d+$/, "");
+  const spanishFiles = new Set(matching(sources, hasSpanish).map(([place]) => fileOf(place)));
+  const lines = new Map([...sources].filter(([place]) => spanishFiles.has(fileOf(place))));
+  assert.deepEqual(findRetired(onlyQuotedTexts(lines), retiredSpanish), []);
+});
+
+test("pages format numbers and days for the United States, since the bare language 'es' means Spain", () => {
+  const sources = readLines("packages/{portal,demo}/src/**/*.{ts,tsx}");
+  const bareLanguage = /(toLocale\w*String|Intl\.(Number|DateTime|RelativeTime)Format)\((language\b|"es")/;
+  assert.deepEqual(findRetired(sources, [[bareLanguage, "localeOf(language)"]]), []);
 });

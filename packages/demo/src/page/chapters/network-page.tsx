@@ -44,10 +44,10 @@ const es: typeof en = {
   intro:
     "El condado ancla su historial en una cadena que opera él solo. Ninguna agencia puede reescribir una que operan varias. Planifíquela y vea qué resistiría.",
   finishedSummary: "Usted planificó una cadena común.",
-  plan: { title: "Elija organismos y regiones", button: "Crear plan y claves" },
+  plan: { title: "Elija agencias y regiones", button: "Crear plan y claves" },
   files: { title: "Escriba lo que la ejecuta en Azure Government", button: "Escribir los archivos" },
   run: { title: "Ejecútela en esta computadora", button: "Iniciar, comprobar y detener" },
-  members: "Organismos",
+  members: "Agencias",
   regions: "Regiones",
   planFirst: "Cree primero un plan.",
   empty: "Aún no hay plan",

@@ -50,7 +50,7 @@ export function Outcome({ tone, title, isFailure, text, children }: OutcomeProps
 }
 
 const en = { verified: "Verified", altered: "Altered", unexpected: "The command said something else" };
-const es: typeof en = { verified: "Verificado", altered: "Alterado", unexpected: "La orden dijo otra cosa" };
+const es: typeof en = { verified: "Verificado", altered: "Alterado", unexpected: "El comando dijo otra cosa" };
 
 /** Shows a result that the chapter has no text for, such as one caused by the visitor's own experiments. */
 export function UnexpectedOutcome({

@@ -50,7 +50,7 @@ const en = {
 };
 const es: typeof en = {
   working: "Un momento…",
-  failed: "No ha funcionado",
+  failed: "No funcionó",
   demoUnreachable: "La demo no responde. Iníciela de nuevo en su terminal.",
   stopped: "Inicie primero el servidor.",
 };

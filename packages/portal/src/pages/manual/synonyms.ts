@@ -25,7 +25,7 @@ locked-out: locked lockout
 file document record: paperwork
 verify check genuine: validate authentic fake forged real legit prove confirm
 tamper altered: modify manipulate insider integrity
-notarize register: submit upload
+notarize certify register: submit upload
 revoke: cancel void invalidate undo rescind annul
 replace supersede: amend rotate reissue
 correct mistake wrong: update fix typo misspell edit amend accidentally incorrect spelling
