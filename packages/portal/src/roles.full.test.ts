@@ -43,6 +43,7 @@ test("homes, the search box and QR codes", async (t) => {
     await page.getByRole("row", { name: /^Open cases 1 / }).waitFor();
     await page.getByRole("row", { name: /^Due for disposition 0 / }).waitFor();
     await group(page, "Needs attention").getByRole("listitem").first().waitFor();
+    assert.equal(await page.locator("main h2").first().innerText(), "Needs attention");
     await look(page, "home-several-phone");
     await page.setViewportSize(widths.desktop);
     await screenshot(page, "home-several");

@@ -60,6 +60,7 @@ test("a deed is known, a former owner is found, and the day book is saved, by co
   await look(visitor, "paper-behind-step");
   await visitor.getByRole("link", { name: "See the record and its history" }).click();
   await visitor.getByText("Full ownership was transferred").first().waitFor();
+  await visitor.locator(".holders").getByText("Name not shown").first().waitFor();
   await visitor.getByRole("link", { name: "C-1" }).waitFor();
   assert.doesNotMatch(await visitor.locator("main").innerText(), /Diaz|120,000/);
 

@@ -108,4 +108,19 @@ test("a paired office that rebuilds its log misleads neither a visitor nor a ban
   assert.ok(phone);
   await phone.getByText(/^Alarma: la bitácora de ellos contradice/).waitFor();
   await look(phone, "partners-alarm-es");
+
+  // A silent partner's raw error is shown only on request.
+  await phone.route("**/v1/pairings", async (route) => {
+    const response = await route.fetch();
+    const body = (await response.text()).replace(
+      '"condition":"rewritten"',
+      '"condition":"silent","problem":"ECONNREFUSED"',
+    );
+    await route.fulfill({ response, body });
+  });
+  await phone.reload();
+  await phone.getByText(/^El servicio de ellos no contesta/).waitFor();
+  assert.equal(await phone.getByText("ECONNREFUSED").isVisible(), false);
+  await phone.getByText("Motivo, para el personal de informática").click();
+  await phone.getByText("ECONNREFUSED").waitFor();
 });

@@ -1,7 +1,7 @@
 // Whoever is meant to see one case is never given the whole vault by a slip.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
+import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
 
 test("a typed case number is not dropped, and a role in a case replaces those that see every case", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
@@ -10,6 +10,8 @@ test("a typed case number is not dropped, and a role in a case replaces those th
   await page.goto(`${server.url}/admin/people`);
   await page.getByRole("heading", { name: "Invite a person" }).click();
   await page.getByLabel("Name", { exact: true }).fill("P. Vance");
+  await page.getByRole("checkbox", { name: /^Registrar .* For a clerk/ }).waitFor();
+  await look(page, "people-roles");
   await page.getByRole("checkbox", { name: /^Custodian / }).check();
   await page.getByLabel("Only one case").fill("2026-1187");
   const create = page.getByRole("button", { name: "Create the link" });
