@@ -40,17 +40,31 @@ export function AttentionList({ isBesideChecklist = false }: { readonly isBeside
     ...items.filter(({ result, code }) => result === "warn" || code === "not-checked"),
   ];
   if (shown.length === 0) return isBesideChecklist ? null : <p>{words.attention.allWell}</p>;
+  const failureCount = shown.filter(({ result }) => result === "fail").length;
+  const openCount = isBesideChecklist ? shown.length : Math.max(failureCount, minOpenItems);
+  const renderList = (listedItems: typeof shown): VNode => (
+    <ul class="listed">
+      {listedItems.map((item) => (
+        <AttentionRow key={`${item.check} ${item.message}`} words={words} item={item} />
+      ))}
+    </ul>
+  );
   return (
     <>
       {isBesideChecklist && <h2>{words.attention.heading}</h2>}
-      <ul class="listed">
-        {shown.map((item) => (
-          <AttentionRow key={`${item.check} ${item.message}`} words={words} item={item} />
-        ))}
-      </ul>
+      {renderList(shown.slice(0, openCount))}
+      {shown.length > openCount && (
+        <details>
+          <summary>{words.attention.more(shown.length - openCount)}</summary>
+          {renderList(shown.slice(openCount))}
+        </details>
+      )}
     </>
   );
 }
+
+/** The home page folds further warnings away, so that the queues below stay in sight. It never folds a failure. */
+const minOpenItems = 3;
 
 const registerChecks = ["officers", "deputies", "recovery", "holidays"];
 

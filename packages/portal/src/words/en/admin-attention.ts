@@ -92,6 +92,7 @@ const codes: CodeWords = {
 
 export const attention = {
   heading: "Needs attention",
+  more: (count: number): string => `${count} more to do`,
   allWell: "Nothing needs attention.",
   advice: "What to do",
   checklist: "Open the checklist",

@@ -3,6 +3,7 @@ import type { attention as en } from "../en/admin-attention.ts";
 
 export const attention: typeof en = {
   heading: "Requiere atención",
+  more: (count) => `${count} más por hacer`,
   allWell: "Nada requiere atención.",
   advice: "Qué hacer (en inglés)",
   checklist: "Abrir la lista de tareas",
