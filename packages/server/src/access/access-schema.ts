@@ -69,6 +69,7 @@ export interface AccessTables {
   };
   packages: { id: string; kind: string; expires_at: number; content: string; seal: string | null };
   request_keys: { id: string; request: string; expires_at: number; seal: string | null };
+  shared_values: { id: string; kind: string; expires_at: number; content: string; seal: string | null };
   pairings: {
     id: string;
     state: string;
@@ -295,6 +296,14 @@ async function addFeeds({ createTable }: Migrator): Promise<void> {
   await createTable("feed_details", { columns: { id: "id", content: "long", "seal?": "text" }, key: ["id"] });
 }
 
+async function addSharedValues({ createTable, createIndex }: Migrator): Promise<void> {
+  await createTable("shared_values", {
+    columns: { id: "id", kind: "id", expires_at: "integer", content: "long", "seal?": "text" },
+    key: ["id"],
+  });
+  await createIndex("shared_values", ["expires_at"]);
+}
+
 const updateAndDelete = ["UPDATE", "DELETE"] as const;
 
 export const accessSchema: DatabaseSchema<AccessTables> = {
@@ -316,6 +325,7 @@ export const accessSchema: DatabaseSchema<AccessTables> = {
     disclosures: { allowedChanges: ["UPDATE"], sharedName: "access_disclosure", isOptional: true },
     packages: { allowedChanges: ["DELETE"], sharedName: "access_package", isOptional: true },
     request_keys: { allowedChanges: ["DELETE"], sharedName: "access_request_key", isOptional: true },
+    shared_values: { allowedChanges: ["DELETE"], sharedName: "access_shared_value", isOptional: true },
     pairings: { allowedChanges: ["UPDATE"], sharedName: "access_pairing", isOptional: true },
     witnessed_logs: { allowedChanges: updateAndDelete, sharedName: "access_witnessed_log", isOptional: true },
     feeds: { allowedChanges: ["UPDATE"], sharedName: "access_feed", isOptional: true },
@@ -337,5 +347,6 @@ export const accessSchema: DatabaseSchema<AccessTables> = {
     { up: addPairings, isOptionalForReaders: true },
     { up: addNumberGaps, isOptionalForReaders: true },
     { up: addFeeds, isOptionalForReaders: true },
+    { up: addSharedValues, isOptionalForReaders: true },
   ],
 };

@@ -3,6 +3,7 @@
 import { isAttestryError, keyThumbprint } from "@attestry/core";
 import type { Logger } from "pino";
 import { type AccessControl, loadAccessControl } from "../access/access-control.ts";
+import { createSharedValues } from "../access/shared-values.ts";
 import { createDisclosureService, type DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import { createFeeds } from "../features/feeds/feeds.ts";
 import { checkFeedsFolder } from "../features/feeds/sources/find-exports.ts";
@@ -178,6 +179,7 @@ export async function startFeatures(
       notary,
       registers,
       issuer: access.notaryIssuer,
+      ownRoots: createSharedValues("wallet root", access),
       certificate: options.pdfCertificate,
       isCertificateMissing: options.pdfProblem !== undefined,
       issuerName: agency?.name ?? notary.origin,

@@ -25,6 +25,7 @@ const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
   [/^delete feed_details$/, "the night's lists or the alarm's details are then shown as lost; the alarm itself stays"],
   [/^delete packages$/, "the package is then refused, and is made again"],
   [/^delete witnessed_logs$/, "the notary then cosigns no more for that log, and its checks say so"],
+  [/^(delete|set back) shared_values$/, "the value then ends early, or an earlier one counts until it expires"],
   [/^delete request_keys$/, "the key is then forgotten, as when it expires"],
   [/^delete (vault_upload|cosigned)$/, "the client uploads again, and the witness cosigns again"],
 ];

@@ -37,6 +37,8 @@ export interface DeliveryRecorder {
   /** Forgets the successes of each channel whose receivers have changed. */
   setReceivers(config: NoticeConfig): void;
   noteSuccess(channel: NoticeChannel, time: "lastAcceptedAt" | "lastConnectedAt"): void;
+  /** Takes over what another notary of the database has had accepted for the same receivers. */
+  adoptSuccesses(other: DeliveryRecord): void;
   noteFailure(channel: NoticeChannel, scope: FailureScope, problem: string): void;
   endFailures(channel: NoticeChannel, hasEnded: (scope: string) => boolean): void;
   /** Resolves when the record is on the disk. Never rejects. */
@@ -104,6 +106,13 @@ export function loadDeliveryRecorder(
       }
     },
     noteSuccess: (channel, time) => update(channel, { [time]: nowMs() }),
+    adoptSuccesses(other) {
+      for (const channel of ["mail", "webhook"] as const) {
+        const { receiversHash, lastAcceptedAt = 0 } = other[channel];
+        if (receiversHash === stored[channel].receiversHash && lastAcceptedAt > (stored[channel].lastAcceptedAt ?? 0))
+          update(channel, { lastAcceptedAt });
+      }
+    },
     noteFailure(channel, scope, problem) {
       const { failures } = stored[channel];
       const at = nowMs();

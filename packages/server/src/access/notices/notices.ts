@@ -6,7 +6,7 @@ import { formatLocalTime, zoneNameAt } from "@attestry/core/internal/time-zone";
 import type { Logger } from "pino";
 import type { Peers } from "../../notary/peers/peers.ts";
 import type { DataFolder } from "../../platform/folder/data-folder.ts";
-import { type DeliveryRecord, loadDeliveryRecorder } from "./delivery-record.ts";
+import { type ChannelRecord, type DeliveryRecord, loadDeliveryRecorder } from "./delivery-record.ts";
 import type { MailSender } from "./mail/mail-frame.ts";
 import type { RecipientResult } from "./mail/smtp-client.ts";
 import {
@@ -152,6 +152,17 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
   const outbox = loadNoticeOutbox({ path: folder.outbox, delays, logger, deliver: deliverQueued });
   peers?.publish("outbox", outbox.listPending);
   peers?.onPeerEnded<NoticeBundle[]>("outbox", (bundles = []) => outbox.takeOver(bundles));
+  // A failure stays with its notary: it may be that machine's alone, and its text may name a receiver.
+  peers?.publish("deliveries", (): DeliveryRecord => {
+    const withoutFailure = ({ failure: _failure, ...successes }: ChannelRecord): ChannelRecord => successes;
+    const { mail, webhook } = recorder.get();
+    return { mail: withoutFailure(mail), webhook: withoutFailure(webhook) };
+  });
+  function getDeliveryRecord(): DeliveryRecord {
+    for (const record of peers?.readPublished<DeliveryRecord>("deliveries") ?? []) recorder.adoptSuccesses(record);
+    return recorder.get();
+  }
+  peers?.onHeartbeat(async () => getDeliveryRecord());
   const toMessage = ({ subject, line, ...rest }: Notice) => ({
     ...rest,
     subject: `${subject} (${origin})`,
@@ -195,7 +206,7 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
       if (config.mail !== undefined) await sender.probeMail().catch(() => {}); // harmless: reported
       await recorder.flush();
     },
-    getDeliveryRecord: recorder.get,
+    getDeliveryRecord,
     listPending: outbox.listPending,
     async close() {
       await Promise.all([outbox.close(), recorder.close()]);

@@ -47,6 +47,7 @@ test("a long webhook address that 0.3.0 logged and could not store is stored by 
   await server.close();
   await sql(`${unsettleSql}; DELETE FROM attestry.access_webhook; DROP TABLE attestry.access_request_key;
     DROP TABLE attestry.access_pairing, attestry.access_witnessed_log, attestry.access_number_gap;
+    DROP TABLE attestry.access_shared_value;
     DROP TABLE attestry.access_feed, attestry.access_feed_night, attestry.access_feed_alarm, attestry.access_feed_detail;
     ALTER TABLE attestry.access_webhook ALTER url TYPE varchar(512);
     UPDATE attestry.part SET version = 8 WHERE name = 'access'`);

@@ -10,9 +10,9 @@ test("the first answer to an invitation counts, until it expires, and their numb
     (await server.fetch(at(digit), postJson({ sealed }, server.token))).status;
   const read = async (digit: string): Promise<unknown> => (await server.fetch(at(digit))).json();
   t.mock.property(introductionLimits, "maxEntries", 2);
-  t.mock.property(introductionLimits, "ttlMs", 0);
+  t.mock.property(introductionLimits, "ttlSeconds", 0);
   assert.deepEqual([await answer("0", "brief"), await read("0")], [200, {}]);
-  introductionLimits.ttlMs = 600_000;
+  introductionLimits.ttlSeconds = 600;
   assert.deepEqual(
     [await answer("a", "first"), await answer("a", "first"), await answer("a", "other")],
     [200, 200, 409],

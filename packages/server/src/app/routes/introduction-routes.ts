@@ -1,16 +1,21 @@
 /**
  * Carries a person's answer to an invitation from their phone to the form that shows its QR code. The answer is
- * encrypted with a secret from that code, so the notary learns neither name nor key. It is kept in memory alone.
+ * encrypted with a secret from that code, so the notary learns neither name nor key.
  */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
+import { createSharedValues } from "../../access/shared-values.ts";
 import { registerLimits } from "../../features/registers/routes/register-limits.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
+import type { RouteContext } from "./route-context.ts";
 
 /** How long an answer is kept, and how many are kept at once. */
-export const introductionLimits: { ttlMs: number; maxEntries: number } = { ttlMs: 15 * 60_000, maxEntries: 10_000 };
+export const introductionLimits: { ttlSeconds: number; maxEntries: number } = {
+  ttlSeconds: 15 * 60,
+  maxEntries: 10_000,
+};
 
 const strict = { additionalProperties: false };
 const params = Type.Object({ id: Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256 of the secret" }) });
@@ -20,17 +25,10 @@ interface IntroductionParams {
   readonly id: string;
 }
 
-export async function introductionRoutes(app: FastifyInstance): Promise<void> {
+export async function introductionRoutes(app: FastifyInstance, { access }: RouteContext): Promise<void> {
+  if (access === undefined) return;
   forbidCaching(app);
-  /** Oldest first. */
-  const replies = new Map<string, { readonly ciphertext: string; readonly expiresAt: number }>();
-  const findReply = (id: string): string | undefined => {
-    for (const [storedId, { expiresAt }] of replies) {
-      if (expiresAt > performance.now()) break;
-      replies.delete(storedId);
-    }
-    return replies.get(id)?.ciphertext;
-  };
+  const replies = createSharedValues("introduction", access);
 
   app.post<{ Params: IntroductionParams; Body: { readonly sealed: string } }>("/v1/introductions/:id", {
     config: { limit: registerLimits.introduce },
@@ -42,12 +40,11 @@ export async function introductionRoutes(app: FastifyInstance): Promise<void> {
       response: { 200: Type.Object({}) },
     },
     async handler({ params: { id }, body }) {
-      const existing = findReply(id);
-      if (existing === body.sealed) return {};
-      if (existing !== undefined)
+      const { ttlSeconds, maxEntries } = introductionLimits;
+      const existing = await replies.read(id);
+      if (existing === undefined && (await replies.count()) >= maxEntries) throw new AttestryError("PUSHBACK");
+      if ((existing ?? (await replies.add(id, body.sealed, ttlSeconds))) !== body.sealed)
         throw new AttestryError("CONFLICT_EXISTS", "This invitation has been answered. Ask for a new one.");
-      if (replies.size >= introductionLimits.maxEntries) throw new AttestryError("PUSHBACK");
-      replies.set(id, { ciphertext: body.sealed, expiresAt: performance.now() + introductionLimits.ttlMs });
       return {};
     },
   });
@@ -59,6 +56,6 @@ export async function introductionRoutes(app: FastifyInstance): Promise<void> {
       params,
       response: { 200: Type.Object({ sealed: Type.Optional(ciphertextSchema) }) },
     },
-    handler: async ({ params: { id } }) => ({ sealed: findReply(id) }),
+    handler: async ({ params: { id } }) => ({ sealed: await replies.read(id) }),
   });
 }

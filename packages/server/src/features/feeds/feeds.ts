@@ -8,6 +8,7 @@ import type { Logger } from "pino";
 import type { AccessControl } from "../../access/access-control.ts";
 import type { Notices } from "../../access/notices/notices.ts";
 import type { Principal } from "../../access/roles.ts";
+import { createSharedValues } from "../../access/shared-values.ts";
 import type { Notary } from "../../notary/notary.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
@@ -87,6 +88,7 @@ const lookIntervalMs = 60_000;
 const reviewIntervalMs = 3_600_000;
 /** Less than a client's time limit. */
 const answerTimeoutMs = 20_000;
+const waitingTtlSeconds = 86_400;
 const listLength = 100;
 
 const alarmWords = { changed: "changed without a mark", file: "with another file", vanished: "vanished" } as const;
@@ -121,7 +123,8 @@ export function createFeeds(deps: FeedsDeps): Feeds {
   const decisionLock = createKeyedLock();
   const running = new Set<Promise<unknown>>();
   const stopping = new AbortController();
-  const waitingByFeed = new Map<string, Waiting | undefined>();
+  /** Why a feed's newest export must wait, as JSON. Only one notary looks into the folders. */
+  const waitingByFeed = createSharedValues("feed waiting", { ...deps.access, now });
   const schedules: Schedule[] = [];
 
   const readFeed = async (name: string): Promise<StoredFeed> =>
@@ -130,7 +133,8 @@ export function createFeeds(deps: FeedsDeps): Feeds {
   const setUp = createFeedSetUp({ access: deps.access, store, now, readFeed, targetOf });
 
   async function describe(feed: StoredFeed): Promise<FeedState> {
-    const waiting = waitingByFeed.get(feed.name);
+    const waitingText = await waitingByFeed.read(feed.name);
+    const waiting = waitingText === undefined ? undefined : (JSON.parse(waitingText) as Waiting);
     return { ...(await describeFeed(feed, targetOf(feed), store, now())), ...(waiting && { waiting }) };
   }
 
@@ -159,7 +163,11 @@ export function createFeeds(deps: FeedsDeps): Feeds {
   }
 
   const look = (name: string, isComplete: boolean): Promise<unknown> =>
-    withNight(name, async (nightDeps) => waitingByFeed.set(name, await takeFolder(nightDeps, deps.folder, isComplete)));
+    withNight(name, async (nightDeps) => {
+      const waiting = await takeFolder(nightDeps, deps.folder, isComplete);
+      const text = waiting && JSON.stringify(waiting);
+      if (text !== (await waitingByFeed.read(name))) await waitingByFeed.replace(name, text, waitingTtlSeconds);
+    });
 
   function warn(feed: string, err: unknown): void {
     if (!stopping.signal.aborted) logger.warn({ err, feed }, "an export was not taken, and is tried again");
@@ -192,7 +200,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
     approve: async (principal, name, proposal) => describe(await setUp.approve(principal, name, proposal)),
     async stop(principal, name) {
       const feed = await setUp.stop(principal, name);
-      waitingByFeed.delete(name);
+      await waitingByFeed.replace(name, undefined, waitingTtlSeconds);
       return describe(feed);
     },
     listNights: async (name, before) => pageOf(await store.listNights((await readFeed(name)).name), before),

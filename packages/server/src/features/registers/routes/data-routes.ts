@@ -4,6 +4,7 @@ import { decodeBase64Url, encodeBase64, parseCoseKey } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { principalOf } from "../../../access/access-hook.ts";
 import { ownerKeyOf } from "../../../access/principal.ts";
+import { createSharedValues } from "../../../access/shared-values.ts";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import type { Registers } from "../registers.ts";
 import {
@@ -21,13 +22,16 @@ import type { RegisterRouteContext } from "./register-route-context.ts";
 import { accountViewerOf, createActionLogger } from "./request-viewer.ts";
 import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./value-schemas.ts";
 
+/** An export that pauses for longer is recorded again. */
+const maxPauseSeconds = 86_400;
+
 export function addDataRoutes(
   app: FastifyInstance,
   registers: Registers,
   { access, publicUrl }: RegisterRouteContext,
 ): void {
   /** Where each account's export of each register continues. A request for any other page begins a new export. */
-  const nextPages = new Map<string, string>();
+  const nextPages = access && createSharedValues("export page", access);
 
   app.get<{ Params: RegisterParams; Querystring: ExportQuery }>("/v1/registers/:register/export", {
     config: { permission: "register:read", isLongWork: true },
@@ -43,11 +47,10 @@ export function addDataRoutes(
       const { register } = request.params;
       const { after } = request.query;
       const exporter = `${register} ${ownerKeyOf(principalOf(request))}`;
-      if (after === undefined || after !== nextPages.get(exporter))
+      if (after === undefined || after !== (await nextPages?.read(exporter)))
         await createActionLogger(access, request, "records-exported", { register })();
       const page = await registers.exportRecords(register, accountViewerOf(request), request.query);
-      if (page.next === undefined) nextPages.delete(exporter);
-      else nextPages.set(exporter, page.next);
+      await nextPages?.replace(exporter, page.next, maxPauseSeconds);
       return page;
     },
   });

@@ -57,7 +57,7 @@ export const registerLimits: LimitTable<
     maxInFlightBytes: 128 * MiB,
     appliesTo: "strangers",
   },
-  // Each reply stays in memory for a while, so one network may fill only a small part of that memory.
+  // Only so many replies are kept at once, so one network may send only a small part of them.
   introduce: {
     description: "accepting an invitation to be a party to an application",
     maxBodyBytes: 4 * KiB,

@@ -95,9 +95,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
       "application/pem-certificate-chain",
     ),
     handler: async (request, reply) =>
-      reply
-        .type("application/pem-certificate-chain")
-        .send((await wallets.getCertifiedSigner(baseUrlOf(request))).rootPem),
+      reply.type("application/pem-certificate-chain").send(await wallets.readRootPem(baseUrlOf(request))),
   });
   app.get<{ Params: { readonly register: string } }>("/wallet/types/:register", {
     config: { limit: commonLimits.general, whileClosed: "served" },

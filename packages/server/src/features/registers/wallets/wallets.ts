@@ -5,11 +5,13 @@
  */
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import { claimsOf, issueCredential } from "@attestry/core/credential";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { listProfileFields, parseProfile } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { parseRules } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
 import { generateSecret } from "../../../access/secrets.ts";
+import type { SharedValues } from "../../../access/shared-values.ts";
 import type { Notary } from "../../../notary/notary.ts";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
@@ -41,12 +43,16 @@ export interface Wallets {
   /** The signed list. @throws NOT_FOUND; UNAVAILABLE_LOG from a notary that may lack a revocation */
   signStatusList(baseUrl: string, list: number): Promise<string>;
   getCertifiedSigner(baseUrl: string): Promise<CertifiedSigner>;
+  /** The root certificate that verifiers trust, as PEM. All notaries of a database give the same. */
+  readRootPem(baseUrl: string): Promise<string>;
 }
 
 export interface WalletsDeps extends CertifiedSignerDeps {
   readonly issuer: NotaryIssuer;
   readonly notary: Pick<Notary, "checkBehind" | "timeZone">;
   readonly registers: Registers;
+  /** The notary's own root certificates, by the name in them. */
+  readonly ownRoots: SharedValues;
 }
 
 const exchangeContentType = "application/vnd.attestry.wallet-exchange";
@@ -54,6 +60,7 @@ const exchangeContentType = "application/vnd.attestry.wallet-exchange";
 const listTtlSeconds = 60;
 /** Seconds after which a verifier must not use a status list. */
 const listValiditySeconds = 3600;
+const ownRootTtlSeconds = 100 * 365 * 86_400;
 const retryHint = 'Choose "Add to wallet" again.';
 
 export function createWallets(deps: WalletsDeps): Wallets {
@@ -89,6 +96,14 @@ export function createWallets(deps: WalletsDeps): Wallets {
     listOfferedRegisters,
     describeRegister,
     getCertifiedSigner,
+    async readRootPem(baseUrl) {
+      const { signer, rootPem } = await getCertifiedSigner(baseUrl);
+      if (signer !== issuer.signer) return rootPem;
+      // Each one that is made has the same key and name, but another fingerprint. So any will do if none can be stored.
+      const keepFirst = async (): Promise<string> =>
+        (await deps.ownRoots.read(issuerName)) ?? deps.ownRoots.add(issuerName, rootPem, ownRootTtlSeconds);
+      return keepFirst().catch(fallbackIf(hasCode("UNAVAILABLE_STORAGE"), rootPem));
+    },
     createNonce: () => tickets.create("nonce", {}),
 
     async createOffer(baseUrl, register, number, viewer) {
