@@ -32,7 +32,12 @@ export function override<T extends object>(real: T, members: NoInfer<Partial<T>>
 
 /** The notary as one of several that share a database. */
 export function withPeers(notary: Notary, isLeader: () => boolean): Notary {
-  const peers: Pick<Peers, "hasDuty"> = { hasDuty: isLeader };
+  const peers: Pick<Peers, "hasDuty" | "publish" | "readPublished" | "sendHeartbeat"> = {
+    hasDuty: isLeader,
+    publish() {},
+    readPublished: () => [],
+    async sendHeartbeat() {},
+  };
   return override(notary, { peers: peers as Peers });
 }
 

@@ -4,17 +4,19 @@
  * prevents theirs.
  */
 
-import { AttestryError, checkCustodyText } from "@attestry/core";
+import { AttestryError, type CustodyAct, type CustodyEvent, checkCustodyText } from "@attestry/core";
 import { checkHoldOrder, disposalApprovalOf, filedIdsOf } from "@attestry/core/internal/orders";
 import { createKeyedLock } from "@attestry/core/lock";
 import { confirmClockHint } from "../../log/unconfirmed-time.ts";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import { checkActor } from "./custody-event-logger.ts";
+import { isEventOfRequest } from "./event-cases.ts";
 import type { ExhibitBinding } from "./exhibit-parts.ts";
 import { type ExhibitGroup, type Exhibits, isUnerased, retainsLonger } from "./exhibits.ts";
 import { checkNotErased, toVaultObject } from "./object-lookup.ts";
 import { discardCiphertext } from "./objects/object-store.ts";
 import { describeRetention, retentionEndFor } from "./retention.ts";
+import type { ProvedObject } from "./state/object-reader.ts";
 import type { Actor, Vault, VaultObject } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 
@@ -156,18 +158,33 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
   };
 }
 
+/** For how long a repeated request for an export gets no event of its own. */
+export const repeatedRequestSeconds = 86_400;
+
 type CustodyActions = Pick<Vault, "hold" | "release" | "erase" | "reclassify" | "logDisclosure">;
 
 export function createCustodyActions(
-  { eventLogger, recordClasses }: VaultDeps,
+  { eventLogger, reader, recordClasses, now }: VaultDeps,
   custody: CustodyOperations,
 ): CustodyActions {
+  /** It is asked for the very state that the new event would follow, so of two notaries only one records the act. */
+  async function isRecorded(object: ProvedObject, { requestId }: Actor, act: CustodyAct): Promise<boolean> {
+    const isSameAct = (event: CustodyEvent): boolean =>
+      "order" in act
+        ? "order" in event && event.order === act.order
+        : requestId !== undefined &&
+          now() < event.time + repeatedRequestSeconds &&
+          isEventOfRequest(event, object.header, requestId);
+    return (await reader.readEvents(object)).some(({ event }) => event.action === act.action && isSameAct(event));
+  }
+
   return {
     async logDisclosure(id, actor, event) {
       await custody.withExhibit(id, actor, async (exhibit) => {
         if (event.action === "disclosed") await custody.cancelDisposals(exhibit, actor);
-        await eventLogger.logEvent(id, actor, (object) => {
+        await eventLogger.logEvent(id, actor, async (object) => {
           if (event.action === "closed") return object.holds.includes(event.order) ? event : undefined;
+          if (event.action !== "disclosed" && (await isRecorded(object, actor, event))) return undefined;
           checkNotErased(object);
           return event.action === "disclosed" && object.holds.includes(event.order) ? undefined : event;
         });

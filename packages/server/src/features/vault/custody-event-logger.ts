@@ -19,7 +19,7 @@ import { createJournal, type JournalEntry } from "../../log/state/journal.ts";
 import { checkWidths, readWidths } from "../../platform/db/sql/column-widths.ts";
 import type { CustodyRow } from "./catalogue/catalogue.ts";
 import { catalogueSchema } from "./catalogue/catalogue-schema.ts";
-import { createCaseSalt } from "./event-cases.ts";
+import { createSalt } from "./event-cases.ts";
 import { discardCiphertext, type ObjectStore } from "./objects/object-store.ts";
 import { type CiphertextRef, eventFactsOf, labelFactOf } from "./state/custody-facts.ts";
 import { maxPendingEvents } from "./state/custody-history.ts";
@@ -175,7 +175,7 @@ export function createCustodyEventLogger({
             subject,
             sequence,
             ...commonFields(actor),
-            ...(actor.caseId !== undefined && { salt: createCaseSalt(object.header, actor.caseId) }),
+            salt: createSalt({ header: object.header, sequence }, actor),
             ...act,
           });
           if (updatedObject !== undefined) return updatedObject;

@@ -27,8 +27,26 @@ function markSalt(nonce: Uint8Array, header: Uint8Array, caseId: string): Uint8A
   return Uint8Array.of(...nonce, ...mark.subarray(0, 16 - nonceBytes));
 }
 
-export function createCaseSalt(header: Uint8Array, caseId: string): Uint8Array {
-  return markSalt(randomBytes(nonceBytes), header, caseId);
+/** The place of an event, and the header of its object's ciphertext. */
+type SaltContext = { readonly header: Uint8Array; readonly sequence: number };
+
+type SaltMarks = { readonly caseId?: string | undefined; readonly requestId?: string | undefined };
+
+/** It differs for each event, so one that was disclosed tells nothing of one that is withheld. */
+function deriveRequestSalt({ header, sequence }: SaltContext, requestId: string): Uint8Array {
+  const digest = createHmac("sha256", header).update(`request ${sequence} ${requestId}`).digest();
+  return new Uint8Array(digest.subarray(0, 16));
+}
+
+export function createSalt(context: SaltContext, { caseId, requestId }: SaltMarks): Uint8Array {
+  const salt = requestId === undefined ? new Uint8Array(randomBytes(16)) : deriveRequestSalt(context, requestId);
+  return caseId === undefined ? salt : markSalt(salt.subarray(0, nonceBytes), context.header, caseId);
+}
+
+/** Whether the event was recorded for that request, in whichever case. */
+export function isEventOfRequest({ salt, sequence }: CustodyEvent, header: Uint8Array, requestId: string): boolean {
+  const expected = deriveRequestSalt({ header, sequence }, requestId);
+  return equalBytes(salt.subarray(0, nonceBytes), expected.subarray(0, nonceBytes));
 }
 
 /** The id of the case that the event files the object in, or takes it out of. */

@@ -5,6 +5,7 @@
 
 import { createHash } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { checkActor } from "./custody-event-logger.ts";
 import { type SegmentSlice, segmentsOfRange } from "./format/segment-geometry.ts";
 import { createSegmentStream } from "./format/segment-stream.ts";
@@ -16,10 +17,25 @@ import type { VaultDeps } from "./vault-deps.ts";
 /** Milliseconds in which repeated access to an object by the same user for the same purpose is not recorded again. */
 const repeatReadWindowMs = 15 * 60_000;
 const maxRecentReads = 10_000;
+/** How many of an object's newest events are searched for an access that another notary has recorded. */
+const maxSearchedEvents = 32;
 
 export function createContentReader(deps: VaultDeps): Pick<Vault, "read" | "export" | "readWithoutLogging"> {
   const { eventLogger, lookup, clock } = deps;
   const recentReads = new Map<string, { readonly readAt: number; readonly loggedEvent: Promise<unknown> }>();
+
+  /** When the same access was last recorded, in milliseconds of Unix time; undefined if that was not recently. */
+  async function findRecentRead(object: ProvedObject, { who, purpose }: Actor): Promise<number | undefined> {
+    // Damage to an earlier event has raised its alarm, and must not keep this access from being recorded.
+    const records = await deps.reader
+      .readEvents(object, object.events - maxSearchedEvents)
+      .catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), []));
+    const last = records.findLast(
+      ({ event }) => event.action === "read" && event.who === who && event.purpose === purpose,
+    );
+    const readAt = last && last.event.time * 1000;
+    return readAt !== undefined && clock() - readAt < repeatReadWindowMs ? readAt : undefined;
+  }
 
   /** Waits until this access is recorded, by its own event or by a recent one. */
   async function logRead(id: string, actor: Actor): Promise<void> {
@@ -27,9 +43,13 @@ export function createContentReader(deps: VaultDeps): Pick<Vault, "read" | "expo
     const recentRead = recentReads.get(key);
     if (recentRead !== undefined && clock() - recentRead.readAt < repeatReadWindowMs)
       return void (await recentRead.loggedEvent);
-    const loggedEvent = eventLogger.logEvent(id, actor, (object) => {
+    const loggedEvent: Promise<unknown> = eventLogger.logEvent(id, actor, async (object) => {
       checkNotErased(object);
-      return { action: "read" };
+      // A player's requests are spread over the notaries of a database, and none knows what the others remember.
+      const readAt = deps.isShared === true ? await findRecentRead(object, actor) : undefined;
+      if (readAt === undefined) return { action: "read" };
+      recentReads.set(key, { readAt, loggedEvent });
+      return undefined;
     });
     recentReads.delete(key);
     recentReads.set(key, { readAt: clock(), loggedEvent });

@@ -21,6 +21,8 @@ export interface Actor {
   readonly purpose: string;
   /** The id of the case for which they act, if that is known. */
   readonly caseId?: string | undefined;
+  /** Names a request that its client may repeat. The event's salt then shows the notary that the request is recorded. */
+  readonly requestId?: string | undefined;
 }
 
 /** The description of an object. `state` "erased": content and key are deleted, the rest remains. */
@@ -243,8 +245,8 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   /** Reads all content for use outside the agency; recorded each time. */
   export(ref: string, actor: Actor): Promise<ContentStream>;
   /**
-   * Records that the object leaves the agency in a package, or a later step of its disclosure. Repeating `disclosed` or
-   * `closed` has no effect.
+   * Records that the object leaves the agency in a package, or a later step of its disclosure. Repeating a step has no
+   * effect, at whichever notary. Nor has repeating `exported` with the same `requestId`, for `repeatedRequestSeconds`.
    */
   logDisclosure(
     id: string,

@@ -88,6 +88,16 @@ test("handing evidence over", async (t) => {
     assert.equal(await archiveStore.get("export", list.id), undefined);
   });
 
+  await t.test("an export that is repeated after a crash is recorded once", async (t) => {
+    const { objects, exhibits } = await storeExhibits();
+    const request = requestFor(exhibits);
+    const doomed = open();
+    t.mock.method(doomed.archiveStore, "put", () => Promise.reject(new AttestryError("UNAVAILABLE_STOPPING")));
+    await assert.rejects(exportAs(ana, request, doomed), { code: "UNAVAILABLE_STOPPING" });
+    await assert.rejects(exportAs(ana, request, doomed), { code: "UNAVAILABLE_STOPPING" });
+    for (const id of objects) assert.deepEqual(await custody(id), ["exported by Ana"]);
+  });
+
   await t.test("a disclosure and its package last for the days that were asked for", async () => {
     const made = await discloseAs(ana, requestFor([(await store()).id], { days: 2, recipient: " D. Counsel " }));
     assert.deepEqual([made.expires_at, made.recipient], [clock.now + 2 * day, "D. Counsel"]);

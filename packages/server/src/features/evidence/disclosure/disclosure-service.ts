@@ -9,8 +9,9 @@ import { labelOf, type Principal } from "../../../access/roles.ts";
 import { hashSecret } from "../../../access/secrets.ts";
 import { leaderDuty } from "../../../notary/peers/peers.ts";
 import { checkWereShown } from "../../vault/check-were-shown.ts";
+import { repeatedRequestSeconds } from "../../vault/custody-actions.ts";
 import type { Disclosure } from "./disclosure-collections.ts";
-import { type DisclosureDeps, mapInBatches, notaryKeyIdOf } from "./disclosure-deps.ts";
+import { type DisclosureDeps, deriveDisclosureSecret, mapInBatches, notaryKeyIdOf } from "./disclosure-deps.ts";
 import { createDisclosures, type Disclosures } from "./disclosures.ts";
 import type { Archive } from "./package/archive.ts";
 import { type ArchiveStore, createArchiveStore } from "./package/archive-store.ts";
@@ -53,9 +54,10 @@ const daySeconds = 24 * 3600;
 export function createDisclosureService(deps: DisclosureDeps): DisclosureService {
   const { vault, notary, mail, now, logger } = deps;
   const archiveStore = createArchiveStore(deps);
-  const jobs = createPackageJobs();
+  const jobs = createPackageJobs({ peers: notary.peers, secret: deriveDisclosureSecret(deps, "jobs") });
   const disclosures = createDisclosures(deps, archiveStore);
-  const idOf = (principal: Principal, request: ExportRequest): string =>
+  // The address at which the client has reached this notary may differ from one repetition to the next.
+  const idOf = (principal: Principal, { page: _page, ...request }: ExportRequest): string =>
     hashSecret(JSON.stringify([ownerKeyOf(principal), request])).slice(0, 20);
   let isStarted = false;
   async function sweep(): Promise<void> {
@@ -75,15 +77,20 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
       const archive = await archiveStore.get("export", id);
       if (archive !== undefined) return archive;
       const progress = await jobs.startOrPoll(id, async (progress, signal) => {
+        if ((await archiveStore.get("export", id)) !== undefined) return; // another notary has just finished it
         await readVerifierPage(deps);
         await checkWereShown(vault, request.exhibits, labelOf(principal));
         const exhibits = await inspectExhibits(deps, request, progress, signal);
         const objectIds = objectIdsOf(exhibits);
         const scope = await requirePackageScope(vault, principal, request, objectIds);
-        const actor = { who: labelOf(principal), purpose: request.purpose, caseId: scope.caseFile?.id };
+        const actor = { who: labelOf(principal), purpose: request.purpose, caseId: scope.caseFile?.id, requestId: id };
         await mapInBatches(objectIds, (object) => vault.logDisclosure(object, actor, { action: "exported" }));
         const assembled = await assemblePackage(deps, { ...request, id, by: labelOf(principal) }, exhibits, scope);
-        await archiveStore.put("export", { ...assembled, owner: ownerKeyOf(principal) }, now() + daySeconds);
+        await archiveStore.put(
+          "export",
+          { ...assembled, owner: ownerKeyOf(principal) },
+          now() + repeatedRequestSeconds,
+        );
       });
       return progress ?? requireStored(await archiveStore.get("export", id));
     },
@@ -93,11 +100,12 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
       checkCustodyText(recipient.trim(), "recipient's name");
       if (address !== null) checkAddress(address, mail.isEnabled());
       const id = idOf(principal, request);
-      const existingDisclosure = jobs.has(id) ? undefined : await disclosures.read(id);
-      // Another notary of the database is packing it, or has died at it.
+      const existingDisclosure = (await jobs.has(id)) ? undefined : await disclosures.read(id);
+      // Its notary has died at it, and the next sweep ends it.
       if (existingDisclosure?.state === "packing") return setTimeout(1000, { read: 0, size: 0 });
       if (existingDisclosure !== undefined) return existingDisclosure;
       const progress = await jobs.startOrPoll(id, async (progress, signal) => {
+        if ((await disclosures.read(id)) !== undefined) return; // another notary has just made it
         await readVerifierPage(deps);
         await checkWereShown(vault, request.exhibits, labelOf(principal));
         const exhibits = await inspectExhibits(deps, request, progress, signal);
@@ -129,7 +137,10 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
           );
         await disclosures.create(principal, row, pack, scope.caseFile?.id);
       });
-      return progress ?? requireStored(await disclosures.read(id));
+      if (progress !== undefined) return progress;
+      const disclosure = requireStored(await disclosures.read(id));
+      // Another notary was asked at the same moment, and is the one that packs it.
+      return disclosure.state === "packing" ? { read: 0, size: 0 } : disclosure;
     },
     start() {
       isStarted = true;

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
-import { eventually, override, withPeers } from "../../../../test-kit/bare-features.ts";
+import { eventually, override } from "../../../../test-kit/bare-features.ts";
 import { custodian, openDisclosureFixture, sampleArchive } from "../../../../test-kit/disclosure-fixture.ts";
 import type { Disclosure } from "./disclosure-collections.ts";
 import { createDisclosures } from "./disclosures.ts";
@@ -18,7 +18,7 @@ test("a disclosure", async (t) => {
   const { access, notary, vault, mail } = deps;
   const shelf = createArchiveStore(deps);
   const disclosures = createDisclosures(deps, shelf);
-  const sweep = () => disclosures.sweep(() => false);
+  const sweep = () => disclosures.sweep(async () => false);
   const withObject = async (members: Partial<Disclosure>) => ({ objects: (await store()).id, ...members });
   const pack = ({ id, expires_at }: Disclosure) => shelf.put("disclosure", sampleArchive(id), expires_at);
   const begin = (row: Disclosure) => disclosures.create(ana, row, () => pack(row));
@@ -196,12 +196,11 @@ test("a disclosure", async (t) => {
     );
   });
 
-  await t.test("is left alone while this process packs it, and for an hour while another notary may", async () => {
+  await t.test("is left alone while a notary packs it, however long that takes, and no longer", async () => {
     const packedFor = (seconds: number) => addRow({ state: "packing", objects: shared, made_at: clock.now - seconds });
-    const rows = [await packedFor(9999), await packedFor(3599), await packedFor(3600)];
-    const peer = createDisclosures({ ...deps, notary: withPeers(notary, () => true) }, shelf);
-    await peer.sweep((id) => id === rows[0]?.id);
-    assert.deepEqual(await Array.fromAsync(rows, stateOf), ["packing", "packing", "closed: interrupted"]);
+    const rows = [await packedFor(9999), await packedFor(0)];
+    await disclosures.sweep(async (id) => id === rows[0]?.id);
+    assert.deepEqual(await Array.fromAsync(rows, stateOf), ["packing", "closed: interrupted"]);
   });
 
   await t.test("is not reopened by a receipt that races another notary's withdrawal", async () => {

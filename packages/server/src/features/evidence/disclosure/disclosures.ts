@@ -32,8 +32,8 @@ export interface Disclosures {
   /** Both are safe to repeat. */
   confirm(id: string): Promise<void>;
   withdraw(principal: Principal, id: string): Promise<void>;
-  /** Ends what has expired, and completes what was interrupted. @param isPacking whether this process is at work on it */
-  sweep(isPacking: (id: string) => boolean): Promise<void>;
+  /** Ends what has expired, and completes what was interrupted. @param isPacking whether a notary is at work on it */
+  sweep(isPacking: (id: string) => Promise<boolean>): Promise<void>;
 }
 
 type CustodyAction = Extract<CustodyAct, { recipient: string }>["action"];
@@ -41,11 +41,9 @@ type CustodyAction = Extract<CustodyAct, { recipient: string }>["action"];
 const activeStates: readonly string[] = ["packed", "delivered", "confirmed", "received"];
 /** Who acts where no member of staff does. No token can have this name. */
 const systemPrincipal: Principal = createLocalPrincipal("notary (disclosure)");
-/** Seconds after which another notary of the database is taken to have died while packing. */
-const maxPackingSeconds = 3600;
 
 export function createDisclosures(deps: DisclosureDeps, archiveStore: ArchiveStore): Disclosures {
-  const { access, vault, notary, mail, now, logger } = deps;
+  const { access, vault, mail, now, logger } = deps;
   const rows = createDerivedStore(disclosureRows, access.sources);
   const disclosureLock = createKeyedLock();
   const tableLock = createLock();
@@ -108,11 +106,9 @@ export function createDisclosures(deps: DisclosureDeps, archiveStore: ArchiveSto
   ): Promise<void> {
     const order = `Disclosure ${row.id}`;
     const recipient = row.address === null ? row.recipient : `${row.recipient} <${row.address}>`;
-    await mapInBatches(row.objects.split(" "), async (id) => {
-      const events = (await vault.readCustodyEvents(id)).map(({ event }) => event);
-      if (events.some((event) => event.action === action && "order" in event && event.order === order)) return;
-      await vault.logDisclosure(id, { who: actorName, purpose, caseId }, { action, order, recipient });
-    });
+    await mapInBatches(row.objects.split(" "), (id) =>
+      vault.logDisclosure(id, { who: actorName, purpose, caseId }, { action, order, recipient }),
+    );
   }
 
   async function advance(id: string): Promise<void> {
@@ -143,10 +139,12 @@ export function createDisclosures(deps: DisclosureDeps, archiveStore: ArchiveSto
   const advanceOrWarn = (id: string): Promise<void> =>
     advance(id).catch((err: unknown) => logger.warn({ err, id }, "a disclosure's step failed, and is tried again"));
 
-  function findEndReason(row: Disclosure, isPacking: (id: string) => boolean): string | undefined {
+  async function findEndReason(
+    row: Disclosure,
+    isPacking: (id: string) => Promise<boolean>,
+  ): Promise<string | undefined> {
     if (activeStates.includes(row.state) && !isActive(row)) return isUnderOldKey(row) ? "interrupted" : "expired";
-    const mayBePacking = isPacking(row.id) || (notary.peers !== undefined && now() < row.made_at + maxPackingSeconds);
-    return row.state === "packing" && !mayBePacking ? "interrupted" : undefined;
+    return row.state === "packing" && !(await isPacking(row.id)) ? "interrupted" : undefined;
   }
 
   return {
@@ -192,7 +190,7 @@ export function createDisclosures(deps: DisclosureDeps, archiveStore: ArchiveSto
     },
     async sweep(isPacking) {
       for (const row of await listLogged()) {
-        const reason = findEndReason(row, isPacking);
+        const reason = await findEndReason(row, isPacking);
         if (reason === undefined && !["packed", "confirmed", "ending"].includes(row.state)) continue;
         if (reason !== undefined)
           await transition(row.id, [row.state], { state: "ending", ending: reason, ended_by: systemPrincipal.name });

@@ -8,7 +8,7 @@ import { createPackageJobs } from "./package-jobs.ts";
 /** Jobs that end when the test says so. */
 function setUp(t: TestContext) {
   t.mock.timers.enable({ apis: ["setTimeout"] });
-  const jobs = createPackageJobs();
+  const jobs = createPackageJobs({ peers: undefined, secret: "a secret" });
   const started: (PromiseWithResolvers<void> & { readonly signal: AbortSignal })[] = [];
   /** The answer after a second: the progress, undefined, or the error. */
   async function follow(id: string): Promise<unknown> {
@@ -33,10 +33,10 @@ function setUp(t: TestContext) {
 test("a repeated request follows the running job, which is forgotten when it ends", async (t) => {
   const { jobs, started, follow } = setUp(t);
   const progress = { read: 0, size: 1 };
-  assert.deepEqual([await follow("a"), await follow("a"), jobs.has("a")], [progress, progress, true]);
+  assert.deepEqual([await follow("a"), await follow("a"), await jobs.has("a")], [progress, progress, true]);
   const last = follow("a");
   started[0]?.resolve();
-  assert.deepEqual([await last, jobs.has("a"), started.length], [undefined, false, 1]);
+  assert.deepEqual([await last, await jobs.has("a"), started.length], [undefined, false, 1]);
 });
 
 for (const end of ["resolve", "reject"] as const)
@@ -47,7 +47,7 @@ for (const end of ["resolve", "reject"] as const)
       jobs.startOrPoll("e", async () => {}),
       { code: "PUSHBACK" },
     );
-    assert.deepEqual([jobs.has("e"), await follow("d")], [false, { read: 0, size: 4 }]);
+    assert.deepEqual([await jobs.has("e"), await follow("d")], [false, { read: 0, size: 4 }]);
     started[0]?.[end](undefined);
     await nextTurn();
     assert.deepEqual(await follow("e"), { read: 0, size: 5 });
@@ -60,7 +60,7 @@ test("a failure is told to the next request, and the one after starts anew", asy
   await nextTurn();
   assert.deepEqual([await follow("a"), await follow("a")], ["the disk is full", { read: 0, size: 2 }]);
   t.mock.timers.tick(60_000);
-  assert.ok(jobs.has("a"), "the new job is not forgotten with the old one");
+  assert.ok(await jobs.has("a"), "the new job is not forgotten with the old one");
 });
 
 test("a failure that nobody asks for is forgotten after a minute", async (t) => {
@@ -69,9 +69,9 @@ test("a failure that nobody asks for is forgotten after a minute", async (t) => 
   started[0]?.reject("the disk is full");
   await nextTurn();
   t.mock.timers.tick(59_999);
-  assert.ok(jobs.has("a"));
+  assert.ok(await jobs.has("a"));
   t.mock.timers.tick(1);
-  assert.ok(!jobs.has("a"));
+  assert.ok(!(await jobs.has("a")));
 });
 
 test("closing aborts the jobs, and waits for all of them", async (t) => {
@@ -84,6 +84,32 @@ test("closing aborts the jobs, and waits for all of them", async (t) => {
     job.reject(job.signal.reason);
   }
   assert.equal(await Promise.race([closed, nextTurn("open")]), "closed");
+});
+
+test("another notary knows of a job before its work begins, and forgets it with its notary", async () => {
+  const rows = new Map<string, unknown>();
+  function startNotary(name: string) {
+    let readOwn = (): unknown => undefined;
+    let others: unknown[] = [];
+    const peers = {
+      publish(_topic: string, read: () => unknown) {
+        readOwn = read;
+      },
+      readPublished: <T>() => others as T[],
+      async sendHeartbeat() {
+        others = [...rows].flatMap(([owner, row]) => (owner === name ? [] : [row]));
+        rows.set(name, readOwn());
+      },
+    };
+    return createPackageJobs({ peers, secret: "a secret" });
+  }
+  const [packer, leader] = [startNotary("packer"), startNotary("leader")];
+  await packer.startOrPoll("a", async () => {
+    assert.equal(await leader.has("a"), true);
+    assert.equal(await leader.has("b"), false);
+    rows.delete("packer");
+    assert.equal(await leader.has("a"), false);
+  });
 });
 
 test("batches leave out no item, and keep the order", async () => {

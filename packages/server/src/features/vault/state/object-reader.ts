@@ -40,8 +40,8 @@ export interface ObjectReader extends Pick<DerivedVaultState, "mayBePending"> {
   find(query: ObjectQuery): Promise<ProvedObjectPage>;
   /** It counts rows, so it only suggests that something was erased. */
   countErased(): Promise<number>;
-  /** All events of the object, oldest first. */
-  readEvents(object: ProvedObject): Promise<CustodyRecord[]>;
+  /** The object's events, oldest first. @param firstSequence the events before it are left out */
+  readEvents(object: ProvedObject, firstSequence?: number): Promise<CustodyRecord[]>;
   /** Whether the ciphertext under that id belongs to an object that is not erased. */
   isCiphertextInUse(storageId: string): Promise<boolean>;
   /** Reports an object whose stored data does not match the log, and returns the error to refuse it with. */
@@ -95,11 +95,12 @@ export function createObjectReader({ catalogue, issuer }: ObjectReaderDeps): Obj
       return { objects, refusals, next: rows.length < query.limit ? undefined : rows.at(-1)?.storedIndex };
     },
 
-    async readEvents({ id, subject, events: eventCount }) {
+    async readEvents({ id, subject, events: eventCount }, firstSequence = 0) {
       const entries = (await histories.readObject(subject, id))?.entryIndexes.slice(0, eventCount) ?? [];
       const rows = new Map((await catalogue.readEvents(id)).map(({ sequence, event }) => [sequence, event]));
       const records: CustodyRecord[] = [];
       for (const [sequence, entryIndex] of entries.entries()) {
+        if (sequence < firstSequence) continue;
         const bytes = rows.get(sequence);
         const { statement } = await issuer.notaryState.log.readEntry(entryIndex);
         if (bytes === undefined || !equalBytes(sha256(bytes), statement.digest)) throw reportMismatch(id);
