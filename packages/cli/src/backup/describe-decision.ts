@@ -6,6 +6,8 @@ const adviceByObstacle: Readonly<Record<NonNullable<RestoreDecision["obstacle"]>
   "serve-only": "To go on under a new name, first start the notary without --serve-only.",
   moved: "This notary was moved. Go on with the new one.",
   "other-notaries": "To go on under a new name, first stop the other notaries of this database.",
+  "database-rights":
+    "To go on under a new name, first start the notary with the login of the database's owner in ATTESTRY_DATABASE. Afterwards, go back to the usual login.",
 };
 
 export function* describeDecision(decision: RestoreDecision): Generator<string> {

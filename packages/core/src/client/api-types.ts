@@ -1920,7 +1920,7 @@ export interface RestoreDecision {
   /** The entries that this copy has */
   readonly treeSize: number;
   /** Why no successor can begin now */
-  readonly obstacle?: "serve-only" | "moved" | "other-notaries";
+  readonly obstacle?: "serve-only" | "moved" | "other-notaries" | "database-rights";
   /** Why the last attempt to begin one failed */
   readonly problem?: string;
 }

@@ -18,6 +18,8 @@ const messageByObstacle: Readonly<Record<NonNullable<RestoreDecision["obstacle"]
   "serve-only": "This notary only serves. Start it without --serve-only, or restore its backup with --successor.",
   moved: "This notary was moved. Go on with the new one, or restore that one's backup.",
   "other-notaries": "Stop the other notaries of this database first. Afterwards, let them join with a new file.",
+  "database-rights":
+    "The notary's login may not give the log a new name in the database. Start the notary with the owner's login in ATTESTRY_DATABASE, repeat this, and then go back to the usual login.",
 };
 
 /** The members of the result always stand for the present run. @throws as `start` and `finishPendingSuccessor` */

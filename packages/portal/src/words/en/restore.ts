@@ -33,6 +33,8 @@ export const restore = {
       "serve-only": "This notary was started only to serve proofs. Have it started in the usual way first.",
       moved: "This notary was moved to another server. Go on with that one.",
       "other-notaries": "Other servers use this database. Have them stopped first, and let them join again afterwards.",
+      "database-rights":
+        "This server’s account in the database may not do this. Have it started with the account of the database’s owner first, and with its usual account again afterwards.",
     },
   },
   publish: {

@@ -38,6 +38,8 @@ export const restore: typeof en = {
       moved: "Este servicio se trasladó a otro servidor. Continúe con aquel.",
       "other-notaries":
         "Otros servidores usan esta base de datos. Pida que se detengan primero, y que después se unan de nuevo.",
+      "database-rights":
+        "La cuenta de este servidor en la base de datos no tiene permiso para hacerlo. Pida que se inicie primero con la cuenta del propietario de la base de datos, y después de nuevo con su cuenta habitual.",
     },
   },
   publish: {

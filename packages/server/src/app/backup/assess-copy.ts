@@ -8,6 +8,7 @@ import type { RestoreDecision } from "@attestry/core/client";
 import { isUndecided } from "../../notary/closure/pending-restores.ts";
 import type { Notary, NotaryOptions } from "../../notary/notary.ts";
 import { readRetirementReason, restoredRetirementPrefix } from "../../platform/folder/restore-markers.ts";
+import { mayResignHeads } from "./resign-heads.ts";
 
 export interface Succession {
   /** As `assessCopy`. */
@@ -20,7 +21,7 @@ export interface Succession {
   decide(): Promise<string>;
 }
 
-type CopySettings = Pick<NotaryOptions, "data" | "serveOnly">;
+type CopySettings = Pick<NotaryOptions, "data" | "database" | "serveOnly">;
 
 /** Undefined if there is nothing to decide. */
 export async function assessCopy(notary: Notary, settings: CopySettings): Promise<RestoreDecision | undefined> {
@@ -34,7 +35,7 @@ export async function assessCopy(notary: Notary, settings: CopySettings): Promis
   const { missingHead } = notary;
   const treeSize = notary.status.head.size;
   if (!isInDoubt() && !restores.some(isUndecided)) return { finding: "whole", sightings, treeSize };
-  const obstacle = findObstacle(notary, settings);
+  const obstacle = await findObstacle(notary, settings);
   return {
     finding: missingHead === undefined ? "unknown" : "missing",
     // Once the copy has registered again, its size no longer tells where the loss began.
@@ -45,8 +46,12 @@ export async function assessCopy(notary: Notary, settings: CopySettings): Promis
   };
 }
 
-function findObstacle({ peers }: Notary, { data, serveOnly }: CopySettings): RestoreDecision["obstacle"] {
+async function findObstacle(
+  { peers }: Notary,
+  { data, database, serveOnly }: CopySettings,
+): Promise<RestoreDecision["obstacle"]> {
   if (serveOnly === true) return "serve-only";
   if (readRetirementReason(data)?.startsWith(restoredRetirementPrefix) === false) return "moved";
-  return (peers?.status().running ?? 1) > 1 ? "other-notaries" : undefined;
+  if ((peers?.status().running ?? 1) > 1) return "other-notaries";
+  return database === undefined || (await mayResignHeads(data, database)) ? undefined : "database-rights";
 }

@@ -3,6 +3,7 @@ import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { encodeUtf8, receiptToBeSigned } from "@attestry/core";
 import { createHeadSigner, type LogKeys } from "../../log/head-signer.ts";
 import { headColumns, toHead, toInteger } from "../../log/store/log-rows.ts";
+import { permissionErrorCodes } from "../../platform/db/planted-objects.ts";
 import type { PositionalRow } from "../../platform/db/shared/shared-database.ts";
 import { logDatabasePath } from "../../platform/folder/log-database-path.ts";
 import { openCopySession } from "./database/copy-session.ts";
@@ -52,6 +53,25 @@ export async function beginLogTransaction(data: string, database: string | undef
 export async function readStoredOrigin(data: string, database: string | undefined): Promise<string> {
   await using transaction = await beginLogTransaction(data, database);
   return String((await transaction.run("SELECT origin FROM attestry.log"))[0]?.[0]);
+}
+
+/**
+ * Tries the changes of `resignHeads` on no row, and rolls them back. `attestry grant` does not allow them.
+ * @returns false if the database refuses them to this login
+ * @throws UNAVAILABLE_STORAGE
+ */
+export async function mayResignHeads(data: string, database: string): Promise<boolean> {
+  await using transaction = await beginLogTransaction(data, database);
+  try {
+    await transaction.run("UPDATE attestry.head SET time = time WHERE 1 = 0");
+    await transaction.run("UPDATE attestry.log SET origin = origin WHERE 1 = 0");
+    await transaction.run("DELETE FROM attestry.cosigned WHERE 1 = 0");
+    return true;
+  } catch (error) {
+    const { code, number } = ((error as Error).cause ?? {}) as { code?: unknown; number?: unknown };
+    if (permissionErrorCodes.includes(number ?? code)) return false;
+    throw error;
+  }
 }
 
 /** Yields a table's rows page by page, the largest size first. */

@@ -50,7 +50,9 @@ const decisionSchema: TSchema = defineResource("RestoreDecision", "Whether the l
   ),
   treeSize: Type.Integer({ description: "The entries that this copy has" }),
   obstacle: Type.Optional(
-    Type.Enum(["serve-only", "moved", "other-notaries"], { description: "Why no successor can begin now" }),
+    Type.Enum(["serve-only", "moved", "other-notaries", "database-rights"], {
+      description: "Why no successor can begin now",
+    }),
   ),
   problem: Type.Optional(Type.String({ description: "Why the last attempt to begin one failed" })),
 });

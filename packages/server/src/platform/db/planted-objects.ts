@@ -39,7 +39,7 @@ export function replacesTable({ type, name }: PlantedObject, schemas: readonly D
 }
 
 /** PostgreSQL's state, and SQL Server's numbers, for a statement that the user has no right to. */
-const permissionErrorCodes: readonly unknown[] = ["42501", 229, 1088, 3701];
+export const permissionErrorCodes: readonly unknown[] = ["42501", 229, 1088, 3701];
 
 /** @throws USAGE when the user is not the owner; UNAVAILABLE_STORAGE */
 export async function removeForeignCode(database: Database, planted: PlantedObject): Promise<void> {
