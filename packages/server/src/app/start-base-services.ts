@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { type Logger, pino } from "pino";
 import { loadNotices } from "../access/notices/notices.ts";
 import type { Notary } from "../notary/notary.ts";
-import { leaderDuty } from "../notary/peers/peers.ts";
 import { checkNoDemo, checkNoWitness, createDataFolder, type DataFolder } from "../platform/folder/data-folder.ts";
 import { adjustDiskReserve } from "../platform/folder/disk-reserve.ts";
 import { checkRestoreFinished, readRetirementReason } from "../platform/folder/restore-markers.ts";
@@ -98,8 +97,8 @@ export async function startBaseServices(
   const backups = createBackups({
     plan: options.backups,
     notaryOptions: { data: folder.folder, database: options.database, passphrase: options.passphrase },
-    shouldRunBackups: () =>
-      !options.serveOnly && readRetirementReason(folder.folder) === undefined && (peers?.hasDuty(leaderDuty) ?? true),
+    peers: options.serveOnly ? undefined : peers,
+    shouldRunBackups: () => !options.serveOnly && readRetirementReason(folder.folder) === undefined,
     onFailure: () => notary.compareSavedCheckpoint("The backup"),
     notices,
     logger,

@@ -52,8 +52,10 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
     const hasProblem = costly?.items.some(({ result }) => result !== "pass");
     if (costly === undefined || !isScheduled || isDue(costly.time) || hasProblem)
       costly = { time: now, items: await runChecks(storageChecks, { folder, storage: notary.storage, now }) };
+    await backups.refresh();
     const running = {
       backupState: backups.state(),
+      changeTimes: backups.readRunnerChangeTimes(),
       incrementState: backups.incrementState(),
       stopHoldState: deps.stopHold.state(),
       deliveryRecord: notices.getDeliveryRecord(),

@@ -74,10 +74,11 @@ const movedMessage = "This notary was moved";
 /**
  * Damaged entries, damaged vault objects and alarms do not prevent the backup: the snapshot lists them, and no earlier
  * snapshot is removed.
+ * @param awaitTurn is called before the snapshot is written and before anything is removed
  * @throws CONFLICT_EXISTS when the location has another log's backup; VERIFY_CONSISTENCY when it has entries that this
  * log lacks; UNAVAILABLE_STORAGE when it has lost snapshots; CONFLICT_LOCKED, USAGE_*, UNAVAILABLE_*, FATAL_*
  */
-export async function backUp(options: BackupOptions): Promise<BackupResult> {
+export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<void>): Promise<BackupResult> {
   const { data, database, isFinal = false } = options;
   await checkOptions(options);
   await using liveLog = await openStoredLog(data, database);
@@ -131,11 +132,13 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   // The folder is retired before the snapshot is written, since a final snapshot states that it is retired.
   if (isFinal && readRetirementReason(data) === undefined)
     await retireFolder(data, `${movedMessage} on ${time.slice(0, 10)}.`);
+  await awaitTurn?.();
   await writeSnapshot(repository, snapshot);
   // harmless: optional; the backup of a full or read-only disk is complete without this note
   await rememberSnapshot(options, snapshot.number).catch(() => {});
   // harmless: optional; the new snapshot has voided the proof, and the retired folder need not reach the backup to start
   if (isFinal) await withdrawCleanStop(data, options).catch(() => {});
+  await awaitTurn?.();
   const keptErasedCount = await writer.removeObjects(new Set(listErasedObjects(copyPath).map(storageIdOf)));
   const keptSnapshotCount = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
   if (problems.length === 0) await pruneIncrements(repository);

@@ -1,23 +1,24 @@
 /** The backups that a notary makes of itself, on a schedule or on request, and its trials of a restore. One runs at a time. */
-import { type ChildProcess, fork } from "node:child_process";
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import type { Notices } from "../../access/notices/notices.ts";
+import type { Peers } from "../../notary/peers/peers.ts";
 import {
   type BackupState,
   readBackupState,
   saveBackupFailure,
   saveRestoreTrialResult,
 } from "../../platform/folder/backup-state.ts";
-import { readLastBackupTime } from "../../platform/folder/last-backup.ts";
+import { readChangeTimes, readLastBackupTime } from "../../platform/folder/last-backup.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
-import { lowerPriority } from "../../platform/system/priority.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { checkOutsideDataFolder } from "./check-location.ts";
 import { type IncrementState, maxLagSeconds, scheduleIncrements } from "./increments/increment-schedule.ts";
 import type { IncrementAnswer } from "./increments/process.ts";
-import type { BackupTask, BackupTaskResult } from "./process.ts";
+import type { BackupTask } from "./process.ts";
+import { runInChildProcess } from "./run-in-child-process.ts";
+import { type RunnerFacts, shareBackups } from "./share-backups.ts";
 
 export interface BackupPlan
   extends Pick<BackupOptions, "location" | "keysLocation" | "connectionString" | "keep" | "scratch"> {
@@ -41,13 +42,17 @@ export interface BackupsState extends BackupState {
 
 export interface Backups {
   state(): BackupsState;
+  /** Learns what the other notaries of the database have done since the last heartbeat. Never rejects. */
+  refresh(): Promise<void>;
+  /** Undefined unless another notary of the database makes the backups. */
+  readRunnerChangeTimes(): RunnerFacts["changeTimes"] | undefined;
   /** Why the backups fail; undefined if they do not, or if none are made. */
   failureMessage(): string | undefined;
   /**
    * Starts the job after the one that is running, unless it runs or waits already. A trial without any backup makes one first.
    * @throws CONFLICT_EXISTS when no location is set
    */
-  start(job: BackupTask["job"]): BackupsState;
+  start(job: BackupTask["job"]): Promise<BackupsState>;
   /** How far behind the backup is; undefined where no increments are written, or before the first one. */
   incrementState(): IncrementState | undefined;
   /** Ends the running job, which is harmless. */
@@ -59,7 +64,8 @@ export interface Backups {
 export interface BackupDeps {
   readonly plan: BackupPlan | undefined;
   readonly notaryOptions: Pick<BackupOptions, "data" | "database" | "passphrase">;
-  /** False for a copy that only serves, and among the notaries of a database for all but the leader. */
+  readonly peers: Peers | undefined;
+  /** False for a copy that only serves, or is retired. */
   shouldRunBackups(): boolean;
   /** Called after a failed backup, which may have saved a checkpoint that the log lacks. Never rejects. */
   onFailure(): Promise<void>;
@@ -69,8 +75,6 @@ export interface BackupDeps {
 
 /** The time until a failed backup is tried again. */
 const retryDelaySeconds = 600;
-/** The time after which a job that hangs, as on a lost share, counts as failed. */
-const jobTimeoutSeconds = 86_400;
 const weekSeconds = 7 * 86_400;
 const now = (): number => Math.floor(Date.now() / 1000);
 
@@ -78,6 +82,7 @@ const now = (): number => Math.floor(Date.now() / 1000);
 export function createBackups({
   plan,
   notaryOptions,
+  peers,
   shouldRunBackups,
   onFailure,
   notices,
@@ -88,7 +93,10 @@ export function createBackups({
     if (location !== undefined) checkOutsideDataFolder(location, data);
   const queuedJobs = new Set<BackupTask["job"]>();
   let notBefore = now() + (plan?.firstDelaySeconds ?? 60);
-  let child: ChildProcess | undefined;
+  /** The jobs in the queue that were asked for at this notary. */
+  const requestedJobs = new Set<BackupTask["job"]>();
+  /** Ends the job that runs at this notary, and leaves it in the queue. */
+  let runningJob: AbortController | undefined;
   /** A failure that could not be saved because the disk is full. */
   let unsavedFailure: BackupState["failure"];
 
@@ -97,30 +105,90 @@ export function createBackups({
   let nextRequestAt = 0;
   let haveIncrementsFailed = true; // they may have, before this start
 
+  const readFailure = (): BackupState["failure"] => unsavedFailure ?? readBackupState(data).failure;
+  async function saveFailure(failure: BackupState["failure"]): Promise<void> {
+    unsavedFailure = failure;
+    await saveBackupFailure(data, failure);
+    unsavedFailure = undefined;
+  }
+
+  const readOwnSchedule = (): RunnerFacts["schedule"] =>
+    plan?.intervalSeconds === undefined || !shouldRunBackups()
+      ? undefined
+      : { notBefore, intervalSeconds: plan.intervalSeconds };
+  const shared =
+    peers &&
+    shareBackups({
+      peers,
+      data,
+      hasLocation: plan !== undefined,
+      queuedJobs,
+      readFailure,
+      saveFailure,
+      readOwnFacts: () => ({ schedule: readOwnSchedule(), changeTimes: readChangeTimes(data) }),
+      isBusy: () => runningJob !== undefined,
+      onExchange() {
+        for (const job of requestedJobs) if (!queuedJobs.has(job)) requestedJobs.delete(job);
+        endJobIfDutyMoved();
+        if (runningJob === undefined && [...queuedJobs].some(mayRun)) void schedule?.run();
+      },
+    });
+  const hasDuty = (): boolean => shared?.hasDuty() ?? true;
+
+  /** While no notary has the duty, as when the log refuses entries, a job runs where it was asked for. */
+  function mayRun(job: BackupTask["job"]): boolean {
+    if (shared === undefined) return true;
+    if (shared.isBusyElsewhere()) return false;
+    return hasDuty() || (shared.readRunnerFacts() === undefined && requestedJobs.has(job));
+  }
+
+  /** After this notary was silent, another one repeats the job, and two must not write to one location. */
+  function endJobIfDutyMoved(): void {
+    if (shared?.readRunnerFacts() !== undefined) runningJob?.abort();
+  }
+
   function nextBackupTime(): number | undefined {
-    if (plan?.intervalSeconds === undefined || !shouldRunBackups()) return undefined;
+    const times = hasDuty() ? readOwnSchedule() : shared?.readRunnerFacts()?.schedule;
+    if (times === undefined) return undefined;
     const lastBackupTime = readLastBackupTime(data) ?? 0;
-    return Math.max(notBefore, lastBackupTime > now() ? 0 : lastBackupTime + plan.intervalSeconds); // a time in the future must not stop the backups
+    // A time in the future must not stop the backups.
+    return Math.max(times.notBefore, lastBackupTime > now() ? 0 : lastBackupTime + times.intervalSeconds);
   }
 
   async function runQueuedJobs(signal: AbortSignal): Promise<void> {
-    if (now() >= (nextBackupTime() ?? Number.POSITIVE_INFINITY)) queuedJobs.add("backup");
+    const isDue = (): boolean => hasDuty() && now() >= (nextBackupTime() ?? Number.POSITIVE_INFINITY);
+    if (isDue() || queuedJobs.size > 0) await shared?.refresh(); // another notary may just have done it
+    if (isDue()) queuedJobs.add("backup");
     for (const job of queuedJobs) {
-      if (plan === undefined || signal.aborted) return;
-      const lastBackupTime = readLastBackupTime(data);
-      // Once a week, what earlier backups wrote is read again, and replaced if it has decayed.
-      const reread = Math.floor((lastBackupTime ?? now()) / weekSeconds) !== Math.floor(now() / weekSeconds);
-      const { problem, isFirstSnapshot } = await runInChildProcess({
-        job,
-        options: { ...plan, ...notaryOptions, reread, isFollowed },
-      });
-      if (!signal.aborted) await saveResult(job, problem).finally(() => queuedJobs.delete(job));
-      endedJobCount += 1;
-      if (job === "backup") increments?.run();
-      if (isFirstSnapshot && lastBackupTime !== undefined) {
-        await reportEmptyLocation(plan.location, lastBackupTime);
-        await saveRestoreTrialResult(data, undefined); // it was a trial of the earlier backup
+      if (plan === undefined || signal.aborted || !mayRun(job)) return;
+      runningJob = new AbortController();
+      try {
+        await shared?.refresh();
+        await runJob(plan, job, AbortSignal.any([signal, runningJob.signal]));
+      } finally {
+        runningJob = undefined;
+        await shared?.refresh();
       }
+    }
+  }
+
+  async function runJob(plan: BackupPlan, job: BackupTask["job"], signal: AbortSignal): Promise<void> {
+    const lastBackupTime = readLastBackupTime(data);
+    // Once a week, what earlier backups wrote is read again, and replaced if it has decayed.
+    const reread = Math.floor((lastBackupTime ?? now()) / weekSeconds) !== Math.floor(now() / weekSeconds);
+    const options = { ...plan, ...notaryOptions, reread, isFollowed };
+    const checkTurn = async (): Promise<void> => shared?.refresh().then(endJobIfDutyMoved);
+    const { problem, isFirstSnapshot } = await runInChildProcess({ job, options }, { signal, checkTurn, logger });
+    if (signal.aborted) return;
+    await saveResult(job, problem).finally(async () => {
+      await shared?.refresh(); // the others learn the result before they see that the job has ended
+      queuedJobs.delete(job);
+    });
+    endedJobCount += 1;
+    if (job === "backup") increments?.run();
+    if (isFirstSnapshot && lastBackupTime !== undefined) {
+      await reportEmptyLocation(plan.location, lastBackupTime);
+      await saveRestoreTrialResult(data, undefined); // it was a trial of the earlier backup
     }
   }
 
@@ -142,36 +210,12 @@ export function createBackups({
     const time = toIsoTime(now());
     if (job === "trial") return problem === undefined ? undefined : saveRestoreTrialResult(data, { time, problem });
     notBefore = now() + Math.min(plan?.intervalSeconds ?? 0, retryDelaySeconds);
-    unsavedFailure = problem === undefined ? undefined : { time, message: problem };
-    if (unsavedFailure === undefined) return logger.info("backed up");
+    const failure = problem === undefined ? undefined : { time, message: problem };
+    unsavedFailure = failure;
+    if (failure === undefined) return logger.info("backed up");
     logger.error({ problem }, "the backup failed");
     await onFailure();
-    await saveBackupFailure(data, unsavedFailure);
-    unsavedFailure = undefined;
-  }
-
-  function runInChildProcess(task: BackupTask): Promise<BackupTaskResult> {
-    const worker = fork(new URL("./process.ts", import.meta.url), {
-      stdio: ["ignore", "ignore", "pipe", "ipc"],
-      execArgv: [],
-      serialization: "advanced",
-    });
-    child = worker;
-    worker.stderr?.on("data", (text: Buffer) => logger.error({ text: String(text) }, task.job));
-    if (worker.pid !== undefined) lowerPriority(worker.pid);
-    const { promise, resolve } = Promise.withResolvers<BackupTaskResult>();
-    const timer = setTimeout(() => {
-      worker.kill("SIGKILL");
-      resolve({ problem: "It did not end within a day. Check that the backup's storage answers." });
-    }, jobTimeoutSeconds * 1000);
-    let result: BackupTaskResult = { problem: "Its process ended early. The notary's log may say why." };
-    worker.once("message", (message: BackupTaskResult) => {
-      result = message;
-    });
-    worker.on("error", ({ message }) => resolve({ problem: `Its process failed: ${message}` }));
-    worker.once("close", () => resolve(result));
-    worker.send(task);
-    return promise.finally(() => clearTimeout(timer));
+    await saveFailure(failure);
   }
 
   const msUntilDue = (): number =>
@@ -214,12 +258,14 @@ export function createBackups({
     void schedule?.run();
   }
 
+  const isSetUp = (): boolean => plan !== undefined || shared?.readRunnerFacts() !== undefined;
+
   function state(): BackupsState {
     const [running] = queuedJobs;
     const lastBackupTime = readLastBackupTime(data);
     const next = nextBackupTime();
     return {
-      isSetUp: plan !== undefined,
+      isSetUp: isSetUp(),
       ...readBackupState(data),
       ...(unsavedFailure && { failure: unsavedFailure }),
       ...(running && { running }),
@@ -230,24 +276,27 @@ export function createBackups({
 
   return {
     state,
+    refresh: async () => shared?.refresh(),
+    readRunnerChangeTimes: () => shared?.readRunnerFacts()?.changeTimes,
     incrementState: () => increments?.state(),
     finish: async () => increments?.finish(),
-    failureMessage: () => plan && state().failure?.message,
-    start(job) {
-      if (schedule === undefined)
+    failureMessage: () => (isSetUp() ? readFailure()?.message : undefined),
+    async start(job) {
+      await shared?.refresh();
+      if (!isSetUp())
         throw new AttestryError(
           "CONFLICT_EXISTS",
           'No place for backups is set. Set "backupTo" in settings.yaml, and restart.',
         );
-      if (readLastBackupTime(data) === undefined) queuedJobs.add("backup");
-      queuedJobs.add(job);
-      void schedule.run();
-      return state();
+      for (const neededJob of readLastBackupTime(data) === undefined ? (["backup", job] as const) : [job]) {
+        queuedJobs.add(neededJob);
+        requestedJobs.add(neededJob);
+      }
+      const stateAtStart = state();
+      await shared?.refresh();
+      void schedule?.run();
+      return stateAtStart;
     },
-    async close() {
-      const stopping = schedule?.stop();
-      child?.kill("SIGKILL");
-      await stopping;
-    },
+    close: async () => schedule?.stop(),
   };
 }

@@ -3,6 +3,7 @@
  * database's file would release the notary's locks on it.
  */
 
+import { once } from "node:events";
 import { backUp } from "./backup.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { describeFailure } from "./describe-failure.ts";
@@ -20,9 +21,18 @@ export interface BackupTaskResult {
   readonly isFirstSnapshot?: boolean;
 }
 
+/** The process sends `turnQuestion`, and waits for any answer. A notary whose duty has moved on ends it instead. */
+export type BackupMessage = BackupTaskResult | "turnQuestion";
+
+async function awaitTurn(): Promise<void> {
+  const answer = once(process, "message");
+  process.send?.("turnQuestion" satisfies BackupMessage);
+  await answer;
+}
+
 async function runTask({ job, options }: BackupTask): Promise<BackupTaskResult> {
   if (job === "trial") return tryRestore(options).then(() => ({}));
-  const { snapshot } = await backUp(options);
+  const { snapshot } = await backUp(options, awaitTurn);
   const [problem] = snapshot.problems;
   return {
     problem: problem && `The snapshot was written, but the notary's data is damaged. ${problem}`,

@@ -10,7 +10,7 @@ import { readVaultConfig } from "../../features/vault/vault-config.ts";
 import { listWriteAheadFiles } from "../../platform/db/sqlite/wal-files.ts";
 import { type BackupState, readBackupState } from "../../platform/folder/backup-state.ts";
 import type { DataFolder } from "../../platform/folder/data-folder.ts";
-import { readLastBackupTime } from "../../platform/folder/last-backup.ts";
+import { readChangeTimes, readLastBackupTime } from "../../platform/folder/last-backup.ts";
 import { networkShareOf } from "../../platform/folder/network-share.ts";
 import { readRetirementReason } from "../../platform/folder/restore-markers.ts";
 import { listKeyFiles } from "../../platform/keys/file-signer.ts";
@@ -31,6 +31,8 @@ export interface FolderSubject {
   /** What a running notary knows better than its folder: a full disk saves no failure. */
   readonly running?: {
     readonly backupState: BackupState;
+    /** As `readChangeTimes`, if another notary's folder is the one that is backed up. */
+    readonly changeTimes?: Readonly<Record<string, number>> | undefined;
     readonly incrementState?: IncrementState | undefined;
     readonly stopHoldState?: StopHoldState | undefined;
     readonly deliveryRecord: DeliveryRecord;
@@ -126,10 +128,8 @@ export const folderChecks: Checks<FolderSubject> = {
       if (count > maxLagSeconds) return { code: "backup-lagging", ...facts, ...(problem && { problem }) };
       return isOld ? { code: "backup-old", time } : { code: "backup-recent", ...facts };
     }
-    // These files cannot be recreated, so any change to them calls for a new backup.
-    const changedFiles = fs
-      .globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder })
-      .filter((path) => Math.floor(fs.statSync(join(folder, path)).mtimeMs / 1000) > lastBackupTime);
+    const changeTimes = Object.entries(running?.changeTimes ?? readChangeTimes(folder));
+    const changedFiles = changeTimes.flatMap(([path, changedAt]) => (changedAt > lastBackupTime ? path : []));
     if (changedFiles.length > 0) return { code: "backup-behind", time, names: changedFiles };
     return { code: isOld ? "backup-old" : "backup-recent", time };
   },

@@ -120,15 +120,16 @@ test("the notaries of a database tell each thing once, whoever leads", async (t)
       },
     }) as unknown as Partial<CheckWatchDeps>;
   const admins: CheckResult = { code: "admins-one" };
-  const a = start({ admins, disk: free, backup: { code: "backup-recent" } }, depsOf("a"));
-  const ofB: Record<string, CheckResult> = { admins, disk: low, backup: { code: "backup-failed" } };
+  const a = start({ admins, disk: free, "backup-disk": free }, depsOf("a"));
+  const ofB: Record<string, CheckResult> = { admins, disk: low, "backup-disk": low };
   const b = start(ofB, depsOf("b"));
   assert.deepEqual(await told(4, b, a), ["There is only one administrator.", "On b: /data has 0.9 GB free."]);
-  assert.equal(b.hasFailure(), false, "only the leader makes backups");
+  const backupDisks = (await b.list()).filter(({ check }) => check === "backup-disk").map(({ code }) => code);
+  assert.deepEqual(backupDisks, [free.code], "only the leader makes backups");
   published.delete("b");
   assert.deepEqual(await told(4, a), [], "a notary that has stopped has mended nothing");
   leader = "b";
-  ofB["backup"] = { code: "backup-recent" };
+  ofB["backup-disk"] = free;
   assert.deepEqual(await told(4, b), []);
 });
 

@@ -65,8 +65,8 @@ const machineChecks = new Set([
   "security",
   "date",
 ]);
-/** Only the leader makes backups, so only its folder knows of them. */
-const leaderChecks = new Set(["backup", "restore", "backup-disk"]);
+/** The leader makes the backups, so the others need not see the backups' disk. */
+const leaderChecks = new Set(["backup-disk"]);
 const levelByResult = { pass: 0, unknown: 1, warn: 2, fail: 3 } as const;
 
 export function watchChecks(deps: CheckWatchDeps): CheckWatch {

@@ -34,7 +34,7 @@ export async function backupRoutes(app: FastifyInstance, { backups, stopHold, ac
   app.get("/v1/backups", {
     config,
     schema: { summary: "The state of the backups", response: { 200: stateSchema } },
-    handler: async () => backups.state(),
+    handler: () => backups.refresh().then(backups.state),
   });
   for (const [path, job, summary] of [
     ["/v1/backups", "backup", "Back up now, in the background"],
@@ -43,7 +43,7 @@ export async function backupRoutes(app: FastifyInstance, { backups, stopHold, ac
     app.post(path, {
       config,
       schema: { summary, response: { 202: stateSchema } },
-      handler: async (_request, reply) => reply.code(202).send(backups.start(job)),
+      handler: async (_request, reply) => reply.code(202).send(await backups.start(job)),
     });
   if (access === undefined) return;
   app.post("/v1/backups/waiver", {

@@ -1,5 +1,6 @@
 /** When a data folder was last backed up without a problem: for metrics and `attestry doctor`. */
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync, statSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { replacePrivateFile } from "../system/private-file.ts";
 import { saveBackupFailure } from "./backup-state.ts";
@@ -13,7 +14,20 @@ export const lastBackupFileName = "backup.time";
  */
 export async function saveBackupTime(folder: string, time: string): Promise<void> {
   await saveBackupFailure(folder, undefined).catch(() => {}); // harmless: optional
-  await replacePrivateFile(join(folder, lastBackupFileName), `${time}\n`).catch(() => {}); // harmless: optional
+  await writeLastBackupTime(folder, time).catch(() => {}); // harmless: optional
+}
+
+/** @param time RFC 3339; undefined forgets the last backup @throws UNAVAILABLE_STORAGE, USAGE_FILE */
+export function writeLastBackupTime(folder: string, time: string | undefined): Promise<void> {
+  const path = join(folder, lastBackupFileName);
+  return time === undefined ? rm(path, { force: true }) : replacePrivateFile(path, `${time}\n`);
+}
+
+/** When each file that cannot be made again was last changed, in seconds of Unix time. A change calls for a new backup. */
+export function readChangeTimes(folder: string): Record<string, number> {
+  const paths = globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder });
+  const timeOf = (path: string): number => statSync(join(folder, path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  return Object.fromEntries(paths.map((path) => [path, Math.floor(timeOf(path) / 1000)]));
 }
 
 /** The time of the last backup, in seconds of Unix time; undefined if none is known. */

@@ -1,0 +1,89 @@
+/** Makes the backups of a database one matter for all its notaries: one of them runs the jobs, and each tells the same. */
+import { exchangeNow } from "../../notary/peers/exchange-now.ts";
+import type { Peers } from "../../notary/peers/peers.ts";
+import { type SharedField, shareFields } from "../../notary/peers/shared-fields.ts";
+import { type BackupState, readBackupState, saveRestoreTrialResult } from "../../platform/folder/backup-state.ts";
+import { readLastBackupTime, writeLastBackupTime } from "../../platform/folder/last-backup.ts";
+import { toIsoTime } from "../../platform/system/iso-time.ts";
+import type { BackupTask } from "./process.ts";
+
+/** What only the notary that makes the backups knows. Times are seconds of Unix time. */
+export interface RunnerFacts {
+  /** No scheduled backup begins before `notBefore`. */
+  readonly schedule?: { readonly notBefore: number; readonly intervalSeconds: number } | undefined;
+  /** When each file of its folder that cannot be made again was last changed, by its path. */
+  readonly changeTimes: Readonly<Record<string, number>>;
+}
+
+export interface SharedBackups {
+  /** Whether the backups fall to this notary. They fall to the oldest that has a location, which is usually the leader. */
+  hasDuty(): boolean;
+  /** Undefined at the notary that has the duty, and while none has it. */
+  readRunnerFacts(): RunnerFacts | undefined;
+  /** Whether another notary is at work on a job, as one may be that has just lost the duty. */
+  isBusyElsewhere(): boolean;
+  /** Exchanges all changes now. Never rejects. */
+  refresh(): Promise<void>;
+}
+
+export interface ShareBackupsDeps {
+  readonly peers: Peers;
+  readonly data: string;
+  readonly hasLocation: boolean;
+  /** A job stays in it until it has ended, so the next notary with the duty repeats one that was interrupted. */
+  readonly queuedJobs: Set<BackupTask["job"]>;
+  readFailure(): BackupState["failure"];
+  saveFailure(failure: BackupState["failure"]): Promise<void>;
+  readOwnFacts(): RunnerFacts;
+  isBusy(): boolean;
+  /** Called after each exchange that a heartbeat has brought. */
+  onExchange(): void;
+}
+
+interface Published {
+  readonly isBusy: boolean;
+  readonly facts?: RunnerFacts;
+}
+
+/** The name of the duty, of the topic and of the note. */
+const name = "backups";
+
+export function shareBackups(deps: ShareBackupsDeps): SharedBackups {
+  const { peers, data, queuedJobs } = deps;
+  const hasDuty = (): boolean => peers.hasDuty(name);
+  const readOthers = (): Published[] => peers.readPublished<Published>(name);
+  const msOf = (result: { readonly time: string } | undefined): number => Date.parse(result?.time ?? "") || 0;
+  const last: SharedField<number> = {
+    read: () => readLastBackupTime(data),
+    write: (time) => writeLastBackupTime(data, time === undefined ? undefined : toIsoTime(time)),
+    changedAtMs: () => (readLastBackupTime(data) ?? 0) * 1000,
+  };
+  const failure: SharedField<NonNullable<BackupState["failure"]>> = {
+    read: deps.readFailure,
+    write: deps.saveFailure,
+    changedAtMs: () => msOf(deps.readFailure()) || last.changedAtMs(), // a backup ends the failure
+  };
+  const trial: SharedField<NonNullable<BackupState["trial"]>> = {
+    read: () => readBackupState(data).trial,
+    write: (result) => saveRestoreTrialResult(data, result),
+    changedAtMs: () => msOf(readBackupState(data).trial),
+  };
+  const isQueued = (job: BackupTask["job"]): SharedField<boolean> => ({
+    read: () => queuedJobs.has(job),
+    write: (value) => (value ? queuedJobs.add(job) : queuedJobs.delete(job)),
+    changedAtMs: () => 0,
+  });
+  // The queue comes first, so that a full disk does not keep a notary from following it.
+  const fields = { isBackupQueued: isQueued("backup"), isTrialQueued: isQueued("trial"), failure, last, trial };
+  const exchange = shareFields(peers.notes, name, fields);
+
+  if (deps.hasLocation) peers.offerDuty(name);
+  peers.publish(name, (): Published => ({ isBusy: deps.isBusy(), ...(hasDuty() && { facts: deps.readOwnFacts() }) }));
+  peers.onHeartbeat(() => exchange().finally(deps.onExchange));
+  return {
+    hasDuty,
+    readRunnerFacts: () => (hasDuty() ? undefined : readOthers().find(({ facts }) => facts !== undefined)?.facts),
+    isBusyElsewhere: () => readOthers().some(({ isBusy }) => isBusy),
+    refresh: () => exchangeNow(peers.sendHeartbeat().then(exchange)),
+  };
+}
