@@ -138,9 +138,10 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
         await disclosures.create(principal, row, pack, scope.caseFile?.id);
       });
       if (progress !== undefined) return progress;
+      // Another notary that was asked at the same moment may be the one that packs and mails it.
+      const isUnfinished = await jobs.has(id);
       const disclosure = requireStored(await disclosures.read(id));
-      // Another notary was asked at the same moment, and is the one that packs it.
-      return disclosure.state === "packing" ? { read: 0, size: 0 } : disclosure;
+      return isUnfinished || disclosure.state === "packing" ? { read: 0, size: 0 } : disclosure;
     },
     start() {
       isStarted = true;
