@@ -29,16 +29,17 @@ async function openOffice(data: string, stack: AsyncDisposableStack) {
   };
   const options = { data, registers: [clerk.register], strangerLimits };
   const base = await startBaseServices(options, stack, () => true);
-  const mail = { newestLink: "" };
+  const linksByAddress = new Map<string, string>();
   async function send(letter: PublicMailMessage): Promise<void> {
-    mail.newestLink = /#confirm=([\w:-]+)/.exec(JSON.stringify(letter))?.[1] ?? mail.newestLink;
+    const link = /#confirm=([\w:-]+)/.exec(JSON.stringify(letter))?.[1];
+    if (link !== undefined) linksByAddress.set(letter.to, link);
   }
   const notices = { ...base.notices, publicMail: { isEnabled: () => true, send } };
   const { registers, vault } = await startFeatures(options, { ...base, notices }, stack, { reportProgress() {} });
   if (registers === undefined || vault === undefined) throw new Error("The notary has no registers, or no vault.");
   const counter = registers.createCounter(vault);
   stack.defer(counter.close);
-  return { registers, vault, counter, mail };
+  return { registers, vault, counter, linksByAddress };
 }
 
 type Task = () => Promise<unknown>;
@@ -63,6 +64,15 @@ async function compare(name: string, large: Task, smallName: string, small: Task
   };
 }
 
+/** Concurrent calls share their signed heads and transactions, which makes filling several times cheaper. */
+async function repeatConcurrently(count: number, task: (position: number) => Promise<unknown>): Promise<void> {
+  let next = 0;
+  async function work(): Promise<void> {
+    while (next < count) await task(next++);
+  }
+  await Promise.all(Array.from({ length: 200 }, work));
+}
+
 export const benchCases: Bench = async ({ folder, quick }) => {
   await using stack = new AsyncDisposableStack();
   if (quick) stack.use(limitCachesForTest(200));
@@ -70,9 +80,10 @@ export const benchCases: Bench = async ({ folder, quick }) => {
   async function fill(caseCount: number) {
     const { vault, counter } = await openOffice(join(folder, `cases-${caseCount}`), stack);
     const exhibits: { readonly id: string; readonly number: string }[] = [];
-    for (let made = 0; made < caseCount; made++) {
-      const { number } = await vault.setCase(`CR 26/${made}`, undefined, actor);
-      if (made % (caseCount / 20) !== 0) continue;
+    for (let group = 0; group < 20; group++) {
+      const numberOf = (position: number): string => `CR ${group}/${position}`;
+      await repeatConcurrently(caseCount / 20, (position) => vault.setCase(numberOf(position), undefined, actor));
+      const number = numberOf(0);
       await counter.uploadScan(clerk, testPdf(number));
       const { id } = (await vault.find({ limit: 1 })).objects[0] ?? { id: "" };
       await vault.addCase(id, number, actor);
@@ -114,7 +125,7 @@ export const benchAlerts: Bench = async ({ folder, quick }) => {
   let serial = 0;
 
   async function fill(name: string, isLarge: boolean): Promise<Task> {
-    const { registers, counter, mail } = await openOffice(join(folder, name), stack);
+    const { registers, counter, linksByAddress } = await openOffice(join(folder, name), stack);
     async function record(isProtected: boolean): Promise<void> {
       const { scan } = await counter.uploadScan(clerk, testPdf(`Deed ${++serial}`));
       const lines = [
@@ -129,11 +140,13 @@ export const benchAlerts: Bench = async ({ folder, quick }) => {
       });
     }
     for (let made = 0; isLarge && made < protectedCount; made++) await record(true);
-    for (let made = 0; isLarge && made < alertCount; made++) {
-      const request = { address: `${made}@example.org`, language: "en", name: createName() } as const;
+    await repeatConcurrently(isLarge ? alertCount : 0, async (position) => {
+      const address = `${position}@example.org`;
+      const request = { address, language: "en", name: createName() } as const;
       await registers.mailAlerts.request(clerk.register, request, anonymousViewer);
-      await registers.mailAlerts.confirm(mail.newestLink);
-    }
+      await registers.mailAlerts.confirm(linksByAddress.get(address) ?? "");
+      linksByAddress.delete(address);
+    });
     return () => record(false);
   }
 

@@ -7,7 +7,7 @@ import { randomBytes } from "node:crypto";
 import { AttestryError, checkCustodyText, custodyContentType } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { caseClosedOrder } from "@attestry/core/internal/orders";
-import { createLock } from "@attestry/core/lock";
+import { createKeyedLock } from "@attestry/core/lock";
 import { normalizeCaseNumber } from "../../access/case-number.ts";
 import { alwaysAwaited, yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import { createCaseNumbers } from "./case-numbers.ts";
@@ -44,7 +44,7 @@ export interface CaseFileDeps extends VaultDeps {
 export function createCaseFiles(deps: CaseFileDeps): CaseFiles {
   const { reader, issuer, uploads, labels, checkStore } = deps;
   const numbers = createCaseNumbers(deps);
-  const lock = createLock();
+  const lock = createKeyedLock();
 
   async function readFacts(id: string): Promise<ObjectFacts | undefined> {
     const history = await reader.histories.readObject(caseEventKind.subject, id);
@@ -120,7 +120,7 @@ export function createCaseFiles(deps: CaseFileDeps): CaseFiles {
       return caseFile;
     },
     findOrCreate: (number, actor) =>
-      lock.run(async () => {
+      lock.run([normalizeCaseNumber(number)], async () => {
         checkCustodyText(number, "case number");
         if (normalizeCaseNumber(number) === "")
           throw new AttestryError("MALFORMED_REQUEST", "A case number has a letter or a digit.");

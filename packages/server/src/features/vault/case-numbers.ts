@@ -55,6 +55,8 @@ export function createCaseNumbers({ reader, issuer, labels, logger }: CaseNumber
   /** The entries that may be first events of cases, but whose event or label is lost. */
   const damagedIndexes = new Set<number>();
   const lock = createLock();
+  /** Two saves at once would log the same facts twice. */
+  const saveLock = createLock();
   /** Undefined until a case was read, since the secret is derived from the data key of the first. */
   let facts: FactStore | undefined;
   let coverage: Fact | undefined;
@@ -165,6 +167,7 @@ export function createCaseNumbers({ reader, issuer, labels, logger }: CaseNumber
         const ids = [...new Set([...(await readSavedIds(foldedNumber)), ...unsavedIds, ...lostId])];
         return { ids, isComplete: damagedIndexes.size === 0 };
       }),
-    save: () => saveAll().catch((err: unknown) => logger.error({ err }, "the index of cases could not be extended")),
+    save: () =>
+      saveLock.run(saveAll).catch((err: unknown) => logger.error({ err }, "the index of cases could not be extended")),
   };
 }
