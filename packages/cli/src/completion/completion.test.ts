@@ -11,16 +11,17 @@ import { suggestWords } from "./suggest-words.ts";
 const program = new Command("attestry").helpCommand(false);
 for (const entry of commands) await addCommand(program, entry);
 
-function suggest(line) {
+function suggest(line: string) {
   const words = line.split(" ");
-  return suggestWords(program, words.slice(0, -1), words.at(-1));
+  return suggestWords(program, words.slice(0, -1), words.at(-1) ?? "");
 }
 
 test("each command and each option that the help lists is suggested", () => {
   let count = 0;
-  function visit(command, line) {
+  function visit(command: Command, line: string) {
     const help = command.createHelp();
-    for (const { long } of help.visibleOptions(command)) assert.ok(suggest(`${line}--`).includes(long), line + long);
+    for (const { long = "" } of help.visibleOptions(command))
+      assert.ok(suggest(`${line}--`).includes(long), line + long);
     for (const subcommand of help.visibleCommands(command)) {
       assert.ok(suggest(line).includes(subcommand.name()), line + subcommand.name());
       count += 1;

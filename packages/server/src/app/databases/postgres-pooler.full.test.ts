@@ -1,6 +1,6 @@
 /** A notary behind PgBouncer, which hosted servers often put in front of PostgreSQL. */
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
 import { pgbouncerWanted, startPgBouncer } from "../../../test-kit/postgres/pgbouncer.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { startTestServer } from "../../../test-kit/notary.ts";
@@ -10,7 +10,7 @@ import { auditData } from "../audit/audit-data.ts";
 const postgres = postgresForTests();
 const needs = { skip: postgres.skip ?? pgbouncerWanted ?? false };
 
-async function startPooledDatabase(t, mode, size = 20) {
+async function startPooledDatabase(t: TestContext, mode: "session" | "transaction", size = 20) {
   const { createDatabase, password } = await postgres.server();
   return startPgBouncer(t, await createDatabase(), { mode, size, password });
 }
