@@ -86,12 +86,9 @@ async function checkTitlesAndAudit(
   reportGuarantee("an audit finds nothing", audit.code === 0, audit.stdout + audit.stderr);
 }
 
-async function countLocks({ postgres, databaseUrl }: SharedContext): Promise<number> {
-  const [row] = await postgres.sql(
-    databaseUrl,
-    "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND granted",
-  );
-  return Number(row?.[0]);
+/** The process ids of the database's sessions that hold a lock. */
+async function listLockHolders({ postgres, databaseUrl }: SharedContext): Promise<unknown[]> {
+  return (await postgres.sql(databaseUrl, "SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND granted")).flat();
 }
 
 /** Imports titles at the notary, and stops it again and again, until it is caught with the registers' and the log's lock. */
@@ -104,13 +101,16 @@ async function freezeWithLocks(context: SharedContext, notary: RunningNotary, ti
     }
   }
   const importing = importUntilFrozen().then(() => "it was registered", messageOf);
-  await waitFor("the notary to hold both locks", async () => {
+  const frozenState = await waitFor("the notary to hold both locks", async () => {
     notary.process.kill("SIGSTOP");
-    isFrozen = (await countLocks(context)) === 2 && (await pause(50).then(() => countLocks(context))) === 2;
+    const frozenAt = performance.now();
+    await pause(50); // what it has just sent reaches the database
+    const holders = await listLockHolders(context);
+    isFrozen = holders.length === 2;
     if (!isFrozen) notary.process.kill("SIGCONT");
-    return isFrozen;
+    return isFrozen && { frozenAt, holders };
   });
-  return { importing };
+  return { ...frozenState, importing };
 }
 
 async function runFrozenDrill(context: SharedContext): Promise<void> {
@@ -120,11 +120,19 @@ async function runFrozenDrill(context: SharedContext): Promise<void> {
   const leads = async ({ url }: RunningNotary): Promise<boolean> =>
     (await createNotaryClient({ url }).status()).leader?.isThisNotary === true;
   await appointOfficials(frozen);
-  const titles: string[] = [];
-  const { importing } = await freezeWithLocks(context, frozen, titles);
-  const frozenAt = performance.now();
+  const titles = ["early-at-two", "early-at-three"];
+  await importTitle(second, "early-at-two");
+  await importTitle(third, "early-at-three");
+  const { importing, frozenAt, holders } = await freezeWithLocks(context, frozen, titles);
   logStep("the first of three notaries is stopped with SIGSTOP, with the registers' lock and the log's");
 
+  const hasLostLocks = async (): Promise<boolean> =>
+    !(await listLockHolders(context)).some((pid) => holders.includes(pid));
+  const hasLostLead = async (): Promise<boolean> => (await leads(second)) || (await leads(third));
+  const losing = waitFor("the end of its locks", async () => (await hasLostLocks()) && (await hasLostLead())).then(
+    () => secondsSince(frozenAt),
+    messageOf,
+  );
   let isWaiting = true;
   const recording = Promise.all([importTitle(second, "at-two"), importTitle(third, "at-three")]).finally(() => {
     isWaiting = false;
@@ -139,10 +147,11 @@ async function runFrozenDrill(context: SharedContext): Promise<void> {
   );
   titles.push("at-two", "at-three");
   reportGuarantee("the other two were ready all the time", !readiness.includes(false));
-  await waitFor("the end of its locks", async () => (await countLocks(context)) === 0);
-  await waitFor("another leader", async () => (await leads(second)) || (await leads(third)));
-  const lostSeconds = secondsSince(frozenAt);
-  reportGuarantee(`it has no lock left, and another leads, after ${lostSeconds} s`, lostSeconds <= maxWaitSeconds);
+  const lostSeconds = await losing;
+  reportGuarantee(
+    `it has lost its locks and the lead within ${maxWaitSeconds} s: ${lostSeconds} s`,
+    typeof lostSeconds === "number" && lostSeconds <= maxWaitSeconds,
+  );
 
   frozen.process.kill("SIGCONT");
   logStep(`it wakes, and answers its waiting clerk: ${await importing}`);

@@ -2,11 +2,12 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { connect, createServer, type AddressInfo, type Socket } from "node:net";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { type TestContext, test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
+import { waitFor } from "@attestry/core/internal/every";
 import { startTestServer } from "../../../test-kit/notary.ts";
 import { pgbouncerWanted, startPgBouncer } from "../../../test-kit/postgres/pgbouncer.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
@@ -120,6 +121,9 @@ test("a notary ends a session that stopped in the middle of a statement, and say
   assert.doesNotMatch(problem.title, /disk|permitted/);
   assert.equal((await notary.fetch("/readyz")).status, 200);
 
-  await waitUntil(async () => Array.isArray(await healthy.query(lockRow).catch(() => undefined)));
+  const mayLockRow = async (): Promise<boolean> => Array.isArray(await healthy.query(lockRow).catch(() => undefined));
+  const isFreed = await waitFor(mayLockRow, 45_000);
+  await server.sql(url, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE query LIKE 'SELECT length%'");
+  assert.equal(isFreed, true);
   assert.ok((await ended) instanceof Error);
 });
