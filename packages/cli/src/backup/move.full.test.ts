@@ -113,6 +113,7 @@ test("an embedded office moves to PostgreSQL and S3, with its stored files", { s
     assert.equal(code, 0, stdout + stderr);
     const moved = await startCopy(t, there);
     for (const { id, content } of [deed, later]) assert.deepEqual(await moved.read(id), content);
+    assert.equal(moved.objectStoreName, "s3://records/vault");
     await moved.close();
     await using resources = new AsyncDisposableStack();
     const storage = resources.adopt(await openStorage(dataFolder(there.data), there.database), (open) => open.close());

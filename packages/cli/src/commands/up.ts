@@ -279,7 +279,7 @@ interface StartupInfo {
 }
 
 function printWelcome(
-  { url, notary, noRegisters: noRegistersReason, warnings, makePortalLink }: RunningServer,
+  { url, notary, noRegisters: noRegistersReason, objectStoreName, warnings, makePortalLink }: RunningServer,
   targets: readonly LedgerConfig[],
   { data, database, publicUrl, passphraseOption }: StartupInfo,
   output: Output,
@@ -331,7 +331,7 @@ Notarize something, in another terminal:
   manual    ${pageUrl}/manual
   log       ${name}, ${formatNumber(size)} ${size === 1 ? "entry" : "entries"}
   data      ${sanitize(data)}
-  records   ${sanitize(describeRecordStorage(data, database))}
+  records   ${sanitize(describeRecordStorage(data, database, objectStoreName))}
 ${noRegistersReason === undefined ? "" : `  registers none: ${sanitize(noRegistersReason)}\n`}${targets.map((target) => `  ${sanitize(describeLedger(target))}\n`).join("")}
 ${warnings.map((warning) => `${output.style(["yellow"], sanitize(warning))}\n\n`).join("")}${portalHint}
 ${nextStep}
@@ -339,8 +339,12 @@ ${formatStopHint()}`);
 }
 
 /** The start-up line that says where the vault stores files, and where the passphrase of their keys is. */
-function describeRecordStorage(data: string, database: string | undefined): string {
-  const location = database === undefined ? join(data, "objects") : "the database";
+function describeRecordStorage(
+  data: string,
+  database: string | undefined,
+  objectStoreName: string | undefined,
+): string {
+  const location = objectStoreName ?? (database === undefined ? join(data, "objects") : "the database");
   const passphraseNote = existsSync(join(data, "keys", "vault.passphrase"))
     ? "; the passphrase of their keys was generated, and is in keys/vault.passphrase"
     : "";

@@ -14,8 +14,7 @@ import { changeRecords, eraseRecord, exportRecord, listRecords, type RecordChang
 const recordHelp = "a file with the content, its proof, its SHA-256 hash, or an object's id";
 
 const rotateNotes: readonly string[] = [
-  "Only one notary may be running. If the keys are in the data folder, join the other notaries again afterwards.",
-  "With Key Vault, first create the new key there, and restart the notary. --forget does not delete keys in Key " +
+  "With Key Vault, first create the new key there, and restart every notary. --forget does not delete keys in Key " +
     "Vault: delete them there.",
 ];
 

@@ -75,13 +75,14 @@ test("the log's keys: pins and trust files follow a planned change; a theft need
   await offline(0, "old");
 });
 
-test("the log's keys on a shared database: a notary with old keys stops", { skip: postgres.skip }, async (t) => {
+test("the log's keys on a shared database: a running notary stops, and restarts with the new ones", {
+  skip: postgres.skip,
+}, async (t) => {
   const { home, data, replace } = office(t);
   const database = await (await postgres.server()).createDatabase();
   await (await startTestServer(t, { data, database })).close();
   const other = { data: join(home, "other"), database };
-  const copyKeys = (): void => cpSync(join(data, "keys"), join(other.data, "keys"), { recursive: true });
-  copyKeys();
+  cpSync(join(data, "keys"), join(other.data, "keys"), { recursive: true });
   const forgotten = await startTestServer(t, other);
   const digest = randomDigest();
   await forgotten.batch([await forgotten.issuer.statement({ digest })]);
@@ -89,8 +90,6 @@ test("the log's keys on a shared database: a notary with old keys stops", { skip
   await replace(0, "log", "--database", database);
   await assert.rejects(forgotten.notary.register([await forgotten.issuer.statement()]), /need the same keys/);
   await forgotten.close();
-  await assert.rejects(startTestServer(t, other), /copy the newest folder keys/);
-  copyKeys();
   const { notary, batch, issuer } = await startTestServer(t, other);
   await batch([await issuer.statement()]);
   assert.equal(
@@ -215,15 +214,14 @@ test("the custody, time stamp and vault keys, the administrator's token and the 
   assert.deepEqual(await Array.fromAsync(auditData({ data, passphrase: "two" })), []);
 });
 
-test("the vault's key on a shared database: a notary with the old one stores nothing", {
+test("the vault's key on a shared database: the other notary goes on storing", {
   skip: postgres.skip,
 }, async (t) => {
   const { home, data, attestry, write, at } = office(t);
   const database = await (await postgres.server()).createDatabase();
   const rotating = await startTestServer(t, { data, database });
   const other = { data: join(home, "other"), database };
-  const copyKeys = (): void => cpSync(join(data, "keys"), join(other.data, "keys"), { recursive: true });
-  copyKeys();
+  cpSync(join(data, "keys"), join(other.data, "keys"), { recursive: true });
   const forgotten = await startTestServer(t, other);
   for (const name of ["deed", "order"]) write(name, name);
   const store = (name: string, { url }: TestServer) =>
@@ -231,13 +229,7 @@ test("the vault's key on a shared database: a notary with the old one stores not
   await store("deed", forgotten);
   await attestry(0, "vault", "rotate", "--forget", ...at(rotating));
 
-  const headers = { authorization: `Bearer ${forgotten.token}`, "tus-resumable": "1.0.0", "upload-length": "5" };
-  const refused = await forgotten.fetch("/v1/uploads", { method: "POST", headers });
-  assert.equal(refused.status, 503);
-  assert.match(await refused.text(), /Copy keys\/ from that notary/);
-  await forgotten.close();
-  copyKeys();
-  await store("order", await startTestServer(t, other));
+  await store("order", forgotten);
   assert.deepEqual(await Array.fromAsync(auditData(other)), []);
 });
 

@@ -125,7 +125,7 @@ async function runReplaceLogKeys({ output }: CommandContext, options: Options): 
   output.printJson({ ...keys, fingerprint });
   const steps = [
     "Back up the notary, with its keys.",
-    ...(database === undefined ? [] : ["Copy the folder keys/ to the other notaries of this database."]),
+    ...(database === undefined ? [] : [stolenSince === undefined ? restartOthersStep : joinAgainStep]),
     "Start the notary.",
     ...(stolenSince === undefined ? plannedSteps : theftSteps),
   ];
@@ -145,6 +145,10 @@ async function runReplaceLogKeys({ output }: CommandContext, options: Options): 
 
 const forkWarning =
   "Start the notary only if the thief made them. If they are yours, it would fork the log: begin a successor (docs/restore.md).";
+
+const restartOthersStep = "Restart the other notaries of this database: they take the new keys from it.";
+const joinAgainStep =
+  "Write a new join file, and start the other notaries of this database with it, in empty folders. Their old folders, which the thief may have, do not get the new keys.";
 
 const plannedSteps = [
   "Pins, trust files and Attestry's witnesses update automatically. Give other witnesses the verifier key.",
@@ -179,7 +183,7 @@ async function replaceRegisters({ output }: CommandContext, options: Options): P
   );
   output.printJson({ encrypted: reencryptedCount });
   output.line(`The registers have a new key. Names and values that were encrypted again: ${reencryptedCount}.`);
-  if (database !== undefined) output.line("Copy the folder keys/ to the other notaries of this database.");
+  if (database !== undefined) output.line(restartOthersStep);
   output.line("Back up the notary, with its keys. Earlier copies and snapshots still open with the old key.");
   return 0;
 }
@@ -226,6 +230,7 @@ async function replacePassphrase({ output }: CommandContext, options: Options): 
     );
   }
   output.line("Start with the new passphrase. Copies and backups of these files still open with the old one.");
+  output.line("If other notaries share this one's database, run this command on each of their folders too.");
   output.line("Give attestry backup a new location: one that was created with another passphrase refuses this one.");
   output.line("Delete the old location once the new one has a snapshot: later erasures do not reach it.");
   return 0;

@@ -137,9 +137,8 @@ test("after a kill during or just after the transaction, names can still be decr
 test("on a shared database, a notary that was not stopped stores no name", { skip: postgres.skip }, async (t) => {
   const [home, database] = [temporaryFolder(t), await (await postgres.server()).createDatabase()];
   const [data, other] = [join(home, "one"), { data: join(home, "other"), database }];
-  const copyKeys = (): void => cpSync(join(data, "keys"), join(other.data, "keys"), { recursive: true });
   await (await startOffice(t, { data, database })).server.close();
-  copyKeys();
+  cpSync(join(data, "keys"), join(other.data, "keys"), { recursive: true });
   const forgotten = await startOffice(t, other);
   await fill(forgotten);
   await assert.rejects(replaceRegistersKey({ data }), /--database/);
@@ -156,9 +155,8 @@ test("on a shared database, a notary that was not stopped stores no name", { ski
 
   const records = [title("3", "C. Ng")];
   await assert.rejects(forgotten.importRecords("land", { records }), { code: "UNAVAILABLE_KEYS" });
-  assert.equal(await doctorOn(forgotten.server.url, other.data, database), "fail");
+  assert.match(await (await forgotten.server.fetch("/readyz")).text(), /registers was replaced\. Restart/);
   await forgotten.server.close();
-  copyKeys();
   const office = await startOffice(t, other);
   await office.importRecords("land", { records });
   await checkNames(office);

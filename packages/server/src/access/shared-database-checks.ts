@@ -41,8 +41,8 @@ export function createHistoryReader(
 const keyNoteName = "own key";
 
 /**
- * Throws if another notary of the database has replaced this folder's own key (`custody.pem`), as when this notary
- * joined with an old join file. This notary would not see what the new key records, revocations included.
+ * Throws if another notary of the database has replaced this folder's own key (`custody.pem`), and the shared keys
+ * lack the new one. This notary would not see what the new key records, revocations included.
  * @param keys the folder's own keys, including earlier ones
  * @throws USAGE, UNAVAILABLE_STORAGE
  */
@@ -55,7 +55,7 @@ export async function checkNotaryKeyCurrent(
   const note = await notes.read<{ current: string; known: string[] }>(keyNoteName);
   if (note?.known.includes(name) && !keyNames.includes(note.current)) {
     const message =
-      "Another notary of this database has replaced keys/custody.pem. Write a new join file there, and join with it in an empty folder (docs/several-notaries.md).";
+      "Another notary of this database has replaced keys/custody.pem. Start that notary first: it shares the new key with the others (docs/several-notaries.md).";
     throw new AttestryError("USAGE", message);
   }
   if (note?.current !== name) await notes.write(keyNoteName, { current: name, known: keyNames });

@@ -83,6 +83,8 @@ export interface RunningServer {
   readonly checks: Pick<CheckWatch, "list" | "run">;
   /** Why the notary has no registers; undefined if it has them. */
   readonly noRegisters: string | undefined;
+  /** The bucket or container with the stored files; undefined if they are in the data folder or the database. */
+  readonly objectStoreName: string | undefined;
   /** Warnings for the operator about this start. */
   readonly warnings: readonly string[];
   /** Creates a link that opens the portal as the local administrator; valid once, for ten minutes. */

@@ -8,6 +8,8 @@ import { createInvitationLink, passkeyAddressOf, requirePasskeyOrigin } from "..
 import { localPrincipal } from "../access/roles.ts";
 import type { Registers } from "../features/registers/registers.ts";
 import { listRegisterContracts } from "../features/registers/rules/register-contracts.ts";
+import { describeObjectStore } from "../features/vault/configured-store.ts";
+import { readVaultConfig } from "../features/vault/vault-config.ts";
 import { guardLocalHost } from "../notary/anchoring/evm/guard-local-host.ts";
 import { leaderDuty } from "../notary/peers/peers.ts";
 import { notaryLimits } from "../notary/routes/notary-limits.ts";
@@ -162,6 +164,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   // harmless: tried again; if this fails, the next heartbeat tells the other notaries
   await peers?.sendHeartbeat().catch(() => {});
   cleanup.defer(async () => peers?.leave()); // runs before the parts that its tasks use are closed
+  const { objects } = readVaultConfig(folder.vaultConfig);
   const resources = cleanup.move();
   let closing: Promise<void> | undefined;
   const close = async (): Promise<void> => {
@@ -175,6 +178,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     access,
     checks,
     noRegisters,
+    objectStoreName: objects && describeObjectStore(objects),
     warnings,
     makePortalLink: () => `${publicUrl ?? url}/auth/local?code=${access.signIn.createLocalCode().code}`,
     async inviteAdministrator({ name, address = url } = {}) {

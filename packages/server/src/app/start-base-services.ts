@@ -12,6 +12,7 @@ import { type Agency, readAgency } from "./agency.ts";
 import { loadAlarms } from "./alarms/alarms.ts";
 import { createBackups } from "./backup/backups.ts";
 import { createStopHold, type StopHold } from "./backup/stop-hold.ts";
+import { prepareSharedKeys, type SharedKeys } from "./keys/shared/shared-keys.ts";
 import { parseTimeZone } from "./office.ts";
 import { cannotSignError, createPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import type { ServerOptions } from "./server-options.ts";
@@ -28,6 +29,8 @@ export interface BaseServices {
   readonly stopHold: StopHold;
   readonly authority: ReturnType<typeof createNotaryAuthority>;
   readonly pdfSigning: PdfSigning | undefined;
+  /** Undefined without a shared database. */
+  readonly sharedKeys: SharedKeys | undefined;
   /** In seconds. */
   readonly now: () => number;
   readonly logger: Logger;
@@ -66,6 +69,9 @@ export async function startBaseServices(
   };
   let finishBackups: (() => Promise<void>) | undefined;
   cleanup.defer(() => finishBackups?.()); // runs after the notary has closed
+  const { database, passphrase, publicUrl, pdfCertificate } = options;
+  const startSharingKeys =
+    database === undefined ? undefined : await prepareSharedKeys({ folder, database, passphrase });
   const notaryOptions = { ...options, agency, timeZone, signPdf, findHold: stopHold.findRefusal };
   const notary = cleanup.adopt(await openNotary(notaryOptions), (resource) => resource.close());
   resumeWork = notary.pause.update;
@@ -106,12 +112,15 @@ export async function startBaseServices(
   cleanup.defer(backups.close);
   finishBackups = backups.finish;
   const now = (): number => Math.floor((options.clock ?? Date.now)() / 1000);
-  const { passphrase, publicUrl, pdfCertificate } = options;
   const { origin } = notary;
   await upgradeAuthorityRoot({ folder: folder.keys, passphrase, logger });
-  const authority = createNotaryAuthority({ folder: folder.keys, origin, publicUrl, passphrase, now, logger });
+  const authorityOptions = { folder: folder.keys, origin, publicUrl, passphrase, now, logger };
+  const sharedKeys = await startSharingKeys?.(notary, {
+    serveOnly: options.serveOnly === true,
+    createTimeStampKeys: async () =>
+      existsSync(join(folder.keys, "tsa-certificates.pem")) || createNotaryAuthority(authorityOptions).certificates(),
+  });
+  const authority = createNotaryAuthority({ ...authorityOptions, getKeysVersion: () => sharedKeys?.timeStampDigest });
   pdfSigning = pdfCertificate && (await createPdfSigning(pdfCertificate, { authority, now, logger }));
-  // Notaries that join later must get the same authority, so its keys are made now, not with the first stamp.
-  if (peers !== undefined && !existsSync(join(folder.keys, "tsa-certificates.pem"))) await authority.certificates();
-  return { folder, agency, notary, notices, alarms, backups, stopHold, authority, pdfSigning, now, logger };
+  return { folder, agency, notary, notices, alarms, backups, stopHold, authority, pdfSigning, sharedKeys, now, logger };
 }

@@ -112,6 +112,7 @@ export async function startFeatures(
     loggedClasses: access.loggedClasses,
     database,
     passphrase,
+    sharedKeyrings: base.sharedKeys,
     clock,
     logger,
     upgrade: vaultUpgrade,
@@ -163,6 +164,7 @@ export async function startFeatures(
         ),
     },
     passphrase,
+    sharedKeyrings: base.sharedKeys,
     now,
     logger,
   }).catch((error: unknown) => {

@@ -93,6 +93,7 @@ export async function runWithSuccessors(
     },
     checks: { list: () => run.checks.list(), run: () => run.checks.run() },
     noRegisters: run.noRegisters,
+    objectStoreName: run.objectStoreName,
     warnings: run.warnings,
     makePortalLink: () => run.makePortalLink(),
     inviteAdministrator: (invitation) => run.inviteAdministrator(invitation),

@@ -68,11 +68,17 @@ export async function withInheritedKeyChanges(
   }));
 }
 
+/** The key changes in the text of `log.changes`. @throws as `checkKeyChanges` */
+export async function parseKeyChanges(text: string): Promise<KeyChange[]> {
+  const lines = text.split(/\s+/).filter(Boolean);
+  return checkKeyChanges(lines.map((line) => decodeBase64(line)));
+}
+
 async function readChanges(path: string): Promise<KeyChange[]> {
   if (!existsSync(path)) return [];
-  const lines = (await readFile(path, "utf8")).split(/\s+/).filter(Boolean);
+  const text = await readFile(path, "utf8");
   try {
-    return await checkKeyChanges(lines.map((line) => decodeBase64(line)));
+    return await parseKeyChanges(text);
   } catch (cause) {
     if (!isAttestryError(cause)) throw cause;
     const message = `${path} is damaged: ${cause.message} Restore it from a backup.`;

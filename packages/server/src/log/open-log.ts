@@ -127,7 +127,7 @@ function logElsewhereError({ folder, isShared }: Storage, size: number): Attestr
 }
 
 function otherKeysError(cause: AttestryError): AttestryError {
-  const message = `${cause.message} If the log's keys were replaced, copy the newest folder keys/ here, or join with a new file in an empty folder (docs/keys.md).`;
+  const message = `${cause.message} If the log's keys were replaced after a theft, or by an earlier version, copy the newest folder keys/ here, or join with a new file in an empty folder (docs/keys.md).`;
   return new AttestryError(cause.code, message, { cause });
 }
 

@@ -14,16 +14,20 @@ const resultTtlMs = 100;
 
 /**
  * Creates a function that resolves while statements can be registered.
+ * @param furtherChecks run after the test write, and within its time-out. The list may grow.
  * @throws the reason when they cannot; `data.reason` is a sentence for everybody
  */
 export function createReadinessCheck(
   sequencer: Pick<Sequencer, "blockingError" | "checkWritable">,
+  furtherChecks: readonly (() => Promise<void>)[] = [],
 ): () => Promise<void> {
   let probe: { readonly startedAt: number; readonly outcome: Promise<void> } | undefined;
 
   /** Concurrent callers share one test write. */
   function startProbe(): NonNullable<typeof probe> {
-    const outcome = sequencer.checkWritable();
+    const outcome = sequencer.checkWritable().then(async () => {
+      for (const check of furtherChecks) await check();
+    });
     const newProbe = { startedAt: performance.now(), outcome };
     const scheduleExpiry = (): void => {
       setTimeout(() => {

@@ -250,6 +250,7 @@ async function assembleNotary(
     options,
     resources,
   );
+  const readinessChecks: (() => Promise<void>)[] = [];
   let partnerNames: readonly string[] = [];
   const ownedResources = resources.move();
   return {
@@ -326,7 +327,8 @@ async function assembleNotary(
       return getStatus();
     },
     unconfirmedSeconds,
-    checkReady: createReadinessCheck(sequencer),
+    checkReady: createReadinessCheck(sequencer, readinessChecks),
+    addReadinessCheck: (check) => void readinessChecks.push(check),
     get checkpoint(): Uint8Array {
       const cosigned = witnesses.client?.cosignedHead;
       return cosigned?.size === sequencer.head.size ? cosigned.note : sequencer.head.note;

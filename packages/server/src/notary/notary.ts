@@ -212,6 +212,8 @@ export interface Notary
    * @throws the reason when it would not
    */
   checkReady(): Promise<void>;
+  /** Adds a condition to `checkReady`. The check rejects with its reason while the notary cannot serve. */
+  addReadinessCheck(check: () => Promise<void>): void;
   /** Seconds of elapsed time that only this machine's clock reports. Irreversible actions must not count them. */
   unconfirmedSeconds(): number;
   /** The newest checkpoint, with the cosignatures so far. */

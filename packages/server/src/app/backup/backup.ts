@@ -24,6 +24,7 @@ import {
 import { createFileSigner, listKeyFiles } from "../../platform/keys/file-signer.ts";
 import { version } from "../../platform/system/version.ts";
 import { readAlarms } from "../alarms/saved-alarms.ts";
+import { pullSharedKeys } from "../keys/shared/shared-keys.ts";
 import { isDatabase, listBackupFiles, storeFiles } from "./backup-files.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { checkOutsideDataFolder, checkOutsideObjectStore } from "./check-location.ts";
@@ -199,6 +200,8 @@ async function copyWithObjects(options: BackupOptions, copyPath: string, writer:
   for (;;) {
     const time = `${new Date().toISOString().slice(0, 19)}Z`;
     await copyFolder(data, database, copyPath).catch(createDiskErrorHandler(dirname(copyPath)));
+    // The folder may lack another notary's newest key, above all if its own notary is stopped.
+    if (database !== undefined) await pullSharedKeys({ folder: dataFolder(copyPath), database, passphrase });
     let keysPromise: ReturnType<ObjectSource["loadKeys"]> | undefined;
     const loadKeys: ObjectSource["loadKeys"] = () => {
       const neededWrapperIds = (): string[] => [...new Set(listCompleteObjects(copyPath).map((row) => row.wrapper_id))];
@@ -235,8 +238,7 @@ async function checkCopy(copyPath: string, log: StoredLog): Promise<string[]> {
 }
 
 /**
- * Yields a problem if the copied keyring lacks a key that the registers or the vault need. The keyring may be lost or,
- * on a shared database, lack a key that another notary has added.
+ * Yields a problem if the copied keyring lacks a key that the registers or the vault need.
  */
 function* checkKeyrings(copyPath: string): Generator<string> {
   const folder = dataFolder(copyPath);

@@ -9,6 +9,7 @@ import { findingsOf, startCopy } from "../../../test-kit/backup.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { waitUntil } from "../../../test-kit/postgres/until.ts";
+import { readPublicKey } from "../../platform/keys/file-signer.ts";
 import { applyJoinFile, writeJoinFile } from "../join-file.ts";
 import { replaceAdminToken, retireCustodyKey } from "../keys/retire-keys.ts";
 
@@ -98,12 +99,19 @@ test("a replaced admin.token and its sessions do not come back with an old join 
   assert.deepEqual(await findingsOf({ data, database }), []);
 });
 
-test("once the notary's own key is replaced, neither its sessions nor its join file work", { skip }, async (t) => {
-  const { data, database, first, sessionAt, startJoined } = await setScene(t);
+test("once the notary's own key is replaced, its sessions end, and an old join file never brings it back", {
+  skip,
+}, async (t) => {
+  const { data, database, sql, first, sessionAt, startJoined } = await setScene(t);
   await first.close();
   await retireCustodyKey(data);
   const replaced = await startCopy(t, { data, database });
   assert.equal((await sessionAt(replaced)).signedIn, false);
   assert.deepEqual(replaced.notary.state.mismatches.list(), []);
+  const joined = await startJoined();
+  const readOwnKey = (folder: string) => readPublicKey(join(folder, "keys", "custody.pem"));
+  assert.deepEqual(await readOwnKey(joined.data), await readOwnKey(data));
+  await Promise.all([replaced.close(), joined.close()]);
+  await sql("DELETE FROM attestry.note WHERE name = 'shared keys'");
   await assert.rejects(startJoined(), /has replaced keys\/custody\.pem/);
 });

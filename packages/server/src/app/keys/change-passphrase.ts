@@ -5,10 +5,13 @@ import { basename, join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { openKeyring } from "../../features/vault/keys/local-keyring.ts";
 import { readOrCreatePassphrase } from "../../features/vault/keys/passphrase-file.ts";
+import { keyFileNames } from "../../log/key-change-files.ts";
 import { dataFolder } from "../../platform/folder/data-folder.ts";
+import { logDatabasePath } from "../../platform/folder/log-database-path.ts";
 import { encodeKeyPem, parseKeyPem } from "../../platform/keys/pkcs8.ts";
 import { replacePrivateFile } from "../../platform/system/private-file.ts";
 import { lockKeys } from "./retire-keys.ts";
+import { prepareNewPassphrase } from "./shared/sharing-state.ts";
 
 export interface Passphrases {
   /** The current passphrase; undefined if the keys have none. */
@@ -46,6 +49,8 @@ export async function changePassphrase(data: string, passphrases: Passphrases): 
     decryptKeyringFile(folder.registersKeyring, folder.registersPassphrase, passphrases),
   ]);
   const files = decrypted.filter((file) => file !== undefined);
+  if (existsSync(join(folder.keys, keyFileNames.es256)) && !existsSync(logDatabasePath(data)))
+    await prepareNewPassphrase(folder, passphrases.current, passphrases.next);
   for (const { reencrypt } of files) await reencrypt?.();
   return {
     changed: files.filter(({ reencrypt }) => reencrypt !== undefined).map(({ path }) => path),

@@ -38,6 +38,9 @@ import { readRetirementReason } from "../../platform/folder/restore-markers.ts";
 import { listKeyFiles, openOrCreateSigner } from "../../platform/keys/file-signer.ts";
 import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../../platform/system/private-file.ts";
 import { lockKeys } from "./retire-keys.ts";
+import { createKeyExchange } from "./shared/key-exchange.ts";
+import { pullSharedKeys } from "./shared/shared-keys.ts";
+import { exportPreparedLogKeys } from "./shared/signing-keys.ts";
 
 export interface ReplaceLogKeysOptions extends Pick<OpenLogOptions, "database" | "passphrase"> {
   /** The data folder of a notary that is stopped. */
@@ -70,8 +73,14 @@ export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<Re
   const retirementReason = readRetirementReason(folder.folder);
   if (retirementReason !== undefined)
     throw new AttestryError("UNAVAILABLE_LOG", `${retirementReason} Replace the keys where the log goes on.`);
+  const { passphrase } = options;
+  const exchange = createKeyExchange({ folder, passphrase });
+  if (options.database !== undefined) await pullSharedKeys({ folder, database: options.database }, exchange);
   await using resources = new AsyncDisposableStack();
-  const { store } = resources.adopt(await openLog(folder, { ...options, mustExist: true }), (log) => log.close());
+  const { store, storage } = resources.adopt(await openLog(folder, { ...options, mustExist: true }), (log) =>
+    log.close(),
+  );
+  const { database } = storage;
   if (isPlanned && existsSync(folder.missingCheckpoint)) {
     const message =
       "Somebody has seen entries that this copy of the log lacks. Restore the newest copy first (docs/restore.md).";
@@ -80,9 +89,15 @@ export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<Re
   const oldKeyPem = await readPrivateFile(join(folder.keys, keyFileNames.es256));
   const previousKeyPath = join(folder.keys, `previous-${keyFileNames.es256}`);
   if (isPlanned) await replacePrivateFile(previousKeyPath, oldKeyPem);
-  const index = await appendKeyChange(folder, store, options);
+  // A thief may be able to read the shared keys. So after a theft the new ones are shared only under a new secret.
+  const index = await appendKeyChange(folder, store, options, async () => {
+    if (database === undefined || !isPlanned) return;
+    const nextLog = await exportPreparedLogKeys({ folder, passphrase });
+    await exchange.sync(database, (bundle) => ({ ...bundle, nextLog }));
+  });
   await finishKeyChange(folder.keys, store);
   const movedCheckpoint = isPlanned ? undefined : await discardStolenKeyFiles(folder, previousKeyPath);
+  if (database !== undefined) await exchange.sync(database);
   return {
     ...((await readLogHistory(folder.folder)) as KeyHistory),
     index,
@@ -99,8 +114,16 @@ export async function readLogHistory(data: string): Promise<KeyHistory | undefin
   return keyHistoryOf((await readLogPublicKeys(dataFolder(data).keys)).keyChanges ?? []);
 }
 
-/** @returns the index of the key change's entry */
-async function appendKeyChange({ keys }: DataFolder, store: LogStore, options: ReplaceLogKeysOptions): Promise<number> {
+/**
+ * @param onPrepared is called when the new keys are in their files, before the log gets the change
+ * @returns the index of the key change's entry
+ */
+async function appendKeyChange(
+  { keys }: DataFolder,
+  store: LogStore,
+  options: ReplaceLogKeysOptions,
+  onPrepared: () => Promise<void>,
+): Promise<number> {
   const oldKeys = await openLogKeys(keys, { passphrase: options.passphrase, create: false });
   const { keyChanges = [] } = oldKeys;
   if (keyChanges.length >= maxKeyChanges) {
@@ -120,6 +143,7 @@ async function appendKeyChange({ keys }: DataFolder, store: LogStore, options: R
   );
   const lines = [...keyChanges.map(({ bytes }) => bytes), change].map((bytes) => `${encodeBase64(bytes)}\n`);
   await writePrivateFile(preparedPathOf(keys, keyChangesFileName), lines.join(""));
+  await onPrepared();
 
   const signer = createHeadSigner(origin, newKeys);
   const claims = { issuer: thumbprintUri(signer.receiptKeyThumbprint), issuedAt: time, digest: sha256(change) };

@@ -9,6 +9,8 @@ import { openStorage } from "../../platform/db/storage.ts";
 import { dataFolder } from "../../platform/folder/data-folder.ts";
 import { readRetirementReason } from "../../platform/folder/restore-markers.ts";
 import { lockKeys } from "./retire-keys.ts";
+import { createKeyExchange } from "./shared/key-exchange.ts";
+import { createSharedKeyrings } from "./shared/shared-keys.ts";
 
 export interface ReplaceRegistersKeyOptions {
   readonly data: string;
@@ -36,7 +38,9 @@ export async function replaceRegistersKey({ data, database, passphrase }: Replac
   const store = resources.adopt(await openRegisterStore(storage), (resource) => resource.close());
   if ((await readWrappedKey(store)) === undefined)
     throw new AttestryError("NOT_FOUND", "The registers have no key yet: no name was stored.");
-  return await replaceSecretsKey({ folder, passphrase }, store).catch((error: unknown) => {
+  const sharedKeyrings =
+    storage.database && createSharedKeyrings(createKeyExchange({ folder, passphrase }), storage.database);
+  return await replaceSecretsKey({ folder, passphrase, sharedKeyrings }, store).catch((error: unknown) => {
     throw lacksPrivilege(error) ? new AttestryError("USAGE", runAsOwnerMessage, { cause: error }) : error;
   });
 }

@@ -35,6 +35,7 @@ import { acquireFolderLock } from "../backup/folder-lock.ts";
 import { removeMovedAccess } from "../upgrade/access-upgrade.ts";
 import { openNotary } from "../upgrade/open-notary.ts";
 import { registersUpgrade } from "../upgrade/registers/index.ts";
+import { createKeyExchange } from "../keys/shared/key-exchange.ts";
 import { type BackupCopy, type BackupCopyLocation, restoreBackupCopy } from "./backup-copy.ts";
 import { logWriteOff } from "./log-write-off.ts";
 import { removeOrphanedContent } from "./remove-orphaned-content.ts";
@@ -104,6 +105,8 @@ export async function repair(options: RepairOptions): Promise<RepairResult> {
   await using resources = new AsyncDisposableStack();
   resources.defer(() => release());
   const storage = resources.adopt(await openStorage(folder, database), (resource) => resource.close());
+  if (storage.database !== undefined && existsSync(folder.keySharing))
+    await createKeyExchange({ folder, passphrase: options.passphrase }).pull(storage.database);
   const backupCopy = from && resources.use(await restoreBackupCopy(data, from));
   const evidence = createRepairEvidence(data);
   const { mended: repaired, damagedFiles } = await dropForeignCode(storage, evidence);

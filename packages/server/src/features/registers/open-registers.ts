@@ -265,6 +265,7 @@ export async function openRegisters({
       listPublicNumberRegisters().includes(name.register) ? findRecordStaleReason(context, name) : undefined,
   });
   const ownedResources = resources.move();
+  if (store.isShared) notary.addReadinessCheck(secretsKey.checkCurrent);
   const recordChanges: RecordChanges = {
     subscribe: (listener) => recordListeners.push(listener),
     isShared: store.isShared,

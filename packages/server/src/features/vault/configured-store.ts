@@ -18,6 +18,10 @@ export interface S3ObjectsConfig {
 
 export type ObjectsConfig = AzureObjectsConfig | S3ObjectsConfig;
 
+export function describeObjectStore(config: ObjectsConfig): string {
+  return config.kind === "s3" ? config.url : `the Azure container ${config.container}`;
+}
+
 /** @param folder the data folder @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function openConfiguredStore(config: ObjectsConfig, folder: string): Promise<ObjectStore> {
   if (config.kind !== "s3") return openAzureObjects(config, folder);

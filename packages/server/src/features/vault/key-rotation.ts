@@ -4,9 +4,11 @@
  * key, and only wraps them again. So it resumes an interrupted rotation.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Logger } from "pino";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import type { RotatingKeys } from "./keys/key-wrapper.ts";
+import type { VaultOptions } from "./vault-options.ts";
 
 /** The state of the vault's keys. */
 export interface VaultKeyState {
@@ -14,7 +16,7 @@ export interface VaultKeyState {
   readonly key: string;
   /** The number of data keys that are still wrapped with another key. If it is not 0, a rotation is unfinished. */
   readonly pending: number;
-  /** The last rotation since the notary started. */
+  /** The last rotation since the notary started; on a shared database, that of any running notary. */
   readonly rotation: {
     readonly state: "none" | "running" | "done" | "failed";
     readonly done: number;
@@ -46,19 +48,53 @@ export interface KeyRotation {
 export interface KeyRotationDeps {
   readonly catalogue: Pick<Catalogue, "countKeys" | "listWrapperIds">;
   readonly keys: RotatingKeys;
+  readonly checkKeyCurrent?: VaultOptions["checkKeyCurrent"];
+  readonly onNewKey?: VaultOptions["onNewKey"];
+  readonly peers?: VaultOptions["peers"];
   rewrap(onProgress: (done: number, total: number) => void, signal: AbortSignal): Promise<number>;
   readonly logger: Logger;
 }
 
-export function createKeyRotation({ catalogue, keys, rewrap, logger }: KeyRotationDeps): KeyRotation {
+/** What a notary tells the others of its last rotation, since a load balancer may send a question to any of them. */
+interface PublishedRotation {
+  readonly rotation: VaultKeyState["rotation"];
+  /** Greater than that of every rotation before it. */
+  readonly number: number;
+}
+
+const peerTopic = "vault rotation";
+
+export function createKeyRotation(deps: KeyRotationDeps): KeyRotation {
+  const { catalogue, keys, rewrap, peers, logger } = deps;
   let rotation: VaultKeyState["rotation"] = { state: "none", done: 0, total: 0 };
   let runningRotation: Promise<void> | undefined;
   let pendingStart: Promise<void> | undefined;
   const stopController = new AbortController();
 
-  const readKeyState = async (): Promise<VaultKeyState> => {
-    return { key: keys.id, pending: await catalogue.countKeys(keys.id), rotation };
-  };
+  let rotationNumber = 0;
+  peers?.publish(peerTopic, (): PublishedRotation => ({ rotation, number: rotationNumber }));
+
+  async function findLastRotation(): Promise<PublishedRotation> {
+    // harmless: tried again; it also reads the others' heartbeats, and the earlier ones do if it fails
+    await peers?.sendHeartbeat().catch(() => {});
+    const published = peers?.readPublished<PublishedRotation>(peerTopic) ?? [];
+    return published.reduce((last, other) => (other.number > last.number ? other : last), {
+      rotation,
+      number: rotationNumber,
+    });
+  }
+
+  /** Takes the other notaries' new keys, and tells whether the newest is missing nevertheless. */
+  async function lacksNewestKey(): Promise<boolean> {
+    const check = deps.checkKeyCurrent?.() ?? Promise.resolve();
+    return check.then(() => false, fallbackIf(hasCode("UNAVAILABLE_KEYS"), true));
+  }
+
+  async function readKeyState(): Promise<VaultKeyState> {
+    const last = await findLastRotation();
+    await lacksNewestKey();
+    return { key: keys.id, pending: await catalogue.countKeys(keys.id), rotation: last.rotation };
+  }
 
   /** @throws POLICY_FORBIDDEN for what can only be done in the key store itself */
   async function begin({ forget: deleteOldKeys = false, onBegin }: RotateOptions): Promise<void> {
@@ -68,14 +104,19 @@ export function createKeyRotation({ catalogue, keys, rewrap, logger }: KeyRotati
         `This program cannot delete keys where ${keys.id} is stored. Delete the old ones there.`,
       );
     }
-    const needsKey = (await catalogue.countKeys(keys.id)) === 0;
+    const last = await findLastRotation();
+    if (last.rotation.state === "running") return;
+    // A notary that lacks the newest key must not make its own, older one the current key again.
+    const needsKey = (await lacksNewestKey()) || (await catalogue.countKeys(keys.id)) === 0;
     if (needsKey && keys.addKey === undefined) {
       const message = `Everything is wrapped with ${keys.id}, and this program cannot create a key there. Create it there, restart the notary, then rotate.`;
       throw new AttestryError("POLICY_FORBIDDEN", message);
     }
     await onBegin?.();
     if (needsKey) await keys.addKey?.();
+    await deps.onNewKey?.(keys.id);
     rotation = { state: "running", done: 0, total: 0 };
+    rotationNumber = last.number + 1;
     runningRotation = run(deleteOldKeys).finally(() => {
       runningRotation = undefined;
     });

@@ -18,7 +18,8 @@ import {
   type RotatingKeys,
   type UnwrappingKeys,
 } from "./keys/key-wrapper.ts";
-import type { Keyring } from "./keys/local-keyring.ts";
+import type { ExportedKey, Keyring } from "./keys/local-keyring.ts";
+import type { SharedKeyrings } from "./keys/shared-keyrings.ts";
 import { newObjectId } from "./objects/object-id.ts";
 import { type KeysConfig, readVaultConfig } from "./vault-config.ts";
 
@@ -26,6 +27,8 @@ export interface KeysLocation {
   readonly folder: DataFolder;
   /** The keyring's passphrase; without it one is generated and stored beside the keyring. */
   readonly passphrase?: string | undefined;
+  /** Set for a notary on a shared database. */
+  readonly sharedKeyrings?: SharedKeyrings | undefined;
 }
 
 /**
@@ -54,12 +57,14 @@ export async function loadVaultKeys(
     wrap,
     unwrap,
     addKey: current.addKey,
+    refresh: current.refresh,
     retire:
       current.retire === undefined && !hasOldKeyring
         ? undefined
         : async (inUse) => {
             await current.retire?.(inUse);
-            if (hasOldKeyring && ![...inUse].some(createKeyIdMatcher({ kind: "keyring" }))) await removeKeyring(folder);
+            if (hasOldKeyring && ![...inUse].some(createKeyIdMatcher({ kind: "keyring" })))
+              await (location.sharedKeyrings?.retireAll("vault") ?? removeKeyring(folder));
           },
   };
 }
@@ -123,12 +128,12 @@ function prefixOf(config: KeysConfig): string {
 /** @param isEarlier whether the key store no longer wraps, so that no key should be created in it */
 async function openKeyStore(
   config: KeysConfig,
-  { folder, passphrase }: KeysLocation,
+  { folder, passphrase, sharedKeyrings }: KeysLocation,
   isEarlier = false,
 ): Promise<RotatingKeys> {
   switch (config.kind) {
     case "keyring":
-      return openLocalKeyring(folder, passphrase);
+      return sharedKeyrings?.open("vault") ?? openLocalKeyring(folder, passphrase);
     case "key-vault":
       return openAzureKeys(config);
     case "pkcs11": {
@@ -187,16 +192,21 @@ async function checkKeys(keys: KeyWrapper, hasStoredObjects: boolean, logger: Lo
   throw new AttestryError("UNAVAILABLE_KEYS", message, { data: { key: keys.id } });
 }
 
-async function removeKeyring({ vaultKeyring, vaultPassphrase }: DataFolder): Promise<void> {
+export async function removeKeyring({ vaultKeyring, vaultPassphrase }: DataFolder): Promise<void> {
   for (const path of [vaultKeyring, vaultPassphrase]) await rm(path, { force: true });
 }
 
 /**
  * The keyring of a data folder, created if it does not exist. A generated passphrase beside it takes precedence over
  * any other.
+ * @param firstKeys the keys of a keyring that is created; default: a new one
  * @throws as `openKeyring`; USAGE_PASSPHRASE when the keyring needs the operator's passphrase and none is given
  */
-export async function openLocalKeyring(folder: DataFolder, passphrase: string | undefined): Promise<Keyring> {
+export async function openLocalKeyring(
+  folder: DataFolder,
+  passphrase: string | undefined,
+  firstKeys?: readonly ExportedKey[],
+): Promise<Keyring> {
   const { createKeyring, openKeyring } = await import("./keys/local-keyring.ts");
   const { readOrCreatePassphrase } = await import("./keys/passphrase-file.ts");
   const exists = existsSync(folder.vaultKeyring);
@@ -206,5 +216,7 @@ export async function openLocalKeyring(folder: DataFolder, passphrase: string | 
   if (secret === undefined) {
     throw new AttestryError("USAGE_PASSPHRASE", "The vault's keyring requires its passphrase.");
   }
-  return exists ? openKeyring(folder.vaultKeyring, secret) : createKeyring(folder.vaultKeyring, secret, origin);
+  return exists
+    ? openKeyring(folder.vaultKeyring, secret)
+    : createKeyring(folder.vaultKeyring, secret, origin, firstKeys);
 }

@@ -16,24 +16,21 @@ import { openCatalogue } from "./catalogue/sql-catalogue.ts";
 import { openConfiguredStore } from "./configured-store.ts";
 import { createRemoteStoreCheck, createVolumeCheck } from "./confirm-store.ts";
 import { createVault, type VaultUpgrade } from "./create-vault.ts";
-import { loadVaultKeys } from "./load-vault-keys.ts";
+import { type KeysLocation, loadVaultKeys } from "./load-vault-keys.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import { openObjectStore } from "./objects/open-object-store.ts";
 import type { RecordClasses, Retention } from "./retention.ts";
+import { createSharedVaultKeys, logVaultKey } from "./shared-vault-keys.ts";
 import type { Vault } from "./vault.ts";
 import { readVaultConfig, writeRecordClass } from "./vault-config.ts";
 
-export interface VaultLocation {
-  readonly folder: DataFolder;
-  /** The keyring's passphrase; without it one is generated and stored beside the keyring. */
-  readonly passphrase?: string | undefined;
-}
+export type VaultLocation = KeysLocation;
 
 export interface OpenVaultOptions extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
   readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state" | "origin"> &
-    Partial<Pick<Notary, "peers" | "storage" | "unconfirmedSeconds">>;
+    Partial<Pick<Notary, "peers" | "storage" | "unconfirmedSeconds" | "addReadinessCheck">>;
   readonly issuer: NotaryIssuer;
   /** The record classes that administrators have set so far. */
   readonly loggedClasses?: () => RecordClasses;
@@ -70,7 +67,10 @@ export async function openVault({
   const { catalogue, objects } = await openVaultStorage(storage, location.folder).finally(() => storage.close());
   cleanup.defer(() => catalogue.close());
   cleanup.defer(() => objects.close());
-  const keyWrapper = await loadVaultKeys(location, await catalogue.listWrapperIds(), logger);
+  const neededIds = await catalogue.listWrapperIds();
+  const keys = await loadVaultKeys(location, neededIds, logger);
+  const { sharedKeyrings: keyrings } = location;
+  const sharedKeys = keyrings && createSharedVaultKeys({ keys, keyrings, neededIds, catalogue, notary, issuer });
   const storeConfig = readVaultConfig(vaultConfig).objects;
   const checkStore =
     storage.isShared || storeConfig !== undefined
@@ -83,8 +83,11 @@ export async function openVault({
   const deps = {
     catalogue,
     objects,
-    keys: keyWrapper,
+    keys: sharedKeys?.keys ?? keys,
     isShared: storage.isShared,
+    peers,
+    checkKeyCurrent: sharedKeys?.checkKeyCurrent,
+    onNewKey: (id: string) => logVaultKey(issuer, id, storage.isShared),
     notary,
     issuer,
     recordClasses,
@@ -112,6 +115,7 @@ export async function openVault({
   });
   const earlierIssuers = await registerKeyReplacements({ folder: location.folder, notary, issuer, logger });
   cleanup.move(); // from here on, the vault is responsible for closing the parts
+  if (sharedKeys !== undefined) notary.addReadinessCheck?.(sharedKeys.checkReady);
   const sweep = async (): Promise<void> => {
     if (peers?.hasDuty(leaderDuty) !== false) logger.debug(await vault.sweep(), "vault swept");
   };

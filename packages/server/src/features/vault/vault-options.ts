@@ -2,6 +2,7 @@
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Notary } from "../../notary/notary.ts";
+import type { Peers } from "../../notary/peers/peers.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
@@ -11,8 +12,13 @@ export interface VaultOptions {
   readonly catalogue: Catalogue;
   readonly objects: ObjectStore;
   readonly keys: KeyWrapper;
-  /** Whether other notaries use the catalogue too, and may rotate the key. */
+  /** Whether other notaries use the catalogue too. */
   readonly isShared?: boolean;
+  /** Set when other notaries may rotate the key: as `SharedVaultKeys.checkKeyCurrent`. */
+  readonly checkKeyCurrent?: (() => Promise<void>) | undefined;
+  readonly peers?: Pick<Peers, "publish" | "readPublished" | "sendHeartbeat"> | undefined;
+  /** Called with the current key's id before a rotation re-wraps anything. */
+  readonly onNewKey?: (id: string) => Promise<void>;
   /** Rejects while the object store is not known to be this notary's. */
   readonly checkStore?: () => Promise<void>;
   /** As `Notary.unconfirmedSeconds`. Default: none. */

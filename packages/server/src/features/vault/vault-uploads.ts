@@ -11,14 +11,13 @@ import {
   parseStatement,
   type Statement,
 } from "@attestry/core";
-import type { UploadRow } from "./catalogue/catalogue.ts";
+import type { UploadRow, WrappedDataKey } from "./catalogue/catalogue.ts";
 import { checkActor } from "./custody-event-logger.ts";
 import { maxObjectSize } from "./format/segment-geometry.ts";
 import { createSegmentStream, newDataKey } from "./format/segment-stream.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { toVaultObject } from "./object-lookup.ts";
 import { checkObjectId, discardCiphertext, newObjectId } from "./objects/object-store.ts";
-import { checkKeyringCurrent } from "./outdated-keyring.ts";
 import { defaultRecordClass, retentionEndFor } from "./retention.ts";
 import type { ProvedObject } from "./state/object-reader.ts";
 import { createUploadLocks, type UploadLocks, type UploadWriteContext } from "./upload-locks.ts";
@@ -165,7 +164,7 @@ async function beginUpload(
     throw new AttestryError("POLICY_TOO_LARGE", "The upload's metadata is too long.");
   if (size !== undefined && (!Number.isSafeInteger(size) || size < 0)) throw new AttestryError("MALFORMED_REQUEST");
   if (size !== undefined && size > maxObjectSize) throw new AttestryError("POLICY_TOO_LARGE");
-  if (deps.isShared === true) await checkKeyringCurrent(catalogue, keys);
+  await deps.checkKeyCurrent?.();
   const id = newObjectId();
   const dataKey = newDataKey();
   const { header } = createSegmentStream(dataKey, id);
@@ -188,8 +187,20 @@ async function beginUpload(
     content: undefined,
   };
   await catalogue.addUpload({ ...row, seal: await deps.uploadReader.seal(row) });
+  await keepKeyCurrent(deps, row, dataKey);
   locks.addSession(row, dataKey);
   return toUpload(deps, row, 0);
+}
+
+/** A rotation that began while the row was being added may have missed it, and may delete the key that wrapped it. */
+async function keepKeyCurrent(deps: VaultDeps, stored: WrappedDataKey, dataKey: Uint8Array): Promise<void> {
+  const { catalogue, keys } = deps;
+  await deps.checkKeyCurrent?.();
+  if (keys.id === stored.wrapperId) return;
+  const wrappedKey = await keys.wrap(dataKey, stored.id);
+  const wrapperId = wrapperIdOf(wrappedKey);
+  if (await catalogue.replaceKey(stored, wrappedKey, wrapperId))
+    await keepKeyCurrent(deps, { id: stored.id, wrappedKey, wrapperId }, dataKey);
 }
 
 /** Removes the row first: leftover segments are cleaned up later, but a leftover row would be resumed. */

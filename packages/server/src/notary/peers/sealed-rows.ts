@@ -33,6 +33,10 @@ const sealedContentOf = (table: PeerTableName, { name, content }: Omit<SealedRow
   content,
 ];
 
+export async function sealRow(signer: Signer, table: PeerTableName, name: string, content: string): Promise<SealedRow> {
+  return { name, content, seal: await createSeal(signer, sealedContentOf(table, { name, content })) };
+}
+
 export function isRowSealed(isSealed: SealCheck, table: PeerTableName, row: SealedRow): Promise<boolean> {
   return isSealed(sealedContentOf(table, row), row.seal);
 }
@@ -75,8 +79,8 @@ export function createSealedRows(table: PeerTableName, deps: SealedRowsDeps): Se
     },
 
     async write(name, value) {
-      const content = JSON.stringify(value);
-      const values = { content, seal: await createSeal(signer, sealedContentOf(table, { name, content })) };
+      const { content, seal } = await sealRow(signer, table, name, JSON.stringify(value));
+      const values = { content, seal };
       const update = () => db.updateTable(table).set(values).where("name", "=", name).executeTakeFirst();
       if ((await update()).numUpdatedRows > 0n) return;
       try {

@@ -85,6 +85,8 @@ const relativePaths = {
   /** The keyring for the names in the registers, in the same format as the vault's. */
   registersKeyring: "keys/registers.keyring",
   registersPassphrase: "keys/registers.passphrase",
+  /** The secret with which the notaries of a database share their keys, together with the passphrase. */
+  keySharing: "keys/sharing.json",
 } as const;
 
 export type DataFolder = { readonly folder: string } & { readonly [Name in keyof typeof relativePaths]: string };

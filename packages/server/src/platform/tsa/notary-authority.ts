@@ -20,6 +20,8 @@ export interface NotaryAuthorityOptions extends Passphrase {
   readonly publicUrl?: string | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
+  /** When its result changes, the keys are loaded again. */
+  readonly getKeysVersion?: () => unknown;
   readonly logger: Logger;
 }
 
@@ -50,7 +52,10 @@ const validityYears = 20;
 
 export function createNotaryAuthority(options: NotaryAuthorityOptions): NotaryAuthority {
   let loading: Promise<LoadedAuthority> | undefined;
+  let keysVersion: unknown;
   const ensureLoaded = (): NonNullable<typeof loading> => {
+    if (keysVersion !== options.getKeysVersion?.()) loading = undefined;
+    keysVersion = options.getKeysVersion?.();
     loading ??= loadAuthority(options);
     loading.catch(() => {
       loading = undefined; // harmless: awaited elsewhere; the next request tries again

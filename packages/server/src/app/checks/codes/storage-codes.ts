@@ -31,7 +31,7 @@ const trialAdvice =
   'Choose "Try a restore" at /admin, or run attestry restore --trial. The running notary is left alone.';
 const auditAdvice = "Start one at /admin/audit, and check --audit-every.";
 const keyAdvice =
-  "Copy it from a backup, or from another notary of this database. Keep the present file until an audit has passed.";
+  "Start another notary of this database that has the key, or copy the file from a backup. Keep the present file until an audit has passed.";
 /** Two hours, in which the next scheduled backup or audit mends it. */
 const afterNextJob = { runsBeforeNotice: 25 };
 

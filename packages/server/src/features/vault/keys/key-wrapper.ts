@@ -84,6 +84,8 @@ export interface RotatingKeys extends KeyWrapper {
   readonly addKey?: (() => Promise<unknown>) | undefined;
   /** Deletes each key that `inUse` does not name, except the current one. */
   readonly retire?: ((inUse: ReadonlySet<string>) => Promise<unknown>) | undefined;
+  /** Makes the key store's newest key the current one, which another notary may have created. */
+  readonly refresh?: (() => Promise<void>) | undefined;
 }
 
 /** Key stores for unwrapping only. Their `id` may be just a prefix: "pkcs11:". */

@@ -57,6 +57,15 @@ export interface Keyring extends KeyWrapper {
    * @throws as `addKey`, and USAGE_PASSPHRASE when it is empty
    */
   changePassphrase(passphrase: string): Promise<void>;
+  /** The keys with their secrets, for the other notaries of a database. */
+  exportKeys(): ExportedKey[];
+  /** Makes these the keyring's keys. There must be at least one. @throws as `addKey` */
+  replaceKeys(keys: readonly ExportedKey[]): Promise<void>;
+}
+
+export interface ExportedKey extends KeyName {
+  /** In base64. */
+  readonly secret: string;
 }
 
 interface KeyringKey extends KeyName {
@@ -72,12 +81,21 @@ interface KeyringState {
 }
 
 /**
- * Creates a keyring with one key, in a new file.
+ * Creates a keyring in a new file, by default with one new key.
  * @throws CONFLICT_EXISTS, USAGE_PASSPHRASE (empty), UNAVAILABLE_STORAGE, USAGE_FILE
  */
-export async function createKeyring(path: string, passphrase: string, origin?: PassphraseOrigin): Promise<Keyring> {
+export async function createKeyring(
+  path: string,
+  passphrase: string,
+  origin?: PassphraseOrigin,
+  keys: readonly ExportedKey[] = [createExportedKey()],
+): Promise<Keyring> {
   const kdf = newKdfParams(origin);
-  const initialState = encryptState([newKey()], kdf, await deriveKeyringKey(kdf, normalizePassphrase(passphrase)));
+  const initialState = encryptState(
+    keys.map(importKey),
+    kdf,
+    await deriveKeyringKey(kdf, normalizePassphrase(passphrase)),
+  );
   await writePrivateFile(path, initialState.text);
   return keyringOf(path, initialState);
 }
@@ -115,6 +133,19 @@ async function decryptWithAnyForm(
 function newKey(): KeyringKey {
   const created = new Date().toISOString().replace(/\.\d+Z$/, "Z");
   return { id: `local:${randomBytes(8).toString("hex")}`, created, secret: createSecretKey(randomBytes(keyLength)) };
+}
+
+/** A new key, which is in no keyring yet. */
+export function createExportedKey(): ExportedKey {
+  return exportKey(newKey());
+}
+
+function exportKey({ id, created, secret }: KeyringKey): ExportedKey {
+  return { id, created, secret: secret.export().toString("base64") };
+}
+
+function importKey({ id, created, secret }: ExportedKey): KeyringKey {
+  return { id, created, secret: createSecretKey(secret, "base64") };
 }
 
 function encryptState(keys: readonly KeyringKey[], kdf: KdfParams, fileKey: KeyObject): KeyringState {
@@ -166,6 +197,9 @@ function keyringOf(path: string, initialState: KeyringState): Keyring {
           .map(({ id, created }) => ({ id, created }));
         return [encryptState(keptKeys, previousState.kdf, previousState.fileKey), retiredKeys];
       }),
+    exportKeys: () => state.keys.map(exportKey),
+    replaceKeys: (keys) =>
+      change(async ({ kdf, fileKey }) => [encryptState(keys.map(importKey), kdf, fileKey), undefined]),
     changePassphrase: (passphrase) =>
       change(async ({ keys }) => {
         const kdf = newKdfParams();

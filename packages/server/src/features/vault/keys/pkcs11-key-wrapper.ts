@@ -40,13 +40,15 @@ export interface Pkcs11Keys extends KeyWrapper {
    * @throws UNAVAILABLE_KEYS
    */
   retire(inUse: ReadonlySet<string>): Promise<readonly string[]>;
+  /** Makes the module's newest key the current one. @throws UNAVAILABLE_KEYS */
+  refresh(): Promise<void>;
   /** Closes the session; the next use opens another. */
   close(): Promise<void>;
 }
 
 /**
  * Opens a module. If it has no key with the label yet, the first one is created. A key that is created elsewhere later
- * can unwrap at once, and becomes the current one at the next opening.
+ * can unwrap at once, and becomes the current one at the next opening or `refresh`.
  * @throws USAGE (no pkcs11js, or no such library), USAGE_PASSPHRASE (the PIN), UNAVAILABLE_KEYS
  */
 export async function openPkcs11(options: Pkcs11Options): Promise<Pkcs11Keys> {
@@ -109,6 +111,9 @@ export async function openPkcs11(options: Pkcs11Options): Promise<Pkcs11Keys> {
       const retiredIds = (await token.withSession(list)).filter((keyId) => keyId !== id && !inUse.has(keyId));
       for (const keyId of retiredIds) await token.withSession(async (session) => destroy(session, keyId));
       return retiredIds;
+    },
+    async refresh() {
+      id = (await token.withSession(list)).at(-1) ?? id;
     },
     close: () => token.close(),
   };

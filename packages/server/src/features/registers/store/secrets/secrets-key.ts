@@ -5,7 +5,7 @@ import { hasRows, selectRows } from "../../../../platform/db/sql/simple-queries.
 import type { DataFolder } from "../../../../platform/folder/data-folder.ts";
 import { newDataKey } from "../../../vault/format/segment-stream.ts";
 import { wrapperIdOf } from "../../../vault/keys/key-wrapper.ts";
-import type { Keyring } from "../../../vault/keys/local-keyring.ts";
+import type { FeatureKeyring, SharedKeyrings } from "../../../vault/keys/shared-keyrings.ts";
 import { openLocalKeyring } from "../../../vault/load-vault-keys.ts";
 import type { RegisterStore } from "../register-store.ts";
 import { putWrappedKey, readWrappedKey, replaceKey } from "../tables/secret-queries.ts";
@@ -15,6 +15,8 @@ export interface RegistersLocation {
   readonly folder: DataFolder;
   /** The keyring's passphrase. If omitted, one is generated and stored next to the keyring. */
   readonly passphrase?: string | undefined;
+  /** Set on a shared database, for a program that may change the keyring. */
+  readonly sharedKeyrings?: SharedKeyrings | undefined;
 }
 
 export interface SecretsKey {
@@ -28,7 +30,7 @@ export interface SecretsKey {
 }
 
 interface LoadedKey {
-  readonly keyring: Keyring;
+  readonly keyring: FeatureKeyring;
   readonly wrappedKey: Uint8Array;
   readonly secrets: KeyedSecrets;
 }
@@ -55,9 +57,8 @@ export function createSecretsKey(location: RegistersLocation, store: RegisterSto
         equalBytes(loadedWrappedKey, (await readWrappedKey(store)) ?? loadedWrappedKey)
       )
         return;
-      const message =
-        "The key of the registers was replaced. Copy the newest folder keys/ here, and restart the notary.";
-      replacedError = new AttestryError("UNAVAILABLE_KEYS", message);
+      const reason = "The key of the registers was replaced. Restart the notary.";
+      replacedError = new AttestryError("UNAVAILABLE_KEYS", reason, { data: { reason } });
       throw replacedError;
     },
   };
@@ -70,7 +71,7 @@ export function createSecretsKey(location: RegistersLocation, store: RegisterSto
  * @throws as `SecretsKey.secrets` and the store
  */
 export async function replaceSecretsKey(location: RegistersLocation, store: RegisterStore): Promise<number> {
-  const replace = async (): Promise<{ keyring: Keyring; count: number }> => {
+  const replace = async (): Promise<{ keyring: FeatureKeyring; count: number }> => {
     const { keyring, secrets: oldSecrets } = await loadKey(location, store);
     const dataKey = newDataKey();
     const newSecrets = createSecrets(store, dataKey);
@@ -93,7 +94,7 @@ export async function replaceSecretsKey(location: RegistersLocation, store: Regi
 
 /** Opens the key. It has its own keyring, because the vault's keyring drops keys that the vault no longer needs. */
 async function loadKey(
-  { folder, passphrase }: RegistersLocation,
+  { folder, passphrase, sharedKeyrings }: RegistersLocation,
   store: RegisterStore,
   wrappedCopy?: Uint8Array,
 ): Promise<LoadedKey> {
@@ -105,17 +106,24 @@ async function loadKey(
     const message = "The key of the registers' names is missing from the database. Run attestry repair --from BACKUP.";
     throw new AttestryError("UNAVAILABLE_KEYS", message); // a new key would make the old names look forged
   }
-  const hint = `${store.isShared ? "Copy it from the notary that has the newest" : "Restore it from a backup"}, with registers.passphrase if that is beside it.`;
+  await sharedKeyrings?.refresh();
+  const hint = store.isShared
+    ? "Start a notary that has the key: it shares the key with the others."
+    : "Restore it from a backup, with registers.passphrase if that is beside it.";
   if (!existsSync(path) && storedKey !== undefined) {
     const message = `The registers' keyring ${path} is missing, and names are encrypted with it. ${hint}`;
     throw new AttestryError("USAGE_FILE", message, { data: { path } });
   }
   const keyringFolder = { ...folder, vaultKeyring: path, vaultPassphrase: folder.registersPassphrase };
-  const keyring = await openLocalKeyring(keyringFolder, passphrase);
+  const keyring = await (sharedKeyrings?.open("registers") ?? openLocalKeyring(keyringFolder, passphrase));
   const wrappedKey = storedKey ?? (await putWrappedKey(store, await keyring.wrap(newDataKey(), wrapContext)));
-  if (!keyring.keys.some(({ id }) => id === wrapperIdOf(wrappedKey)))
+  const position = keyring.keys.findIndex(({ id }) => id === wrapperIdOf(wrappedKey));
+  if (position < 0)
     throw new AttestryError("UNAVAILABLE_KEYS", `The registers' keyring lacks the key of their names. ${hint}`);
-  return { keyring, wrappedKey, secrets: createSecrets(store, await keyring.unwrap(wrappedKey, wrapContext)) };
+  const secrets = createSecrets(store, await keyring.unwrap(wrappedKey, wrapContext));
+  // The folder of a notary that missed a replacement by an earlier version brings the replaced key back.
+  if (sharedKeyrings !== undefined && position > 0) await keyring.retire(new Set([wrapperIdOf(wrappedKey)]));
+  return { keyring, wrappedKey, secrets };
 }
 
 /**
