@@ -3,6 +3,7 @@
 import { clusterDrill } from "./cluster-drill.ts";
 import { type Drill, runDrill } from "./drill.ts";
 import { listInstallCommands } from "./external-programs.ts";
+import { lostFolderDrill } from "./lost-folder-drill.ts";
 import { frozenDrill, outdatedDrill } from "./silence-drills.ts";
 import { laggingDrill, synchronousDrill } from "./standby-drills.ts";
 
@@ -14,6 +15,7 @@ const drills = new Map<string, Drill>([
   ["outdated", outdatedDrill],
   ["lagging", laggingDrill],
   ["synchronous", synchronousDrill],
+  ["keys", lostFolderDrill],
 ]);
 
 const names = process.argv.length > 2 ? process.argv.slice(2) : [...drills.keys()];
