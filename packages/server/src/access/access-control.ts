@@ -22,6 +22,7 @@ import { loadAdminTokens } from "./admin-token.ts";
 import { type CookieJar, createCookieJar, type PublicAddress } from "./browser-requests.ts";
 import type { AccessSources, RunningSources } from "./collections/recorded-actions.ts";
 import { type CredentialStore, createCredentialStore } from "./credential-store.ts";
+import { createDraftKeys, type DraftKeys } from "./draft-keys.ts";
 import { createEnrollment, type Enrollment, guardIssuers } from "./enrollment.ts";
 import { createIdentify, type IdentifyRequest } from "./identify.ts";
 import { createInvitations, type Invitations } from "./invitations.ts";
@@ -62,6 +63,7 @@ export interface AccessControl {
   readonly signIn: SignIn;
   /** Binds a sign-in in progress to its browser. */
   readonly signInCookie: CookieJar;
+  readonly draftKeys: DraftKeys;
   readonly actions: ActionLog;
   /** For `createDerivedStore` and `createSealedStore`, which read and write a declared collection. */
   readonly sources: RunningSources;
@@ -268,6 +270,7 @@ export async function loadAccessControl(deps: AccessControlDeps): Promise<Access
     sessionCookie,
     signIn: createSignIn({ providers, links, issuer: notaryIssuer, now }),
     signInCookie: createCookieJar("attestry-sign-in", address),
+    draftKeys: createDraftKeys(notaryIssuer, address),
     actions,
     sources,
     notaryIssuer,

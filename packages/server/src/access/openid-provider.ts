@@ -30,8 +30,12 @@ export interface ProviderIdentity {
 export interface OpenIdProvider {
   readonly id: string;
   readonly label: string;
-  /** The address to redirect the browser to. @throws UNAVAILABLE_SIGN_IN, POLICY_SIGN_IN */
-  buildSignInUrl(checks: SignInChecks, redirectUri: string): Promise<string>;
+  /**
+   * The address to redirect the browser to.
+   * @param isRenewal an ended session's work is waiting, so the provider must not assume that the same person is there
+   * @throws UNAVAILABLE_SIGN_IN, POLICY_SIGN_IN
+   */
+  buildSignInUrl(checks: SignInChecks, redirectUri: string, isRenewal?: boolean): Promise<string>;
   /**
    * Exchanges the code in the address that the browser returned to.
    * @throws POLICY_SIGN_IN when any check fails and POLICY_FORBIDDEN for a user without a role, each with `data.why`
@@ -77,11 +81,12 @@ export async function loadProvider(config: ProviderConfig, folder: string): Prom
     id: config.id,
     label: config.label,
 
-    buildSignInUrl: (checks, redirectUri) =>
+    buildSignInUrl: (checks, redirectUri, isRenewal) =>
       withSignInErrors(async () => {
         const { client, configuration } = await getDiscovery();
         const url = client.buildAuthorizationUrl(configuration, {
           ...config.parameters,
+          ...(isRenewal && { prompt: "login" }), // OpenID Connect Core §3.1.2.1
           scope: config.scope ?? "openid profile email",
           redirect_uri: redirectUri,
           state: checks.state,

@@ -41,6 +41,8 @@ export interface ActiveSession {
   readonly person: Person | undefined;
   /** When the session ends even if it is in use; seconds of Unix time. */
   readonly endsAt: number;
+  /** When the session ends unless its user does something; seconds of Unix time. */
+  readonly idleEndsAt: number;
   /** Starts the idle time-out anew. Call it only for what the user did, and not for what a page asks by itself. */
   noteActivity(): Promise<void>;
 }
@@ -207,6 +209,7 @@ export function createSessions({
         person,
         csrf: deriveSecret(id, "csrf"),
         endsAt: startedAt + sessionLimits.maxAgeSeconds,
+        idleEndsAt: seenAt + sessionLimits.idleSeconds,
         provider: person === undefined ? sessionProvider : undefined,
         idToken: () => idToken && decryptWithSecret(id, idToken),
       };

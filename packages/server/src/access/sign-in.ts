@@ -31,7 +31,10 @@ export interface SignIn {
    * @param browserSecret a secret in a cookie of that browser, which must return with it
    * @throws NOT_FOUND (provider), UNAVAILABLE_SIGN_IN, POLICY_SIGN_IN
    */
-  start(provider: string, request: { browserSecret: string; redirectUri: string; returnTo: string }): Promise<string>;
+  start(
+    provider: string,
+    request: { browserSecret: string; redirectUri: string; returnTo: string; isRenewal?: boolean },
+  ): Promise<string>;
   /**
    * Completes a sign-in, and returns the user.
    * @throws NOT_FOUND (provider), UNAVAILABLE_SIGN_IN, POLICY_SIGN_IN, POLICY_FORBIDDEN for users without a role here
@@ -98,7 +101,7 @@ export function createSignIn({ providers, links, issuer, now }: SignInDeps): Sig
       return { user: { name: localPrincipal.name, roles: [...localPrincipal.roles] }, returnTo: "/" };
     },
 
-    async start(id, { browserSecret, redirectUri, returnTo }): Promise<string> {
+    async start(id, { browserSecret, redirectUri, returnTo, isRenewal }): Promise<string> {
       const provider = getProvider(id);
       const pending = {
         id: generateSecret(),
@@ -109,7 +112,7 @@ export function createSignIn({ providers, links, issuer, now }: SignInDeps): Sig
       };
       const text = Buffer.from(JSON.stringify(pending)).toString("base64url");
       const state = `${text}.${await issuer.seal(["sign-in", text])}`;
-      return provider.buildSignInUrl({ ...deriveFlowSecrets(browserSecret, pending), state }, redirectUri);
+      return provider.buildSignInUrl({ ...deriveFlowSecrets(browserSecret, pending), state }, redirectUri, isRenewal);
     },
 
     async finish(id: string, callbackUrl: URL, browserSecret: string | undefined): Promise<SignInResult> {

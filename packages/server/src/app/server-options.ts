@@ -78,7 +78,7 @@ export interface RunningServer {
   readonly url: string;
   readonly notary: Notary;
   /** For reading and changing declared collections. */
-  readonly access: Pick<AccessControl, "actions" | "people" | "sources">;
+  readonly access: Pick<AccessControl, "actions" | "people" | "sessions" | "sources">;
   /** The list of checks. */
   readonly checks: Pick<CheckWatch, "list" | "run">;
   /** Why the notary has no registers; undefined if it has them. */

@@ -152,6 +152,12 @@ export const sessionSchema: TSchema = Type.Object({
     Type.String({ description: "Send it in the x-attestry-csrf header of every request that changes data" }),
   ),
   endsAt: Type.Optional(time),
+  secondsLeft: Type.Optional(Type.Integer({ description: "Until the session ends, if its user does nothing" })),
+  isExtendable: Type.Optional(Type.Boolean({ description: "Whether an act of the user would put off that end" })),
+  account: Type.Optional(Type.String({ description: "The same in every session of one user" })),
+  draftKey: Type.Optional(
+    Type.String({ description: "The key of this user's unsent forms in this browser. Signing out destroys it." }),
+  ),
   party: Type.Optional(Type.String({ description: "The thumbprint of the passkey that opened the session" })),
   inCases: Type.Optional(
     Type.Array(Type.String(), { description: "The permissions of the roles that are limited to cases" }),

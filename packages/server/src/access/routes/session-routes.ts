@@ -11,10 +11,10 @@ import type { AccessControl } from "../access-control.ts";
 import { originOf } from "../browser-requests.ts";
 import { isAuthorizationRejected } from "../openid-provider.ts";
 import { passkeyAddressOf } from "../people/passkey-address.ts";
-import { signInMethodOf } from "../principal.ts";
+import { ownerKeyOf, signInMethodOf } from "../principal.ts";
 import { sendProblemPage } from "../problem-page.ts";
 import { permissions, permissionsOf, permittedCaseNumbers, withRegisterRoles } from "../roles.ts";
-import { generateSecret } from "../secrets.ts";
+import { generateSecret, hashSecret } from "../secrets.ts";
 import type { SignInResult } from "../sign-in.ts";
 import type { AccessRouteContext } from "./access-route-context.ts";
 import { type SessionJson, sessionSchema } from "./access-schemas.ts";
@@ -35,7 +35,7 @@ export async function sessionRoutes(app: FastifyInstance, context: AccessRouteCo
       summary: "The current session, its permissions, and the sign-in methods",
       response: { 200: sessionSchema },
     },
-    handler: (request) => describeSession(request, access),
+    handler: (request, reply) => describeSession(request, reply, access),
   });
 
   // Signing out requires the session's CSRF token like any other change, so that no other site can sign users out.
@@ -70,7 +70,7 @@ function addSignInPages(pages: FastifyInstance, access: AccessControl): void {
     return completeSignIn(request, reply, await signIn.redeemLocalCode(typeof code === "string" ? code : ""), access);
   });
 
-  pages.get<{ Params: ProviderParams; Querystring: { to?: string; moved?: string } }>(
+  pages.get<{ Params: ProviderParams; Querystring: { to?: string; moved?: string; again?: string } }>(
     "/auth/:provider/login",
     providerOptions,
     async (request, reply) => {
@@ -78,12 +78,13 @@ function addSignInPages(pages: FastifyInstance, access: AccessControl): void {
       const browserSecret = signInCookie.read(request) ?? generateSecret();
       const redirectUri = callbackUrlOf(request, access).href;
       const returnTo = toLocalPath(request.query.to);
-      const url = await signIn.start(request.params.provider, { browserSecret, redirectUri, returnTo });
+      const isRenewal = request.query.again !== undefined;
+      const url = await signIn.start(request.params.provider, { browserSecret, redirectUri, returnTo, isRenewal });
       // The browser's cookies belong to one host, so the whole sign-in moves. It moves once: a proxy may hide the host.
       const registeredOrigin =
         request.query.moved === undefined ? await findRegisteredOrigin(request, url, access) : undefined;
       if (registeredOrigin !== undefined) {
-        const query = new URLSearchParams({ to: returnTo, moved: "1" });
+        const query = new URLSearchParams({ to: returnTo, moved: "1", ...(isRenewal && { again: "1" }) });
         return reply.redirect(`${registeredOrigin}/auth/${request.params.provider}/login?${query}`, 303);
       }
       signInCookie.set(request, reply, browserSecret);
@@ -153,6 +154,7 @@ async function signOut(request: FastifyRequest, reply: FastifyReply, access: Acc
   const session = id === undefined ? undefined : await sessions.find(id);
   if (id !== undefined) await sessions.end(id);
   sessionCookie.clear(request, reply);
+  access.draftKeys.destroy(request, reply);
   if (session === undefined) return "/";
   request.log.info({ who: session.principal.name, ip: request.ip }, "signed out");
   logSecurityEvent(request, { event: "signed-out", who: session.principal.name });
@@ -161,7 +163,11 @@ async function signOut(request: FastifyRequest, reply: FastifyReply, access: Acc
   return next ?? "/";
 }
 
-async function describeSession(request: FastifyRequest, access: AccessControl): Promise<SessionJson> {
+async function describeSession(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  access: AccessControl,
+): Promise<SessionJson> {
   // A public route normally treats credentials that could not be checked as absent. This route reports the error
   // instead, or the portal would ask users to sign in again for no reason.
   const principal =
@@ -187,7 +193,15 @@ async function describeSession(request: FastifyRequest, access: AccessControl): 
     name,
     roles: [...roles],
     permissions: permissionsOf(principal),
-    ...(session === undefined ? {} : { csrf: session.csrf, endsAt: toIsoTime(session.endsAt) }),
+    ...(id !== undefined &&
+      session !== undefined && {
+        csrf: session.csrf,
+        endsAt: toIsoTime(session.endsAt),
+        secondsLeft: Math.min(session.endsAt, session.idleEndsAt) - access.now(),
+        isExtendable: session.idleEndsAt < session.endsAt,
+        account: hashSecret(ownerKeyOf(principal)),
+        draftKey: access.draftKeys.provide(request, reply, principal, id),
+      }),
     ...(session?.person?.party !== undefined && { party: session.person.party }),
     ...(registers.length > 0 && { registers }),
     ...(inCases.length > 0 && { inCases }),
