@@ -31,7 +31,10 @@ export const wcagCriteria: readonly (readonly [number: string, name: string, kno
   [
     "2.2.1",
     "Timing Adjustable (A)",
-    ["Partially Supports", "A session of staff ends after 30 idle minutes, without a warning."],
+    [
+      "Partially Supports",
+      "Staff are warned two minutes before an idle session ends, and any key extends it. After 12 hours a session ends in any case; they then sign in on the same page, and lose no input.",
+    ],
   ],
   [
     "2.2.2",

@@ -1,6 +1,6 @@
 /** The frame: header, the open page, footer. Links within the portal change the page without reloading the document. */
 
-import type { VNode } from "preact";
+import { Fragment, type VNode } from "preact";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { frontPage, type LoadedPage, type PageEntry } from "./define-page.ts";
 import { focusErrorAfterSubmit } from "./form-errors.ts";
@@ -19,18 +19,19 @@ const commonWordLoaders: Readonly<Record<Language, () => Promise<{ readonly word
   es: () => import("./words/es/common.ts"),
 };
 
-/** The list of pages is long, and the front page needs it only once a link is followed. */
-const loadRoutes = () => import("./page-routes.ts");
+const loadInnerFrame = () => import("./inner-frame.ts");
 
 interface ShownPage extends LoadedPage {
   readonly language: Language;
   readonly commonWords: CommonWords;
   readonly name: string;
+  readonly url: URL;
 }
 
 export function App(): VNode | null {
   const [shownPage, setShownPage] = useState<ShownPage>();
   const [hasFailed, setHasFailed] = useState(false);
+  const [openingCount, setOpeningCount] = useState(0);
   const mainRef = useRef<HTMLElement>(null);
   const latestRequest = useRef(0);
   useTabTitle(mainRef, shownPage?.title);
@@ -71,7 +72,7 @@ export function App(): VNode | null {
       event.preventDefault();
       const leave = (): void => location.assign(url);
       // harmless: reported; the browser says why the address does not load
-      loadRoutes().then(({ findPage }) => (findPage(url) === undefined ? leave() : navigate(url.href)), leave);
+      loadInnerFrame().then(({ findPage }) => (findPage(url) === undefined ? leave() : navigate(url.href)), leave);
     };
     addEventListener("popstate", onPopState);
     document.addEventListener("click", onClick);
@@ -89,10 +90,14 @@ export function App(): VNode | null {
     chooseLanguage(language);
     void showPage(false);
   };
-  const { language, commonWords, name, content } = shownPage;
+  const { language, commonWords, name, url, content } = shownPage;
+  const reopenPage = (): void => {
+    setOpeningCount(openingCount + 1);
+    mainRef.current?.focus();
+  };
   return (
     <ShellContext.Provider
-      value={{ language, words: commonWords, pageName: name, navigate, setLanguage: switchLanguage }}
+      value={{ language, words: commonWords, pageName: name, url, navigate, reopenPage, setLanguage: switchLanguage }}
     >
       <a class="usa-skipnav" href="#main">
         {commonWords.skip}
@@ -100,7 +105,7 @@ export function App(): VNode | null {
       <Header />
       <main id="main" class="sheet page" tabIndex={-1} ref={mainRef}>
         {hasFailed && <LoadError />}
-        {content}
+        <Fragment key={openingCount}>{content}</Fragment>
         <TimeZoneNote class="on-paper" />
       </main>
       <Footer />
@@ -111,17 +116,19 @@ export function App(): VNode | null {
 async function matchPage(url: URL): Promise<{ readonly page: PageEntry; readonly route: Route }> {
   const route = { path: isMirror ? "/" : url.pathname, query: url.searchParams, params: {} };
   if (frontPage.path.test(route.path)) return { page: frontPage, route };
-  const { findPage, notFoundPage } = await loadRoutes();
+  const { findPage, notFoundPage, restoreDrafts } = await loadInnerFrame();
+  await restoreDrafts();
   return findPage(url) ?? { page: notFoundPage, route };
 }
 
 async function loadPage(language: Language): Promise<ShownPage> {
-  const match = await matchPage(new URL(location.href));
+  const url = new URL(location.href);
+  const match = await matchPage(url);
   const [{ words: commonWords }, page] = await Promise.all([
     commonWordLoaders[language](),
     match.page.load(language, match.route),
   ]);
-  return { ...page, language, commonWords, name: match.page.name };
+  return { ...page, language, commonWords, name: match.page.name, url };
 }
 
 /** The target of a click, if it is on this site and the user did not ask for a new tab or a download. */

@@ -1,19 +1,25 @@
 /**
  * Walks every page with every role, by following links. The public walks on a desk and on a phone; each role of the
  * staff takes one of the two, and axe looks once at each kind of address, and at each page of a role's menu.
+ * Each kind of address must also fit 320 pixels. On a sample of the staff's pages, and on all in the tier for releases,
+ * the session is ended in the middle of each form.
  * ATTESTRY_TEST_ALL_PAGES=1 looks at everything with every role in both sizes; ATTESTRY_TEST_SEED picks another sample.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
+import { skipUnlessRelease } from "../../core/test-kit/runs.ts";
 import type { Role } from "../../server/src/access/roles.ts";
-import { checkAccessibility, checkNoSideways, openBrowser, screenshot } from "../test-kit/browser.ts";
+import { checkAccessibility, checkNoSideways, checkReflow, openBrowser, screenshot } from "../test-kit/browser.ts";
 import { startBusyCounty } from "../test-kit/walk/busy-county.ts";
+import { checkForms } from "../test-kit/walk/check-forms.ts";
 import { type Stop, walkPages } from "../test-kit/walk/walk-pages.ts";
 import { pages } from "./page-routes.ts";
 
 const isWhole = Boolean(process.env["ATTESTRY_TEST_ALL_PAGES"]);
 const seed = Number(process.env["ATTESTRY_TEST_SEED"] ?? 0);
+/** The forms of one in so many pages are tried. */
+const formSampleRate = isWhole || !skipUnlessRelease() ? 1 : 8;
 const sizes = ["desktop", "phone"] as const;
 const staffRoles: readonly Role[] = ["registrar", "custodian", "auditor", "administrator"];
 
@@ -97,6 +103,11 @@ test("every page, with every role", async (t) => {
   ];
   const reachedRoutes = new Set<Stop["route"]>();
   const examinedShapes = new Set<string>();
+  const narrowedViews = new Set<string>();
+  const formViews = new Set<string>();
+  let typedFieldCount = 0;
+  let formPageCount = 0;
+  const isSampled = (): boolean => (formPageCount++ + seed) % formSampleRate === 0;
 
   for (const [walkIndex, { roles, size }] of walks.entries()) {
     const [role = "public"] = roles;
@@ -118,9 +129,20 @@ test("every page, with every role", async (t) => {
           ...(await failureOf(checkNoSideways, page)),
           ...(isExamined ? await failureOf(checkAccessibility, page) : []),
         ];
+        // Roles see different parts of one address, so a view is an address with its headings and forms.
+        const view = `${stop.shape} ${await page.locator("main :is(h2, form)").count()}`;
+        if (!narrowedViews.has(view)) found.push(...(await failureOf(checkReflow, page)));
+        narrowedViews.add(view);
         if (isExamined) await screenshot(page, `walk-${role}-${size}${stop.shape.replaceAll(/\W+/g, "-")}`);
         if (isExamined && !isRefused) examinedShapes.add(stop.shape);
         if (!isRefused) reachedRoutes.add(stop.route);
+        const hasFields = (await page.locator("main :is(form:not([role=search]), .field, details)").count()) > 0;
+        if (role !== "public" && hasFields && !formViews.has(view)) {
+          formViews.add(view);
+          const { fieldCount, faults: formFaults } = await checkForms(county, roles, page, stop.settle, isSampled);
+          typedFieldCount += fieldCount;
+          found.push(...formFaults);
+        }
         faults.push(...found.map((fault) => `${stop.shape} ${fault}`));
         stops.push(stop);
       }
@@ -132,6 +154,11 @@ test("every page, with every role", async (t) => {
       );
     });
   }
+
+  await t.test("forms were tried", (subtest) => {
+    subtest.diagnostic(`${typedFieldCount} fields`);
+    assert.ok(typedFieldCount > 0);
+  });
 
   await t.test("no page was left out", () => {
     assert.deepEqual(

@@ -6,13 +6,14 @@ import { isObject, readJson } from "./plain-json.ts";
 /** The codes that a caller tells apart, by the answer's status. */
 export type ErrorCodesByStatus = Readonly<Record<number, ErrorCode>>;
 
-export const forbiddenCodes: ErrorCodesByStatus = { 401: "POLICY_FORBIDDEN", 403: "POLICY_FORBIDDEN" };
+export const forbiddenCodes: ErrorCodesByStatus = { 401: "POLICY_UNAUTHORISED", 403: "POLICY_FORBIDDEN" };
 export const rateLimitCodes: ErrorCodesByStatus = { 429: "POLICY_RATE" };
 
 /**
  * Returns an answer with a status of success. It waits 30 seconds, unless `init` has a signal.
  * @throws UNAVAILABLE_MISMATCH and UNAVAILABLE_STORAGE, since then the operator must act; UNAVAILABLE_SERVER for any
- *   other failure; for a refusal, its code in `errorCodes`, or else MALFORMED_REQUEST with the notary's reason
+ *   other failure; POLICY_CROSS_SITE for the token of an earlier session; for another refusal, its code in
+ *   `errorCodes`, or else MALFORMED_REQUEST with the notary's reason
  */
 export async function requestNotary(
   path: string,
@@ -27,7 +28,7 @@ export async function requestNotary(
   const { code: problemCode, detail } = isObject(problem) ? problem : {};
   const operatorCode = (["UNAVAILABLE_MISMATCH", "UNAVAILABLE_STORAGE"] as const).find((code) => code === problemCode);
   if (response.status >= 500) throw new AttestryError(operatorCode ?? "UNAVAILABLE_SERVER");
-  const code = errorCodes[response.status];
+  const code = problemCode === "POLICY_CROSS_SITE" ? problemCode : errorCodes[response.status];
   if (code !== undefined) throw new AttestryError(code);
   throw new AttestryError("MALFORMED_REQUEST", typeof detail === "string" ? detail : undefined);
 }

@@ -3,6 +3,7 @@
 import type { NotaryStatus } from "@attestry/core/client";
 import { dedupeRequest } from "./dedupe-request.ts";
 import { forbiddenCodes, requestNotary } from "./notary-request.ts";
+import { announce, sessionState } from "./session-events.ts";
 
 export interface Session {
   readonly signedIn: boolean;
@@ -18,12 +19,42 @@ export interface Session {
   readonly passkeyPage?: string;
   /** The CSRF token. Every request that changes something must send it in the header `x-attestry-csrf`. */
   readonly csrf?: string;
+  /** Until the session ends, if its user does nothing. */
+  readonly secondsLeft?: number;
+  /** Whether an act of the user would put off that end. */
+  readonly isExtendable?: boolean;
+  /** The same in every session of one user. A client certificate has no session, and so none. */
+  readonly account?: string;
+  /** The key of this user's drafts in this browser: 32 bytes in base64url. */
+  readonly draftKey?: string;
   readonly providers: readonly { readonly id: string; readonly label: string; readonly path: string }[];
 }
 
+let requestCount = 0;
+let latestAnswered = 0;
+
 /** @throws UNAVAILABLE_SERVER */
-export async function fetchSession(): Promise<Session> {
-  return (await dedupeRequest("session", () => requestJson("/v1/session"))) as Session;
+export function fetchSession(): Promise<Session> {
+  return dedupeRequest("session", requestSession);
+}
+
+/** Asks anew, and tells the session's watcher, unless a later request was answered first. */
+export async function requestSession(init?: RequestInit): Promise<Session> {
+  const askedAt = Date.now();
+  const requestNumber = ++requestCount;
+  const session = (await requestJson("/v1/session", init)) as Session;
+  if (requestNumber > latestAnswered) {
+    latestAnswered = requestNumber;
+    sessionState.latest = { session, askedAt };
+    announce("answered");
+  }
+  return session;
+}
+
+/** The CSRF token of the user's newest session. A page never gets that of somebody who signed in after them. */
+export function csrfOf(session: Session): string {
+  const latest = sessionState.latest?.session;
+  return (latest !== undefined && latest.account === session.account ? latest : session).csrf ?? "";
 }
 
 /** The notary's status as the signed-in user may see it. @throws UNAVAILABLE_SERVER */
@@ -31,9 +62,9 @@ export async function fetchStatus(): Promise<NotaryStatus> {
   return (await dedupeRequest("status", () => requestJson("/v1/status"))) as NotaryStatus;
 }
 
-/** Sends a change with the user's session. @throws UNAVAILABLE_SERVER, POLICY_FORBIDDEN, MALFORMED_REQUEST */
+/** Sends a change with the user's session. @throws as `requestNotary`, and POLICY_FORBIDDEN */
 export async function postChange(session: Session, path: string, body: unknown): Promise<unknown> {
-  const headers = { "content-type": "application/json", "x-attestry-csrf": session.csrf ?? "" };
+  const headers = { "content-type": "application/json", "x-attestry-csrf": csrfOf(session) };
   return requestJson(path, { method: "POST", headers, body: JSON.stringify(body) });
 }
 
@@ -56,11 +87,13 @@ export function hasPermissionIn(
 }
 
 /** `fetch` with the user's session, for core's clients. */
-export function fetchAs({ csrf = "" }: Session): typeof fetch {
-  return (input, init) => {
+export function fetchAs(session: Session): typeof fetch {
+  return async (input, init) => {
     const headers = new Headers(init?.headers);
-    headers.set("x-attestry-csrf", csrf);
-    return fetch(input, { ...init, headers });
+    headers.set("x-attestry-csrf", csrfOf(session));
+    const response = await fetch(input, { ...init, headers });
+    if (response.status === 401 || response.status === 403) announce("refused");
+    return response;
   };
 }
 

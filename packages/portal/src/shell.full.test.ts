@@ -47,7 +47,7 @@ test("every page names the signed-in user, and one key press signs them out, at 
   assert.ok(page);
   await page.getByRole("button", { name: "Menú" }).click();
   await page.getByText("<b>R. Diaz</b>").waitFor();
-  await page.getByRole("link", { name: "Evidencia" }).waitFor();
+  await page.getByRole("link", { name: "Archivos guardados" }).waitFor();
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "signed-in-phone-es");

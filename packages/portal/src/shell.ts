@@ -12,6 +12,10 @@ export interface Shell {
   readonly words: CommonWords;
   /** Name of the open page. */
   readonly pageName: string;
+  /** The address of the open page. The browser's own changes earlier, while the next page is loading. */
+  readonly url: URL;
+  /** Shows the open page anew, with none of its state. */
+  reopenPage(): void;
   /** Navigates to an address of the portal. */
   navigate(href: string): void;
   setLanguage(language: Language): void;

@@ -3,6 +3,7 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { runEvery as schedule } from "@attestry/core/internal/every";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { listenTo, reportRefusal, sessionState } from "./session-events.ts";
 
 export interface Remote<T> {
   /** The newest answer; kept when a later request fails. */
@@ -16,17 +17,22 @@ export interface Remote<T> {
 const emptyRemote = { value: undefined, problem: undefined, fetchedAt: undefined } as const;
 
 /**
- * Sends the request when the page opens and whenever `key`, which identifies it, changes.
+ * Sends the request when the page opens and whenever `key`, which identifies it, changes. What an ended session
+ * may have spoiled is asked for again once the user has signed in.
  * @param intervalMs the time between repeats; if undefined, the request is not repeated. A hidden tab skips its repeats
  */
 export function useRemote<T>(load: () => Promise<T>, key: string, intervalMs?: number): Remote<T> {
   const [state, setState] = useState<Remote<T> & { readonly key: string }>({ ...emptyRemote, key });
+  const isDoubtful = useRef(false);
 
   const fetchValue = async (isCurrent: () => boolean): Promise<void> => {
     try {
       const value = await load();
+      isDoubtful.current = sessionState.hasEnded;
       if (isCurrent()) setState({ value, problem: undefined, fetchedAt: Date.now(), key });
     } catch (error) {
+      isDoubtful.current = true;
+      reportRefusal(error);
       const problem = isAttestryError(error) ? error : new AttestryError("FATAL_INTERNAL", undefined, { cause: error });
       if (isCurrent()) setState((previous) => ({ ...(previous.key === key ? previous : emptyRemote), problem, key }));
     }
@@ -35,15 +41,17 @@ export function useRemote<T>(load: () => Promise<T>, key: string, intervalMs?: n
   useEffect(() => {
     let isActive = true;
     void fetchValue(() => isActive);
+    const stopListening = listenTo("resumed", () => isDoubtful.current && fetchValue(() => isActive));
     return () => {
       isActive = false;
+      stopListening();
     };
   }, [key]);
 
   useEffect(() => {
     if (intervalMs === undefined) return;
     const poll = (stopSignal: AbortSignal): unknown =>
-      document.visibilityState === "visible" && fetchValue(() => !stopSignal.aborted);
+      document.visibilityState === "visible" && !sessionState.hasEnded && fetchValue(() => !stopSignal.aborted);
     return schedule("asking again", intervalMs, poll).stop;
   }, [key, intervalMs]);
 

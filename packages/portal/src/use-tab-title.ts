@@ -11,12 +11,13 @@ export function useTabTitle(main: RefObject<HTMLElement | null>, fallback: strin
     const update = (): void => {
       // The link above a register's page tells the work queue of births from that of land.
       const texts = ["h1", ".usa-breadcrumb a"].map((selector) => page.querySelector(selector)?.textContent);
-      const title = [texts[0] || fallback, texts[1], siteName].filter(Boolean).join(" | ");
+      // The page is inert while it is hidden behind the sign-in, and its heading may name a person.
+      const title = [...(page.inert ? [] : [texts[0] || fallback, texts[1]]), siteName].filter(Boolean).join(" | ");
       if (document.title !== title) document.title = title;
     };
     update();
     const observer = new MutationObserver(update);
-    observer.observe(page, { subtree: true, childList: true, characterData: true });
+    observer.observe(page, { subtree: true, childList: true, characterData: true, attributeFilter: ["inert"] });
     return () => observer.disconnect();
   }, [fallback]);
 }

@@ -163,6 +163,21 @@ export async function checkNoSideways(page: Page): Promise<void> {
   assert.ok(content <= width, `the page is ${content} pixels wide on a screen of ${width}`);
 }
 
+/** Like `checkNoSideways`, at the 320 pixels that WCAG names. A failure names the elements that stick out. */
+export async function checkReflow(page: Page): Promise<void> {
+  const size = page.viewportSize() ?? widths.desktop;
+  await page.setViewportSize({ ...size, width: 320 });
+  const { content, culprits } = await page.evaluate(() => ({
+    content: document.documentElement.scrollWidth,
+    culprits: [...document.querySelectorAll("body *")]
+      .filter((element) => element.getBoundingClientRect().right > 320.5)
+      .slice(0, 4)
+      .map(({ localName, classList }) => [localName, ...classList].join(".")),
+  }));
+  await page.setViewportSize(size);
+  assert.ok(content <= 320, `the page is ${content} pixels wide on a screen of 320: ${culprits.join(" ")}`);
+}
+
 /** Checks that the page is accessible and fits its screen, and saves a screenshot. */
 export async function look(page: Page, name: string): Promise<void> {
   await checkAccessibility(page);

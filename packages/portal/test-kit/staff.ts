@@ -1,6 +1,7 @@
 /** People with a session at a test's notary, as if they had signed in with the agency's account. */
 
 import { randomBytes } from "node:crypto";
+import type { Page } from "playwright-core";
 import { sessionRows } from "../../server/src/access/collections/sealed-rows.ts";
 import type { Role } from "../../server/src/access/roles.ts";
 import { hashSecret } from "../../server/src/access/secrets.ts";
@@ -30,4 +31,16 @@ export async function sessionAt(
   const { hostname } = new URL(server.url);
   const cookie = { name: "attestry-session", value: id, domain: hostname, path: "/", expires: -1 };
   return { storageState: { cookies: [{ ...cookie, httpOnly: true, secure: false, sameSite: "Lax" }], origins: [] } };
+}
+
+/** Ends the page's session at the notary. The page does not know it yet. */
+export async function endSession(server: TestServer, page: Page): Promise<void> {
+  const cookies = await page.context().cookies();
+  await server.access.sessions.end(cookies.find(({ name }) => name === "attestry-session")?.value ?? "");
+}
+
+/** Gives the browser a session, as a sign-in in another tab does, and returns to the page. */
+export async function signInElsewhere(page: Page, { storageState }: Pick<OpenOptions, "storageState">): Promise<void> {
+  await page.context().addCookies(storageState?.cookies ?? []);
+  await page.evaluate(() => dispatchEvent(new Event("focus")));
 }

@@ -1,11 +1,14 @@
 /** A form that sends one change: its fields, why the change failed, and the button. */
 import type { ComponentChildren, VNode } from "preact";
 import { useAction } from "../use-action.ts";
+import type { Draft } from "../use-draft.ts";
 import { type ButtonProps, SubmitButton } from "./button.tsx";
 import { FailureAlert, type FailureAlertProps } from "./failure-alert.tsx";
 
 export interface ActionFormProps extends Pick<ButtonProps, "label" | "variant">, Pick<FailureAlertProps, "words"> {
   readonly class?: string;
+  /** It is discarded when the action has succeeded. */
+  readonly draft?: Draft;
   readonly isIncomplete?: boolean;
   /** Marks the fields that are wrong, and returns whether none is. Otherwise nothing is sent. */
   validate?(): boolean;
@@ -23,7 +26,7 @@ export function ActionForm({
   onDone,
   ...rest
 }: ActionFormProps): VNode {
-  const { busy, error, run } = useAction();
+  const { busy, error, run } = useAction(rest.draft);
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     if (validate?.() === false) return;

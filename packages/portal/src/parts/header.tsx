@@ -6,7 +6,9 @@ import { agency, siteName } from "../agency.ts";
 import { languages } from "../language.ts";
 import { findCurrentItem, listMenuItems, type MenuItem } from "../menu.ts";
 import { isMirror } from "../mirror.ts";
+import { useHasSessionEnded } from "../session-events.ts";
 import { useShell } from "../shell.ts";
+import { useRemote } from "../use-remote.ts";
 import { publicRegisters, useViewer } from "../use-viewer.ts";
 import { AgencyContact } from "./agency-contact.tsx";
 import { AlarmNotices } from "./alarm-notices.tsx";
@@ -31,71 +33,80 @@ export function Header(): VNode {
   const { words, pageName, language, setLanguage } = useShell();
   const viewer = useViewer(); // errors are left for the page to report
   const session = viewer.value?.session;
+  const hasEnded = useHasSessionEnded();
+  const needsInnerFrame = session?.signedIn === true || pageName !== "verify";
+  const innerFrame = useRemote(
+    async () => needsInnerFrame && import("../inner-frame.ts"),
+    String(needsInnerFrame),
+  ).value;
   const items = listItems(viewer);
   const currentItem = findCurrentItem(items, location.pathname);
   const [isOpen, setOpen] = useState(false); // whether the menu for small screens is open
   useEffect(() => setOpen(false), [pageName]);
   return (
-    <header class="site-header">
-      <div class="site-header__contact">
-        <div class="sheet">
-          <AgencyContact />
-        </div>
-      </div>
-      <div class="sheet site-header__row">
-        <a class="site-header__name" href={session?.signedIn ? "/staff" : homeHref}>
-          {agency?.seal ? <img src={agency.seal} alt="" height={48} /> : <Icon name="seal" size={32} />}
-          {siteName}
-        </a>
-        <fieldset class="site-header__languages">
-          <legend class="usa-sr-only">{words.language}</legend>
-          {languages.map((code) => (
-            <button
-              key={code}
-              type="button"
-              lang={code}
-              aria-pressed={code === language}
-              onClick={() => setLanguage(code)}
-            >
-              {words.languages[code]}
-            </button>
-          ))}
-        </fieldset>
-        <button
-          type="button"
-          class="site-header__toggle"
-          aria-expanded={isOpen}
-          aria-controls="site-menu"
-          onClick={() => setOpen(!isOpen)}
-        >
-          {words.menu}
-        </button>
-      </div>
-      <div id="site-menu" class="sheet site-header__menu" data-open={isOpen}>
-        <nav class="site-header__nav" aria-label={words.navigation}>
-          {items.map(({ name, href }) => (
-            <a
-              key={name}
-              href={href}
-              aria-current={name === currentItem?.name ? "page" : undefined}
-              onClick={() => setOpen(false)}
-            >
-              {words.pages[name]}
-            </a>
-          ))}
-        </nav>
-        {session?.signedIn === true && <UserMenu session={session} />}
-        {session?.signedIn === false && (
-          <div class="site-header__staff">
-            <a href="/staff">{words.forStaff}</a>
+    <>
+      <header class="site-header">
+        <div class="site-header__contact">
+          <div class="sheet">
+            <AgencyContact />
           </div>
+        </div>
+        <div class="sheet site-header__row">
+          <a class="site-header__name" href={session?.signedIn ? "/staff" : homeHref}>
+            {agency?.seal ? <img src={agency.seal} alt="" height={48} /> : <Icon name="seal" size={32} />}
+            {siteName}
+          </a>
+          <fieldset class="site-header__languages">
+            <legend class="usa-sr-only">{words.language}</legend>
+            {languages.map((code) => (
+              <button
+                key={code}
+                type="button"
+                lang={code}
+                aria-pressed={code === language}
+                onClick={() => setLanguage(code)}
+              >
+                {words.languages[code]}
+              </button>
+            ))}
+          </fieldset>
+          <button
+            type="button"
+            class="site-header__toggle"
+            aria-expanded={isOpen}
+            aria-controls="site-menu"
+            onClick={() => setOpen(!isOpen)}
+          >
+            {words.menu}
+          </button>
+        </div>
+        <div id="site-menu" class="sheet site-header__menu" data-open={isOpen}>
+          <nav class="site-header__nav" aria-label={words.navigation}>
+            {items.map(({ name, href }) => (
+              <a
+                key={name}
+                href={href}
+                aria-current={name === currentItem?.name ? "page" : undefined}
+                onClick={() => setOpen(false)}
+              >
+                {words.pages[name]}
+              </a>
+            ))}
+          </nav>
+          {session?.signedIn === true && <UserMenu session={session} hasEnded={hasEnded} />}
+          {session?.signedIn === false && (
+            <div class="site-header__staff">
+              <a href="/staff">{words.forStaff}</a>
+            </div>
+          )}
+        </div>
+        <NotarizeProgress />
+        {!hasEnded && (session?.signedIn === true || pageName === "status") && (
+          <AlarmNotices showsGuards={pageName !== "guards" && session?.permissions.includes("guard:read") === true} />
         )}
-      </div>
-      <NotarizeProgress />
-      {(session?.signedIn === true || pageName === "status") && (
-        <AlarmNotices showsGuards={pageName !== "guards" && session?.permissions.includes("guard:read") === true} />
-      )}
-      {(session?.signedIn === true || closablePages.includes(pageName)) && <ClosedNotice session={session} />}
-    </header>
+        {(session?.signedIn === true || closablePages.includes(pageName)) && <ClosedNotice session={session} />}
+      </header>
+      {innerFrame && <innerFrame.SessionNotices />}
+    </>
   );
 }

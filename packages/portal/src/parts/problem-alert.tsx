@@ -14,12 +14,14 @@ export function ProblemAlert({
   readonly lastFetchedAt?: number | undefined;
 }): VNode {
   const { words } = useShell();
-  const { unreachable, mismatch, storage, closed, rate, refused, dataAsOf } = words.problem;
+  const { unreachable, mismatch, storage, closed, rate, signedOut, refused, dataAsOf } = words.problem;
   const textsByCode: Partial<Record<AttestryError["code"], string>> = {
     UNAVAILABLE_MISMATCH: mismatch,
     UNAVAILABLE_STORAGE: storage,
     UNAVAILABLE_LOG: closed,
     POLICY_RATE: rate,
+    POLICY_UNAUTHORISED: signedOut,
+    POLICY_CROSS_SITE: signedOut,
   };
   const text = textsByCode[error.code] ?? (error.code.startsWith("UNAVAILABLE") ? unreachable : refused);
   return (

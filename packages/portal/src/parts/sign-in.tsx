@@ -1,5 +1,6 @@
 /** What a page for staff shows to users who are not signed in. */
 import type { VNode } from "preact";
+import { hasStoredDrafts } from "../drafts/draft-store.ts";
 import type { Session } from "../session.ts";
 import { useShell } from "../shell.ts";
 import { useAction } from "../use-action.ts";
@@ -7,27 +8,22 @@ import { Button } from "./button.tsx";
 import { FailureAlert } from "./failure-alert.tsx";
 import { SignInNotice } from "./sign-in-notice.tsx";
 
+/** A local notary's sign-in links point to "localhost". The browser does not share that session with 127.0.0.1. */
+function findLocalhostOrigin(): string | undefined {
+  const { protocol, hostname, port } = location;
+  return protocol === "http:" && hostname === "127.0.0.1" ? `http://localhost:${port || 80}` : undefined;
+}
+
 /** @param text who the page is for, and who needs no account */
 export function SignIn({ text, session }: { readonly text: string; readonly session: Session }): VNode {
   const { words } = useShell();
-  const returnTo = encodeURIComponent(location.pathname + location.search);
-  // A local notary's sign-in links point to "localhost". The browser does not share that session with 127.0.0.1.
-  const { protocol, hostname, port, pathname, search } = location;
-  const localhostOrigin =
-    protocol === "http:" && hostname === "127.0.0.1" ? `http://localhost:${port || 80}` : undefined;
+  const { pathname, search } = location;
+  const localhostOrigin = findLocalhostOrigin();
   return (
     <section aria-labelledby="sign-in">
       <h2 id="sign-in">{words.signIn.heading}</h2>
       <p>{text}</p>
-      <SignInNotice />
-      {session.providers.map(({ id, label, path }) => (
-        <p key={id}>
-          <a class="usa-button" href={`${path}?to=${returnTo}`}>
-            {words.signIn.with(label)}
-          </a>
-        </p>
-      ))}
-      {session.passkeyPage !== localhostOrigin && <PasskeySignIn session={session} />}
+      <SignInMethods session={session} />
       <p>
         {words.signIn.local} <code>attestry token link</code>
       </p>
@@ -40,7 +36,36 @@ export function SignIn({ text, session }: { readonly text: string; readonly sess
   );
 }
 
-function PasskeySignIn({ session }: { readonly session: Session }): VNode | null {
+/** Where the tab that a provider's sign-in opened ends up. */
+export const renewedPath = "/staff?renewed";
+
+interface SignInMethodsProps {
+  readonly session: Session;
+  /** Keeps the page: a provider opens in another tab, and this is called after a sign-in with a passkey. */
+  readonly onRenewed?: (() => Promise<void>) | undefined;
+}
+
+export function SignInMethods({ session, onRenewed }: SignInMethodsProps): VNode {
+  const { words } = useShell();
+  const returnTo = encodeURIComponent(onRenewed ? renewedPath : location.pathname + location.search);
+  // A provider that still remembers the earlier user would let anybody into their work.
+  const query = `?to=${returnTo}${onRenewed || hasStoredDrafts() ? "&again=1" : ""}`;
+  return (
+    <>
+      <SignInNotice />
+      {session.providers.map(({ id, label, path }) => (
+        <p key={id}>
+          <a class="usa-button" href={path + query} target={onRenewed && "_blank"} rel="noopener">
+            {words.signIn.with(label)}
+          </a>
+        </p>
+      ))}
+      {session.passkeyPage !== findLocalhostOrigin() && <PasskeySignIn session={session} onRenewed={onRenewed} />}
+    </>
+  );
+}
+
+function PasskeySignIn({ session, onRenewed }: SignInMethodsProps): VNode | null {
   const words = useShell().words.signIn;
   const { busy, error, run } = useAction();
   const { passkeyPage } = session;
@@ -53,7 +78,8 @@ function PasskeySignIn({ session }: { readonly session: Session }): VNode | null
     );
   async function signIn(): Promise<void> {
     await (await import("../passkey-sign-in.ts")).signIn(session);
-    location.reload();
+    if (onRenewed) await onRenewed();
+    else location.reload();
   }
   return (
     <>

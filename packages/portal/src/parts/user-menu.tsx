@@ -1,19 +1,17 @@
 /** The signed-in user, and signing out. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { watchActivity } from "../report-activity.ts";
-import { postChange, type Session } from "../session.ts";
+import { useState } from "preact/hooks";
+import type { Session } from "../session.ts";
 import { useShell } from "../shell.ts";
 
-export function UserMenu({ session }: { readonly session: Session }): VNode {
+export function UserMenu({ session, hasEnded }: { readonly session: Session; readonly hasEnded: boolean }): VNode {
   const { words } = useShell();
   const [failed, setFailed] = useState(false);
-  useEffect(watchActivity, []);
+  if (hasEnded) return <div class="site-header__person">{words.sessionEnded}</div>;
   const signOut = async (): Promise<void> => {
     setFailed(false);
     try {
-      const { next } = (await postChange(session, "/auth/logout", {})) as { next: string };
-      location.assign(next); // a page of the portal, or the provider's, which signs the user out there too
+      await (await import("../inner-frame.ts")).signOut(session);
     } catch {
       setFailed(true); // harmless: reported
     }

@@ -23,6 +23,8 @@ export interface BusyCounty {
   readonly permitIndex: number;
   /** The entries of the first steps of a title and of the instrument. */
   readonly registerIndexes: readonly number[];
+  /** A new session of the one member of staff. */
+  sessionFor(roles: readonly Role[]): ReturnType<typeof sessionOf>;
   /** Opens a page as somebody with these roles; with none, as the public. It closes when `owner` ends. */
   open(path: string, roles: readonly Role[], width?: OpenOptions["width"], owner?: TestContext): Promise<Page>;
 }
@@ -66,13 +68,15 @@ export async function startBusyCounty(t: TestContext): Promise<BusyCounty> {
   const { id } = await server.store(randomBytes(20), { subject: "Interview 26-47", type: "text/plain" });
   await vault.addCase(id, "26-47");
   await vault.setCase("26-47", { notes: { title: "Burglary at Abbott Hardware" } });
+  const sessionFor = (roles: readonly Role[]) => sessionOf(server, "Dana Ruiz", ...roles);
   return {
     server,
+    sessionFor,
     instrument: number,
     permitIndex: permit.index,
     registerIndexes: records.flatMap(({ steps }) => steps[0]?.entryIndex ?? []),
     async open(path, roles, width = "desktop", owner = t) {
-      const session = roles.length > 0 ? await sessionOf(server, "Dana Ruiz", ...roles) : {};
+      const session = roles.length > 0 ? await sessionFor(roles) : {};
       return (await openPage(owner, server.url + path, { ...session, width })) ?? assert.fail("no browser");
     },
   };

@@ -16,6 +16,8 @@ export interface Stop {
   readonly text: string;
   /** The text of the menu's item that leads here, if one does. */
   readonly menuText: string | undefined;
+  /** Waits until the page has nothing left to load. */
+  settle(): Promise<void>;
 }
 
 function shapeOf({ pathname, searchParams }: URL): string {
@@ -41,7 +43,7 @@ export async function* walkPages(page: Page, starts: readonly string[]): AsyncGe
       shapes.add(shapeOf(link));
       urls.push(link);
     }
-    yield { url, shape: shapeOf(url), route, ...view, menuText: menu[url.href] };
+    yield { url, shape: shapeOf(url), route, ...view, menuText: menu[url.href], settle };
   }
 }
 

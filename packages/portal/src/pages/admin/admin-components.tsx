@@ -6,6 +6,7 @@ import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { useAction } from "../../use-action.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import type { AdminContext, AdminWords } from "./admin-context.ts";
 
 /**
@@ -67,9 +68,10 @@ export function ConfirmButton({
   onConfirm,
   onDone,
 }: ConfirmButtonProps): VNode {
-  const [isConfirming, setConfirming] = useState(false);
-  const [input, setInput] = useState("");
-  const { busy, error, run } = useAction();
+  const draft = useDraft(id);
+  const [isConfirming, setConfirming] = useState(draft.restored !== undefined);
+  const [input, setInput] = useDraftState(draft, "input", "");
+  const { busy, error, run } = useAction(draft);
   const formRef = useRef<HTMLFormElement>(null);
   const buttonRef = useRef<HTMLButtonElement>(null);
   const wasConfirming = useRef(false);
@@ -98,6 +100,10 @@ export function ConfirmButton({
     setConfirming(false);
     onDone();
   };
+  const cancel = (): void => {
+    draft.discard();
+    setConfirming(false);
+  };
   return (
     <form class="ask" aria-labelledby={`${id}-title`} tabIndex={-1} ref={formRef} onSubmit={submit}>
       <p class="ask__title" id={`${id}-title`}>
@@ -115,7 +121,7 @@ export function ConfirmButton({
           disabled={busy || (prompt !== undefined && input.trim() === "")}
           label={label}
         />
-        <Button label={words.cancel} onClick={() => setConfirming(false)} />
+        <Button label={words.cancel} onClick={cancel} />
       </div>
     </form>
   );

@@ -204,7 +204,7 @@ test("an administrator sees who is signed in and signs somebody out", async (t) 
   await clientOf(server).endSession(own?.id ?? "");
   await page.getByRole("button", { name: "Sign out" }).last().click();
   await page.locator(".ask button[type=submit]").click();
-  await page.getByText("You are no longer signed in.").waitFor();
+  await page.getByRole("alertdialog", { name: "Your session has ended" }).waitFor();
   await checkAccessibility(page);
 });
 

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ActionForm } from "../../parts/action-form.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import type { AdminContext, AdminWords } from "./admin-context.ts";
 
 export interface ClassFormProps {
@@ -21,10 +22,11 @@ const newClassOption = "";
 
 export function ClassForm({ context, classes, onDone }: ClassFormProps): VNode {
   const words = context.words.vault;
-  const [selectedClass, setSelectedClass] = useState(newClassOption);
-  const [nameInput, setNameInput] = useState("");
-  const [retentionKind, setRetentionKind] = useState<RetentionKind>("days");
-  const [amount, setAmount] = useState("");
+  const draft = useDraft("class");
+  const [selectedClass, setSelectedClass] = useDraftState(draft, "selectedClass", newClassOption);
+  const [nameInput, setNameInput] = useDraftState(draft, "nameInput", "");
+  const [retentionKind, setRetentionKind] = useDraftState<RetentionKind>(draft, "retentionKind", "days");
+  const [amount, setAmount] = useDraftState(draft, "amount", "");
   const [wasValidated, setWasValidated] = useState(false);
   const name = selectedClass === newClassOption ? parseName(nameInput, classes) : selectedClass;
   const retention = parseRetention(retentionKind, amount);
@@ -35,7 +37,14 @@ export function ClassForm({ context, classes, onDone }: ClassFormProps): VNode {
   const saveClass = () => context.vault.setRecordClass({ name, retention } as RecordClass);
   const retentionOptions = Object.entries(words.keeps) as [RetentionKind, string][];
   return (
-    <ActionForm words={context.words} label={words.saveClass} validate={validate} action={saveClass} onDone={onDone}>
+    <ActionForm
+      draft={draft}
+      words={context.words}
+      label={words.saveClass}
+      validate={validate}
+      action={saveClass}
+      onDone={onDone}
+    >
       <ChoiceField
         id="class-which"
         label={words.classToChange}

@@ -23,6 +23,7 @@ import { Field, TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { KeyText } from "../../parts/labeled-rows.tsx";
 import { Time } from "../../parts/time.tsx";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useReloadable } from "../../use-remote.ts";
 import { CollapsibleForm, ConfirmButton, IsolatedName, SuccessNotice } from "./admin-components.tsx";
 import type { AdminContext } from "./admin-context.ts";
@@ -122,7 +123,8 @@ interface EnrollmentRequestFormProps {
 /** Confirms the enrollment request in a clerk's link. */
 function EnrollmentRequestForm({ context, request, onDone }: EnrollmentRequestFormProps): VNode {
   const words = context.words.issuers;
-  const [name, setName] = useState(request.from);
+  const draft = useDraft(`enrollment of ${request.key}`);
+  const [name, setName] = useDraftState(draft, "name", request.from);
   const credential = parseCredential(enrollmentHrefOf(request));
   if (credential === undefined || !("key" in credential)) return <p role="alert">{words.request.broken}</p>;
   const enroll = async (): Promise<void> => {
@@ -130,7 +132,7 @@ function EnrollmentRequestForm({ context, request, onDone }: EnrollmentRequestFo
     history.replaceState(null, "", location.pathname + location.search);
   };
   return (
-    <ActionForm class="ask" words={context.words} label={words.submit} action={enroll} onDone={onDone}>
+    <ActionForm draft={draft} class="ask" words={context.words} label={words.submit} action={enroll} onDone={onDone}>
       <p class="ask__title">
         {words.request.heading} <IsolatedName text={request.from} />
       </p>
@@ -143,7 +145,8 @@ function EnrollmentRequestForm({ context, request, onDone }: EnrollmentRequestFo
 function EnrollForm({ context, onDone }: { readonly context: AdminContext; onDone(): void }): VNode {
   const words = context.words.issuers;
   const [credentialText, setCredentialText] = useState("");
-  const [name, setName] = useState("");
+  const draft = useDraft("issuer");
+  const [name, setName] = useDraftState(draft, "name", "");
   const [isInvalid, setInvalid] = useState(false);
   const credential = parseCredential(credentialText);
   const validate = (): boolean => {
@@ -157,7 +160,14 @@ function EnrollForm({ context, onDone }: { readonly context: AdminContext; onDon
     setCredentialText(pem ?? "");
   };
   return (
-    <ActionForm words={context.words} label={words.submit} validate={validate} action={enroll} onDone={onDone}>
+    <ActionForm
+      draft={draft}
+      words={context.words}
+      label={words.submit}
+      validate={validate}
+      action={enroll}
+      onDone={onDone}
+    >
       <Field
         id="issuer-what"
         label={words.credential}

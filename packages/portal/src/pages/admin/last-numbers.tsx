@@ -2,13 +2,13 @@
 import type { LastNumberQuestion } from "@attestry/core/client";
 import { createRestoreClient, type RestoreClient } from "@attestry/core/internal/restore-client";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import { SubmitButton } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { fetchAs } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useRegisterTitles } from "../../use-profiles.ts";
 import { useReloadable, useRemote } from "../../use-remote.ts";
 import type { words as englishWords } from "../../words/en/restore-numbers.ts";
@@ -54,8 +54,9 @@ interface LastNumberFormProps {
 
 function LastNumberForm({ context, client, words, question, title, onSaved }: LastNumberFormProps): VNode {
   const { register, kind, year, known, next, isAnswered } = question;
-  const [lastNumber, setLastNumber] = useState("");
-  const { busy, error, run } = useAction();
+  const draft = useDraft(`last number of ${question.register} ${question.year}`);
+  const [lastNumber, setLastNumber] = useDraftState(draft, "lastNumber", "");
+  const { busy, error, run } = useAction(draft);
   const faults: Partial<Record<string, string>> = words.faults;
   const fault = faults[String(error?.data["fault"])];
   const submit = (event: Event): void => {

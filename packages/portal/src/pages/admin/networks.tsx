@@ -8,9 +8,10 @@ import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { StatusBadge } from "../../parts/icons.tsx";
 import { saveFile } from "../../parts/save-file.ts";
-import type { Session } from "../../session.ts";
+import { csrfOf, type Session } from "../../session.ts";
 import { useNumberFormat } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useReloadable } from "../../use-remote.ts";
 import type { AdminContext, AdminWords } from "./admin-context.ts";
 
@@ -101,11 +102,16 @@ function PlanForm({
   readonly kinds: readonly NetworkKind[];
 }): VNode {
   const words = context.words.networks;
-  const [kind, setKind] = useState(kinds.find(({ name }) => name === "quorum")?.name ?? kinds[0]?.name ?? "");
-  const [members, setMembers] = useState("");
-  const [count, setCount] = useState("1");
-  const [regions, setRegions] = useState("");
-  const [target, setTarget] = useState("none");
+  const draft = useDraft("network");
+  const [kind, setKind] = useDraftState(
+    draft,
+    "kind",
+    kinds.find(({ name }) => name === "quorum")?.name ?? kinds[0]?.name ?? "",
+  );
+  const [members, setMembers] = useDraftState(draft, "members", "");
+  const [count, setCount] = useDraftState(draft, "count", "1");
+  const [regions, setRegions] = useDraftState(draft, "regions", "");
+  const [target, setTarget] = useDraftState(draft, "target", "none");
   const [isSubmitted, setSubmitted] = useState(false);
   const [advice, setAdvice] = useState<NetworkAdvice>();
   const { busy, error, run } = useAction();
@@ -139,9 +145,10 @@ function PlanForm({
     );
   };
   const download = (): Promise<boolean> =>
-    run(async () =>
-      saveFile(await (await requestNetwork(context.session, "/files", planRequest)).blob(), "network.tar.gz"),
-    );
+    run(async () => {
+      saveFile(await (await requestNetwork(context.session, "/files", planRequest)).blob(), "network.tar.gz");
+      draft.discard();
+    });
   const toOption = (texts: Readonly<Record<string, string>>) => (name: string) => [name, texts[name] ?? name] as const;
   return (
     <form onSubmit={submit}>
@@ -232,8 +239,8 @@ const splitList = (text: string): string[] =>
     .map((part) => part.trim())
     .filter((part) => part !== "");
 
-function requestNetwork({ csrf = "" }: Session, path: string, body?: object): Promise<Response> {
-  const headers = { "content-type": "application/json", "x-attestry-csrf": csrf };
+function requestNetwork(session: Session, path: string, body?: object): Promise<Response> {
+  const headers = { "content-type": "application/json", "x-attestry-csrf": csrfOf(session) };
   const init = body && { method: "POST", headers, body: JSON.stringify(body) };
   return requestNotary(`/v1/network${path}`, { ...forbiddenCodes, 404: "NOT_FOUND" }, { ...init, signal: null }); // keys take long to make
 }

@@ -6,6 +6,7 @@ import { ActionForm } from "../../parts/action-form.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { formatTime } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { CollapsibleForm } from "./admin-components.tsx";
 import type { AdminContext } from "./admin-context.ts";
 import { ClassChoice } from "./device-class.tsx";
@@ -47,8 +48,9 @@ function CodeForm({
   onDone(deviceCode: DeviceCode): void;
 }): VNode {
   const words = context.words.devices;
-  const [nameInput, setNameInput] = useState("");
-  const [recordClass, setClass] = useState("general");
+  const draft = useDraft("new device");
+  const [nameInput, setNameInput] = useDraftState(draft, "nameInput", "");
+  const [recordClass, setClass] = useDraftState(draft, "recordClass", "general");
   const [isSubmitted, setSubmitted] = useState(false);
   const name = nameInput.trim();
   const isInvalid = !isOfForm(name, tokenName);
@@ -59,7 +61,7 @@ function CodeForm({
   const createCode = () =>
     context.devices.invite(name, recordClass === "general" ? undefined : recordClass).then(onDone);
   return (
-    <ActionForm words={context.words} label={words.createCode} validate={validate} action={createCode}>
+    <ActionForm draft={draft} words={context.words} label={words.createCode} validate={validate} action={createCode}>
       <TextField
         id="device-name"
         label={words.newName}

@@ -9,6 +9,7 @@ import { timeZone } from "../../office.ts";
 import { ActionForm } from "../../parts/action-form.tsx";
 import { Checkbox, toggleItem } from "../../parts/checkbox.tsx";
 import { TextField } from "../../parts/field.tsx";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import type { AdminContext, AdminWords } from "./admin-context.ts";
 
 type Role = keyof AdminWords["roles"];
@@ -35,7 +36,8 @@ const certificatePattern = /^(?:DNS:|URI:|email:|[A-Za-z0-9.]+=)./;
 
 export function NewToken({ context, onDone }: NewTokenProps): VNode {
   const words = context.words.tokens;
-  const [values, setValues] = useState<TokenFormValues>({
+  const draft = useDraft("new token");
+  const [values, setValues] = useDraftState<TokenFormValues>(draft, "values", {
     kind: "token",
     name: "",
     certificate: "",
@@ -60,6 +62,7 @@ export function NewToken({ context, onDone }: NewTokenProps): VNode {
   };
   return (
     <ActionForm
+      draft={draft}
       words={context.words}
       label={values.kind === "token" ? words.createToken : words.enrollCertificate}
       validate={validate}

@@ -9,6 +9,7 @@ import { ActionForm } from "../../parts/action-form.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { formatTimeZone } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import type { AdminContext } from "./admin-context.ts";
 
 export interface RevokeDeviceProps {
@@ -20,15 +21,19 @@ export interface RevokeDeviceProps {
 export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNode {
   const { language } = useShell();
   const words = context.words.devices;
-  const [selectedName, setSelectedName] = useState("");
-  const [lostAt, setLostAt] = useState("");
-  const [reason, setReason] = useState("");
+  const draft = useDraft("lost device");
+  const [selectedName, setSelectedName] = useDraftState(draft, "selectedName", "");
+  const [lostAt, setLostAt] = useDraftState(draft, "lostAt", "");
+  const [reason, setReason] = useDraftState(draft, "reason", "");
   const [lostAtError, setLostAtError] = useState<string>();
   const name = names.includes(selectedName) ? selectedName : ""; // somebody else may have revoked it meanwhile
   const submit = async (): Promise<void> => {
     const lostSince = lostAt === "" ? undefined : new Date(parseLocalTime(lostAt, inputTimeZone) * 1000);
     const isPast = lostSince === undefined || (lostSince.getTime() >= 0 && lostSince.getTime() <= Date.now());
-    if (isPast && (await revoke(context, name, reason.trim(), lostSince))) return onDone();
+    if (isPast && (await revoke(context, name, reason.trim(), lostSince))) {
+      draft.discard();
+      return onDone();
+    }
     setLostAtError(isPast ? words.lostAtUnchangeable : words.lostAtInvalid);
     document.getElementById("device-lost")?.focus();
   };

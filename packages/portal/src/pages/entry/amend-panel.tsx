@@ -12,6 +12,7 @@ import { Panel } from "../../parts/panel.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
 import { fetchSession } from "../../session.ts";
 import { useAction } from "../../use-action.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useRemote } from "../../use-remote.ts";
 import { openDatabase } from "../notarize/device-database.ts";
 import { findDeviceKey } from "../notarize/device-key.ts";
@@ -53,11 +54,12 @@ async function findIssuerKey(name: string): Promise<Signer | "another" | "notary
 }
 
 function AmendForm({ words, statement, signer, onDone }: AmendPanelProps & { readonly signer: Signer }): VNode {
-  const [kind, setKind] = useState<"replace" | "revoke">("replace");
-  const [reasonInput, setReasonInput] = useState("");
+  const draft = useDraft("amendment");
+  const [kind, setKind] = useDraftState<"replace" | "revoke">(draft, "kind", "replace");
+  const [reasonInput, setReasonInput] = useDraftState(draft, "reasonInput", "");
   const [isSubmitted, setSubmitted] = useState(false);
-  const [version, setVersion] = useState<NewVersion>();
-  const { busy, error, run } = useAction();
+  const [version, setVersion] = useDraftState<NewVersion | undefined>(draft, "version", undefined);
+  const { busy, error, run } = useAction(draft);
   /** The signed statements, cached so that a retry sends the same ones: the first attempt may have arrived. */
   const signedCache = useRef(new Map<string, Uint8Array[]>());
   const copies = useRemote(() => findCopies(statement), "copies").value ?? [];

@@ -9,6 +9,7 @@ import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { Time } from "../../parts/time.tsx";
 import { useNumberFormat } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import type { GuardWords } from "./guard-words.ts";
 
 export interface AlarmsProps {
@@ -160,10 +161,11 @@ function AcknowledgeForm({ words, alarms, acknowledge, onDone }: AcknowledgeForm
   const preselected =
     alarms.find((alarm) => topicOfAlarm(alarm) === "migration") ??
     alarms.find(({ findings: [first] }) => first?.kind !== undefined && groupTierOf(first) === 2);
-  const [selectedId, setSelectedId] = useState(String(preselected?.id ?? ids[0]));
-  const [reason, setReason] = useState("");
+  const draft = useDraft(`alarms ${ids}`);
+  const [selectedId, setSelectedId] = useDraftState(draft, "selectedId", String(preselected?.id ?? ids[0]));
+  const [reason, setReason] = useDraftState(draft, "reason", "");
   const [isReasonMissing, setReasonMissing] = useState(false);
-  const { busy, error, run } = useAction();
+  const { busy, error, run } = useAction(draft);
   const reasonFieldId = `reason-${ids[0]}`;
   async function submit(event: Event): Promise<void> {
     event.preventDefault();

@@ -2,7 +2,6 @@
 import { encodeBase64Url, encodeCoseKey, thumbprintUri } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import { enrollmentHrefOf, formatComparisonCode } from "../../enrollment-link.ts";
 import { serverUrl } from "../../mirror.ts";
 import { ActionForm } from "../../parts/action-form.tsx";
@@ -12,6 +11,7 @@ import { KeyText, LabeledRows } from "../../parts/labeled-rows.tsx";
 import { Panel } from "../../parts/panel.tsx";
 import { ShareLink } from "../../parts/share-link.tsx";
 import { fetchAs, type Session } from "../../session.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import type { DeviceKey } from "./device-key.ts";
 import type { NotarizeWords } from "./notarize-words.ts";
 
@@ -80,14 +80,15 @@ interface EnrollFormProps {
 
 function EnrollForm({ words, session, ownKey, onDone }: EnrollFormProps): VNode {
   const holder = session.party === undefined ? undefined : session.name; // only staff with a passkey can leave
-  const [name, setName] = useState(holder ?? "");
+  const draft = useDraft("enrollment");
+  const [name, setName] = useDraftState(draft, "name", holder ?? "");
   const enroll = (): Promise<unknown> => {
     const notary = createNotaryClient({ url: serverUrl, fetch: fetchAs(session) });
     const names = { ...(name.trim() !== "" && { issuer: name.trim() }), ...(holder && { holder }) };
     return notary.addIssuer({ key: ownKey.publicKey, ...names });
   };
   return (
-    <ActionForm class="enrol" words={words} label={words.enroll} action={enroll} onDone={onDone}>
+    <ActionForm draft={draft} class="enrol" words={words} label={words.enroll} action={enroll} onDone={onDone}>
       <TextField id="issuer-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
     </ActionForm>
   );

@@ -71,7 +71,6 @@ export function FileItemList({ words, view, session }: FileItemListProps): VNode
           </p>
         </Alert>
       )}
-      {signedOut.length > 0 && <SignedOutAlert words={words} session={session} />}
       {unfinished.length > signedOut.length && (
         <Alert tone="warning" isSlim text={words.unfinished.text(unfinished.length - signedOut.length)} />
       )}
@@ -107,24 +106,6 @@ const displayStatusOf = (item: NotarizeItem): ItemStatus =>
 
 const isSignedOut = (item: NotarizeItem): boolean =>
   item.state === "registered" && item.uploadProgress === "signed out";
-
-/** Asks the user to sign in again. The link opens a new tab, because leaving this one would lose the files. */
-function SignedOutAlert({ words, session }: Pick<FileItemListProps, "words" | "session">): VNode {
-  const { words: commonWords } = useShell();
-  return (
-    <Alert tone="warning" isSlim text={words.vault.signedOut}>
-      <p class="usa-alert__text">
-        {session.providers.length === 0
-          ? commonWords.signIn.local
-          : session.providers.map(({ id, label, path }) => (
-              <a key={id} href={`${path}?to=${encodeURIComponent("/notarize")}`} target="_blank" rel="noopener">
-                {commonWords.signIn.with(label)}
-              </a>
-            ))}
-      </p>
-    </Alert>
-  );
-}
 
 const icons: Readonly<Record<ItemStatus, IconName>> = {
   "under way": "file",

@@ -5,7 +5,8 @@
 import { encodeBase64Url, encodeHex } from "@attestry/core";
 import { createSignerClient, createVaultClient, type VaultClient } from "@attestry/core/client";
 import { hashFile } from "../../hash/hash-file.ts";
-import { fetchAs, fetchSession, hasPermission, type Session } from "../../session.ts";
+import { fetchAs, hasPermission, type Session } from "../../session.ts";
+import { listenTo } from "../../session-events.ts";
 import { buildTrust, checkStoredKeys } from "../../verify/build-trust.ts";
 import { loadTrustInput } from "../../verify/trust-store.ts";
 import type { DeviceKey } from "./device-key.ts";
@@ -55,7 +56,7 @@ interface RunningNotarizeWork extends NotarizeWork {
 }
 
 let currentWork: { readonly id: string; readonly work: RunningNotarizeWork } | undefined;
-/** The current session. It is replaced when the user signs in again in another tab, and running work continues. */
+/** The session of the page that was opened last. Running work continues with it. */
 let session: Session | undefined;
 
 /**
@@ -120,15 +121,8 @@ function startWork({ key, issuer, journal, session: initialSession }: NotarizeWo
     if (notarizer?.isReading === true || uploader?.isBusy === true) event.preventDefault();
   };
   addEventListener("beforeunload", warnBeforeUnload);
-  /** Resumes uploads when this tab gets the focus, if the user has signed in again in another tab. */
-  const resumeIfSignedIn = async (): Promise<void> => {
-    if (uploader?.isSignedOut !== true) return;
-    const freshSession = await fetchSession().catch(() => undefined); // harmless: tried again
-    if (freshSession?.signedIn !== true || freshSession.name !== initialSession.name) return; // do not resume as another user: the custody record would get their name
-    session = freshSession;
-    uploader.resume();
-  };
-  addEventListener("focus", resumeIfSignedIn);
+  // Only the same user resumes a session, so the custody record never gets another's name.
+  const stopResuming = listenTo("resumed", () => uploader?.isSignedOut === true && uploader.resume());
   return {
     vault,
     async add(files, subjectOf, storeRequest) {
@@ -164,7 +158,7 @@ function startWork({ key, issuer, journal, session: initialSession }: NotarizeWo
     resume: () => uploader?.resume(),
     close() {
       removeEventListener("beforeunload", warnBeforeUnload);
-      removeEventListener("focus", resumeIfSignedIn);
+      stopResuming();
       notarizer?.close();
       uploader?.close();
       list.close();

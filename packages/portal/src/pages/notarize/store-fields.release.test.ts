@@ -165,8 +165,8 @@ test("uploads resume after the session has ended and the person signs in again",
   await page.context().clearCookies();
   const files = [1, 2, 3].map((at) => testFile(`${at}.txt`, randomBytes(1000)));
   await drop(page, ...files);
-  await page.getByText("You are no longer signed in. Sign in again in another tab").waitFor();
-  await line(page, "3.txt").getByText("you are no longer signed in").waitFor();
+  await page.getByRole("alertdialog", { name: "Your session has ended" }).waitFor();
+  await page.getByText("you are no longer signed in").nth(2).waitFor({ state: "attached" });
   await page.context().addCookies(cookies);
   await page.evaluate(() => dispatchEvent(new Event("focus"))); // as when the person comes back to the tab
   await page.getByText("3 of 3 stored").waitFor();
@@ -196,10 +196,11 @@ test("a lost last response makes no second object; an ended session is shown, an
   await page.context().clearCookies();
   await chooseVault(page);
   await drop(page, late);
-  await line(page, "Late.txt").getByText("you are no longer signed in").waitFor();
+  await page.getByText("you are no longer signed in").waitFor({ state: "attached" });
+  await page.getByRole("alertdialog", { name: "Your session has ended" }).waitFor();
   await checkAccessibility(page);
   await page.context().addCookies(cookies);
-  await drop(page, late);
+  await page.evaluate(() => dispatchEvent(new Event("focus")));
   await kept(page, "Late.txt").waitFor();
   assert.equal((await objectsOf(server)).length, 2);
 });

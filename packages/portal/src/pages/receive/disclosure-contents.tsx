@@ -4,7 +4,7 @@ import { AttestryError } from "@attestry/core";
 import type { ReceivedFile, ReceivedPackage } from "@attestry/core/internal/disclosure";
 import type { ExhibitFile } from "@attestry/core/internal/package";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
 import { Button, type ButtonProps } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
@@ -20,7 +20,13 @@ import { type CheckedPackage, checkPackage } from "../package/check-package.ts";
 import { PackageResult } from "../package/package-result.tsx";
 import { type ReceiveProps, signInWithPasskey } from "./recipient-auth.tsx";
 
-export function DisclosureContents(props: ReceiveProps & { readonly receivedPackage: ReceivedPackage }): VNode {
+interface DisclosureContentsProps extends ReceiveProps {
+  readonly receivedPackage: ReceivedPackage;
+  /** The recipient's time is over, and they must show again who they are. */
+  onExpired(): void;
+}
+
+export function DisclosureContents(props: DisclosureContentsProps): VNode {
   const { words, client, link, receivedPackage } = props;
   const { language } = useShell();
   const [progress, setProgress] = useState<{ readonly path: string; readonly fraction?: number }>();
@@ -28,6 +34,9 @@ export function DisclosureContents(props: ReceiveProps & { readonly receivedPack
   const [receivedAt, setReceivedAt] = useState(receivedPackage.receivedAt);
   const [hasPasskey, setHasPasskey] = useState(false);
   const { busy, error, run } = useAction();
+  useEffect(() => {
+    if (error?.code === "POLICY_UNAUTHORISED") props.onExpired();
+  }, [error]);
 
   /** The blob never gets a document's media type, since HTML at a URL of this origin could run as a part of the portal. */
   async function fetchFile(file: ReceivedFile): Promise<Blob> {

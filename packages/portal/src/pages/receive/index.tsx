@@ -3,6 +3,7 @@ import { createDisclosureRecipientClient } from "@attestry/core/internal/disclos
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../page-props.ts";
+import { Alert } from "../../parts/alert.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { useRemote } from "../../use-remote.ts";
 import { DisclosureContents } from "./disclosure-contents.tsx";
@@ -13,6 +14,11 @@ import "../package/result.css";
 export function Page({ words }: PageProps<ReceiveWords>): VNode {
   const fragment = location.hash.slice(1);
   const [signInCount, setSignInCount] = useState(0);
+  const [hasExpired, setExpired] = useState(false);
+  const askAgain = (isExpired: boolean): void => {
+    setExpired(isExpired);
+    setSignInCount(signInCount + 1);
+  };
   const { value, problem } = useRemote(async () => {
     const client = createDisclosureRecipientClient({ url: location.origin }, fragment);
     const link = await client.readLink();
@@ -21,14 +27,20 @@ export function Page({ words }: PageProps<ReceiveWords>): VNode {
   return (
     <div class="receive">
       <h1>{words.title}</h1>
+      {hasExpired && <Alert tone="warning" isSlim text={words.expired} />}
       {problem && <FailureAlert words={words} error={problem} />}
       {!value && !problem && <p role="status">{words.loading}</p>}
       {value && <p class="intro">{words.auth.disclosedBy(value.link.agency)}</p>}
       {value && !value.receivedPackage && (
-        <RecipientAuth words={words} {...value} onAuthenticated={() => setSignInCount(signInCount + 1)} />
+        <RecipientAuth words={words} {...value} onAuthenticated={() => askAgain(false)} />
       )}
       {value?.receivedPackage && (
-        <DisclosureContents words={words} {...value} receivedPackage={value.receivedPackage} />
+        <DisclosureContents
+          words={words}
+          {...value}
+          receivedPackage={value.receivedPackage}
+          onExpired={() => askAgain(true)}
+        />
       )}
     </div>
   );

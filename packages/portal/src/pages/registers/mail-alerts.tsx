@@ -6,7 +6,9 @@ import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { Field } from "../../parts/field.tsx";
 import { useShell } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useRemote } from "../../use-remote.ts";
+import { readCurrentPass, signPass } from "./pass.ts";
 import { registers } from "./register-client.ts";
 import type { Terms } from "./terms.ts";
 
@@ -25,12 +27,18 @@ export function MailAlerts(props: MailAlertsProps): VNode | null {
 
 export function MailForm({ words, register, record, onSent }: MailAlertsProps): VNode {
   const { language } = useShell();
-  const { busy, error, run } = useAction();
-  const [address, setAddress] = useState("");
+  const draft = useDraft(`alerts of ${register} ${record}`);
+  const { busy, error, run } = useAction(draft);
+  const [address, setAddress] = useDraftState(draft, "address", "");
   const [isSent, setSent] = useState(false);
+  async function follow(): Promise<void> {
+    // The pass may have expired since the page was opened.
+    if (record === undefined && readCurrentPass() === undefined) await signPass();
+    await registers.followByMail(register, address.trim(), language, record).then(onSent);
+  }
   const send = async (event: Event): Promise<void> => {
     event.preventDefault();
-    setSent(await run(() => registers.followByMail(register, address.trim(), language, record).then(onSent)));
+    setSent(await run(follow));
   };
   return (
     <form class="by-mail" onSubmit={send}>

@@ -11,6 +11,7 @@ import { Button } from "../../parts/button.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
 import { signWithAnyPasskey } from "../../passkeys.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useReloadable } from "../../use-remote.ts";
 import type { words as en } from "../../words/en/staff.ts";
 import { withRegisterTerms } from "../registers/terms.ts";
@@ -196,12 +197,14 @@ function KeyApproval(props: RegisterKeyProps & { readonly proposal: RulesProposa
 }
 
 function AddressForm({ words: { recovery: words }, recovery: { register } }: RegisterKeyProps): VNode {
-  const [address, setAddress] = useState("");
+  const draft = useDraft(`address of ${register}`);
+  const [address, setAddress] = useDraftState(draft, "address", "");
   const [isSaved, setIsSaved] = useState(false);
   return (
     <details>
       <summary>{words.addressHeading}</summary>
       <ActionForm
+        draft={draft}
         words={words}
         label={words.saveAddress}
         variant="outline"

@@ -6,6 +6,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button, SubmitButton } from "../../parts/button.tsx";
 import { TextField } from "../../parts/field.tsx";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useRemote } from "../../use-remote.ts";
 import { ExportCopy } from "./export-copy.tsx";
 import { DisclosureList } from "./hand-over/disclosure-list.tsx";
@@ -30,7 +31,8 @@ interface AccessRequest {
 
 export function AccessSection({ context, object, onAccessed }: AccessSectionProps): VNode | null {
   const words = context.words.access;
-  const [purpose, setPurpose] = useState("");
+  const draft = useDraft("purpose");
+  const [purpose, setPurpose] = useDraftState(draft, "purpose", "");
   const [isInvalid, setInvalid] = useState(false);
   const [request, setRequest] = useState<AccessRequest>();
   const [reloadCount, setReloadCount] = useState(0);
@@ -49,6 +51,7 @@ export function AccessSection({ context, object, onAccessed }: AccessSectionProp
   const requestAccess = (mode: AccessRequest["mode"]): void => {
     const text = purpose.trim();
     setInvalid(!isCustodyText(text));
+    if (isCustodyText(text)) draft.discard();
     if (isCustodyText(text)) setRequest((previous) => ({ mode, purpose: text, attempt: (previous?.attempt ?? 0) + 1 }));
     else document.querySelector<HTMLElement>("#purpose")?.focus();
   };

@@ -8,6 +8,7 @@ import { TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { useShell } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useRemote } from "../../use-remote.ts";
 import { isCaseNumber } from "./object-cases.tsx";
 import { VaultPanel } from "./vault-action-form.tsx";
@@ -86,9 +87,10 @@ function CaseTag({ context, isOpen }: { readonly context: VaultContext } & Pick<
 function NewCase({ context }: { readonly context: VaultContext }): VNode {
   const words = context.words.cases;
   const { navigate } = useShell();
-  const [input, setInput] = useState("");
+  const draft = useDraft("new case");
+  const [input, setInput] = useDraftState(draft, "input", "");
   const [isInvalid, setInvalid] = useState(false);
-  const { busy, error, run } = useAction();
+  const { busy, error, run } = useAction(draft);
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     const number = input.trim();

@@ -1,11 +1,11 @@
 /** The title, officer and notes of an exhibit or a case. They are part of its private label. */
 import type { Notes } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import { ActionForm } from "../../parts/action-form.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { LabeledRows } from "../../parts/labeled-rows.tsx";
 import { Time } from "../../parts/time.tsx";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { VaultPanel } from "./vault-action-form.tsx";
 import type { VaultContext } from "./vault-context.ts";
 
@@ -38,15 +38,22 @@ export function NotesSection({ context, notes = {}, save }: NotesProps): VNode |
 
 function NotesForm({ context, notes, save }: NotesProps): VNode {
   const words = context.words.notes;
+  const draft = useDraft("notes");
   // Only what was changed is sent, so that a colleague's change of another field stays.
-  const [changes, setChanges] = useState<Notes>({});
+  const [changes, setChanges] = useDraftState<Notes>(draft, "changes", {});
   const values = { ...notes, ...changes };
   const isTooLong = (name: "title" | "officer"): boolean => (values[name] ?? "").length > maxLineLength;
   const validate = () => !(["title", "officer"] as const).some(isTooLong);
   return (
     <VaultPanel name="notes" title={words.change}>
       <p>{words.text}</p>
-      <ActionForm words={context.words} label={words.save} validate={validate} action={async () => save?.(changes)}>
+      <ActionForm
+        draft={draft}
+        words={context.words}
+        label={words.save}
+        validate={validate}
+        action={async () => save?.(changes)}
+      >
         {(["title", "officer"] as const).map((name) => (
           <TextField
             key={name}

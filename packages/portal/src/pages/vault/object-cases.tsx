@@ -6,6 +6,7 @@ import { Button, SubmitButton } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { useAction } from "../../use-action.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { isCustodyText } from "./access-section.tsx";
 import type { VaultContext } from "./vault-context.ts";
 import { caseHref } from "./vault-query.ts";
@@ -23,7 +24,8 @@ export function ObjectCases({ context, object, onDone }: ObjectCasesProps): VNod
   const { vault } = context;
   const words = context.words.cases;
   const { cases = [] } = object;
-  const [input, setInput] = useState("");
+  const draft = useDraft("add to case");
+  const [input, setInput] = useDraftState(draft, "input", "");
   const [isInvalid, setInvalid] = useState(false);
   const { busy, error, run } = useAction();
   const mayFile = context.hasPermission("object:classify");
@@ -38,7 +40,10 @@ export function ObjectCases({ context, object, onDone }: ObjectCasesProps): VNod
     const number = input.trim();
     const isNumber = isCaseNumber(number);
     setInvalid(!isNumber);
-    if (isNumber && (await runChange(() => vault.addCase(object.id, number)))) setInput("");
+    if (isNumber && (await runChange(() => vault.addCase(object.id, number)))) {
+      setInput("");
+      draft.discard();
+    }
   };
   return (
     <section aria-labelledby="cases">

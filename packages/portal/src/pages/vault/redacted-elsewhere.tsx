@@ -9,6 +9,7 @@ import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { formatBytes } from "../../parts/format-bytes.ts";
 import { Icon } from "../../parts/icons.tsx";
 import { useAction } from "../../use-action.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { useRemote } from "../../use-remote.ts";
 import { isCustodyText } from "./access-section.tsx";
 import { recordName } from "./describe-object.ts";
@@ -54,13 +55,14 @@ async function findChoices(
 
 function ElsewhereForm({ context, object, onDone }: RedactedElsewhereProps): VNode {
   const words = context.words.elsewhere;
-  const [text, setText] = useState("");
-  const [chosenId, setChosenId] = useState("");
-  const [reason, setReason] = useState("");
-  const [purpose, setPurpose] = useState("");
+  const draft = useDraft("redacted elsewhere");
+  const [text, setText] = useDraftState(draft, "text", "");
+  const [chosenId, setChosenId] = useDraftState(draft, "chosenId", "");
+  const [reason, setReason] = useDraftState(draft, "reason", "");
+  const [purpose, setPurpose] = useDraftState(draft, "purpose", "");
   const [isSubmitted, setSubmitted] = useState(false);
   const [copyId, setCopyId] = useState<string>();
-  const { busy, error, run } = useAction();
+  const { busy, error, run } = useAction(draft);
   const { value: choices = [], problem } = useRemote(() => findChoices(context, object, text.trim()), text.trim());
   const file = choices.some(([id]) => id === chosenId) ? chosenId : "";
   const order = { file, reason: reason.trim(), purpose: purpose.trim() };

@@ -10,6 +10,7 @@ import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { useAction } from "../../use-action.ts";
+import { useDraft, useDraftState } from "../../use-draft.ts";
 import { isCustodyText } from "./access-section.tsx";
 import { ConfirmEraseDialog } from "./confirm-erase-dialog.tsx";
 import { recordName } from "./describe-object.ts";
@@ -42,8 +43,9 @@ interface VaultActionFormProps {
 export function VaultActionForm({ context, objects, action, onDone }: VaultActionFormProps): VNode {
   const { name, field: inputField, blockedReason } = action;
   const words = context.words.actions;
-  const [rawInput, setRawInput] = useState("");
-  const [purpose, setPurpose] = useState("");
+  const draft = useDraft(name);
+  const [rawInput, setRawInput] = useDraftState(draft, "rawInput", "");
+  const [purpose, setPurpose] = useDraftState(draft, "purpose", "");
   const [showsErrors, setShowsErrors] = useState(false);
   const [isConfirming, setConfirming] = useState(false);
   const [doneCount, setDoneCount] = useState(0);
@@ -66,6 +68,7 @@ export function VaultActionForm({ context, objects, action, onDone }: VaultActio
         });
       }
       setRefusals(failures);
+      if (failures.length === 0) draft.discard();
       await onDone(failures.length === 0);
     });
   };

@@ -21,7 +21,7 @@ import {
 } from "../../../test-kit/browser.ts";
 import { createWav, encodeVideo, recordVideo } from "../../../test-kit/media.ts";
 import { testFile } from "../../../test-kit/records.ts";
-import { sessionOf } from "../../../test-kit/staff.ts";
+import { sessionOf, signInElsewhere } from "../../../test-kit/staff.ts";
 
 async function startVault(t: TestContext, recordClasses?: object): Promise<VaultServer | undefined> {
   if ((await openBrowser(t)) === undefined) return undefined;
@@ -564,9 +564,12 @@ test("an unreachable notary, an ended session and damaged content have their own
     await page.getByText(message).waitFor();
   }
   await checkAccessibility(page);
+  const cookies = await page.context().cookies();
   await page.context().clearCookies();
   await play.click();
-  await page.getByText("You are no longer signed in.").waitFor();
+  await page.getByRole("alertdialog", { name: "Your session has ended" }).waitFor();
+  await signInElsewhere(page, { storageState: { cookies, origins: [] } });
+  await page.getByRole("alertdialog").waitFor({ state: "detached" });
   await checkAccessibility(page);
   await page.route("**/v1/**", (route) => route.abort());
   await page.getByRole("button", { name: "Export a copy" }).click();

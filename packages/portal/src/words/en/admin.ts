@@ -41,7 +41,6 @@ export const words = {
     MALFORMED_REQUEST: "The notary refused this. Check the fields again.",
     MALFORMED_CERTIFICATE: "The notary cannot read this certificate. Copy the whole text, from BEGIN to END.",
     VERIFY_CERTIFICATE: "This is not a root certificate.",
-    POLICY_UNAUTHORISED: "You are no longer signed in. Reload this page to sign in again.",
     POLICY_FORBIDDEN: "The notary does not allow this.",
     POLICY_AUTHORITY:
       "Only the notary signs as the agency, and this looks like its name. Enter the name of a person or an office.",

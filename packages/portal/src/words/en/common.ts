@@ -47,6 +47,7 @@ export const words = {
       "New staff get a link from an administrator. The operator can open the link that the system printed when it started. This command prints a new one:",
     useLocalhost: "If you signed in already, or have a passkey, continue at",
   },
+  sessionEnded: "Not signed in",
   signOut: "Sign out",
   signOutFailed: "The sign-out failed. Try again.",
   notarizing: {
@@ -61,6 +62,7 @@ export const words = {
     storage: "The system cannot save anything right now. Keep this page open and try again later, or tell the agency.",
     closed: "This is closed for now. Try again later, or ask the agency.",
     rate: "Too many requests. Wait a few seconds.",
+    signedOut: "This was not done, because you were not signed in. If you are signed in now, try again.",
     refused: "The system could not answer this.",
     dataAsOf: "What you see is as of",
   },

@@ -116,7 +116,7 @@ export const words = {
     MALFORMED_RULES: "Nothing is saved. A name has a character that cannot be shown, or there are too many tables.",
     POLICY_FORBIDDEN: "Only the recorder or an administrator can save changes here.",
     CONFLICT_EXISTS:
-      "Nothing is saved yet: somebody has changed the fees meanwhile. Save again to replace theirs with yours, or reload the page to see theirs.",
+      "Nothing is saved yet: somebody has changed the fees meanwhile. Save again to replace theirs with yours, or reload the page and discard yours to see theirs.",
     NOT_FOUND: "This register has no counter.",
   },
 };

@@ -13,7 +13,6 @@ export const words = {
   },
   errors: {
     MALFORMED_REQUEST: "The notary refused this reason. Write it as one line of plain text.",
-    POLICY_UNAUTHORISED: "You are no longer signed in. Reload this page to sign in again.",
     POLICY_FORBIDDEN: "Only a registrar can acknowledge an alarm.",
     CONFLICT_EXISTS: "Somebody else has just acknowledged this. Reload this page to see their reason.",
   },

@@ -149,6 +149,7 @@ export const words: HelpWords = {
             "Which passkeys you used here. Their secret part stays on your device.",
             "Other people’s cards, if you chose to keep them.",
             "For staff: cookies for signing in, a signing key, and the list of files being certified.",
+            "For staff: what they typed and have not sent, encrypted, until they sign out or close the tab.",
           ],
           text: "To remove all this, clear this site’s data in your browser. Staff then need to have a new key enrolled.",
         },

@@ -27,7 +27,6 @@ export const words = {
     errors: {
       POLICY_AUTHORITY:
         "Only the system itself signs as the agency, and this looks like its name. Enter the name of a person or an office.",
-      POLICY_UNAUTHORISED: "You are no longer signed in. Reload this page to sign in again.",
       CONFLICT_EXISTS: "This key was enrolled in the meantime. Reload this page.",
     },
     revoked: "The enrollment of this key was withdrawn. It can no longer register.",
@@ -51,8 +50,6 @@ export const words = {
       stored: "Stored",
       refused: "It could not be stored.",
       progress: (done: number, all: number): string => `${done} of ${all} stored`,
-      signedOut:
-        "You are no longer signed in. Sign in again in another tab and return to this one: the upload continues automatically.",
       pausedStates: {
         "no file": "Not stored yet: drop the file again, and the upload continues where it stopped.",
         away: "The file cannot be stored right now. The upload continues as soon as the system answers.",

@@ -5,9 +5,9 @@ export const words = {
   packageCheck: checked as typeof checked,
   title: "Evidence disclosed to you",
   loading: "Opening…",
+  expired: "Your time on this page is over. Confirm again who you are, and then resume your download.",
   errors: {
     NOT_FOUND: "This link is not complete, has expired, or was withdrawn. Ask its sender for a new one.",
-    POLICY_UNAUTHORISED: "Your time on this page is over. Load it again, and then resume your download.",
     POLICY_SIGN_IN: "That code or passkey does not open this link. A code works for ten minutes.",
     POLICY_RATE: "There were too many tries. Wait half an hour, and try again.",
     UNAVAILABLE_MISMATCH: "The package cannot be read. Ask its sender to disclose it again.",

@@ -201,7 +201,6 @@ export const terms = {
     anotherAddress: "Enter another address",
     errors: {
       MALFORMED_REQUEST: "Write the address like name@example.org.",
-      POLICY_UNAUTHORISED: "Reload the page, and show your passkey again.",
       POLICY_RATE: "Too many emails were asked for. Look in your spam folder, or try again tomorrow.",
       UNAVAILABLE_SERVER: "The email could not be sent. Check the address, or try again later.",
     },

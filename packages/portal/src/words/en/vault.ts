@@ -405,8 +405,6 @@ export const words = {
   },
   errors: {
     POLICY_FORBIDDEN: "Your account may not do this.",
-    POLICY_UNAUTHORISED: "You are no longer signed in. Reload the page and sign in again.",
-    POLICY_CROSS_SITE: "You are no longer signed in. Reload the page and sign in again.",
     POLICY_RETAINED:
       "A hold, an open case or the retention period, of the record or of its redacted copy, prevents this. Nothing was done.",
     POLICY_ERASED: "The content was erased. Its fingerprint still proves what it was.",

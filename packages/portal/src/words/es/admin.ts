@@ -42,7 +42,6 @@ export const words: typeof en = {
     MALFORMED_REQUEST: "El servicio no acepta esto tal como está. Revise los campos.",
     MALFORMED_CERTIFICATE: "El servicio no puede leer este certificado. Copie el texto entero, de BEGIN a END.",
     VERIFY_CERTIFICATE: "Este certificado no es un certificado raíz.",
-    POLICY_UNAUTHORISED: "Su sesión terminó. Vuelva a cargar la página para iniciar sesión.",
     POLICY_FORBIDDEN: "El servicio no lo permite.",
     POLICY_AUTHORITY:
       "Solo el servicio firma en nombre de la institución, y este nombre se parece al suyo. Escriba el de una persona o una oficina.",

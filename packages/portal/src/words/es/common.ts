@@ -48,6 +48,7 @@ export const words: typeof en = {
       "El personal nuevo recibe un enlace de un administrador. Quien opera el sistema puede abrir el enlace que mostró al iniciarse. Este comando muestra uno nuevo:",
     useLocalhost: "Si ya inició sesión, o tiene una llave de acceso, continúe en",
   },
+  sessionEnded: "Sin sesión",
   signOut: "Cerrar sesión",
   signOutFailed: "No se pudo cerrar la sesión. Inténtelo de nuevo.",
   notarizing: {
@@ -63,6 +64,7 @@ export const words: typeof en = {
       "El sistema no puede guardar nada ahora. No cierre esta página e inténtelo más tarde, o avise a la oficina.",
     closed: "Esto está cerrado por ahora. Inténtelo más tarde o pregunte a la oficina.",
     rate: "Hubo demasiadas solicitudes. Espere unos segundos.",
+    signedOut: "Esto no se hizo, porque no tenía una sesión abierta. Si ya inició sesión, inténtelo de nuevo.",
     refused: "El sistema no pudo responder a esto.",
     dataAsOf: "Lo que ve es del",
   },

@@ -125,7 +125,7 @@ export const words: typeof en = {
     MALFORMED_RULES: "No se guardó nada. Un nombre tiene un carácter que no se puede mostrar, o hay demasiadas tablas.",
     POLICY_FORBIDDEN: "Solo el registrador o un administrador puede guardar cambios aquí.",
     CONFLICT_EXISTS:
-      "Aún no se guardó nada: alguien cambió las cuotas mientras tanto. Guarde de nuevo para sustituirlas por las suyas, o recargue la página para verlas.",
+      "Aún no se guardó nada: alguien cambió las cuotas mientras tanto. Guarde de nuevo para sustituirlas por las suyas, o recargue la página y descarte las suyas para verlas.",
     NOT_FOUND: "Este registro no tiene ventanilla.",
   },
 };

@@ -15,7 +15,6 @@ export const words: typeof en = {
   },
   errors: {
     MALFORMED_REQUEST: "El servicio no acepta este motivo. Escríbalo en una sola línea de texto.",
-    POLICY_UNAUTHORISED: "Su sesión terminó. Recargue esta página para iniciarla de nuevo.",
     POLICY_FORBIDDEN: "Solo un registrador puede dar por atendida una alarma.",
     CONFLICT_EXISTS: "Otra persona acaba de darla por atendida. Recargue esta página para ver su motivo.",
   },

@@ -126,6 +126,7 @@ export const words: typeof en = {
             "Qué llaves de acceso usó aquí. Su parte secreta queda en su dispositivo.",
             "Las tarjetas de otras personas, si decidió guardarlas.",
             "Para el personal: cookies de inicio de sesión, una clave de firma y la lista de archivos que se están certificando.",
+            "Para el personal: lo que escribió y no envió, cifrado, hasta que cierre la sesión o la pestaña.",
           ],
           text: "Para quitar todo esto, borre los datos de este sitio en su navegador. El personal tendrá que hacer inscribir una clave nueva.",
         },

@@ -30,7 +30,6 @@ export const words: typeof en = {
     errors: {
       POLICY_AUTHORITY:
         "Solo el sistema firma en nombre de la institución, y este nombre se parece al suyo. Escriba el de una persona o una oficina.",
-      POLICY_UNAUTHORISED: "Su sesión terminó. Vuelva a cargar la página para iniciar sesión.",
       CONFLICT_EXISTS: "Esta clave se inscribió mientras tanto. Vuelva a cargar la página.",
     },
     revoked: "La inscripción de esta clave fue retirada. Ya no puede registrar nada.",
@@ -58,8 +57,6 @@ export const words: typeof en = {
       stored: "Guardado",
       refused: "No se pudo guardar.",
       progress: (done, all) => `${done} de ${all} guardados`,
-      signedOut:
-        "Su sesión terminó. Iníciela de nuevo en otra pestaña y vuelva a esta: los archivos seguirán subiendo solos.",
       pausedStates: {
         "no file": "Aún no está guardado: suelte el archivo otra vez y seguirá donde se quedó.",
         away: "El archivo no se puede guardar ahora. Seguirá en cuanto el sistema responda.",

@@ -199,7 +199,6 @@ export const terms: typeof en = {
     anotherAddress: "Escribir otra dirección",
     errors: {
       MALFORMED_REQUEST: "Escriba la dirección como nombre@example.org.",
-      POLICY_UNAUTHORISED: "Recargue la página y muestre de nuevo su llave de acceso.",
       POLICY_RATE: "Se pidieron demasiados correos. Revise el correo no deseado, o inténtelo mañana.",
       UNAVAILABLE_SERVER: "No se pudo enviar el correo. Compruebe la dirección, o inténtelo más tarde.",
     },

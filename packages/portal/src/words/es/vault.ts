@@ -418,8 +418,6 @@ export const words: typeof en = {
   },
   errors: {
     POLICY_FORBIDDEN: "Su cuenta no puede hacer esto.",
-    POLICY_UNAUTHORISED: "Su sesión terminó. Recargue la página e iníciela de nuevo.",
-    POLICY_CROSS_SITE: "Su sesión terminó. Recargue la página e iníciela de nuevo.",
     POLICY_RETAINED:
       "Una retención, un caso abierto o el plazo de conservación, del original o de su copia con partes ocultas, lo prohíbe. No se hizo nada.",
     POLICY_ERASED: "El contenido fue borrado. Su huella aún prueba qué era.",

@@ -1,12 +1,13 @@
 /** Inviting a person, and showing their link until the user dismisses it. */
 import type { StaffInvitation } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { ActionForm } from "../../../parts/action-form.tsx";
 import { Button } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { ShareLink } from "../../../parts/share-link.tsx";
 import { Time } from "../../../parts/time.tsx";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { IsolatedName } from "../admin-components.tsx";
 import type { PeopleContext } from "./people-context.ts";
 import { RoleChoices } from "./roles.tsx";
@@ -18,11 +19,12 @@ export interface InviteFormProps {
 
 export function InviteForm({ context, onInvited }: InviteFormProps): VNode {
   const { words, adminWords, staffClient } = context;
-  const [name, setName] = useState("");
-  const [roles, setRoles] = useState<readonly string[]>([]);
+  const draft = useDraft("invitation");
+  const [name, setName] = useDraftState(draft, "name", "");
+  const [roles, setRoles] = useDraftState<readonly string[]>(draft, "roles", []);
   const invite = () => staffClient.invite(name, roles).then(onInvited);
   return (
-    <ActionForm words={adminWords} label={words.submit} action={invite} onDone={context.onChange}>
+    <ActionForm draft={draft} words={adminWords} label={words.submit} action={invite} onDone={context.onChange}>
       <TextField id="person-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
       <RoleChoices context={context} selected={roles} onChange={setRoles} />
     </ActionForm>

@@ -3,10 +3,10 @@
 import type { OfficeChange } from "@attestry/core/internal/staff-client";
 import type { RegisterParty, Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import { ActionForm } from "../../../parts/action-form.tsx";
 import { Checkbox } from "../../../parts/checkbox.tsx";
 import { ChoiceField } from "../../../parts/field.tsx";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { formatTerm } from "../../registers/terms.ts";
 import { ProposalList } from "../../registers/work/proposals.tsx";
 import type { RegisterOffices } from "../../staff/fetch-offices.ts";
@@ -85,13 +85,15 @@ function OfficesForm(props: OfficesProps): VNode {
   const { context } = props;
   const { rules } = props.register;
   const { offices: words } = context.words;
-  const [changes, setChanges] = useState<readonly OfficeChange[]>([]);
+  const draft = useDraft(`offices of ${rules.hash}`);
+  const [changes, setChanges] = useDraftState<readonly OfficeChange[]>(draft, "changes", []);
   const toggle = (change: OfficeChange): void => {
     const otherChanges = changes.filter(({ office, party }) => office !== change.office || party !== change.party);
     setChanges(otherChanges.length < changes.length ? otherChanges : [...changes, change]);
   };
   return (
     <ActionForm
+      draft={draft}
       words={words}
       label={areApproverOfficesFilled(rules) ? words.propose : words.appoint}
       isIncomplete={changes.length === 0}

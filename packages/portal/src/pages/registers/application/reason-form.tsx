@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import type { ApplicationWords } from "../display-context.ts";
 
 export interface ReasonFormProps {
@@ -13,17 +14,19 @@ export interface ReasonFormProps {
   /** The button's label. */
   readonly submitLabel: string;
   readonly busy: boolean;
-  onReason(reason: string): void;
+  /** Resolves to whether the reason was sent. */
+  onReason(reason: string): Promise<boolean>;
 }
 
 export function ReasonForm({ id, words, submitLabel, busy, onReason }: ReasonFormProps): VNode {
-  const [reason, setReason] = useState("");
+  const draft = useDraft(id);
+  const [reason, setReason] = useDraftState(draft, "reason", "");
   const [isMissing, setMissing] = useState(false);
-  const send = (event: Event): void => {
+  const send = async (event: Event): Promise<void> => {
     event.preventDefault();
     const trimmedReason = reason.trim();
     setMissing(trimmedReason === "");
-    if (trimmedReason !== "") onReason(trimmedReason);
+    if (trimmedReason !== "" && (await onReason(trimmedReason))) draft.discard();
   };
   return (
     <form onSubmit={send}>

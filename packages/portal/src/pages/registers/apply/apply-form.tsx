@@ -22,6 +22,7 @@ import { TextField } from "../../../parts/field.tsx";
 import { readOwnPasskeys } from "../../../passkeys.ts";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { setPendingFiles } from "../application/pending-files.ts";
 import { barsApplicant } from "../approvers.ts";
 import { KnownPeopleContext } from "../naming/party-picker.tsx";
@@ -62,9 +63,13 @@ export function ApplyForm(initialProps: ApplyFormProps): VNode {
   const { navigate, language } = useShell();
   const { busy, error, run } = useAction();
   const [passkey, setPasskey] = useState(() => (isSample ? undefined : readOwnPasskeys()[0]));
-  const [draft, setDraft] = useState<ApplicationDraft>(() => createInitialDraft(props, passkey?.party));
+  // The input names a giver by their position in the list.
+  const formDraft = useDraft(`${form.name} ${rules.hash} ${form.givers.map(({ party }) => party)}`);
+  const [draft, setDraft] = useDraftState<ApplicationDraft>(formDraft, "draft", () =>
+    createInitialDraft(props, passkey?.party),
+  );
   const [refusalMessage, setRefusalMessage] = useState<string>();
-  const [number, setNumber] = useState("");
+  const [number, setNumber] = useDraftState(formDraft, "number", "");
   const [isSubmitted, setSubmitted] = useState(false);
   const [pendingReads, setPendingReads] = useState(0);
   const applicant = passkey?.party ?? placeholderApplicant;
@@ -137,6 +142,7 @@ export function ApplyForm(initialProps: ApplyFormProps): VNode {
         setRefusalMessage(describeRefusal(words.terms, submitted));
         return;
       }
+      formDraft.discard();
       if (draft.amount !== "") rememberCurrency(draft.currency);
       if (draft.sendsDocuments)
         setPendingFiles(

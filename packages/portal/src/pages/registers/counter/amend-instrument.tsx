@@ -15,6 +15,7 @@ import { Checkbox } from "../../../parts/checkbox.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
 import { FormRefusal } from "./form-refusal.tsx";
@@ -35,14 +36,15 @@ export interface AmendInstrumentProps {
 export function CorrectionForm({ words, context, record, fieldValues, onChanged }: AmendInstrumentProps): VNode {
   const { number, version, entries, links = [] } = record;
   const { language } = useShell();
-  const { busy, error, run } = useAction();
-  const [indexInput, setIndexInput] = useState(emptyIndexInput);
-  const [endedIds, setEndedIds] = useState<string[]>([]);
-  const [wrongReferenceNumbers, setWrongReferenceNumbers] = useState<string[]>([]);
-  const [publicNames, setPublicNames] = useState<string[]>([]);
-  const [note, setNote] = useState("");
+  const draft = useDraft("correction");
+  const { busy, error, run } = useAction(draft);
+  const [indexInput, setIndexInput] = useDraftState(draft, "indexInput", emptyIndexInput);
+  const [endedIds, setEndedIds] = useDraftState<string[]>(draft, "endedIds", []);
+  const [wrongReferenceNumbers, setWrongReferenceNumbers] = useDraftState<string[]>(draft, "wrongReferenceNumbers", []);
+  const [publicNames, setPublicNames] = useDraftState<string[]>(draft, "publicNames", []);
+  const [note, setNote] = useDraftState(draft, "note", "");
   const [isSaved, setSaved] = useState(false);
-  const [shieldedNames, setShieldedNames] = useState<string[]>([]);
+  const [shieldedNames, setShieldedNames] = useDraftState<string[]>(draft, "shieldedNames", []);
   const correction = toInstrumentFields(context, indexInput);
   const newNames = correction.lines.map(({ name }) => name);
   // A name that was selected for shielding and then edited must not become public unnoticed.
@@ -147,17 +149,18 @@ export function ShieldForm({
   fieldValues,
   onChanged,
 }: AmendInstrumentProps): VNode {
-  const { busy, error, run } = useAction();
-  const [names, setNames] = useState<string[]>([]);
+  const draft = useDraft(`shield ${version}`);
+  const { busy, error, run } = useAction(draft);
+  const [names, setNames] = useDraftState<string[]>(draft, "names", []);
   const { "counter-scan": scan, copy = "withheld" } = fieldValues; // an erasure of a name also erases `copy`
-  const [arrangement, setArrangement] = useState<Arrangement>(() => ({
+  const [arrangement, setArrangement] = useDraftState<Arrangement>(draft, "arrangement", () => ({
     pages: recordedPagesOf(fieldValues),
     areas: JSON.parse(fieldValues["counter-hidden"] ?? "[]"),
   }));
   const hiddenAreas = arrangement.areas;
-  const [isWithheld, setWithheld] = useState(false);
+  const [isWithheld, setWithheld] = useDraftState(draft, "isWithheld", false);
   const [isReleased, setReleased] = useState(false);
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useState(draft.restored !== undefined);
   const [isSaved, setSaved] = useState(false);
   const formerNames = steps.flatMap(({ changes = [] }) =>
     changes.flatMap(({ verb, from }) => (verb === "end" && from) || []),

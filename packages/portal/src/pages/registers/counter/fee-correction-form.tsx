@@ -7,6 +7,7 @@ import { SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import type { AmendInstrumentProps } from "./amend-instrument.tsx";
 import { ChargeFields, chargeOf, emptyChargeInput } from "./charge-fields.tsx";
 import { CounterError } from "./counter-error.tsx";
@@ -21,12 +22,13 @@ export function FeeCorrectionForm({
 }: AmendInstrumentProps): VNode | null {
   const { versions } = words;
   const { language } = useShell();
-  const { busy, error, run } = useAction();
-  const [input, setInput] = useState(emptyChargeInput);
-  const [note, setNote] = useState("");
+  const draft = useDraft("fee correction");
+  const { busy, error, run } = useAction(draft);
+  const [input, setInput] = useDraftState(draft, "input", emptyChargeInput);
+  const [note, setNote] = useDraftState(draft, "note", "");
   const [wasSubmitted, setSubmitted] = useState(false);
   const [isSaved, setSaved] = useState(false);
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useState(draft.restored !== undefined);
   const { recorded, "counter-bill": billJson } = fieldValues;
   if (recorded === undefined || billJson === undefined) return null;
   const charged = parseBill(billJson);

@@ -14,6 +14,7 @@ import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { registers } from "../register-client.ts";
 import { recordHref } from "../register-hrefs.ts";
@@ -41,12 +42,14 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
   const [profile, setProfile] = useState(loadedContext.profile);
   const context = { ...loadedContext, profile };
   const [result, setResult] = useState<CounterAnswer & { readonly resultCount: number }>();
-  const [scan, setScan] = useState<ScanAnswer & { readonly name: string }>();
+  const draft = useDraft("scan");
+  const [scan, setScan] = useDraftState<(ScanAnswer & { readonly name: string }) | undefined>(draft, "scan", undefined);
   const { busy, error, run } = useAction();
   const latestFile = useRef<File | undefined>(undefined);
   const finish = (response: CounterAnswer): void => {
     setResult((previous) => ({ ...response, resultCount: (previous?.resultCount ?? 0) + 1 }));
     setScan(undefined);
+    draft.discard();
   };
   async function uploadScan(file: File, isLost = false): Promise<void> {
     latestFile.current = file;
@@ -99,9 +102,12 @@ interface FormProps extends CounterViewProps {
 const createIdempotencyKey = (): string => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
 function RejectionForm({ words, context, onDone }: FormProps): VNode {
-  const { busy, error, run } = useAction();
-  const [reason, setReason] = useState("");
-  const [idempotencyKey, setIdempotencyKey] = useState(createIdempotencyKey);
+  const draft = useDraft("rejection");
+  const { busy, error, run } = useAction(draft);
+  const [reason, setReason] = useDraftState(draft, "reason", "");
+  const [idempotencyKey, setIdempotencyKey] = useDraftState(draft, "idempotencyKey", createIdempotencyKey, {
+    isInput: false,
+  });
   // The clerk has been told of the earlier rejection, so the next one is of another paper.
   useEffect(() => {
     if (error?.code === "CONFLICT_EXISTS") setIdempotencyKey(createIdempotencyKey());

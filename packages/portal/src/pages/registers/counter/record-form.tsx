@@ -7,6 +7,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { SubmitButton } from "../../../parts/button.tsx";
 import { Checkbox } from "../../../parts/checkbox.tsx";
 import { useAction } from "../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { registers } from "../register-client.ts";
 import { ChargeFields, chargeOf, emptyChargeInput } from "./charge-fields.tsx";
 import { type CounterContext, type CounterWords, officeToday } from "./counter-context.ts";
@@ -27,14 +28,18 @@ interface RecordFormProps {
 
 export function RecordForm({ words, context, scan, onProfileChange, onDone }: RecordFormProps): VNode {
   const { register, profile } = context;
-  const { busy, error, run } = useAction();
-  const [indexInput, setIndexInput] = useState(emptyIndexInput);
-  const [chargeInput, setChargeInput] = useState(emptyChargeInput);
+  const draft = useDraft(`index of ${scan.scan} ${scan.lost?.number}`);
+  const { busy, error, run } = useAction(draft);
+  const [indexInput, setIndexInput] = useDraftState(draft, "indexInput", emptyIndexInput);
+  const [chargeInput, setChargeInput] = useDraftState(draft, "chargeInput", emptyChargeInput);
   const [day, setDay] = useState(officeToday);
-  const [arrangement, setArrangement] = useState<Arrangement>({ pages: allPagesOf(scan.pages), areas: [] });
-  const [shieldedNames, setShieldedNames] = useState<readonly string[]>([]);
-  const [publicNames, setPublicNames] = useState<readonly string[]>([]);
-  const [isWithheld, setWithheld] = useState(scan.lost?.isWithheld ?? false);
+  const [arrangement, setArrangement] = useDraftState<Arrangement>(draft, "arrangement", {
+    pages: allPagesOf(scan.pages),
+    areas: [],
+  });
+  const [shieldedNames, setShieldedNames] = useDraftState<readonly string[]>(draft, "shieldedNames", []);
+  const [publicNames, setPublicNames] = useDraftState<readonly string[]>(draft, "publicNames", []);
+  const [isWithheld, setWithheld] = useDraftState(draft, "isWithheld", scan.lost?.isWithheld ?? false);
   const [wasSubmitted, setSubmitted] = useState(false);
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => form.current?.querySelector<HTMLElement>("select, input, textarea")?.focus(), []);

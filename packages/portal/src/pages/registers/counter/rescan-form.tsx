@@ -7,6 +7,7 @@ import { SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { useAction } from "../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import type { AmendInstrumentProps } from "./amend-instrument.tsx";
 import { CounterError } from "./counter-error.tsx";
 import { type Arrangement, allPagesOf, pageUrlOf } from "./page-arrangement.ts";
@@ -15,11 +16,12 @@ import { ScanPages } from "./scan-pages.tsx";
 export function RescanForm({ words, context, record, fieldValues, onChanged }: AmendInstrumentProps): VNode {
   const { versions } = words;
   const { busy, error, run } = useAction();
-  const [scan, setScan] = useState<ScanAnswer & { readonly name: string }>();
-  const [arrangement, setArrangement] = useState<Arrangement>({ pages: [], areas: [] });
-  const [note, setNote] = useState("");
+  const draft = useDraft("rescan");
+  const [scan, setScan] = useDraftState<(ScanAnswer & { readonly name: string }) | undefined>(draft, "scan", undefined);
+  const [arrangement, setArrangement] = useDraftState<Arrangement>(draft, "arrangement", { pages: [], areas: [] });
+  const [note, setNote] = useDraftState(draft, "note", "");
   const [isSaved, setSaved] = useState(false);
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useState(draft.restored !== undefined);
   const latestFile = useRef<File | undefined>(undefined);
   async function upload(file: File): Promise<void> {
     latestFile.current = file;
@@ -45,7 +47,7 @@ export function RescanForm({ words, context, record, fieldValues, onChanged }: A
   }
   const submit = (event: Event): void => {
     event.preventDefault();
-    if (!busy && scan !== undefined) void run(() => replace(scan.scan)).then(setSaved);
+    if (!busy && scan !== undefined) void run(() => replace(scan.scan).then(draft.discard)).then(setSaved);
   };
   const lacksNote = error?.data["fault"] === "reason";
   const isWithheld = fieldValues["copy"] === "withheld";

@@ -6,6 +6,7 @@ import { Alert } from "../../../parts/alert.tsx";
 import { SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useAction } from "../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { recordHref } from "../register-hrefs.ts";
 import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";
@@ -34,8 +35,9 @@ interface VoidFormProps {
 
 export function VoidForm({ words, context, record: { number, version }, onChanged }: VoidFormProps): VNode {
   const { voiding } = words;
-  const { busy, error, run } = useAction();
-  const [orderText, setOrderText] = useState("");
+  const draft = useDraft("void");
+  const { busy, error, run } = useAction(draft);
+  const [orderText, setOrderText] = useDraftState(draft, "orderText", "");
   const [isIncomplete, setIncomplete] = useState(false);
   const typedNumbers = orderText.trim() === "" ? [] : [orderText.trim()];
   async function markVoid(): Promise<void> {

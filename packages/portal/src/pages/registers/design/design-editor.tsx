@@ -12,6 +12,7 @@ import { TextField } from "../../../parts/field.tsx";
 import { setProfile } from "../../../profiles.ts";
 import type { Session } from "../../../session.ts";
 import { useAction } from "../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { AddedFields } from "../added-fields.tsx";
 import { createRegistersClient, registers } from "../register-client.ts";
 import { applyHref } from "../register-hrefs.ts";
@@ -32,7 +33,11 @@ export interface DesignEditorInput extends Pick<DesignEditorProps, "words" | "is
 const reservedPageNames = ["passkey", "card", "invitation", "alerts", "mine"];
 
 export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput): VNode {
-  const [design, setDesign] = useState(() => createDesign(texts.pendingRules ?? texts.rules, texts.profile));
+  // A design replaces both files whole, so its draft fits only the files that it began with.
+  const draft = useDraft(`design of ${texts.pendingRules} ${texts.rules} ${texts.profile}`);
+  const [design, setDesign] = useDraftState(draft, "design", () =>
+    createDesign(texts.pendingRules ?? texts.rules, texts.profile),
+  );
   const [rulesInForce] = useState(() => (isNew ? undefined : parseRules(texts.rules)));
   const [isProposed, setProposed] = useState(false);
   const [checkedDesign, setCheckedDesign] = useState<CheckedDesign>();
@@ -74,6 +79,7 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
         setProposed(proposal !== undefined);
       } else await client.proposeProfile(register, files.profile);
       setProfile(profile);
+      draft.discard();
       setDone(true);
     });
   const labels = {

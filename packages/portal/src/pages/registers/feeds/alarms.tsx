@@ -9,6 +9,7 @@ import { ProblemAlert } from "../../../parts/problem-alert.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { hasPermissionIn } from "../../../session.ts";
 import { useAction } from "../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { AlarmDifferences, RecordLink } from "./alarm-differences.tsx";
 import { createFeedsClient } from "./feed-client.ts";
 import type { FeedContext } from "./feed-frame.tsx";
@@ -95,9 +96,10 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
   const words = allWords.alarm;
   const { kind, state, number, count, raisedAt, obstacle, decided } = alarm;
   const id = useId();
-  const [reason, setReason] = useState("");
+  const draft = useDraft(`alarm ${props.alarm.id}`);
+  const [reason, setReason] = useDraftState(draft, "reason", "");
   const [lacksReason, setLacksReason] = useState(false);
-  const { busy, error, run } = useAction();
+  const { busy, error, run } = useAction(draft);
   async function decide(decision: Decision): Promise<void> {
     setLacksReason(reason.trim() === "");
     if (reason.trim() === "") return document.getElementById(`${id}-reason`)?.focus();

@@ -34,6 +34,7 @@ import { describeRefusal, formatTerm } from "../terms.ts";
 import { WrongOriginNotice } from "../wrong-origin-notice.tsx";
 import "../../../style/registers.scss";
 import { SubmitButton } from "../../../parts/button.tsx";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 
 type Words = typeof en;
 
@@ -129,12 +130,19 @@ function findLikelyParties(parties: readonly NamedParty[]): RegisterParty[] {
 function IdentificationForm({ words, register, session, rules, parties }: IdentificationFormProps): VNode {
   const { navigate } = useShell();
   const { busy, error, run } = useAction();
-  const [selectedParties, setSelectedParties] = useState(() => findLikelyParties(parties));
-  const [code, setCode] = useState("");
-  const [files, setFiles] = useState<readonly File[]>([]);
+  const draft = useDraft("identification");
+  const [selectedParties, setSelectedParties] = useDraftState(draft, "selectedParties", () =>
+    findLikelyParties(parties),
+  );
+  const [code, setCode] = useDraftState(draft, "code", "");
+  const [files, setFiles] = useDraftState<readonly File[]>(draft, "files", []);
   const [isSubmitted, setSubmitted] = useState(false);
   /** The applications so far, by record, so that a second attempt resumes where the first one stopped. */
-  const [applicationsByRecord, setApplicationsByRecord] = useState<ReadonlyMap<string, number>>(new Map());
+  const [applicationsByRecord, setApplicationsByRecord] = useDraftState<ReadonlyMap<string, number>>(
+    draft,
+    "applicationsByRecord",
+    new Map(),
+  );
   const [refusalMessage, setRefusalMessage] = useState<string>();
   const partiesByRecord = Map.groupBy(
     parties.filter(({ party }) => selectedParties.includes(party)),
@@ -170,6 +178,7 @@ function IdentificationForm({ words, register, session, rules, parties }: Identi
     }
     const [firstApplication = 0] = submittedByRecord.values();
     await sendDocuments(register, firstApplication, files, session);
+    draft.discard();
     navigate(applicationHref(register, firstApplication));
   };
   const submit = (event: Event): void => {

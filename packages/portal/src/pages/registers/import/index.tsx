@@ -2,7 +2,7 @@
 
 import { applyAnswer, isReason } from "@attestry/intake";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
 import { Breadcrumb } from "../../../parts/breadcrumb.tsx";
 import { Button } from "../../../parts/button.tsx";
@@ -11,6 +11,7 @@ import { ProblemAlert } from "../../../parts/problem-alert.tsx";
 import { Progress } from "../../../parts/progress.tsx";
 import { StaffOnly } from "../../../parts/staff-only.tsx";
 import type { Session } from "../../../session.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import type { ImportWords } from "../display-context.ts";
 import { readRoute, searchHref } from "../register-hrefs.ts";
 import { registerTitleOf } from "../terms.ts";
@@ -49,17 +50,28 @@ interface ImportFormProps {
   readonly session: Session;
 }
 
+type ImportInput = Pick<ImportRequest, "table" | "parcels" | "settings">;
+
 function ImportForm({ words, register, session }: ImportFormProps): VNode {
-  const [request, setRequest] = useState<ImportRequest>();
-  const [settings, setSettings] = useState(autoDetectSettings);
+  const draft = useDraft("import");
+  const [input, setInput] = useDraftState<ImportInput | undefined>(draft, "input", undefined);
+  const [request, setRequest] = useState<ImportRequest | undefined>(
+    input && { register, session, ...input, dryRun: true },
+  );
+  const settings = input?.settings ?? autoDetectSettings;
+  const setSettings = (next: ImportSettings): void =>
+    setInput((previous) => previous && { ...previous, settings: next });
   const { readResult, choices = {}, mustChoose, sendProgress, report, error } = useImport(request);
   const startPreview = (table: File, parcels: File | undefined, next: ImportSettings): void => {
-    setSettings(next);
+    setInput({ table, parcels, settings: next });
     setRequest({ register, session, table, parcels, settings: next, dryRun: true });
   };
   const isBusy = request !== undefined && report === undefined && error === undefined && !mustChoose;
   const reason = error?.data["reason"];
   const isImporting = request?.dryRun === false;
+  useEffect(() => {
+    if (isImporting && report !== undefined) draft.discard();
+  }, [report]);
   const sendingLabel = isImporting ? words.importing : words.checking;
   const progressLabel = sendProgress === undefined ? words.reading : sendingLabel;
   return (

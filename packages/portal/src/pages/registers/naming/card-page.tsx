@@ -1,6 +1,5 @@
 /** The page that a card's link opens: it keeps the card in this browser, so that forms offer the person by name. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page-props.ts";
 import { TextField } from "../../../parts/field.tsx";
 import { useAction } from "../../../use-action.ts";
@@ -11,6 +10,7 @@ import { useContacts } from "./contacts.ts";
 import type { NamingWords } from "./party-picker.tsx";
 import "../../../style/registers.scss";
 import { SubmitButton } from "../../../parts/button.tsx";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 
 export function Page({ words }: PageProps<ApplicationWords>): VNode {
   const { card: labels } = words.apply.naming;
@@ -29,8 +29,9 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
 
 function SaveCardForm({ words, card }: { readonly words: NamingWords["card"]; readonly card: ContactCard }): VNode {
   const { cards, save } = useContacts();
-  const { error, run } = useAction();
-  const [name, setName] = useState(card.name);
+  const draft = useDraft(`card of ${card.party}`);
+  const { error, run } = useAction(draft);
+  const [name, setName] = useDraftState(draft, "name", card.name);
   const isSaved = cards.some((contact) => contact.party === card.party && contact.name === name);
   const submit = (event: Event): void => {
     event.preventDefault();

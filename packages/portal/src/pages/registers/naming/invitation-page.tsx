@@ -17,6 +17,7 @@ import { passkeyHref } from "../register-hrefs.ts";
 import { answerInvitation, isInvitationSecret } from "./invitation.ts";
 import "../../../style/registers.scss";
 import { SubmitButton } from "../../../parts/button.tsx";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 
 export function Page({ words }: PageProps<ApplicationWords>): VNode {
   const { invitationPage: labels } = words.apply.naming;
@@ -52,9 +53,14 @@ interface InvitationFormProps {
 
 function InvitationForm({ words: { apply, terms }, secret, firstPasskey, passkeys }: InvitationFormProps): VNode {
   const { invitationPage, nobody } = apply.naming;
-  const { busy, error, run } = useAction();
+  const draft = useDraft("invitation");
+  const { busy, error, run } = useAction(draft);
   const [party, setParty] = useState(firstPasskey.party);
-  const [name, setName] = useState(firstPasskey.name === terms.passkey.unnamed ? "" : firstPasskey.name);
+  const [name, setName] = useDraftState(
+    draft,
+    "name",
+    firstPasskey.name === terms.passkey.unnamed ? "" : firstPasskey.name,
+  );
   const [isSent, setSent] = useState(false);
   const send = async (event: Event): Promise<void> => {
     event.preventDefault();

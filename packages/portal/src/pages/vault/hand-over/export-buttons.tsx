@@ -12,6 +12,7 @@ import { Progress } from "../../../parts/progress.tsx";
 import { ShareLink } from "../../../parts/share-link.tsx";
 import { usePaperLanguage } from "../../../parts/paper-language.tsx";
 import { useAction } from "../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../use-draft.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { useWorkingCopyWords } from "../player/working-copy/use-media.ts";
 import { type EventDecisions, PackagePreviewList } from "./package-preview.tsx";
@@ -64,14 +65,18 @@ function ExportDialog({
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   const hasMail = useRemote(async () => (await (await loadSenderClient()).list({})).hasMail, mode).value;
-  const [values, setValues] = useState({ recipient: "", address: "", days: "30", purpose: "" });
+  const draft = useDraft(`${mode} ${exhibits.map(({ id }) => id)}`);
+  const [values, setValues] = useDraftState(draft, "values", { recipient: "", address: "", days: "30", purpose: "" });
   const [isSubmitted, setSubmitted] = useState(false);
-  const [idempotencyKey, setIdempotencyKey] = useState(createIdempotencyKey); // so that trying again after a lost answer does not send twice
+  // With the same key, trying again after a lost answer does not send twice.
+  const [idempotencyKey, setIdempotencyKey] = useDraftState(draft, "idempotencyKey", createIdempotencyKey, {
+    isInput: false,
+  });
   const [progress, setProgress] = useState<PackingProgress>();
   const [result, setResult] = useState<CourtPackage | DisclosureResult>();
   const { busy, error, run } = useAction();
-  const [chosenCase, setChosenCase] = useState(caseNumber ?? "");
-  const [decisions, setDecisions] = useState<EventDecisions>(new Map());
+  const [chosenCase, setChosenCase] = useDraftState(draft, "chosenCase", caseNumber ?? "");
+  const [decisions, setDecisions] = useDraftState<EventDecisions>(draft, "decisions", new Map());
   const scope = {
     exhibits: exhibits.toSorted((a, b) => a.entryIndex - b.entryIndex).map(({ id }) => id),
     ...(chosenCase && { case: chosenCase }),
@@ -126,8 +131,15 @@ function ExportDialog({
   };
   const unredactedOriginals = exhibits.filter(({ releases = [] }) => releases.length > 0);
   const isDone = result !== undefined && !("disclosure" in result && result.disclosure.state === "interrupted");
+  useEffect(() => {
+    if (isDone) draft.discard();
+  }, [isDone]);
+  const close = (): void => {
+    draft.discard();
+    onDone();
+  };
   return (
-    <dialog class="confirm" aria-labelledby="hand-over-title" ref={dialog} onClose={onDone}>
+    <dialog class="confirm" aria-labelledby="hand-over-title" ref={dialog} onClose={close}>
       <h2 id="hand-over-title">{words[`${mode}Title`](exhibits.length)}</h2>
       <form onSubmit={submit}>
         {!isDone && <p>{words.contents}</p>}

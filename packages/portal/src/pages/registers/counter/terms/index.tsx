@@ -23,6 +23,7 @@ import { setProfile } from "../../../../profiles.ts";
 import { hasPermission, type Session } from "../../../../session.ts";
 import { useShell } from "../../../../shell.ts";
 import { useAction } from "../../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../../use-draft.ts";
 import { useRemote } from "../../../../use-remote.ts";
 import { registers } from "../../register-client.ts";
 import { readRoute } from "../../register-hrefs.ts";
@@ -73,14 +74,15 @@ function TermsForm({ words, session, context }: TermsProps & { readonly context:
     toTableDrafts(pruneFees(source.fees as FeeSchedule, isChoice));
   const levelsOf = (source: Profile): Record<string, Access> =>
     Object.fromEntries(kinds.map(([kind]) => [kind, accessOf(source, kind)]));
+  const draft = useDraft("fees");
   /** What the form's entries are changes of. */
-  const [base, setBase] = useState(profile);
-  const [tables, setTables] = useState(() => tablesOf(profile));
-  const [access, setAccess] = useState(() => levelsOf(profile));
+  const [base, setBase] = useDraftState(draft, "base", profile, { isInput: false });
+  const [tables, setTables] = useDraftState(draft, "tables", () => tablesOf(profile));
+  const [access, setAccess] = useDraftState(draft, "access", () => levelsOf(profile));
   const [shownDay, setShownDay] = useState(() => firstDayOn(tables, today));
   const [savedText, setSavedText] = useState<string>();
   const [showsProblems, setShowsProblems] = useState(false);
-  const { busy, error, run } = useAction();
+  const { busy, error, run } = useAction(draft);
   const { fees, problems } = parseTableDrafts(tables, currency);
   const text = JSON.stringify([fees, access]);
   const isRecorder = rules.amend.flat().some((office) => rules.officials[office]?.includes(session.party ?? ""));

@@ -122,6 +122,9 @@ test("fees and withholding", { skip: noPdfText }, async (t) => {
     await t.test(`the fees of ${name} give their worked totals`, async () => {
       const { fees, examples } = table ?? assert.fail();
       await recorder.reload();
+      // The table before this one was typed and not saved, so it is kept.
+      if (name !== Object.keys(others)[0])
+        await recorder.getByRole("button", { name: "Discard it and start over" }).click();
       await shows(recorder, "Further pages");
       await enterSchedule(recorder, fees);
       for (const example of examples) await tryExample(recorder, example);

@@ -11,6 +11,7 @@ import { FileDrop } from "../../../../parts/file-drop.tsx";
 import { KeyText } from "../../../../parts/labeled-rows.tsx";
 import { ProblemAlert } from "../../../../parts/problem-alert.tsx";
 import { useAction } from "../../../../use-action.ts";
+import { useDraft, useDraftState } from "../../../../use-draft.ts";
 import { useRemote } from "../../../../use-remote.ts";
 import { createFeedsClient, feedPageHref } from "../feed-client.ts";
 import { type FeedContext, FeedFrame, type FeedWords } from "../feed-frame.tsx";
@@ -57,7 +58,8 @@ interface SetUpFormProps extends FeedContext {
 function SetUpForm(props: SetUpFormProps): VNode {
   const { words: allWords, target, earlier } = props;
   const words = allWords.setUp;
-  const [draft, setDraft] = useState(() => toFeedDraft(earlier));
+  const formDraft = useDraft(`feed ${JSON.stringify(earlier?.mapping)}`);
+  const [draft, setDraft] = useDraftState(formDraft, "draft", () => toFeedDraft(earlier));
   const [night, setNight] = useState<SampleNight>({ tables: [], files: [] });
   const [sampleCount, setSampleCount] = useState(0);
   const { error, run } = useAction();
@@ -72,6 +74,10 @@ function SetUpForm(props: SetUpFormProps): VNode {
     // The other tables hang on the first.
     const without = index === 0 ? [] : draft.tables.toSpliced(index, 1);
     setDraft({ ...draft, tables: table === undefined ? without : draft.tables.with(index, table) });
+  }
+  function finish(saved: SavedFeed): void {
+    formDraft.discard();
+    props.onSaved(saved);
   }
   const unused = night.tables.filter(
     (file) => !draft.tables.some((table) => findSampleFile({ tables: [file], files: [] }, table)),
@@ -141,7 +147,7 @@ function SetUpForm(props: SetUpFormProps): VNode {
             <SampleResult words={allWords} target={target} mapping={mapping} night={night} sampleCount={sampleCount} />
           )}
           <h2>{words.steps.delivery}</h2>
-          <DeliveryForm {...props} mapping={questions.length === 0 ? mapping : undefined} />
+          <DeliveryForm {...props} onSaved={finish} mapping={questions.length === 0 ? mapping : undefined} />
         </>
       )}
     </>

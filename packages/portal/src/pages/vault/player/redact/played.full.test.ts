@@ -12,7 +12,7 @@ import { skipUnlessRelease } from "../../../../../../core/test-kit/runs.ts";
 import { temporaryFolder } from "../../../../../../files/test-kit/folder.ts";
 import { startVaultServer } from "../../../../../../server/test-kit/http/vault.ts";
 import { lookForMarks, markedFormats, writeMarkedFile } from "../../../../../../server/test-kit/marked-media.ts";
-import { builtPortal, openBrowser, openPage } from "../../../../../test-kit/browser.ts";
+import { builtPortal, checkReflow, openBrowser, openPage } from "../../../../../test-kit/browser.ts";
 import { drag, makeCopy, openEditor } from "../../../../../test-kit/redact.ts";
 import { sessionOf } from "../../../../../test-kit/staff.ts";
 
@@ -135,7 +135,12 @@ for (const [index, format] of markedFormats.entries()) {
     await page.getByRole("button", { name: "Mute from here" }).click();
     await fillItem(page, "Muted range 1", tone.from - soundMargin, tone.to + soundMargin);
 
+    // WCAG 1.4.12 allows this spacing. A long recording also has a list for zooming.
+    await page.addStyleTag({ content: "* { letter-spacing: 0.12em !important; word-spacing: 0.16em !important }" });
+    await checkReflow(page);
+
     const release = await server.ask("GET", `/v1/objects/${await makeCopy(page)}/content`);
+    await checkReflow(page);
     writeFileSync(join(folder, "release"), await release.bytes());
     const { marks, tone: loud, grey, hum } = lookForMarks(join(folder, "release"), format);
     assert.deepEqual({ marks, loud }, { marks: 0, loud: 0 }, JSON.stringify({ toneStart, tone }));

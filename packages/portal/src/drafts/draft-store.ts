@@ -1,0 +1,114 @@
+/**
+ * What was typed into this tab's forms and not sent. Drafts are held in memory, so they outlast a change of page. Those
+ * of a signed-in user are also stored for the tab, encrypted with a key that only this user gets from the notary, so
+ * they outlast a reload. Whatever is not stored makes the browser ask before the tab is left.
+ */
+import { readStored, writeStored } from "../storage.ts";
+import { decryptDrafts, encryptDrafts } from "./draft-cipher.ts";
+import { type DraftValues, decodeValues, encodeValues } from "./encode-values.ts";
+
+const storageKey = "attestry.drafts";
+/** A visitor never signs out, so the next person at a public computer could go back to their form. */
+const visitorDraftLifetimeMs = 30 * 60_000;
+
+interface Entry {
+  readonly values: DraftValues;
+  /** When its form was closed, in milliseconds of Unix time; undefined while the form is open. */
+  readonly closedAt?: number;
+}
+
+const entries = new Map<string, Entry>();
+let key: string | undefined;
+/** Counts the changes of `entries`. */
+let revision = 0;
+/** The revision that the storage holds whole. */
+let storedRevision = 0;
+/** What this document last saw in the storage. */
+let storedText = readStoredText();
+let work: Promise<void> = Promise.resolve();
+
+function readStoredText(): string | undefined {
+  return readStored(storageKey, "sessionStorage");
+}
+
+/** The old text goes in any case, or a full storage would bring back a form that was sent. */
+function store(text: string | undefined): boolean {
+  writeStored(storageKey, undefined, "sessionStorage");
+  const isStored = writeStored(storageKey, text, "sessionStorage");
+  storedText = readStoredText();
+  return isStored;
+}
+
+function dropExpired(): void {
+  if (key !== undefined) return;
+  for (const [name, { closedAt }] of entries)
+    if (closedAt !== undefined && Date.now() - closedAt > visitorDraftLifetimeMs) entries.delete(name);
+}
+
+async function storeRevision(wanted: number): Promise<void> {
+  if (wanted !== revision || key === undefined) return;
+  const encoded = [...entries].map(([name, { values }]) => ({ name, ...encodeValues(values) }));
+  const plaintext = JSON.stringify(Object.fromEntries(encoded.map(({ name, text }) => [name, text])));
+  const text = entries.size === 0 ? undefined : await encryptDrafts(key, plaintext);
+  if (wanted !== revision) return;
+  if (store(text) && encoded.every(({ isComplete }) => isComplete)) storedRevision = wanted;
+}
+
+function noteChange(): void {
+  const wanted = ++revision;
+  work = work.then(() => storeRevision(wanted)).catch(() => {}); // harmless: reported; the browser asks before leaving
+}
+
+export function readDraft(name: string): DraftValues | undefined {
+  dropExpired();
+  return entries.get(name)?.values;
+}
+
+export function writeDraft(name: string, values: DraftValues): void {
+  entries.set(name, { values });
+  noteChange();
+}
+
+export function deleteDraft(name: string): void {
+  if (entries.delete(name)) noteChange();
+}
+
+/** Says whether a draft's form is on the screen. */
+export function markDraft(name: string, state: "open" | "closed"): void {
+  const values = entries.get(name)?.values;
+  if (values !== undefined) entries.set(name, { values, ...(state === "closed" && { closedAt: Date.now() }) });
+}
+
+/** Takes the signed-in user's key, and reads their stored drafts. Those of another user are deleted. */
+export function unlockDrafts(newKey: string): Promise<void> {
+  if (newKey === key) return work;
+  key = newKey;
+  const stored = storedText;
+  work = work.then(async () => {
+    const plaintext = stored && (await decryptDrafts(newKey, stored));
+    if (key !== newKey) return;
+    for (const [name, text] of Object.entries<string>(JSON.parse(plaintext ?? "{}")))
+      if (!entries.has(name) && text !== "{}") entries.set(name, { values: decodeValues(text) });
+    noteChange();
+  });
+  return work;
+}
+
+/** For signing out. Nothing is stored afterwards. */
+export function destroyDrafts(): void {
+  key = undefined;
+  entries.clear();
+  revision += 1;
+  store(undefined);
+}
+
+export const hasStoredDrafts = (): boolean => storedText !== undefined;
+
+/** Whether leaving the tab now would lose something. */
+export function hasUnstoredDrafts(): boolean {
+  dropExpired();
+  return entries.size > 0 && storedRevision !== revision;
+}
+
+/** Whether another document of this tab has changed the drafts, while this one was in the browser's history. */
+export const areDraftsOutdated = (): boolean => storedText !== readStoredText();

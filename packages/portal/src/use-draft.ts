@@ -1,0 +1,116 @@
+/**
+ * Keeps what is typed into a form until it is sent: over a change of page, a reload and an ended session. A form calls
+ * `useDraft` once, holds its input with `useDraftState`, and gives the draft to `useAction` or `ActionForm`.
+ * A secret, such as a token or a one-time code, is held with plain `useState`.
+ */
+import { type Dispatch, type StateUpdater, useLayoutEffect, useState } from "preact/hooks";
+import { deleteDraft, markDraft, readDraft, writeDraft } from "./drafts/draft-store.ts";
+import { type DraftValues, encodeValues } from "./drafts/encode-values.ts";
+import { revealRestoredText, setRestored } from "./drafts/restored-forms.ts";
+import { useShell } from "./shell.ts";
+
+interface DraftField {
+  readonly initial: unknown;
+  readonly value: unknown;
+  readonly isInput: boolean;
+}
+
+export interface Draft {
+  /** What the form began with, if it had a draft. */
+  readonly restored: DraftValues | undefined;
+  /** For `useDraftState`. */
+  readonly fields: Map<string, DraftField>;
+  /** Forgets the draft, and leaves the form as it is. The user's next change begins a new one. */
+  discard(): void;
+}
+
+interface OpenDraft extends Draft {
+  name: string;
+  /** The values at the last render. */
+  seen?: DraftValues;
+  /** `userActCount` when the form was opened or sent. What it then changes by itself is not the user's work. */
+  quietSince: number;
+}
+
+let userActCount = 0;
+for (const type of ["input", "change", "click", "keydown", "pointerup", "drop"])
+  addEventListener(type, () => userActCount++, { capture: true, passive: true });
+
+function openDraft(name: string): OpenDraft {
+  const draft: OpenDraft = {
+    name,
+    restored: readDraft(name),
+    fields: new Map(),
+    quietSince: userActCount,
+    discard() {
+      deleteDraft(draft.name);
+      draft.quietSince = userActCount;
+      setRestored(draft, false);
+    },
+  };
+  return draft;
+}
+
+function isChanged({ initial, value, isInput }: DraftField): boolean {
+  if (!isInput || initial === value) return false;
+  const { text, isComplete } = encodeValues({ value });
+  return !isComplete || text !== encodeValues({ value: initial }).text;
+}
+
+function keepValues(draft: OpenDraft, name: string): void {
+  const movedValues = name === draft.name ? undefined : readDraft(draft.name);
+  if (movedValues !== undefined) {
+    deleteDraft(draft.name);
+    writeDraft(name, movedValues);
+  }
+  draft.name = name;
+  const fields = [...draft.fields];
+  const values = Object.fromEntries(fields.map(([field, { value }]) => [field, value]));
+  const { seen = values } = draft;
+  draft.seen = values;
+  if (draft.quietSince === userActCount || fields.every(([field, { value }]) => seen[field] === value)) return;
+  if (fields.some(([, field]) => isChanged(field))) return writeDraft(name, values);
+  deleteDraft(name);
+  setRestored(draft, false);
+}
+
+/**
+ * @param formName unique in the page. A draft comes back only under the same name, so include whatever its values
+ *   would be wrong without, such as the version that they change. Rename a field when its type changes.
+ */
+export function useDraft(formName: string): Draft {
+  const { pathname, search } = useShell().url;
+  const query = new URLSearchParams(search);
+  query.delete("lang");
+  const name = `${pathname}?${query} ${formName}`;
+  const [draft] = useState(() => openDraft(name));
+  useLayoutEffect(() => keepValues(draft, name));
+  useLayoutEffect(() => {
+    if (draft.restored !== undefined) {
+      markDraft(draft.name, "open");
+      setRestored(draft, true);
+      revealRestoredText(encodeValues(draft.restored).text);
+    }
+    return () => {
+      markDraft(draft.name, "closed");
+      setRestored(draft, false);
+    };
+  }, []);
+  return draft;
+}
+
+/**
+ * Like `useState`, in the component that called `useDraft`.
+ * @param options.isInput false for a value that is kept with the input, and is no reason by itself to keep a draft
+ */
+export function useDraftState<T>(
+  draft: Draft,
+  field: string,
+  initialValue: T | (() => T),
+  { isInput = true }: { readonly isInput?: boolean } = {},
+): [T, Dispatch<StateUpdater<T>>] {
+  const [initial] = useState(initialValue);
+  const [value, setValue] = useState(() => (draft.restored?.[field] as T | undefined) ?? initial);
+  draft.fields.set(field, { initial, value, isInput });
+  return [value, setValue];
+}
