@@ -7,7 +7,7 @@ import type { BusyCounty } from "./busy-county.ts";
 /** Fields that must never be stored, by their ids: they may hold a secret. */
 const secretField = /^(invitation|issuer-what|new-key-.*|key-.*)$/;
 /** Fields whose text is not work that waits to be sent: filters, trials, and names on their way into a list. */
-const passingField = /^(begin|new-exemption|example-.*)$/;
+const passingField = /^(begin|new-exemption|example-.*|.*-new)$/;
 
 interface TypedField {
   readonly id: string;

@@ -85,7 +85,7 @@ export function RoleChoices({ context, selected, onChange }: RoleChoicesProps): 
 const caseRoles = ["reader", "custodian"] as const;
 
 function CaseRoleField({ context: { words }, selected, onChange }: RoleChoicesProps): VNode {
-  const id = useId();
+  const id = `${useId()}-new`;
   const [caseInput, setCaseInput] = useState("");
   const [problem, setProblem] = useState<"caseWrong" | "caseUnused">();
   // While a number is typed but not added, the form is not sent: its roles would lack the limit.

@@ -73,7 +73,7 @@ export function AddItemForm({
   readonly submitLabel: string;
   onAdd(text: string): void;
 }): VNode {
-  const id = useId();
+  const id = `${useId()}-new`;
   const [text, setText] = useState("");
   const submit = (event: Event): void => {
     event.preventDefault();
