@@ -66,7 +66,10 @@ export function encodeCoseKey(key: PublicKey): Uint8Array {
   return encodeCbor(requiredMembers(key));
 }
 
-/** Reads a COSE_Key; an `algLabel` must go with the curve, and other members are ignored. @throws MALFORMED_KEY */
+/**
+ * Reads a COSE_Key; its `alg`, if it has one, must go with the curve, and other members are ignored. @throws
+ * MALFORMED_KEY
+ */
 export function parseCoseKey(bytes: Uint8Array): PublicKey {
   return coseKeyFromMap(asMap(decodeCbor(bytes, { code: "MALFORMED_KEY" }), "The COSE key", "MALFORMED_KEY"));
 }
@@ -142,7 +145,7 @@ export function parseThumbprintUri(uri: string): Uint8Array | undefined {
   return thumbprint;
 }
 
-/** A COSE_Key with its thumbprint as `kidLabel` and its algorithm, as `/.well-known/scitt-keys` serves it. */
+/** A COSE_Key with its thumbprint as `kid` and its algorithm, as `/.well-known/scitt-keys` serves it. */
 export function encodeNamedCoseKey(key: PublicKey): Uint8Array {
   return encodeCbor(toNamedKeyMap(key));
 }
@@ -152,7 +155,7 @@ function toNamedKeyMap(key: PublicKey): CborMap {
   return key.algorithm === "ML-DSA-44" ? members : members.set(algLabel, coseAlgorithm[key.algorithm]);
 }
 
-/** COSE_KeySet (RFC 9052 §7): each key with its thumbprint as `kidLabel`. */
+/** COSE_KeySet (RFC 9052 §7): each key with its thumbprint as `kid`. */
 export function encodeKeySet(keys: readonly PublicKey[]): Uint8Array {
   return encodeCbor(keys.map(toNamedKeyMap));
 }

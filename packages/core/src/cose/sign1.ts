@@ -27,8 +27,8 @@ export const critLabel = 2;
 
 export interface Sign1Options extends Pick<DecodeOptions, "keyOrder" | "lengths"> {
   /**
-   * The labels that the caller acts on; `critLabel` may name only these. Default: none. With "deferred", the caller
-   * checks them itself, after the signature.
+   * The labels that the caller acts on; the `crit` header may name only these labels. Default: none. With "deferred",
+   * the caller checks them itself, after the signature.
    */
   readonly understood?: ReadonlySet<unknown> | "deferred";
 }

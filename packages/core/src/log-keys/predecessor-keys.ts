@@ -11,8 +11,8 @@ export interface Predecessor {
 }
 
 /**
- * The keys are derived from the successor's keys and from signed changes, so a notary cannot name keys that were never
- * its own. Both lists have the oldest log first.
+ * Derives the key history of each predecessor. The keys are derived from the successor's keys and from signed changes,
+ * so a notary cannot name keys that were never its own. Both `predecessors` and the result have the oldest log first.
  * @throws VERIFY_UNTRUSTED if a predecessor's changes do not lead to its successor's keys; as `readKeyHistory`
  */
 export async function derivePredecessorKeys(

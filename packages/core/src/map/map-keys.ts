@@ -77,7 +77,9 @@ export function parseEntryList(list: Uint8Array | undefined): number[] {
   return splitIntoItems(list, listItemLength).map(parseUint48);
 }
 
-/** As `parseEntryList`, but only the indexes above that one. It does not read the others. */
+/**
+ * As `parseEntryList`, but returns only the indexes above `afterIndex`. It does not read the earlier part of the list.
+ */
 export function parseEntriesAfter(list: Uint8Array | undefined, afterIndex: number): number[] {
   let start = list?.length ?? 0;
   while (list !== undefined && start > 0) {

@@ -16,17 +16,23 @@ interface LoggedSource {
   readonly sealedDigest: Uint8Array;
 }
 
-/** `unknown`: the statement does not say, as those of copies and of certificates' pages up to version 0.3.0. */
+/**
+ * `unknown` means that the statement names no capacity. Up to version 0.3.0, the statements of copies and of
+ * certificates' pages named none.
+ */
 export type Capacity = "author" | "copy" | "unknown";
 
 const sourcePattern = /^source:(0|[1-9]\d{0,14}):([0-9a-f]{64}):([0-9a-f]{64})$/;
 
-/** Each subject ends with a hash, since the map keeps a list for each, and one shared by all PDFs would never end. */
+/**
+ * The subjects that mark the notary as a PDF's author. Each subject ends with a hash, because the map keeps a list of
+ * entries for each subject, and the list of a subject that all PDFs shared would grow without limit.
+ */
 export function authorSubjects(digest: Uint8Array): string[] {
   return [`author:${encodeHex(digest)}`];
 }
 
-/** @param digest the copy's own */
+/** @param digest the hash of the copy itself */
 export function copySubjects(digest: Uint8Array, sources: readonly CopySource[]): string[] {
   const sourceSubjects = sources.map((source) =>
     source === "elsewhere"
@@ -36,7 +42,7 @@ export function copySubjects(digest: Uint8Array, sources: readonly CopySource[])
   return [`copy:${encodeHex(digest)}`, ...new Set(sourceSubjects)];
 }
 
-/** @param order the number under which the court's order is recorded @param digest the paper's own */
+/** @param order the number under which the court's order is recorded @param digest the hash of the paper itself */
 export function voidSubject(order: string, digest: Uint8Array): string {
   return `void:${order}:${encodeHex(digest)}`;
 }
@@ -55,7 +61,10 @@ export function capacityOf(claims: Pick<StatementClaims, "subject" | "contentTyp
   return also.some((other) => other.startsWith("author:")) ? "author" : "unknown";
 }
 
-/** A source in a form that this version does not know cannot be followed, like one of another log. */
+/**
+ * The documents that a copy was made from. A source in a form that this version does not know cannot be followed, so it
+ * is returned as "elsewhere", like a source in another log.
+ */
 export function sourcesOf({ also = [] }: Pick<StatementClaims, "also">): CopySource[] {
   return also
     .filter((subject) => subject.startsWith("source:"))

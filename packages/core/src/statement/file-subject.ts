@@ -60,7 +60,10 @@ export function splitExtension(file: string): { readonly stem: string; readonly 
   return { stem, extension };
 }
 
-/** What follows a name's last dot may be a word, as in `Interview.Roe`. Formats' extensions are short, and of one case. */
+/**
+ * Matches the extensions of file formats, which are short and usually all in upper case or all in lower case. Other
+ * text after a name's last dot may be a private word, as in `Interview.Roe`.
+ */
 const formatExtension = /^(\.([a-z0-9]{1,4}|[A-Z0-9]{1,4}|[A-Za-z]{2}\d|jsonl|geojson|mjpeg))?$/;
 
 /** The extension that a hidden name keeps. Undefined if the extension is hidden too. */
@@ -70,8 +73,8 @@ export function keptExtensionOf(file: string): string | undefined {
 }
 
 /**
- * The name that is signed in place of a private path, such as `file-3fa9c0d1e2b34a56.MP4`. Paths with one stem get one
- * stem.
+ * The name that is signed in place of a private path, such as `file-3fa9c0d1e2b34a56.MP4`. Paths that share a stem also
+ * share their hidden stem.
  * @param hash a keyed hash, in hexadecimal
  * @param hiddenStem the stem, if it was chosen earlier
  */

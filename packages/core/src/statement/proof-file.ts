@@ -54,7 +54,10 @@ export interface ProofFile {
   readonly frames?: FrameTree | undefined;
   /** For a redacted file: the proof of the recording that parts of it are from. */
   readonly source?: SourceProof | undefined;
-  /** What the statement, the marks or all receipts have beyond this version. Such a proof is never `verified`. */
+  /**
+   * Names a feature of the statement, of the marks or of all receipts that this version does not know. A proof with
+   * such a feature is never `verified`.
+   */
   readonly unknownFeature?: UnknownFeature | undefined;
 }
 
@@ -62,8 +65,8 @@ export interface SourceProof {
   /** The proof file, as `attestry clip` writes it for a part. */
   readonly bytes: Uint8Array;
   /**
-   * The same, parsed; it has no source of its own. It has `recording`, unless the redacted file has a recipe: that can
-   * be for any file that was signed.
+   * The parsed form of `bytes`; it has no source of its own. It has `recording`, unless the redacted file has a recipe:
+   * a recipe can apply to any signed file, not only to a recording.
    */
   readonly proof: ProofFile;
 }
@@ -132,7 +135,8 @@ export function createProofFileWriter(evidence: Evidence): WriteProofFile {
  */
 export function parseProofFile(bytes: Uint8Array): ProofFile {
   const { proof, source } = parseWithoutSource(bytes);
-  // Whether the source belongs to the statement cannot be told from claims that were left out.
+  // If the proof has an unknown feature, claims may have been left out. It is then impossible to tell whether the
+  // source belongs to the statement.
   if (source === undefined || proof.unknownFeature !== undefined) return proof;
   return { ...proof, source: parseSource(source, proof) };
 }
@@ -178,7 +182,10 @@ function parseWithoutSource(bytes: Uint8Array): { readonly proof: ProofFile; rea
   return { proof, source: source === undefined ? undefined : asBytes(source, "The source's proof", code) };
 }
 
-/** The receipts of known kinds. The others matter only if there is no such receipt. @throws as `parseProofFile` */
+/**
+ * Returns the receipts of known kinds. Receipts of unknown kinds are skipped; they are reported in `unknownFeature`
+ * only if no receipt is of a known kind. @throws as `parseProofFile`
+ */
 export function readReceipts(sign1: Sign1): Pick<ProofFile, "receipts" | "unknownFeature"> {
   const encoded = readByteStrings(sign1, headerLabels.receipts, "The receipts", maxReceipts);
   const receipts = encoded.flatMap((bytes) => readReceipt(bytes) ?? []);

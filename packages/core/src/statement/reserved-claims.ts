@@ -11,7 +11,10 @@ type ReservedSigner = "notary" | "guard";
 const reservedForNotary = {
   claims: ["extract", "also", "facts", "mapRoot"] as const,
   subjectPrefixes: ["register:", "Certificate of entry "].map(skeletonOf),
-  /** Compared exactly: no reader takes a look-alike for one of these, and offices use such words for their files. */
+  /**
+   * These subjects are compared exactly. No reader mistakes a look-alike for a reserved subject, and offices use
+   * similar words as the subjects of their files.
+   */
   subjects: [
     "administration",
     "clock",

@@ -1,6 +1,9 @@
 /** Sidecars: the files that lie beside a recording under the same name, with any extension that is not a recording's. */
 
-/** These are listed, since only the proved absence of each shows that a file has no recording. */
+/**
+ * The extensions of recordings. The list is finite, because a verifier can show that a file has no recording only by
+ * proving the absence of a recording with each extension.
+ */
 const recordingExtensions: readonly string[] = [
   ...["mp4", "mov", "m4v", "mts", "m2ts", "ts", "avi", "mkv", "3gp", "asf", "dav", "mpg", "mxf", "webm", "wmv"],
   ...["wav", "mp3", "m4a"],
@@ -11,13 +14,16 @@ function splitName(name: string): { readonly stem: string; readonly extension: s
   return stem === undefined || extension === undefined ? undefined : { stem, extension: extension.toLowerCase() };
 }
 
-/** Whether a file of this name or subject is a sidecar wherever a recording has its stem. */
+/** Whether a file of this name or subject counts as a sidecar if a recording with the same stem exists. */
 export function isSidecar(name: string): boolean {
   const { extension } = splitName(name) ?? {};
   return extension !== undefined && extension !== "proof" && !recordingExtensions.includes(extension);
 }
 
-/** What the names or subjects of a recording's sidecars begin with, up to the last dot. Undefined for any other file. */
+/**
+ * Returns the stem (the text before the last dot) that a recording's name or subject shares with its sidecars. Returns
+ * undefined for a file that is not a recording.
+ */
 export function sidecarStemOf(recordingName: string): string | undefined {
   const { stem, extension = "" } = splitName(recordingName) ?? {};
   return recordingExtensions.includes(extension) ? stem : undefined;

@@ -42,7 +42,10 @@ export interface Statement extends ParsedClaims {
   readonly signature: Uint8Array;
   /** The unsigned header; `parseEvidence` reads the key or chain from it. */
   readonly unprotected: CborMap;
-  /** Set only in a proof file: what the statement has beyond this version. Its claims may then be incomplete. */
+  /**
+   * Set only in a proof file: a feature of the statement that this version does not know. The statement's claims may
+   * then be incomplete.
+   */
   readonly unknownFeature?: UnknownFeature | undefined;
 }
 
@@ -124,8 +127,8 @@ export function parseStatement(bytes: Uint8Array): Statement {
 }
 
 /**
- * Reads a statement for a verifier, which proves it before it refuses anything. Claims of a later form are left out,
- * and named in `unknownFeature`.
+ * Reads a statement for a verifier. Claims in a later version's form are not refused here, because the verifier must
+ * first check whether the statement is proven. They are left out, and named in `unknownFeature`.
  * @throws as `parseStatement`, if not even the rest can be read
  */
 export function readStatement(sign1: Sign1): Statement {

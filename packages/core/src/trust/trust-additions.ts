@@ -46,7 +46,10 @@ export function splitRegisters(entries: readonly unknown[] = []): {
   };
 }
 
-/** Whoever deletes a ledger from `ledgers` means to distrust it, so its additions then count for nothing. */
+/**
+ * Parses the additions' ledgers, and keeps only those that the trust file's `ledgers` also lists. Whoever deletes a
+ * ledger from `ledgers` means to distrust it, so that ledger's additions must not count.
+ */
 export function parseAddedLedgers(
   additions: TrustAdditions | undefined,
   listedLedgers: readonly TrustedLedger[],

@@ -90,8 +90,8 @@ async function checkReceiptAnchor(
   const basis = describeAttesters(finding);
   const source = { source: "ledger", names: [ledger.name] } as const;
   const bound = { time, basis: `${basis} (${ledger.basis})`, ...source, ...independenceOfAnchor(finding, trust) };
-  // The agency may once have been a ledger's only member. Whoever has its keys can then make a chain with any time, so
-  // such a time is worth no more than the log's own clock.
+  // The agency may once have been a ledger's only member. Whoever has the agency's keys can then make a chain with any
+  // time. So a time from such a chain is worth no more than the log's own clock.
   if (bound.independent || !("mayHaveChanged" in ledger)) times.push(bound);
   else if (logTime !== undefined) times.push({ ...bound, time: Math.max(time, logTime) });
   return { detail: `${location}.`, trust: `${basis}, named by ${ledger.basis}`, facts };
@@ -110,7 +110,8 @@ export function independenceOfAnchor(
   trust: Trust,
 ): ReturnType<typeof independenceOf> {
   if (ledger.kind !== "evm" || finality !== "pinned") return independenceOf(trust, signerIds);
-  // A node says that its chain has the block, but not who runs that chain.
+  // A node can say that its chain has the block, but it cannot say who runs that chain. So a ledger that is known only
+  // from a node is not taken to be independent by default.
   const runBy = trust.runBy ?? (ledger.isFromNode ? [] : undefined);
   return independenceOf({ runBy }, [`chain ${ledger.chainId}`]);
 }

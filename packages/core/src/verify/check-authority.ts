@@ -44,7 +44,8 @@ export async function resolveOperators(
       await import("../statement/operator-statement.ts")
     ).checkOperatorStatement(operator);
     const signingLogs = logs.filter(({ receiptKeys }) => includesKey(receiptKeys, signer));
-    // Somebody else may have a replaced key, so it counts only beside a receipt of its own time.
+    // Somebody else may have a replaced key. So an operator statement that a replaced key signed counts only if the
+    // same generation of keys signed the entry's receipt.
     const isAcceptable = (log: TrustedLog): boolean =>
       log.stolenSince === undefined && (isInUse(log) || hasReceiptKey(log, (tree as TreeFinding).receipt));
     if (signingLogs.length > 0 && signingLogs.every(isAcceptable)) keyLists.push({ ...operatorInfo, by: "log" });
@@ -64,8 +65,8 @@ export function findNotaryKeySource(
 }
 
 /**
- * The notary is one party, whichever of its keys signs. So for a statement by one of them, all count as revokers: an
- * extract is superseded even if the key was replaced in between.
+ * The notary is one party, whichever of its keys signs. So if one of the notary's keys signed the statement, all its
+ * keys count as revokers. An extract is then superseded even if the notary's key was replaced in between.
  */
 export function withNotaryKeysAsRevokers(
   trust: Trust,

@@ -18,7 +18,7 @@ export function checkContent(
   if (digest === undefined) return unknownFinding("There is no file to compare with.");
   if (proof.recording !== undefined && !isWhole(proof.recording))
     return checkExcerpt(segments, proof.frames ? "frames" : "segments");
-  // Marks that are too new leave the proof of a part without `recording`.
+  // If the marks of a recording's part are too new for this version, the parsed proof has no `recording`.
   if (proof.recording === undefined && proof.statement.unprotected.has(headerLabels.recordingPart))
     return unknownFinding("The proof is of a part of a recording, whose segments this version cannot compare.");
   if (!equalBytes(digest, proof.statement.digest)) {
@@ -45,8 +45,9 @@ function checkExcerpt(segments: SegmentsReport | undefined, pieceName: string): 
 }
 
 /**
- * Checks that a redacted file contains signed segments of the recording that it was made from. One with a recipe may
- * have none: its signer then vouches for what was done, and whoever has the recording can check that.
+ * Checks that a redacted file contains signed segments of the recording that it was made from. A file with a recipe may
+ * contain no such segment. Its signer then vouches for what was done, and whoever has the recording can check that
+ * claim.
  * @param segments the result of `compareContent`
  */
 export function checkOriginalSegments(

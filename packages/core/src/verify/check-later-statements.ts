@@ -165,7 +165,8 @@ async function checkCandidate(
   const { statement } = candidate;
   const result = classifyCandidate(statement, verification, target);
   const { unsupportedCheck, fatalCheck, status } = verification;
-  // Without a relation that can be read, it may be about this entry, and of a later kind.
+  // If the later statement's relation cannot be read, the statement may still be about this entry, with a kind of
+  // relation that only a newer version knows.
   const mayCount =
     statement.unknownFeature !== undefined && statement.relation === undefined
       ? isEntitled(statement, target)
@@ -210,7 +211,10 @@ function classifyCandidate(
   return result;
 }
 
-/** Without a mark, a register supersedes a paper whose record has changed, and revokes one whose record has expired. */
+/**
+ * Says why a register ended its paper. If the statement has no mark of force, its relation gives the reason: a register
+ * supersedes a paper whose record has changed, and revokes a paper whose record has expired.
+ */
 function endingFieldOf(statement: Statement): Pick<LaterStatement, "ending"> {
   if (statement.contentType !== outdatedContentType) return {};
   const { force, order } = standingMarksOf(statement);

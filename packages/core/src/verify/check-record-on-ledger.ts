@@ -20,7 +20,7 @@ import type { Confirmation } from "./verify-report.ts";
 
 /**
  * The facts have `ledger` only if a trusted ledger vouches for the block. `isContractSigned` is 1 if a step names the
- * contract. Otherwise only the ledger's proof does, and anybody can replace that.
+ * contract. Otherwise only the ledger's proof names the contract, and anybody can replace that proof.
  * @param laterHeaders as `Evidence.ledgerHeaders`
  * @throws VERIFY_ANCHOR_*, VERIFY_REGISTER, MALFORMED_ANCHOR, UNSUPPORTED_FORMAT
  */
@@ -68,8 +68,9 @@ export async function checkRecordOnLedger(
 }
 
 /**
- * A register's contract is one more place of its chain. So an entry that names nobody takes the validators of that chain
- * under `ledgers`. They may have changed, so a block of others is unproven, and not a forgery.
+ * Lists the trusted contracts of registers. A register's contract is on a chain that `ledgers` may list too. So an
+ * entry that names neither validators nor block hashes takes that chain's validators from `ledgers`. The validators may
+ * have changed since, so a block that other validators signed is unproven, and not a forgery.
  */
 function listRegisterLedgers({ registers = [], ledgers }: Trust): TrustedLedger[] {
   return registers.flatMap((entry): TrustedLedger[] => {

@@ -30,7 +30,10 @@ function describeErasure({ record, digests, order, time }: Erasure): string {
   return ` ${valueCount} of ${record} erased on ${new Date(time * 1000).toISOString().slice(0, 10)} by the order with SHA-256 ${order}.`;
 }
 
-/** By the extract's own time. Whether its last day has passed since is for the standing to say. */
+/**
+ * Describes the record's state as of the time when the extract was issued. Whether the record's last day has passed
+ * since then is reported in the document's standing, not here.
+ */
 function describeState(state: string, lastDay: string | undefined, issuedAt: number): string {
   if (lastDay === undefined) return state;
   if (lastDay === "") return "with a last day in force that this proof does not show";
@@ -69,7 +72,7 @@ export async function checkRegister(
       throw unsupportedError({ format: "history", reason: verification.unsupportedCheck.detail });
     if (verification.status === "open") throw new IncompleteProofError(verification.detail);
     if (verification.status !== "proven") {
-      // A step that merely nobody trusted vouches for is no forgery.
+      // If the only problem is that no trusted party vouches for the step, the step is untrusted, and not a forgery.
       const code = verification.fatalCheck === undefined ? "VERIFY_UNTRUSTED" : "VERIFY_REGISTER";
       throw new AttestryError(code, `A step is not proven: ${verification.detail}`);
     }

@@ -226,7 +226,10 @@ async function checkMapRoot({ root }: StatusProof, trust: Trust): Promise<Checke
   };
 }
 
-/** A status from the future says nothing of the time until then. Its fact `ahead` is in seconds; it has no `asOf`. */
+/**
+ * A status proof that is dated in the future proves nothing about the time between now and that date. The check then
+ * becomes unknown: it has no `asOf`, and its fact `ahead` gives the difference in seconds.
+ */
 function checkNotInFuture(check: Check, now: number): Check {
   const time = currentAsOfTime(check) ?? now;
   if (time - now <= maxClockSkewSeconds) return check;

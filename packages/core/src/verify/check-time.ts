@@ -30,8 +30,8 @@ export function checkTime(issuedAt: number | undefined, { earliest, notBefore, n
 }
 
 /**
- * The earliest independent time from any receipt. Failing that, the earliest from another witness, ledger or authority,
- * and then the earliest on the own clock of `tree`'s log.
+ * Returns the earliest independent time from any receipt. If there is none, returns the earliest time from any trusted
+ * witness, ledger or authority. The last resort is the earliest time on the own clock of `tree`'s log.
  */
 export function earliestTime(trees: readonly TreeFinding[], tree: TreeFinding | undefined): TimeBound | undefined {
   const times = trees.flatMap(({ confirmedTimes }) => confirmedTimes).sort(byTime);

@@ -14,8 +14,8 @@ export function independenceOf(
 }
 
 /**
- * The earliest first. Each organization is named once, with the earliest time that it confirms; and once more if it
- * first gave only a time stamp, and later confirmed the history.
+ * Lists the confirmations, the earliest first. Each organization is named once, with the earliest time that it
+ * confirms. An organization that first gave only a time stamp, and later confirmed the log's history, is named twice.
  */
 export function listConfirmations(times: readonly TimeBound[]): Confirmation[] {
   const namedForTime = new Set<string>();

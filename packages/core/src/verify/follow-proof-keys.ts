@@ -18,7 +18,8 @@ export async function followProofKeys(
     return { detail: "The log's key changes are intact.", trust: trustMathematics };
   });
   if (check.status !== "unknown") return { trust, checks: check.status === "pass" ? [] : [check] };
-  // A change that is too new is followed too, or the new keys' signatures would look forged. Its check limits the verdict.
+  // A key change that is too new for this version is followed too; otherwise the new keys' signatures would look
+  // forged. The `format` check of that change still limits the verdict.
   const followed = await runCheck("format", trustMathematics, async () => {
     for (const { evidence } of proof.receipts) {
       const history = keyHistoryOf(await proveKeyChanges(evidence.keyChanges ?? []));

@@ -81,7 +81,8 @@ export const optionalChecks: readonly CheckName[] = ["not_before", "anchors", "t
 export function findBlockingCheck({ verdict, checks }: Pick<Report, "verdict" | "checks">): Check | undefined {
   if (verdict === "invalid") return checks.find(isFatalFailure);
   if (verdict === "untrusted") return checks.find(isUntrusted);
-  // What is too new often leaves other checks unknown, and only a newer verifier helps with those.
+  // A feature that is too new often leaves other checks unknown as well. Its own check is reported first, because only
+  // a newer verifier can resolve those other checks.
   const unresolvedChecks = checks.filter(isUnresolved);
   return unresolvedChecks.find(needsNewerVerifier) ?? unresolvedChecks[0];
 }

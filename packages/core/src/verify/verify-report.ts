@@ -148,7 +148,8 @@ export interface IssuedBy {
   /**
    * Absent if the signer signed as the author.
    * - `copy`: the notary made a stamped or certified copy of a recorded instrument, and did not write its content
-   * - `unknown`: it is either that or a certificate, and only the content tells; `judgeContent` looks there
+   * - `unknown`: the document is either such a copy or a certificate; only its content shows which, and `judgeContent`
+   *   reads the content
    */
   readonly capacity?: "copy" | "unknown";
   /** For a copy: the instrument's number, if the register is public. */
@@ -195,7 +196,10 @@ export interface Report {
   readonly registeredAt?: number;
   /** Upper bound: the earliest time by which a trusted source, if possible an independent one, confirms the entry. */
   readonly notAfter?: TimeBound;
-  /** Who else confirms the entry, the earliest first; then who confirms its record. Absent unless the trust file names one of them as another's. */
+  /**
+   * Who else confirms the entry, the earliest first; then who confirms its record. Absent unless the trust file says
+   * that another organization runs one of the confirming witnesses, ledgers or authorities.
+   */
   readonly confirmedBy?: readonly Confirmation[];
   /** Set if the first independent time is more than a day after the claimed one. It does not change the verdict. */
   readonly lateConfirmation?: LateConfirmation;
