@@ -7,7 +7,8 @@ import { secureNewPath } from "./private-files.ts";
 /**
  * Creates a folder and its missing parents. Node's own option (`recursive`) loops forever on a file system that refuses
  * a new folder with ENOENT (missing parent), as /proc does.
- * @param mode on Windows, one for the owner alone sets an access list, which all that is put into the folder inherits
+ * @param mode the folder's permissions. On Windows, a mode that admits only the owner sets an access list, which
+ *   everything that is put into the folder inherits.
  * @throws the system's error
  */
 export function makeFolder(path: string, mode = 0o777): void {

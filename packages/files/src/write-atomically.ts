@@ -13,7 +13,10 @@ import { secureNewPath } from "./private-files.ts";
 type Content = string | Uint8Array;
 
 export interface AtomicOptions {
-  /** The file's permissions, as for `fs.open`. Default 0o666. On Windows, one for the owner alone sets an access list. */
+  /**
+   * The file's permissions, as for `fs.open`. Default 0o666. On Windows, a mode that admits only the owner sets an
+   * access list.
+   */
   readonly mode?: number | undefined;
   /** Missing folders are created with this mode. Without it, a missing folder is an error. */
   readonly folderMode?: number;

@@ -17,7 +17,10 @@ declare module "fastify" {
      * public, but still refuse an invalid bearer token.
      */
     permission?: Permission;
-    /** The route also admits those who have the permission only in some cases, and keeps them to those itself. */
+    /**
+     * The route also admits principals who have the permission only for some cases (see `Principal.caseRoles`). The
+     * route itself must restrict them to those cases.
+     */
     allowsCaseScope?: boolean;
     /** The route checks bearer tokens of another kind itself, and has no principal. */
     hasOwnTokens?: boolean;
@@ -77,7 +80,7 @@ export function principalOf(request: FastifyRequest): Principal {
  */
 export function principalIfAny(request: Pick<FastifyRequest, "principal" | "unidentified">): Principal | undefined {
   const { principal, unidentified: error } = request;
-  // Another site's page is a stranger, whoever uses the browser.
+  // A request from another site's page counts as anonymous, whoever uses the browser.
   if (error === undefined || (isAttestryError(error) && error.code === "POLICY_CROSS_SITE")) return principal;
   throw error;
 }

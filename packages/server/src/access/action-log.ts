@@ -93,7 +93,7 @@ export interface ActionLogDeps {
   readonly currentCounts: () => MarkerCounts;
 }
 
-/** An action's statement is not stored: one that has failed must not take effect later. */
+/** An action's statement is deliberately not stored, because an action that has failed must not take effect later. */
 interface PendingAction extends JournalEntry {
   readonly sequence: number;
   /** Carries out the rest of the action. Undefined if it was interrupted. */
@@ -121,7 +121,8 @@ export function createActionLog(deps: ActionLogDeps): ActionLog & PendingActions
         const row = { sequence, event, entryIndex: indexes[position] as number };
         const currentHistory = await getHistory();
         const action = parseAction(row);
-        // A shared history reads the action itself, in the order of the log: other notaries register actions too.
+        // On a shared database the action is not added here. The history reads it from the log, in the log's order,
+        // since other notaries register actions too.
         if (finish === undefined) await deps.onInterrupted?.(action);
         else if (!isShared) currentHistory.add(row);
         for (const listener of listeners) listener(action);
@@ -140,7 +141,8 @@ export function createActionLog(deps: ActionLogDeps): ActionLog & PendingActions
     const allStatedFacts = isShared
       ? [...statedFacts, createRevocationFact(unsharedSubjectOfEvent(body), time)]
       : statedFacts;
-    // With at least one fact, a random one if need be, an entry shows all its revocations even if its event is lost.
+    // Every entry states at least one fact, a random one if need be. So an entry shows all its revocations even if its
+    // event is lost.
     const eventKind = { contentType: actionContentType, subject: actionSubject, facts: padFacts(allStatedFacts, 1) };
     const statement = await issuer.sign(body, eventKind);
     let result: T | undefined;

@@ -63,7 +63,8 @@ export interface CredentialStore {
   revoke(actor: Principal, id: string): Promise<Credential>;
   /**
    * Makes the actor the credential's owner, whose rights limit it from now on. Safe to repeat.
-   * @param options `isKept` if it is only kept while its owner goes; it then stays listed with them too
+   * @param options set `isKept` if the credential is only being kept while its owner leaves; it then also stays listed
+   *   under that person
    * @throws NOT_FOUND as `revoke`; POLICY_FORBIDDEN if the actor is that token, or gets its rights from it
    */
   takeOver(actor: Principal, id: string, options?: { readonly isKept: boolean }): Promise<Credential>;
@@ -157,7 +158,7 @@ export function createCredentialStore({
     return findUnrevoked(({ nameSkeleton }) => nameSkeleton === skeleton);
   }
 
-  /** The first release logged no keys, so only its rows tell them. */
+  /** The first release logged no lookup keys, so the keys of its credentials are known only from their rows. */
   async function isKeyInUse({ kind, key }: Credential): Promise<boolean> {
     const candidates = await findUnrevoked((token) => token.kind === kind && (token.key ?? key) === key);
     return candidates.some((candidate) => candidate.key === key);
@@ -209,7 +210,8 @@ export function createCredentialStore({
     const facts = { id, kind, name, roles: [...roles], expiresAt: expiresAt ?? null, certificate };
     const invitationFacts = invitation === undefined ? [] : [createRevocationFact(`code ${invitation.key}`, time)];
     const statedFacts = [...invitationFacts, nextFactVersion(noSecret, previousVersion, new Uint8Array(32))];
-    // A device that enrolls gets its secret itself, so it outlasts whoever made its code.
+    // A device that enrolls receives its secret directly. So its token has no owner, and outlasts whoever made the
+    // enrollment code.
     const details = { key, ...(invitation === undefined && { owned: true }) };
     try {
       await actions.perform(actor, { action: "token-added", facts, details, statedFacts, time });

@@ -24,7 +24,10 @@ export type ListedIssuer = Omit<Issuer, "material">;
 
 /** Its write methods throw the errors of `Issuers` and of `ActionLog.record`. */
 export interface Enrollment {
-  /** @param holder the name of the member of staff with whose leaving the key ends; only the action has it */
+  /**
+   * @param holder the name of a member of staff; the key is withdrawn when that person leaves. The name is recorded
+   *   only in the action.
+   */
   addKey(actor: Principal, key: PublicKey, issuer?: string, holder?: string): Promise<EnrolledIssuer>;
   addRoot(actor: Principal, certificate: Uint8Array, issuer?: string): Promise<EnrolledIssuer>;
   revoke(actor: Principal, id: string, reason: string, revokedSince?: number): Promise<EnrolledIssuer>;

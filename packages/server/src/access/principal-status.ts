@@ -24,7 +24,10 @@ export function defineAccessKinds({ defineKind }: PrincipalCheck, deps: StatusDe
     endReason: (await readTokenRights(id)).endReason,
   });
 
-  /** A token may stay in force with other roles, after it has lost the one that lets it invite. */
+  /**
+   * Whether the maker of an invitation or code may still invite. If the maker is a token, being in force is not enough:
+   * a token may keep other roles after it has lost the role that lets it invite.
+   */
   async function readMakerStatus(making: ActorRecord, actions: readonly RecordedAction[]): Promise<PrincipalStatus> {
     const maker = actorOf(making, actions);
     const mayInvite = isCredential(maker)
@@ -33,7 +36,7 @@ export function defineAccessKinds({ defineKind }: PrincipalCheck, deps: StatusDe
     return mayInvite ? { actsFor: maker } : { endReason: `its maker, ${making.who}, lost the right to invite` };
   }
 
-  // These end with their secret or their session: no list of them exists.
+  // Principals of these kinds end only with their secret or their session; there is no list of them to check.
   for (const kind of ["local", "operator"] as const) defineKind(kind, async () => ({}));
   defineKind("token", readCredentialStatus);
   defineKind("certificate", readCredentialStatus);
@@ -72,7 +75,8 @@ export function defineAccessKinds({ defineKind }: PrincipalCheck, deps: StatusDe
     const { actions } = await sources.readHistory();
     const making = actions.findLast(({ action, details }) => action === "device-invited" && details["key"] === key);
     if (making !== undefined) return readMakerStatus(making, actions);
-    // Earlier versions recorded no action for a code, so its time places it among the actions.
+    // Earlier versions recorded no action for a code. So the time when the code was made gives its place among the
+    // actions.
     const madeAt = code.expiresAt - enrollmentCodeTtlSeconds;
     const entryIndex = (actions.findLast(({ time }) => time <= madeAt)?.entryIndex ?? 0) + 0.5;
     return readMakerStatus({ who: code.inviterName, signInMethod: code.inviterKind, entryIndex }, actions);
@@ -91,7 +95,7 @@ export function isInvitationAction({ action }: RecordedAction): boolean {
 function hasKeptRightToInvite(maker: PrincipalRef, making: ActorRecord, actions: readonly RecordedAction[]): boolean {
   const personId = personIdOf(maker);
   if (personId === undefined) return true;
-  // The making itself is left out, since an administrator may reset their own passkey.
+  // The action that made the invitation is left out, since an administrator may reset their own passkey.
   const changes = actions.filter(
     ({ action, facts, entryIndex }) =>
       action.startsWith("staff-") && facts["id"] === personId && entryIndex !== making.entryIndex,

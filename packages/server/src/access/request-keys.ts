@@ -1,6 +1,7 @@
 /**
  * The keys by which clients mark a repeated request (draft-ietf-httpapi-idempotency-key-header). Each feature makes its
- * own repeats harmless. This only refuses a key that comes back with another request, on whichever notary.
+ * own repeats harmless. This module only refuses a key that is used again with a different request, on whichever notary
+ * that request arrives.
  */
 import { createHmac } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
@@ -21,7 +22,7 @@ export const requestKeyRows: SealedCollection<AccessRow<"request_keys">> = defin
 });
 
 export interface KeyedRequest {
-  /** Whose key it is. Two owners may use the same. */
+  /** Whose key it is. Two owners may use the same key. */
   readonly owner: string;
   readonly key: string | undefined;
   readonly route: string | undefined;

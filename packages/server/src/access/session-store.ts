@@ -106,7 +106,7 @@ export function createSessionRevocation(
   };
 }
 
-/** No provider's id has a space. */
+/** The `provider` of a passkey's session. It cannot collide with an OpenID provider's id, which never has a space. */
 const passkeyProviderOf = ({ id, party }: Person): string => `passkey ${id} ${party}`;
 
 export function createSessions({

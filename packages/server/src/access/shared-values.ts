@@ -1,6 +1,6 @@
 /**
- * Small texts that a later request needs, at whichever notary it arrives and also after a restart. Each has an expiry,
- * and losing one early must do no more harm than that. The database sees neither keys nor texts.
+ * Small texts that a later request needs, at whichever notary it arrives and also after a restart. Each text expires,
+ * and losing a text early must do no more harm than its expiry would. The database sees neither keys nor texts.
  */
 import { AttestryError, encodeHex } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";

@@ -1,7 +1,7 @@
 /**
- * What a token may do now. It never has more rights than its owner, who may be another token. An administrator can give
- * any role, so their tokens have all their roles, except those that the administrator has lost since. The tokens of
- * anybody else have only the roles that their owner holds.
+ * What a token may do now. A token never has more rights than its owner, who may be another token. An administrator can
+ * give any role, so an administrator's token keeps all the roles that it was given, except those that the administrator
+ * has lost since. Anybody else's token has only the roles that its owner holds.
  */
 import { readLoggedCredential } from "./collections/credential-rows.ts";
 import type { RunningSources } from "./collections/recorded-actions.ts";
@@ -22,7 +22,7 @@ export type TokenRightsReader = (id: string) => Promise<TokenRights>;
 
 interface OwnerRoles {
   readonly current: readonly string[];
-  /** Those that the owner has held at any time since the token became theirs. */
+  /** The roles that the owner has held at any time since the token became theirs. */
   listEarlier(): readonly unknown[];
 }
 
@@ -54,7 +54,10 @@ export function createTokenRightsReader(sources: RunningSources, now: () => numb
     return { current: (await readRights(owner.id, visited)).roles, listEarlier: () => given };
   }
 
-  /** @param visited the tokens that this one owns, directly or not. Two notaries could close a circle at one moment. */
+  /**
+   * @param visited the tokens that this one owns, directly or not. They are tracked because two notaries that act at
+   *   the same moment could create a cycle of owners.
+   */
   async function readRights(id: string, visited: readonly string[]): Promise<TokenRights> {
     const ended = (endReason: string): TokenRights => ({ roles: [], endReason });
     const { expectedSettings, actions } = await sources.readHistory();

@@ -16,7 +16,10 @@ import type { UnconfirmedTime } from "./unconfirmed-time.ts";
 export interface OtherClock {
   /** The clock's name, worded as the subject of a sentence: "The witness at X". */
   readonly name: string;
-  /** Whether it is this machine's own clock again. It can then contradict the notary's, but confirms no long gap. */
+  /**
+   * Whether this clock is really the notary's own machine's. Such a clock can contradict the notary's time, but it
+   * cannot confirm a long gap.
+   */
   readonly isLocal?: boolean;
   /** Milliseconds of Unix time. @throws when the clock cannot be read */
   read(signal: AbortSignal): Promise<number>;

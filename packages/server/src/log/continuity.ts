@@ -2,8 +2,9 @@
  * Checks that the log is still the one that others have seen. If it lacks a head that it once published, it was
  * restored from an older copy or forked, and new entries would reuse indexes. From then on it registers nothing.
  *
- * A head from before the copy was reopened is no such surprise: an administrator has answered for what the restore lost.
- * It raises an alarm, and pauses the log only at indexes that it shows to be taken.
+ * A missing head from before the copy was reopened is treated differently, because an administrator has taken
+ * responsibility for what the restore lost. Such a head raises an alarm, and pauses the log only at the indexes that
+ * the head shows to be taken.
  */
 
 import { rm } from "node:fs/promises";
@@ -142,7 +143,11 @@ export async function createContinuityCheck({
     return false;
   }
 
-  /** Only the log's own ML-DSA signature states a time. Whoever leaves it out must not thereby close the office. */
+  /**
+   * Whether the checkpoint is from before this copy was reopened. Only the log's own ML-DSA signature states a time. A
+   * checkpoint without that signature counts as earlier, so that nobody can close the office by leaving the signature
+   * out.
+   */
   async function wasLostInRestore(note: Uint8Array): Promise<boolean> {
     const reopenedAt = readReopeningTime();
     if (reopenedAt === undefined) return false;

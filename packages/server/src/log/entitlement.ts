@@ -26,7 +26,8 @@ export interface EntitlementOptions {
 }
 
 /**
- * Checks a statement whose signature is valid. Returns nothing at once for most statements, which nobody owns.
+ * Checks a statement whose signature is valid. Most statements have no reserved claims; for those it returns undefined
+ * at once, and not a promise.
  * @throws POLICY_AUTHORITY
  */
 export type CheckEntitled = (statement: CheckedStatement) => Promise<void> | undefined;
@@ -40,7 +41,10 @@ export function createEntitlementCheck(options: EntitlementOptions): CheckEntitl
   const lock = createLock();
   let lastIssuerName: string | undefined; // statements mostly come in runs by one issuer
 
-  /** Who has registered scans of the guard. The map lists those of enrolled keys; certified ones are searched for. */
+  /**
+   * Lists the signers who have registered scans of the guard. The map lists the scans that enrolled keys signed. Scans
+   * that were signed with a certificate are found by a search of the log.
+   */
   async function signersOf(guard: string, issuer: string): Promise<Signer[]> {
     const subject = guardSubject(guard);
     const keySigners = issuers.list().flatMap((enrollment): Signer[] => {

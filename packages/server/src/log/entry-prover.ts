@@ -64,7 +64,7 @@ export interface EntryProver {
 export interface FurtherCosignedHeads {
   /** The newest head with the quorum, if the checkpoint was cosigned before today's witnesses were added. */
   readonly quorumHead: CurrentHead | undefined;
-  /** The sizes of the stored heads that witnesses with a pace have cosigned last. */
+  /** The sizes of the newest stored heads that paced witnesses (see `WitnessOption.intervalMs`) have cosigned. */
   readonly storedSizes: readonly number[];
 }
 
@@ -272,7 +272,10 @@ export function createEntryProver(options: EntryProverOptions): EntryProver {
     return { ...keyEvidence, ...(checkpointAfter && { checkpointAfter }), operator };
   }
 
-  /** The notary may have changed its key, so all its later statements about its own come first: none is displaced. */
+  /**
+   * Lists the later statements for an entry's proof file. The notary may have changed its key. So if the notary signed
+   * the entry, the later statements by all its keys come first, and other issuers' statements cannot displace them.
+   */
   async function listLaterIndexes({ statement, leafHash }: FoundEntry): Promise<number[]> {
     const laterIndexes = await entries.findLaterEntries(statement);
     if (laterIndexes.length <= maxLaterStatements || !notaryKeys().has(statement.key))

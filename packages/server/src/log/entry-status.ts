@@ -9,7 +9,10 @@ import type { Issuers } from "./issuers/issuers.ts";
 import type { NotaryKeys } from "./notary-keys.ts";
 import type { ProvedEntries } from "./proved-entries.ts";
 
-/** `revocation`: the entry revokes another. `unknown`: the log may lack a later statement, or its signer was not entitled to it. */
+/**
+ * `revocation`: the entry revokes another entry. `unknown`: the log may lack a later statement, or the entry's signer
+ * was not entitled to sign the entry.
+ */
 export const entryStatuses = ["in_force", "superseded", "revoked", "revocation", "issuer_revoked", "unknown"] as const;
 export type EntryStatus = (typeof entryStatuses)[number];
 

@@ -4,7 +4,7 @@ import type { LogReader } from "./log-reader.ts";
 import type { AdmittedEntry, Head } from "./store/log-store.ts";
 
 /**
- * @param seenIndexes the result of `LogStore.findSeen` for the entries
+ * @param seenIndexes the result of `LogStore.findDuplicates` for the entries
  * @returns an error for each position in `entries` whose statement the tree does not have at that index
  */
 export async function findMisplaced(

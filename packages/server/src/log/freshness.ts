@@ -39,9 +39,9 @@ export interface Freshness {
    * @throws as `LogState.read`
    */
   findLoss(): Promise<Loss | undefined>;
-  /** The oldest first. @throws as `LogState.read` */
+  /** Reads the log's gaps, the oldest first. @throws as `LogState.read` */
   readGaps(): Promise<readonly Gap[]>;
-  /** As `readGaps` last found them. */
+  /** The gaps that the last call of `readGaps` found. */
   readonly gaps: readonly Gap[];
   /** The origins of the logs that this one has succeeded, the oldest first. @throws as `LogState.read` */
   listPredecessors(): Promise<readonly string[]>;

@@ -241,7 +241,10 @@ export interface HeadSigner extends HeadVerifier {
 
 const maxCachedNotes = 1024;
 
-/** All that a note is made of, except the keys, which belong to the signer. A restored log can repeat a size. */
+/**
+ * Identifies a note by everything that it is made of, except the keys, which are fixed for one signer. The size alone
+ * would not be enough, because a restored log can repeat a size.
+ */
 function noteIdOf({ size, rootHash, time }: Head, noteSignature: Uint8Array): string {
   return `${size} ${encodeHex(rootHash)} ${time} ${encodeHex(noteSignature)}`;
 }

@@ -17,7 +17,7 @@ export interface LooseQuery extends EntryQuery {
 
 export interface SearchableLog {
   find(query: EntryQuery): Promise<EntryPage>;
-  /** The enrolled issuers. One without a name is a root, whose certificates may use any of their own names. */
+  /** The enrolled issuers. An issuer without a name is a root, whose certificates may use any of their own names. */
   readonly issuers: { list(): readonly { readonly issuer?: string | undefined }[] };
 }
 

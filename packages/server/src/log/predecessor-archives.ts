@@ -29,8 +29,8 @@ export function listEarlierOrigins(data: string): string[] {
 }
 
 /**
- * The origins of the logs whose backups this log may continue: its predecessors, and another successor of theirs whose
- * snapshots were passed over when an older one was restored.
+ * The origins of the logs whose backups this log may continue. These are its predecessors, and any other successor of a
+ * predecessor whose snapshots were passed over when an older snapshot was restored.
  */
 export function listReplacedOrigins(data: string): string[] {
   const passedOver = listArchiveNumbers(data)

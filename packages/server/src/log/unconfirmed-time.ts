@@ -1,7 +1,7 @@
 /**
- * The time that passed while a notary was stopped, if nothing but its own clock says so. What cannot be undone, such as
- * the lapse of an application or an erasure, counts only the rest. A wrong date then destroys nothing, and a right one
- * that nobody confirms only delays such acts.
+ * Counts the time that passed while a notary was stopped, if only its own clock says that this time passed. Acts that
+ * cannot be undone, such as the lapse of an application or an erasure, do not count that unconfirmed time. A wrong date
+ * then destroys nothing, and a right date that nobody confirms only delays such acts.
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { writeAtomically } from "@attestry/files";
@@ -12,7 +12,7 @@ export interface UnconfirmedTime {
   add(seconds: number): Promise<void>;
   /** Another clock, or the operator, has confirmed the date. */
   clear(): void;
-  /** The seconds since the later of that time and the last `add`. */
+  /** The seconds that have passed since `time` or since the last `add`, whichever is later. */
   secondsSince(time: number): number;
 }
 
@@ -24,7 +24,10 @@ export const confirmClockHint =
 
 const now = (): number => Math.floor(Date.now() / 1000);
 
-/** @param path a file that exists while there is such time: its seconds, and the clock's reading when they were counted */
+/**
+ * @param path a file that exists while there is unconfirmed time. It holds the number of unconfirmed seconds, and the
+ *   clock's reading when they were counted.
+ */
 export function loadUnconfirmedTime(path: string): UnconfirmedTime {
   const stored = existsSync(path) ? readFileSync(path, "utf8") : "0 0";
   // A file that cannot be understood confirms nothing.

@@ -144,7 +144,7 @@ async function assembleNotary(
   const onHead = (head: CurrentHead): void => witnesses.client?.publish(head);
   const sequencingDeps = { folder, store, reader, signer, continuity, mismatches, metrics, onHead, logger };
   const { sequencer, logState, digestIndex, getSignedHeads, unconfirmedSeconds } = await startSequencing(
-    // A log that has stopped for good gives its own reason, since the end of a pause would not help it.
+    // A log that has stopped for good reports why it stopped, and not a pause, since ending the pause would not help.
     { ...sequencingDeps, checkNotPaused: () => (canRegister() ? pause.check() : undefined) },
     options,
     resources,

@@ -53,7 +53,10 @@ export interface CurrentWitnesses {
 
 /** The longest that a start waits for the witnesses. */
 const startTimeoutMs = 2000;
-/** A policy alone says whose cosignatures are required. Beside one, a partner is asked at this pace. */
+/**
+ * If a witness policy is set, only that policy says whose cosignatures are required. Partners are then asked at this
+ * interval.
+ */
 const partnerIntervalMs = 60_000;
 
 export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps): CurrentWitnesses {
@@ -100,7 +103,8 @@ export function createCurrentWitnesses(options: NotaryOptions, deps: WitnessDeps
             targets: pacedTargets,
             paceStore,
             isSender: () => continuity.refusal === undefined && (peers?.hasDuty(leaderDuty) ?? true),
-            // A proof takes the first stored checkpoint after its entry, so none may be stored without the quorum.
+            // A proof uses the first stored checkpoint after its entry, so no checkpoint may be stored without the
+            // quorum.
             getHead: () => (client === undefined ? getHead() : client.cosignedHead),
           });
     const close = async (): Promise<void> => void (await Promise.all([client?.close(), paced?.close()]));

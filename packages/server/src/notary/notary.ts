@@ -145,7 +145,7 @@ export interface Notary
     StatusProofs {
   /** Asks these witnesses from now on. Without `witnessQuorum`, more than half of them must cosign. @throws MALFORMED_KEY */
   replaceWitnesses(witnesses: readonly WitnessOption[]): Promise<void>;
-  /** As `replaceWitnesses`, for the paired offices, which are asked beside those. */
+  /** As `replaceWitnesses`, for the paired offices. They are asked in addition to the configured witnesses. */
   replacePartners(partners: PartnerWitnesses): Promise<void>;
   /** Resolves if the witness cosigns the newest head. Nothing is stored. @throws UNAVAILABLE_SERVER, VERIFY_* */
   probeWitness(witness: WitnessOption, signal: AbortSignal): Promise<void>;
@@ -190,7 +190,7 @@ export interface Notary
   askOthers(): Promise<Sighting[]>;
   /** Where this log took over from others, the oldest first. @throws as `LogState.read` */
   readGaps(): Promise<readonly Gap[]>;
-  /** As `readGaps` last found them. */
+  /** The gaps that the last call of `readGaps` found. */
   readonly gaps: readonly Gap[];
   /**
    * Sets the function that lists the registers whose steps always name their records in the log. The statements that

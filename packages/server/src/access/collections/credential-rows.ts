@@ -65,13 +65,14 @@ export const credentialRows: Collection<Row, HistorySources> = {
       row.added_at = reconcileTime(stored.added_at, row.added_at);
       row.revoked_at &&= reconcileTime(stored.revoked_at ?? row.revoked_at, row.revoked_at);
     }
-    // The action that logged the hash of an early token's secret may be lost. Its fact in the log cannot be.
+    // The action that logged the hash of an early token's secret may be lost, but the fact that it stated stays in the
+    // log.
     const adoptionFact =
       token.key || isRevoked ? undefined : await readRevocationFact(sources.notaryState, `unrecorded ${id}`);
     const { key: _, ...withoutKey } = row;
     if (adoptionFact?.hasReason(row.key) === false)
       return { status: "lost", row: withoutKey, unrecoverableColumns: ["key"], at: location };
-    // An action that is not known may have revoked it.
+    // An action whose event is missing may have revoked the credential.
     const unconfirmedName = !isRevoked && token.addedAtEntry < newestUnknownIndex ? describeCredential(row) : undefined;
     const isUnknownRevocation = isRevoked || (!isHistoryComplete && typeof stored?.revoked_at === "number");
     return {

@@ -85,7 +85,7 @@ export const issuerRows: Collection<IssuerRow, AccessSources> = {
     if (stored === undefined) return { status: "lost", at: location };
     if (computeIssuerId(parseIssuerRow(stored)) !== id)
       return { status: "lost", row: {}, unrecoverableColumns: ["material"], at: location };
-    // An action that is not known may have revoked it.
+    // An action whose event is missing may have revoked the issuer.
     return { status: "lost", at: location, isTolerated: !isRunning && !stored.seal && newestUnknownIndex >= 0 };
   },
 };

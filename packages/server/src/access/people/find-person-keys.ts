@@ -5,7 +5,10 @@ import type { Enrollment, ListedIssuer } from "../enrollment.ts";
 import { inFlightGraceSeconds } from "./find-person-tokens.ts";
 import { isSameName, type Person } from "./person.ts";
 
-/** The keys in force that were enrolled for the person. One whose enrollment names no holder belongs to its name. */
+/**
+ * The keys in force that were enrolled for the person. If a key's enrollment names no holder, the key belongs to the
+ * person whose name is the key's issuer name.
+ */
 export async function findPersonKeys(
   person: Person,
   enrollment: Enrollment,

@@ -9,10 +9,12 @@ import { isSameName, type Person, personIdOf } from "./person.ts";
 export const inFlightGraceSeconds = 60;
 
 /**
- * The tokens that the person owns, also through another token, and those whose secrets they were shown: those that they
- * made, also with another of these tokens. A device gets its token itself. Tokens and certificates that bear the person's
- * name count too, since they were probably made for them. One that somebody else has taken over is no longer its maker's.
- * Revoked ones are included. They are in the order in which they were added.
+ * Lists a person's tokens and certificates, including revoked ones, in the order in which they were added:
+ * - those that the person owns, directly or through another token;
+ * - those whose secrets the person was shown, because the person made them, directly or with another of these tokens. A
+ *   device's token does not count here, since the device gets it itself. Nor does a token that somebody else has taken
+ *   over;
+ * - those that bear the person's name, since they were probably made for that person.
  */
 export function findPersonTokens(person: Person, { actions, expectedSettings }: ActionHistory): PrincipalRef[] {
   const grants = readTokenGrants(actions);

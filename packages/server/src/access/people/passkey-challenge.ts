@@ -11,7 +11,9 @@ import { hashSecret } from "../secrets.ts";
 
 export interface ChallengeResponse {
   readonly challenge: string;
-  /** Two if the browser does not know which of the keys that fit the signature is the passkey's. */
+  /**
+   * There are two signatures if the browser does not know which of the keys that fit the signature is the passkey's.
+   */
   readonly signatures: readonly WrittenApproval[];
 }
 

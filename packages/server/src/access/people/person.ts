@@ -71,7 +71,10 @@ export function providerOf({ name }: Pick<Person, "name">): string | undefined {
   return name.includes(":") ? name.split(":")[0] : undefined;
 }
 
-/** The id of a provider's user in the list of staff. It follows from their whole name, which a row may be too narrow for. */
+/**
+ * The id of a provider's user in the list of staff. It is derived from the user's whole name, which may be too long to
+ * fit into a row.
+ */
 export const providerPersonIdOf = (name: string): string => hashSecret(`sso ${name}`).slice(0, 16);
 
 /** The principal's id in the list of staff; undefined for kinds that are never listed there. */
@@ -143,7 +146,10 @@ export function isSameName(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase();
 }
 
-/** The names of OpenID users have a colon, and those of the notary itself a bracket. @throws MALFORMED_REQUEST */
+/**
+ * Tidies and checks a person's name. It must have no colon and no bracket, because the names of OpenID users have a
+ * colon, and the notary's own names have a bracket. @throws MALFORMED_REQUEST
+ */
 export function parseName(text: string): string {
   const name = tidyText(text).replaceAll(/ +/g, " ");
   if (/^[^\p{C}\u2028\u2029:()]{1,64}$/u.test(name) && !isSameName(name, localPrincipal.name)) return name;

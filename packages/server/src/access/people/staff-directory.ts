@@ -229,7 +229,8 @@ export function createStaffDirectory({
         return { ...withoutPasskey(person), roles: [], invitation: undefined, leftAt: now() };
       };
       const existing = await read(id);
-      // Tokens and keys end first, so that nobody is listed as gone while theirs work; and again, for one made meanwhile.
+      // Tokens and keys are ended first, so that nobody is listed as gone while their tokens or keys still work. They
+      // are ended again afterwards, in case a new one was made meanwhile.
       if (existing?.leftAt === undefined) await endTokensAndKeys(computeChange(await list()));
       const person = existing?.leftAt === undefined ? await changePerson(actor, "staff-left", computeChange) : existing;
       await endTokensAndKeys(person);

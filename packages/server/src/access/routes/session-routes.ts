@@ -80,7 +80,8 @@ function addSignInPages(pages: FastifyInstance, access: AccessControl): void {
       const returnTo = toLocalPath(request.query.to);
       const isRenewal = request.query.again !== undefined;
       const url = await signIn.start(request.params.provider, { browserSecret, redirectUri, returnTo, isRenewal });
-      // The browser's cookies belong to one host, so the whole sign-in moves. It moves once: a proxy may hide the host.
+      // A browser's cookies belong to one host, so the whole sign-in is redirected to the address that the provider
+      // knows. It is redirected only once, because a proxy may hide the host, and the redirect would then loop.
       const registeredOrigin =
         request.query.moved === undefined ? await findRegisteredOrigin(request, url, access) : undefined;
       if (registeredOrigin !== undefined) {
@@ -97,7 +98,8 @@ function addSignInPages(pages: FastifyInstance, access: AccessControl): void {
     callbackUrl.search = new URL(request.url, callbackUrl).search;
     const finishing = signIn.finish(request.params.provider, callbackUrl, signInCookie.read(request));
     const result = await finishing.catch(async (error: unknown) => {
-      // The provider has vouched for who this is, so their other sessions and their tokens lose the roles too.
+      // The provider has confirmed who the user is, and gives them no role. Recording that takes the roles from their
+      // other sessions and their tokens too.
       const name = isAttestryError(error) ? error.data["userWithoutRole"] : undefined;
       if (typeof name === "string") await access.people.recordSignIn({ kind: "sso", id: name, name, roles: new Set() });
       throw error;

@@ -5,8 +5,8 @@ import { accountKindOf, type PrincipalRef } from "../principal.ts";
 export type ActorRecord = Pick<RecordedAction, "who" | "signInMethod" | "actorId" | "entryIndex">;
 
 /**
- * Earlier versions recorded no id. Within a kind only one principal has a name at a time, so the actor is the one that
- * got the name last before the action.
+ * Returns the principal who took the action. Earlier versions recorded no id. Within a kind, only one principal has a
+ * given name at a time. So the actor of such an action is the last principal who got that name before the action.
  */
 export function actorOf(record: ActorRecord, actions: readonly RecordedAction[]): PrincipalRef {
   const { who, signInMethod, actorId, entryIndex } = record;

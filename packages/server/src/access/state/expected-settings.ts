@@ -33,7 +33,7 @@ export interface ExpectedIssuer {
 export interface ExpectedToken {
   readonly kind: "token" | "certificate";
   readonly name: string;
-  /** Names that look alike have the same. */
+  /** The name in a form that is equal for names that look alike. */
   readonly nameSkeleton: string;
   readonly roles: readonly string[];
   readonly expiresAt: number | undefined;

@@ -27,7 +27,10 @@ export interface IssuerSources extends CollectionSources {
 export interface IssuerProof {
   /** The correct content of the row; undefined if nothing proves the enrollment. */
   readonly provedIssuer: Proved<Issuer> | undefined;
-  /** `unsealed`: right, but without a seal. `believed`: such a row with a revocation that only the row records. */
+  /**
+   * `unsealed`: the row is right, but has no seal. `believed`: the row is unsealed, and has a revocation that only the
+   * row records.
+   */
   readonly rowStatus: "sealed" | "unsealed" | "believed" | "edited";
 }
 

@@ -10,13 +10,17 @@ export interface NamedPrincipal extends PrincipalRef {
 export interface TokenGrant {
   readonly maker: NamedPrincipal;
   /**
-   * Whose rights limit the token: its maker, or whoever took it over. A device that enrolled itself has no owner. Nor
-   * has a token of an earlier version, unless the data folder's token made it: its maker may be long gone.
+   * The principal whose rights limit the token: its maker, or whoever took it over. A device that enrolled itself has
+   * no owner. A token of an earlier version has no owner either, because its maker may be long gone; the exception is a
+   * token that the data folder's token made.
    */
   readonly owner: NamedPrincipal | undefined;
   /** The log's entry from which that owner counts. */
   readonly ownedSinceEntry: number;
-  /** Whether an administrator has taken it over by itself, and not only kept it when its maker went. */
+  /**
+   * Whether an administrator has taken the token over as a separate act, and did not merely keep it when its maker
+   * left.
+   */
   readonly isTakenOver: boolean;
 }
 

@@ -28,7 +28,10 @@ export interface FolderSubject {
   readonly folder: DataFolder;
   /** Seconds of Unix time. */
   readonly now: number;
-  /** What a running notary knows better than its folder: a full disk saves no failure. */
+  /**
+   * The state that a running notary holds in memory. It is preferred to the folder's files, because a failure cannot
+   * be saved to a full disk.
+   */
   readonly running?: {
     readonly backupState: BackupState;
     /** As `readChangeTimes`, if another notary's folder is the one that is backed up. */

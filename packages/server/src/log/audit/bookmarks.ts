@@ -2,8 +2,9 @@
 import type { AuditFinding } from "./finding.ts";
 
 /**
- * Named values that can be cloned. A part of the audit writes one only after it has yielded the findings up to there. They
- * are stored only while there is no finding, so an audit that continues has none to repeat.
+ * Named values that can be cloned. A part of the audit writes a bookmark only after it has yielded all findings up to
+ * that point. Bookmarks are stored only while the audit has no finding, so an audit that continues has no earlier
+ * findings to repeat.
  */
 export interface AuditBookmarks {
   get(name: string): unknown;

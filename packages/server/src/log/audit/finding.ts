@@ -48,7 +48,7 @@ export interface AuditFinding {
   readonly message: string;
 }
 
-/** The first of many names, for a sentence. */
+/** Joins names for use in a sentence. Of a long list, it gives the first names and the number of the others. */
 export function formatNameList(names: readonly string[]): string {
   const maxListed = 20;
   return names.length <= maxListed

@@ -132,7 +132,10 @@ export async function createIssuers(store: IssuerStore, now: () => number, agenc
     return issuer;
   }
 
-  /** Reloads the issuers, or only one. One that this process has seen revoked stays revoked, whatever its row says later. */
+  /**
+   * Reloads all issuers, or only the issuer `onlyId`. An issuer that this process has seen revoked stays revoked,
+   * whatever its row says later.
+   */
   async function load(onlyId?: string): Promise<void> {
     const rows = onlyId === undefined ? await store.list() : [(await store.read(onlyId)) ?? []].flat();
     const knownIssuers = onlyId === undefined ? [...issuersById.values()] : [issuersById.get(onlyId) ?? []].flat();

@@ -121,7 +121,10 @@ function createMapFile(
   let unsavedLengths = new Map<number, number>();
   let changedSlots = new Set<number>();
   let unsavedBytes = 0;
-  /** The same for the running save, and the content that its buckets had at its start, if they were written since. */
+  /**
+   * `savingLengths` has the lengths of the buckets in the running save. If such a bucket is written during the save,
+   * `overwrittenLeaves` keeps the content that the bucket had when the save began.
+   */
   let savingLengths = new Map<number, number>();
   const overwrittenLeaves = new Map<number, Uint8Array>();
   const cache = createBucketCache(maxCacheBytes, (bucket) => unsavedLengths.has(bucket) || savingLengths.has(bucket));

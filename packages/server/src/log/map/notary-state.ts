@@ -75,7 +75,7 @@ export interface NotaryState {
    */
   compareFacts(facts: readonly StatedFact[]): Promise<"all" | "none" | "others">;
   /**
-   * A store that is kept reads faster, since it remembers where its searches ended.
+   * Creates a fact store. Keep and reuse the store: it remembers where its searches ended, so later reads are faster.
    * @param secret hides the facts from readers of the log; empty if names and values cannot be guessed or are public
    */
   factStore(secret: Uint8Array): FactStore;
@@ -197,7 +197,7 @@ export function createNotaryState(
   };
 }
 
-/** Adds random facts until their number is a multiple of `count` other than 0, and sorts all by name. */
+/** Adds random facts until the number of facts is a positive multiple of `count`, and sorts all facts by name. */
 export function padFacts(facts: readonly StatedFact[], count: number): StatedFact[] {
   const paddingCount = Math.max(1, Math.ceil(facts.length / count)) * count - facts.length;
   const random = new Uint8Array(randomBytes(64 * paddingCount));

@@ -40,7 +40,7 @@ export function createCollectionStore<Row extends object, TSources extends Colle
     if (
       expected.status === "lost" ||
       expected.missingData !== undefined ||
-      // The log has the row that the database cannot store, so the feature goes on with that one.
+      // If the database cannot store a row that the log has, there is no alarm: the feature uses the log's row.
       !(isAsExpected(comparison) || expected.isTolerated || (await findUnstorable(collection, sources, comparison)))
     )
       return { row, refusal: mismatches.report(item) };
@@ -78,7 +78,10 @@ export async function checkEventFits<TSources extends CollectionSources>(
     }
 }
 
-/** How often a row is written before it counts as unwritable. Only another notary's write makes it take more than one. */
+/**
+ * How often a row is written before it counts as unwritable. More than one attempt is needed only if another notary
+ * writes the row too.
+ */
 const maxAttempts = 5;
 
 /**

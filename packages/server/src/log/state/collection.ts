@@ -14,7 +14,8 @@ export interface Collection<Row extends object = object, TSources extends Collec
   /**
    * - `logged`: the log has each row's hash. Only a backup brings a lost row back.
    * - `derived`: the rows follow from logged ones, so the repair rebuilds them.
-   * - `sealed`: a row shows that the notary wrote it, but not that it is the newest. Nobody misses a deleted one.
+   * - `sealed`: a row shows that the notary wrote it, but not that it is the newest. The deletion of such a row is not
+   *   detected.
    */
   readonly trust: "logged" | "derived" | "sealed";
   /**
@@ -24,11 +25,17 @@ export interface Collection<Row extends object = object, TSources extends Collec
   getExpectation(target: Partial<Row>, copies: RowCopies<Row>, sources: TSources): Promise<RowExpectation<Row>>;
   /** A fast pre-check for a large table: which rows of a page surely match. `getExpectation` is called only for the others. */
   precheck?(stored: readonly Row[], sources: TSources): Promise<readonly boolean[]>;
-  /** The rows that may have to exist, each by its key. If the key is lost with the row, by other columns. */
+  /**
+   * Yields the rows that may have to exist. Each row is identified by its key, or by other columns if the key is lost
+   * with the row.
+   */
   requiredRows?(sources: TSources): AsyncIterable<Partial<Row>>;
   /** The keys of the rows that this event changes. They are written when it is recorded (`collection-store.ts`). */
   keysChangedBy?(event: NotaryEvent): Partial<Row>[];
-  /** Those rows with the texts that the event gives them, which must fit their columns. Default: only their keys. */
+  /**
+   * The rows that this event changes, with the texts that the event gives them. Those texts must fit their columns.
+   * Default: only the rows' keys.
+   */
   rowsWrittenBy?(event: NotaryEvent): Partial<Row>[];
 }
 
@@ -99,7 +106,7 @@ export interface RowExpectation<Row> {
 /** Opens a schema's tables; undefined if they do not exist. */
 export type TablesOf = <DB>(schema: DatabaseSchema<DB>) => Promise<Tables<DB> | undefined>;
 
-/** The data from which `expect` derives a row. A feature may require more, such as its keys. */
+/** The data from which `getExpectation` derives a row. A feature may require more, such as its keys. */
 export interface CollectionSources {
   readonly notaryState: NotaryState;
   readonly hasValidSeal: SealCheck;

@@ -58,7 +58,10 @@ export async function* compareCollection<TSources extends CollectionSources>(
     if ((await findRows(tables, collection, target)).length === 0) yield* check(target);
 }
 
-/** Compares a row that has been read, or the lack of one. Only a difference makes it read row and log again. */
+/**
+ * Compares a row that has been read, or the lack of a row, with what is expected. The row and the log are read again
+ * only if there is a difference.
+ */
 export async function checkRow<Row extends object, TSources extends CollectionSources>(
   collection: Collection<Row, TSources>,
   sources: TSources,

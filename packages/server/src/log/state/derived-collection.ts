@@ -33,7 +33,7 @@ export interface RowChange {
   readonly statedFacts: readonly StatedFact[];
 }
 
-/** All methods throw as `Store.read`. */
+/** All methods throw as `CollectionStore.read`. */
 export interface DerivedStore<Row> extends CollectionStore<Row> {
   /** All rows: none can be missing. */
   list(): Promise<Proved<Row>[]>;

@@ -80,7 +80,10 @@ function collectionOf(
   };
   const matchedEntries = memoizeBySources((_: CollectionSources) => new Set<number>());
 
-  /** `damaged` if the entry cannot be read, which the log's own audit reports. */
+  /**
+   * Returns the event at that index, or `damaged` if the entry cannot be read. The log's own audit reports such an
+   * entry.
+   */
   const eventAt = (index: unknown, { notaryState }: CollectionSources): Promise<Statement | "damaged" | undefined> =>
     findEvent(notaryState, index, contentType).catch(fallbackIf(hasCode("FATAL_CORRUPT"), "damaged" as const));
 

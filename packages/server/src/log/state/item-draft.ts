@@ -16,7 +16,7 @@ export interface DraftedChanges<Values> {
 }
 
 export interface ItemDraft<Values> {
-  /** Reads the items that the transaction has not read yet. @throws as `ItemProver.items` */
+  /** Reads the items that the transaction has not read yet. @throws as `ItemProver.readItems` */
   load(kind: ItemKind<Values>, register: string, ids: Iterable<string>): Promise<void>;
   /** A loaded item, with the changes so far. */
   get<K extends ItemKind<Values>>(item: ItemId<K>): Values[K] | undefined;

@@ -12,7 +12,10 @@ import { addMissingRows, putRows, splitIntoBatches } from "../../platform/db/sql
 import { restoreColumnNames } from "./stored-rows.ts";
 
 export interface ItemDefinition<Value, DB = AnyTables> {
-  /** What the ids identify, such as "record". Without it, they are found in the rows and through `references`. */
+  /**
+   * What the ids identify, such as "record". If this is not set, the ids are found in the rows and through
+   * `references`.
+   */
   readonly idKinds?: readonly string[];
   /** The one or two tables that the value is read from. */
   readonly tables: readonly (ItemTable | OwnedTable<Value, DB>)[];
@@ -36,7 +39,7 @@ export interface ItemTable {
   readonly hasNumericId?: true;
   /** Set if the ids of all registers differ, and the table is indexed by the id alone. It need not have `register`. */
   readonly hasGlobalId?: true;
-  /** A column that is 0 in these rows, as the condition of a partial index. */
+  /** A column that is 0 in the item's rows. It is the condition of a partial index. */
   readonly zeroColumn?: string;
 }
 
@@ -46,7 +49,7 @@ export interface OwnedTable<Value, DB = AnyTables> extends ItemTable {
   rows(value: NonNullable<Value>, register: string, id: string): readonly AnyRow[];
   /** Set if a new value removes no rows. */
   readonly isAppendOnly?: true;
-  /** Whether a row that the value does not have stems from an earlier value. */
+  /** Whether a stored row that the present value does not require was written for an earlier value. */
   isFromEarlierValue?(connection: Sql<DB>, row: AnyRow): Promise<boolean>;
   /** The column by which the table is searched, if no index has `idColumn`. */
   readonly lookupColumn?: string;
@@ -121,7 +124,10 @@ export async function readItems<Value, DB>(
   return values;
 }
 
-/** @throws MALFORMED_REQUEST if the value's rows have a text that is too wide, and that the previous value's lack */
+/**
+ * @throws MALFORMED_REQUEST if the value's rows have a text that is too wide for its column, unless the previous
+ *   value's rows had that text already
+ */
 export function checkItemFits<Value, DB>(
   widths: SchemaWidths,
   item: ItemDefinition<Value, DB>,

@@ -63,7 +63,10 @@ export function createJournal<P extends JournalEntry>(deps: JournalDeps<P>): Jou
     return statement && issuer.notaryState.findEvent(statement);
   }
 
-  /** Not if a replaced key signed it, or if another entry has stated its facts since. */
+  /**
+   * A pending event can no longer be logged if a replaced key signed it, or if another entry has stated its facts
+   * since.
+   */
   async function canStillBeLogged(pending: P): Promise<boolean> {
     const statement = parseOwnStatement(issuer.notaryState, pending);
     if (statement === undefined) return false;

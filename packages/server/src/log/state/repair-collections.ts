@@ -64,7 +64,10 @@ export async function repairCollections<TSources extends CollectionSources>(
   return { mended: [...repairs], needsBackup: [...needsBackup] };
 }
 
-/** Returns the changes that it applied. One that the database refuses as too wide stays a finding, and stops no other. */
+/**
+ * Applies the changes, and returns those that were applied. A change that the database refuses as too wide stays a
+ * finding, and does not stop the other changes.
+ */
 async function applyStorable(
   tables: Tables<AnyTables>,
   collection: CollectionDeclaration<object>,

@@ -24,8 +24,8 @@ export async function certificateRoutes(
   const sealCertificate = access && createCertificateSealer(notary, access.notaryIssuer);
 
   /**
-   * The proof of a register's paper does not show what became of its record, or of the documents that it was made from.
-   * Undefined for any other entry.
+   * Judges a register's paper, because its proof does not show what became of its record, or of the documents that the
+   * paper was made from. Returns undefined for any other entry.
    */
   async function judgeRegisterPaper(index: number, request: FastifyRequest, base: string) {
     const proof = await notary.proofFile(index);

@@ -37,8 +37,8 @@ export async function judgeAsCaller(
 }
 
 /**
- * A connection for one verdict, which asks for an entry's proof once to find it, and again for its later statements. It
- * must not outlive the verdict, since it would miss a revocation.
+ * Caches proofs for one verdict, which asks for an entry's proof twice: once to find the entry, and again for its later
+ * statements. The cache must not outlive the verdict, since it would miss a revocation.
  */
 function withCachedProofs(connection: ConnectResult): ConnectResult {
   if ("error" in connection) return connection;
@@ -53,7 +53,8 @@ function withCachedProofs(connection: ConnectResult): ConnectResult {
         proofs.set(index, proof);
         return proof;
       },
-      // A checkpoint can show the notary that it lacks entries, which its proofs then say.
+      // A checkpoint can show the notary that it lacks entries. Its proofs then say so, and the cached ones are
+      // outdated.
       compareCheckpoint: (note) => notary.compareCheckpoint(note).finally(() => proofs.clear()),
     },
   };

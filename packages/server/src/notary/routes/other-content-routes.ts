@@ -72,7 +72,10 @@ async function findOtherContent(
   { subject, hash }: Query["files"][number],
 ): Promise<FoundEntry[]> {
   const digest = decodeHex(hash);
-  /** The notary's own events about a stored file have its subject, and so has a folder's manifest. */
+  /**
+   * Keeps the documents that are in force, or whose status is unknown. The notary's own events about a stored file, and
+   * a folder's manifest, can have the same subject as the file, so they are left out.
+   */
   async function keepInForce(entries: readonly FoundEntry[]): Promise<FoundEntry[]> {
     const documents = entries.filter(
       ({ statement }) =>
@@ -85,7 +88,8 @@ async function findOtherContent(
   }
   const newest = await findAllEntries(notary, { subject, beforeIndex: before }, maxRead);
   if (newest.length === 0) return [];
-  // If the file was registered before, only what preceded that run counts. So a document's pages pass a second time.
+  // If the file was registered before, only the entries from before that earlier run count. So the pages of one
+  // document, which share a subject, pass the check again when they are sent a second time.
   const first = (await keepInForce(await findAllEntries(notary, { digest, issuer, beforeIndex: before }, maxRead))).at(
     -1,
   );

@@ -4,9 +4,12 @@ import type { FastifyInstance } from "fastify";
 import type { Database } from "../../platform/db/shared/shared-database.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 
-/** An operator's monitoring goes on. */
+/** These paths are still served, so that an operator's monitoring keeps working. */
 const servedPaths: ReadonlySet<string | undefined> = new Set(["/healthz", "/metrics"]);
-/** A notary that is awake confirms the versions each second, so only one that was silent makes a request wait. */
+/**
+ * A running notary confirms the database's versions each second. So a request has to wait for a check only if the
+ * notary has been silent for longer than this.
+ */
 const maxAgeMs = 3000;
 /** How long requests wait for a database that does not answer. Nothing is read from it before it has been checked. */
 const timeoutMs = 1000;

@@ -53,7 +53,7 @@ export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRoute
   });
 }
 
-/** The agency's name, by the issuer names of the notary's own keys. */
+/** Maps the issuer name of each of the notary's own keys to the agency's name. */
 async function readAgencyNames(operator: Uint8Array): Promise<Map<string, string>> {
   const { name = "", keys } = await checkOperatorStatement(operator);
   return new Map(keys.map((key) => [thumbprintUri(key), name]));

@@ -96,7 +96,9 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): HttpServer {
   return { app, isStopping: () => hasStopBegun };
 }
 
-/** Long work waits for the request, but not while the client is still sending it, or receiving the answer. */
+/**
+ * Makes long work wait for this request, except while the client is still sending the request or receiving the answer.
+ */
 function putBeforeLongWork(request: IncomingMessage, response: ServerResponse): void {
   response.once(
     "close",

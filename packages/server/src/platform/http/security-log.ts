@@ -67,7 +67,8 @@ const maxLinesPerMinute = { perClient: 60, total: 300 };
  * @throws USAGE_FILE when the file cannot be opened, unless the disk is full or this is an installed service
  */
 export function openSecurityLog(path: string, logger: Logger): SecurityLog {
-  // Its installation has tried the path. A share that is down now must not keep it from starting.
+  // An installed service skips this check, because its installation has already tried the path. A network share that is
+  // down now must not keep the service from starting.
   if (!process.env["ATTESTRY_SERVICE"]) checkWritable(path);
   let failedLineCount = 0;
   let linesThisMinute = 0;

@@ -18,7 +18,10 @@ export interface ArchiveStore {
   get(kind: ArchiveKind, id: string): Promise<Archive | undefined>;
   /** Removes the archive, and the passkey that opens it. */
   remove(id: string): Promise<void>;
-  /** Exports and guesses. What belongs to a disclosure is removed when that ends. */
+  /**
+   * Removes the expired rows of exports and of counted guesses. A disclosure's archive and passkey are not removed
+   * here, but when the disclosure ends.
+   */
   removeExpired(): Promise<void>;
 }
 
