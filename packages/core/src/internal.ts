@@ -12,6 +12,5 @@ export {
   type StandingMarks,
   standingSubjects,
 } from "./statement/standing-marks.ts";
-export { type AuditLimitTexts, describeAuditLimit, translateAuditLimit } from "./text/audit-limits.ts";
 export { imitatesName, skeletonOf } from "./text/skeleton.ts";
 export { describeIssuer } from "./verify/issued-by.ts";

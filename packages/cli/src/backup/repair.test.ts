@@ -29,6 +29,9 @@ test("a repair rebuilds what it can, restores the rest from a backup, and keeps 
   const alone = await run(["repair", "--data", data], { home });
   assert.equal(alone.code, 1, alone.stderr);
   assert.match(alone.stdout, /rows of the log's search index.*Only a backup can bring back entry 1 of the log\./s);
+  const [, reportFile = ""] = /findings from before the repair are kept in (.+)\.$/m.exec(alone.stdout) ?? [];
+  const codes = JSON.parse(readFileSync(reportFile, "utf8")).named.map(({ code }: { code: string }) => code);
+  assert.ok(codes.includes("index-missing"), "what the repair has mended is in the report");
   // A scheduled backup copies the damaged data before the operator repairs it. The repair must skip that snapshot.
   await run(["backup", "--data", data, "--to", "backup"], { home });
   const { code, values } = await runJson(["repair", "--data", data, "--from", "backup"], { home });

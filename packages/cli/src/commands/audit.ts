@@ -137,14 +137,14 @@ function createJsonReporter(): AuditReporter {
       writeStdout(separator + JSON.stringify(finding));
       separator = ",";
     },
-    end({ head, vault, registers, witness, limits, unknown, unentitled }, findingCount) {
+    end({ head, vault, registers, witness, limits, unknown, unentitled, notChecked }, findingCount) {
       const { size = 0, rootHash, time } = head ?? {};
       const headFields = {
         ...(rootHash && { rootHash: encodeHex(rootHash) }),
         ...(time && { checkpointTime: formatIsoTime(time) }),
       };
       writeStdout(
-        `],${JSON.stringify({ ok: findingCount === 0, treeSize: size, ...headFields, ...(vault && { vault: vaultTotalsOf(vault) }), registers, witness, unknown, unentitled, limits }).slice(1)}\n`,
+        `],${JSON.stringify({ ok: findingCount === 0, treeSize: size, ...headFields, ...(vault && { vault: vaultTotalsOf(vault) }), registers, witness, unknown, unentitled, limits, notChecked }).slice(1)}\n`,
       );
     },
   };
@@ -158,11 +158,13 @@ const vaultTotalsOf = ({ objects, events, bytes }: NonNullable<DataAuditSummary[
 
 function createTextReporter(output: Output, data: string, clearProgress: () => void): AuditReporter {
   return {
-    add({ message, expected, found }) {
+    add({ message, expected, found, code }) {
       clearProgress();
       output.line(`${output.style("red", "✗")} ${sanitize(message)}`);
       if (expected !== undefined) output.line(`    expected  ${sanitize(expected)}`);
       if (found !== undefined) output.line(`    found     ${sanitize(found)}`);
+      if (code === "record-changed")
+        output.line("    The values are not shown here. An auditor sees both at /admin/audit, after an audit there.");
     },
     end({ head, vault, registers, witness, limits, unknown, unentitled }, findingCount) {
       const registersText =
@@ -178,7 +180,7 @@ function createTextReporter(output: Output, data: string, clearProgress: () => v
         unknown.length === 0 ? "✓ No inconsistencies" : "✓ No inconsistencies in what could be compared";
       if (findingCount === 0) output.line(`${output.style(["green", "bold"], successText)}: ${scope}.`);
       else output.line(`${output.style(["red", "bold"], `✗ ${failureText}`)}, named above: ${scope}.`);
-      if (findingCount > 0 && witness === undefined) output.line("  Stop the notary, and run attestry repair.");
+      if (findingCount > 0 && witness === undefined) output.line("  Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair.");
       for (const { origin, treeSize } of witness?.logs ?? []) output.line(`  ${sanitize(origin)}: size ${treeSize}`);
       for (const entry of unentitled) output.line(`${output.style("yellow", "!")} ${sanitize(entry)}`);
       for (const limit of limits) {

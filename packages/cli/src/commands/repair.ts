@@ -20,7 +20,7 @@ const flags = {
   "--reason <text>": "why they are written off; the record of actions keeps it",
   "--witness <vkey...>": "check the cosignatures of this witness key; repeat it for each key",
   "--passphrase-file <file>": "the passphrase of the keys and the backup (or set ATTESTRY_PASSPHRASE)",
-  "--json": "print one JSON object with ok, mended, needsBackup, canWriteOff, findings, alarms and evidence",
+  "--json": "print one JSON object with ok, mended, needsBackup, canWriteOff, findings, alarms, evidence and report",
 };
 
 type Options = OptionsOf<typeof flags>;
@@ -37,7 +37,8 @@ const notes: readonly string[] = [
 
 export function configure(command: Command): void {
   command.description(
-    "Fixes the data of a stopped notary. Rebuilds all that follows from the log, keeps each edited row as evidence, and " +
+    "Fixes the data of a stopped notary. First it audits the data as it is, and keeps the findings as evidence. Then it " +
+      "rebuilds all that follows from the log, keeps each edited row as evidence, and " +
       "names what only a backup can bring back. With --from it takes just that from the backup; nothing newer is lost. " +
       "It ends with an audit (docs/repair.md).",
   );
@@ -76,6 +77,7 @@ async function repair({ output }: CommandContext, options: Options): Promise<Exi
         ...dataLocation,
         passphrase,
         from: backupSource,
+        savesFindings: true,
         witnessKeys: options.witness,
         writeOff: writeOffNames && { names: writeOffNames, reason },
       });
@@ -100,6 +102,8 @@ function checkWitnessKey(vkey: string): void {
 function printResult(result: RepairResult, output: Output): void {
   const { ok, mended, needsBackup, findings, alarms, evidence, snapshot, passedOver, writtenOff, canWriteOff } = result;
   const cross = output.style("red", "✗");
+  if (result.report !== undefined)
+    output.line(`The findings from before the repair are kept in ${sanitize(result.report)}.`);
   for (const item of mended) output.line(`Mended: ${sanitize(item)}`);
   for (const name of writtenOff) output.line(`Written off: ${sanitize(name)}. Its parties must apply again.`);
   if (evidence !== undefined) output.line(`What was replaced is kept in ${sanitize(evidence)}.`);

@@ -1,5 +1,6 @@
 /** A client for a notary's tokens, client certificates, sessions, administrative actions and audits. */
 
+import { encodeUtf8 } from "../bytes.ts";
 import type {
   AccessToken,
   AdministrativeAction,
@@ -53,7 +54,12 @@ export interface AccessClient {
   /** Turns the public time stamp authorities on or off. @throws CONFLICT_EXISTS if the notary offers none */
   choosePublicTimeStamps(isOn: boolean): Promise<Checklist>;
   /** Whether an audit is running, and what the last one found. */
-  audit(): Promise<AuditState>;
+  audit(options?: { readonly withValues?: boolean }): Promise<AuditState>;
+  /**
+   * The last audit's report, as a sealed PDF.
+   * @param language with "es", a translation follows the English pages
+   */
+  auditReport(language?: "en" | "es"): Promise<Uint8Array>;
   /** Starts an audit, unless one is running. */
   startAudit(): Promise<AuditState>;
   /**
@@ -101,7 +107,15 @@ export function createAccessClient(options: HttpOptions): AccessClient {
     checklist: () => getJson(send, "/v1/checklist", ["items"]),
     markTrustPublished: (fingerprint, address) => postJson(send, "/v1/checklist/trust-file", { fingerprint, address }),
     choosePublicTimeStamps: (isOn) => postJson(send, "/v1/checklist/time-stamps", { on: isOn }),
-    audit: () => getJson(send, "/v1/audit", []),
+    audit: (options) => getJson(send, options?.withValues ? "/v1/audit?values=true" : "/v1/audit", []),
+    auditReport: (language = "en") =>
+      send({
+        path: "/v1/audit/report",
+        method: "POST",
+        body: encodeUtf8(JSON.stringify({ language })),
+        contentType: "application/json",
+        maxResponseBytes: 64 * 2 ** 20,
+      }),
     startAudit: () => postJson(send, "/v1/audit", {}),
     backups: () => getJson(send, "/v1/backups", []),
     startBackup: () => postJson(send, "/v1/backups", {}),

@@ -284,14 +284,30 @@ export interface ApplicationWarning {
   readonly records?: readonly string[];
 }
 
+/** A field as the log has it, and as it is stored */
+export interface AuditDifference {
+  /** A code, such as holders, amount or fields */
+  readonly field: string;
+  /** Which one: a field's name, or an entry's number */
+  readonly about?: string;
+  readonly logged: AuditValue;
+  readonly stored: AuditValue;
+}
+
 /** One inconsistency */
 export interface AuditFinding {
+  /** What was found; absent in reports of earlier versions */
+  readonly code?: string;
+  /** The values that the code's words name */
+  readonly params?: Readonly<Record<string, unknown>>;
   readonly record: string;
   readonly problem: string;
   /** What it concerns: index, object, segment, … */
   readonly at: Readonly<Record<string, unknown>>;
   readonly expected?: string;
   readonly found?: string;
+  readonly differences?: readonly AuditDifference[];
+  readonly omittedDifferences?: number;
   readonly message: string;
 }
 
@@ -309,6 +325,10 @@ export interface AuditReport {
       readonly events: number;
       readonly bytes: number;
     };
+    readonly registers?: {
+      readonly records: number;
+      readonly steps: number;
+    };
   };
   /** Number of inconsistencies */
   readonly findings: number;
@@ -316,6 +336,13 @@ export interface AuditReport {
   readonly named: readonly AuditFinding[];
   /** What the audit did not or cannot check */
   readonly limits: readonly string[];
+  /** The limits, with their codes */
+  readonly notChecked?: readonly {
+    readonly code: string;
+    /** The values that the code's words name */
+    readonly params: Readonly<Record<string, unknown>>;
+    readonly message: string;
+  }[];
   /** Stored data that nothing can be checked against */
   readonly unknown?: readonly string[];
   /** Why the audit did not finish */
@@ -344,6 +371,14 @@ export interface AuditState {
   readonly last?: AuditReport;
   /** When the next scheduled audit starts; absent without a schedule */
   readonly next?: string;
+}
+
+/** A field's value, or why it is not given */
+export interface AuditValue {
+  /** none: there is no such field; unknown, erased: it cannot be known; unmatched: nothing that the caller may see has the stored hash; withheld: the caller may not see it; not-read: it was not looked up */
+  readonly status: "shown" | "none" | "unknown" | "unmatched" | "erased" | "withheld" | "not-read";
+  /** The value; if it is unmatched, the start of the stored hash */
+  readonly text?: string;
 }
 
 /** The notary's own backups, and its last trial of a restore */

@@ -1,4 +1,5 @@
 /** `@attestry/core/client`: HTTP clients for a notary. This is the only part of core that does I/O. */
+export type { AuditLimit, CodedAuditFinding } from "../text/audit/codes.ts";
 export { type AccessClient, createAccessClient, type NewAccessToken } from "./access-client.ts";
 export type * from "./api-types.ts";
 export type { AnchorTargetSummary as PlaceSummary } from "./api-types.ts";

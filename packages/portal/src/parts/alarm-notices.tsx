@@ -48,7 +48,7 @@ function RepairNotice({ alarms }: { readonly alarms: readonly Alarm[] | undefine
             {alarms.length > maxShownAlarms && <li>…</li>}
           </ul>
           <p>
-            {repair.hint} <code>attestry repair</code>. <a href="/admin/audit">{repair.audit}</a>
+            <a href="/admin/audit">{repair.audit}</a> {repair.hint} <code>attestry repair</code>
           </p>
         </details>
       )}

@@ -42,7 +42,7 @@ export async function checkHeadRanges(
     if (missingCount > previous.missingCount) {
       const at = { from: previous.size, to: size - 1 };
       const message = `Heads are missing (${missingCount - previous.missingCount}) among those of the entries from ${at.from} to ${at.to}, so some of these are shown with a later time. Run attestry repair --from BACKUP.`;
-      findings.push({ record: "head", problem: "missing", at, message });
+      findings.push({ code: "checkpoints-missing", params: { ...at, count: missingCount - previous.missingCount }, record: "head", problem: "missing", at, message });
     }
     previous = { from, size, missingCount };
   }

@@ -19,12 +19,13 @@ export function createNotaryPdfs(
   { prover, entries, listIssuers, getTrust, now }: NotaryPdfDeps,
   { agency, timeZone, signPdf = async (pdf) => pdf }: NotaryOptions,
   resources: AsyncDisposableStack,
-): Pick<Notary, "agency" | "timeZone" | "signPdf" | "certificate" | "extract"> {
+): Pick<Notary, "agency" | "timeZone" | "signPdf" | "certificate" | "extract" | "printPaper"> {
   const printer = resources.adopt(createPrinter(), (resource) => resource.close());
   const letterhead = { agency, timeZone };
   return {
     ...letterhead,
     signPdf,
+    printPaper: (paper) => printer.print(paper),
     async certificate(index, request, anonymousNetwork) {
       const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entries.read(index)]);
       const revokedIssuers = (await listIssuers()).flatMap(({ id, revoked }) =>

@@ -21,6 +21,7 @@ import type { CurrentHead } from "../log/store/log-store.ts";
 import type { CertificateOptions } from "../pdf/certificate.ts";
 import type { ExtractOptions } from "../pdf/extract.ts";
 import type { Letterhead } from "../pdf/paper-heading.ts";
+import type { IssuedPaper } from "../pdf/paper.ts";
 import type { RecordCertificateOptions } from "../pdf/record-certificate.ts";
 import type { DatabaseSchema } from "../platform/db/sql/schema-types.ts";
 import type { Storage } from "../platform/db/storage.ts";
@@ -259,6 +260,8 @@ export interface Notary
   signPdf(pdf: Uint8Array): Promise<Uint8Array>;
   /** An extract from a register or a record's certificate, a PDF. @throws PUSHBACK when too many wait; as `signPdf` */
   extract(options: ExtractOptions | RecordCertificateOptions): Promise<Uint8Array>;
+  /** Any paper as a PDF, without a signature. @throws PUSHBACK when too many wait, UNAVAILABLE_FONT */
+  printPaper(paper: IssuedPaper): Promise<Uint8Array>;
   /** Starts anchoring, in the background. */
   startAnchoring(): void;
   /** Starts or stops asking the authorities that an administrator can choose. */

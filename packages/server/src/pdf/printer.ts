@@ -8,10 +8,11 @@ import { AttestryError } from "@attestry/core";
 import { createThreadPool } from "@attestry/files/internal/threads";
 import type { CertificateOptions } from "./certificate.ts";
 import type { ExtractOptions } from "./extract.ts";
+import type { IssuedPaper } from "./paper.ts";
 import type { RecordCertificateOptions } from "./record-certificate.ts";
 
-/** What the thread renders: an entry's certificate, an extract from a register, or a record's certificate. */
-export type PrintRequest = CertificateOptions | ExtractOptions | RecordCertificateOptions;
+/** What the thread renders: an entry's certificate, an extract from a register, a record's certificate, or any paper. */
+export type PrintRequest = CertificateOptions | ExtractOptions | RecordCertificateOptions | IssuedPaper;
 
 export interface Printer {
   /**

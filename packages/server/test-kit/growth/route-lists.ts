@@ -36,6 +36,8 @@ export const notCalled: readonly string[] = [
   // They work through all data, also in the background.
   "POST /v1/audit",
   "POST /v1/vault/keys/rotate",
+  // It needs an audit that has finished.
+  "POST /v1/audit/report",
   // They would destroy what other requests aim at.
   "POST /v1/objects/{ref}/disposal",
   "POST /v1/objects/{ref}/erase",

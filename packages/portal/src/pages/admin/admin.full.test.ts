@@ -384,22 +384,29 @@ test("an audit started from the page passes, and a later one reports tampering w
   await page.getByRole("button", { name: "Run an audit" }).click();
   await page.getByRole("heading", { name: "3 inconsistencies" }).waitFor();
   const added = row(page, "https://fraud.example");
-  await added.getByText("Issuer: should not be there").waitFor();
+  await added.getByText("This access was set up outside Attestry. No administrator granted it.").waitFor();
+  await added.getByText("Details for IT staff").click();
   assert.match(await added.innerText(), /no administrator enrolled it.*attestry repair/);
   await page.getByRole("heading", { name: "Not checked" }).waitFor();
   await page.getByText("Witnesses: none was asked").waitFor();
   const edited = row(page, subject);
-  await edited.getByText("Row of a stored record: changed").waitFor();
-  assert.match(await edited.innerText(), /was edited: recordClass is "other", not "general"/);
-  await row(page, "Entry 0").getByText("The row that detects a duplicate of entry 0 is missing.").waitFor();
+  await edited.getByText("This was changed outside Attestry.").waitFor();
+  await edited.getByText("According to the audit trail").waitFor();
+  assert.match(await edited.innerText(), /recordClass\s+According to the audit trail\s+general\s+Stored now\s+other/);
+  await row(page, "Entry 0").getByText("Entry 0 was removed from an index").waitFor();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Save the report (PDF)" }).click();
+  assert.match((await download).suggestedFilename(), /^audit-report-\d{4}-\d\d-\d\d\.pdf$/);
+  await checkAccessibility(page);
   await look(page, "admin-audit-fails");
   await row(page, "Entry 0").getByRole("link", { name: "Entry 0" }).click();
   await page.locator(".verdict").waitFor();
   writeFileSync(join(server.data, "vault.json"), "{");
   await page.goto(`${server.url}/admin/audit?lang=es`);
-  const limits = page.locator('h3:text-is("Lo que no abarcó") + ul');
+  const limits = page.locator('h3:text-is("Lo que no se revisó") + ul');
   assert.match(await limits.innerText(), /Testigos: no se consultó a ninguno/);
   assert.equal(await limits.locator('[lang="en"]').count(), 0);
+  await page.getByText("Esto se modificó fuera de Attestry.").waitFor();
   await look(page, "admin-audit-spanish");
   await page.getByRole("button", { name: "Hacer una auditoría" }).click();
   await page.getByText("La auditoría no llegó a su fin").waitFor();
@@ -508,7 +515,7 @@ test("in Spanish, on a phone, by keyboard alone: moving between sections, creati
   }
   await tabTo(page, ".admin__room > button");
   await page.keyboard.press("Enter");
-  await page.getByText("Todo lo examinado es válido").waitFor();
+  await page.getByText("No hay discrepancias").waitFor();
   await look(page, "admin-audit-done-phone-es");
 });
 

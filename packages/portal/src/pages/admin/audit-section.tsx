@@ -1,21 +1,22 @@
 /** The audit of everything that the notary stores: starts it, and shows the last result, grouped by record. */
-import type { AuditFinding, AuditReport, AuditState } from "@attestry/core/client";
-import { translateAuditLimit } from "@attestry/core/internal/proofs";
+import type { AuditReport, AuditState } from "@attestry/core/client";
+import { describeLimits } from "@attestry/core/internal/audit";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { formatBytes } from "../../parts/format-bytes.ts";
 import { HashText } from "../../parts/hash-text.tsx";
-import { Icon } from "../../parts/icons.tsx";
 import { LabeledRows } from "../../parts/labeled-rows.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { Time } from "../../parts/time.tsx";
-import { useNumberFormat } from "../../shell.ts";
+import { useNumberFormat, useShell } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
 import { useReloadable } from "../../use-remote.ts";
 import { IsolatedName } from "./admin-components.tsx";
 import type { AdminContext, AdminWords } from "./admin-context.ts";
+import { AuditFindings } from "./audit-findings.tsx";
+import { SaveAuditReport } from "./save-audit-report.tsx";
 
 type AuditWords = AdminWords["audit"];
 
@@ -45,7 +46,7 @@ export function AuditSection({ context }: { readonly context: AdminContext }): V
       {error && <FailureAlert words={context.words} error={error} />}
       {value && (
         <Button
-          variant="primary"
+          variant={value.last?.findings ? "outline" : "primary"}
           label={words.run}
           aria-disabled={busy || isRunning}
           onClick={isRunning ? undefined : startAudit}
@@ -55,7 +56,7 @@ export function AuditSection({ context }: { readonly context: AdminContext }): V
       {value?.running && <AuditProgress words={words} running={value.running} />}
       {value && <h3>{words.last}</h3>}
       {value && value.last === undefined && <p>{words.none}</p>}
-      {value?.last && <AuditReportView words={words} report={value.last} />}
+      {value?.last && <AuditReportView key={value.last.endedAt} context={context} report={value.last} />}
     </>
   );
 }
@@ -101,12 +102,15 @@ function AuditProgress({ words, running }: AuditProgressProps): VNode {
   );
 }
 
-function AuditReportView({ words, report }: { readonly words: AuditWords; readonly report: AuditReport }): VNode {
+function AuditReportView({ context, report }: { readonly context: AdminContext; readonly report: AuditReport }): VNode {
+  const words = context.words.audit;
+  const limits = describeLimits(report, useShell().language);
   const formatCount = useNumberFormat();
-  const { scope, findings, named: listedFindings, limits, by: startedBy, endedAt } = report;
+  const { scope, findings, named: listedFindings, by: startedBy, endedAt } = report;
   return (
     <>
       <AuditVerdict words={words} report={report} />
+      <SaveAuditReport context={context} report={report} />
       <LabeledRows
         rows={[
           { label: words.when, value: <Time at={endedAt} /> },
@@ -131,21 +135,17 @@ function AuditReportView({ words, report }: { readonly words: AuditWords; readon
               },
         ]}
       />
-      {listedFindings.length > 0 && <h3>{words.findings}</h3>}
-      <FindingList words={words} findings={listedFindings} />
+      {listedFindings.length > 0 && <AuditFindings context={context} report={report} />}
       {findings > listedFindings.length && <p>{words.more(formatCount(findings - listedFindings.length))}</p>}
       {limits.length > 0 && (
         <>
           <h3>{words.limits}</h3>
           <ul>
-            {limits.map((limit) => {
-              const text = translateAuditLimit(limit, words.limitTexts);
-              return (
-                <li key={limit} lang={text === undefined ? "en" : undefined}>
-                  {text ?? limit}
-                </li>
-              );
-            })}
+            {limits.map(({ text, language }) => (
+              <li key={text} lang={language}>
+                {text}
+              </li>
+            ))}
           </ul>
         </>
       )}
@@ -162,6 +162,7 @@ function AuditVerdict({ words, report }: { readonly words: AuditWords; readonly 
     <div class={`usa-alert usa-alert--${kind}`} role="status">
       <div class="usa-alert__body">
         {findings > 0 && <h4 class="usa-alert__heading">{words.fails(formatCount(findings))}</h4>}
+        {findings > 0 && <p class="usa-alert__text">{words.saveFirst}</p>}
         {problem !== undefined && (
           <>
             <h4 class="usa-alert__heading">{words.stopped}</h4>
@@ -177,79 +178,4 @@ function AuditVerdict({ words, report }: { readonly words: AuditWords; readonly 
       </div>
     </div>
   );
-}
-
-/** Findings about one record are shown together. */
-function FindingList({
-  words,
-  findings,
-}: {
-  readonly words: AuditWords;
-  readonly findings: readonly AuditFinding[];
-}): VNode {
-  const records = Map.groupBy(findings, (finding) => recordNameOf(finding, words));
-  return (
-    <ul class="listed findings">
-      {[...records].map(([record, items]) => (
-        <li key={record} class="listed__one">
-          <div class="listed__words">
-            <h4>
-              <Icon name="cross" size={20} /> <IsolatedName text={record} />
-            </h4>
-            {items.map((finding, index) => (
-              <FindingDetails key={`${index}-${finding.message}`} words={words} finding={finding} />
-            ))}
-          </div>
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-function FindingDetails({ words, finding }: { readonly words: AuditWords; readonly finding: AuditFinding }): VNode {
-  const { record, problem, message, expected, found, at: position } = finding;
-  const kinds: Partial<Record<string, string>> = words.records;
-  const problems: Partial<Record<string, string>> = words.problems;
-  const entry = position["entry"] ?? (record === "entry" || record === "seen" ? position["index"] : undefined);
-  return (
-    <div class="finding">
-      <p>
-        <strong>
-          {kinds[record] ?? record}: {problems[problem] ?? problem}
-        </strong>
-      </p>
-      {/* The sentence from `attestry audit`, which is English. */}
-      <p lang="en">{message}</p>
-      {(expected !== undefined || found !== undefined) && (
-        <dl>
-          {expected !== undefined && <LabeledValue label={words.expected} value={expected} />}
-          {found !== undefined && <LabeledValue label={words.found} value={found} />}
-        </dl>
-      )}
-      {typeof entry === "number" && <a href={`/entry/${entry}`}>{words.entry(String(entry))}</a>}
-    </div>
-  );
-}
-
-function LabeledValue({ label, value }: { readonly label: string; readonly value: string }): VNode {
-  return (
-    <div>
-      <dt>{label}</dt>
-      <dd>
-        <code>{value}</code>
-      </dd>
-    </div>
-  );
-}
-
-/** The name of the record that a finding is about, if known. */
-function recordNameOf({ record, at: position }: AuditFinding, words: AuditWords): string {
-  const { subject, object, name, entry, index } = position;
-  if (typeof subject === "string") return subject;
-  if (typeof name === "string") return name;
-  if (typeof object === "string") return object;
-  const number = entry ?? (record === "entry" || record === "seen" ? index : undefined);
-  if (typeof number === "number") return words.entry(String(number));
-  const kinds: Partial<Record<string, string>> = words.records;
-  return kinds[record] ?? record;
 }

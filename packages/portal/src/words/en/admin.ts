@@ -1,5 +1,4 @@
 /** English words of the page `admin`. */
-import { limitTexts } from "./admin-limits.ts";
 import { partners } from "./admin-partners.ts";
 import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
@@ -326,41 +325,16 @@ export const words = {
     expected: "Expected",
     found: "Found",
     limits: "Not checked",
-    limitTexts: limitTexts as typeof limitTexts,
     partly: "No inconsistencies in what could be compared",
     partlyText:
       "Some stored data cannot be compared with anything. It is at the top of the list of what was not checked.",
-    records: {
-      entry: "Entry",
-      tile: "Stored proof data",
-      seen: "Duplicate index row",
-      lookUp: "Search index row",
-      head: "Batch head",
-      checkpoint: "Checkpoint",
-      cosigned: "Cosigned checkpoint",
-      storage: "Storage",
-      segment: "Stored segment",
-      object: "Stored record",
-      row: "Row of a stored record",
-      event: "Custody event",
-      anchor: "Anchor or time stamp",
-      act: "Administrative act",
-      issuer: "Issuer",
-      token: "Token or certificate",
-      class: "Record class",
-      step: "Step of a register",
-      record: "Record of a register",
-      mark: "Mark",
-    },
-    problems: {
-      changed: "changed",
-      missing: "missing",
-      extra: "should not be there",
-      signature: "invalid signature",
-      unreadable: "cannot be read",
-      moved: "moved",
-      older: "older version restored",
-    },
+    saveFirst:
+      "Save the report first. Only then have the IT staff repair the data, since a repair removes what you see here.",
+    save: "Save the report (PDF)",
+    saving: "Preparing the report…",
+    saved: (file: string): string => `The report was saved as ${file}.`,
+    differs: "What differs:",
+    technical: "Details for IT staff",
   },
   actions: {
     intro:

@@ -82,8 +82,8 @@ export const words = {
     },
     /** @param what the notary's own description, which is in English */
     item: (_item: NonNullable<Alarm["item"]>, what: string): string => what,
-    hint: "On the server, run:",
-    audit: "Then run an audit.",
+    hint: "Only then have the IT staff run this on the server:",
+    audit: "First run an audit, and save its report.",
   },
   footer: {
     about: `${office} keeps proof of who signed each document that is registered here, and when, so that any later change shows.`,

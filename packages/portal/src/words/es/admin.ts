@@ -1,6 +1,5 @@
 /** Spanish words of the page `admin`. */
 import type { words as en } from "../en/admin.ts";
-import { limitTexts } from "./admin-limits.ts";
 import { partners } from "./admin-partners.ts";
 import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
@@ -306,11 +305,11 @@ export const words: typeof en = {
       registers: "los registros",
     },
     recordsSoFar: (done: string): string => `Documentos hasta ahora: ${done}`,
-    sofar: (count) => (count === 1 ? "1 cosa no es válida hasta ahora" : `${count} cosas no son válidas hasta ahora`),
+    sofar: (count) => (count === 1 ? "1 discrepancia hasta ahora" : `${count} discrepancias hasta ahora`),
     last: "La última auditoría",
     none: "Todavía no ha terminado ninguna auditoría. Eso no dice nada de los datos.",
-    holds: "Todo lo examinado es válido",
-    fails: (count) => (count === "1" ? "1 cosa no es válida" : `${count} cosas no son válidas`),
+    holds: "No hay discrepancias",
+    fails: (count) => (count === "1" ? "1 discrepancia" : `${count} discrepancias`),
     stopped: "La auditoría no llegó a su fin",
     stoppedText:
       "No se puede decir nada de lo que no examinó. El personal de informática encontrará el motivo en los mensajes del servidor, con el código",
@@ -320,47 +319,22 @@ export const words: typeof en = {
     scopeEntries: (count) => `Entradas del historial de auditoría: ${count}, con sus pruebas e índices`,
     scopeVault: (objects, events, size) => `Documentos guardados: ${objects} (${size}); eventos de custodia: ${events}`,
     checkpoint: "Último punto de control",
-    findings: "Lo que no es válido",
+    findings: "Discrepancias",
     more: (count) => `No se muestran ${count} más: attestry audit las imprime todas.`,
     entry: (index) => `Entrada ${index}`,
     expected: "Se esperaba",
     found: "Se encontró",
-    limits: "Lo que no abarcó",
-    limitTexts,
-    partly: "Todo lo que se pudo comparar es válido",
+    limits: "Lo que no se revisó",
+    partly: "No hay discrepancias en lo que se pudo comparar",
     partlyText:
-      "De algunas cosas guardadas nada dice si son correctas. Son las primeras de la lista de lo que no abarcó.",
-    records: {
-      entry: "Entrada",
-      tile: "Datos de prueba guardados",
-      seen: "Fila que encuentra duplicados",
-      lookUp: "Fila de la búsqueda",
-      head: "Cabeza de un lote",
-      checkpoint: "Punto de control",
-      cosigned: "Punto de control cofirmado",
-      storage: "Almacenamiento",
-      segment: "Segmento guardado",
-      object: "Documento guardado",
-      row: "Fila de un documento guardado",
-      event: "Evento de custodia",
-      anchor: "Ancla o sello de tiempo",
-      act: "Acción administrativa",
-      issuer: "Emisor",
-      token: "Clave de acceso o certificado",
-      class: "Clase de documentos",
-      step: "Paso de un registro",
-      record: "Inscripción de un registro",
-      mark: "Marca",
-    },
-    problems: {
-      changed: "alterado",
-      missing: "falta",
-      extra: "no debería estar",
-      signature: "la firma no es válida",
-      unreadable: "no se puede leer",
-      moved: "cambiado de lugar",
-      older: "repuesta una versión anterior",
-    },
+      "Algunos datos guardados no se pueden comparar con nada. Aparecen al principio de la lista de lo que no se revisó.",
+    saveFirst:
+      "Guarde primero el informe. Solo después pida al personal de informática que repare los datos, porque la reparación elimina lo que ve aquí.",
+    save: "Guardar el informe (PDF)",
+    saving: "Preparando el informe…",
+    saved: (file) => `El informe se guardó como ${file}.`,
+    differs: "Qué difiere:",
+    technical: "Detalles para el personal de informática (en inglés)",
   },
   actions: {
     intro:

@@ -104,8 +104,8 @@ export const words: typeof en = {
       }[kind];
       return [name, id, register && `en “${register}”`].filter(Boolean).join(" ");
     },
-    hint: "En el servidor, ejecute:",
-    audit: "Después haga una auditoría.",
+    hint: "Solo después, pida al personal de informática que ejecute en el servidor:",
+    audit: "Primero haga una auditoría y guarde su informe.",
   },
   footer: {
     about: `${office} guarda la prueba de quién firmó cada documento que se registra aquí, y cuándo, para que se note cualquier cambio posterior.`,

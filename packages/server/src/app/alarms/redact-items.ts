@@ -23,5 +23,5 @@ function redactFinding(finding: AuditFinding, isVisible: IsRegisterVisible): Aud
   const { record, problem, at } = finding;
   if (!["step", "record", "casework"].includes(record) || isVisible(String(at["register"] ?? ""))) return finding;
   const message = "Stored data of a register differs from the log. An auditor, or attestry audit, can see which.";
-  return { record, problem, at: {}, message };
+  return { code: "register-hidden", record, problem, at: {}, message };
 }

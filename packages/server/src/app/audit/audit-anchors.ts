@@ -57,7 +57,7 @@ export async function* auditAnchors(
     if (isShared && hasCode("UNAVAILABLE_STORAGE")(error)) throw error;
     const hint = isShared ? "Run attestry repair --from BACKUP." : "Restore anchors.db from a backup.";
     const message = `The anchors cannot be read: ${reasonOf(error)} ${hint}`;
-    yield { record: "anchor", problem: "unreadable", at: {}, message };
+    yield { code: "anchors-unreadable", record: "anchor", problem: "unreadable", at: {}, message };
     return undefined;
   }
 }

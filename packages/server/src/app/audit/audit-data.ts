@@ -4,7 +4,8 @@
  */
 
 import { custodyContentType, encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import { actionContentType } from "../../access/action-event.ts";
 import type { RegistersAuditSummary } from "../../features/registers/audit/audit-registers.ts";
 import type { VaultAuditSummary } from "../../features/vault/audit/audit-vault.ts";
@@ -40,6 +41,7 @@ import { type AnchorCounts, auditAnchors } from "./audit-anchors.ts";
 import { auditPart } from "./audit-part.ts";
 import type { AuditPart } from "./audit-report.ts";
 import { auditSettings } from "./audit-settings.ts";
+import { boundFinding, boundLimit } from "./bound-finding.ts";
 import { checkCounts, readMarkerFile } from "./check-counts.ts";
 
 export interface AuditDataOptions {
@@ -74,6 +76,8 @@ export interface DataAuditSummary extends AuditSummary {
   readonly unknown: readonly string[];
   /** Entries that their signers were not entitled to, as sentences. Earlier versions admitted them. */
   readonly unentitled: readonly string[];
+  /** `unentitled`, then `limits`, with their codes. Empty for a witness's folder. */
+  readonly notChecked: readonly AuditLimit[];
   /** Undefined when there is no vault. */
   readonly vault: VaultAuditSummary | undefined;
   /** Undefined when there is no register. */
@@ -92,8 +96,8 @@ export async function* auditData(options: AuditDataOptions): AsyncGenerator<Audi
   if (isWitnessFolder(folder)) {
     const { auditWitness } = await import("../../notary/witness/audit/audit-witness.ts");
     const { findings, logs, ...summary } = await auditWitness(folder, readLegacyWitnessMarker);
-    yield* findings;
-    const emptySummary = { head: undefined, unentitled: [], vault: undefined, registers: undefined };
+    yield* findings.map(boundFinding);
+    const emptySummary = { notChecked: [], head: undefined, unentitled: [], vault: undefined, registers: undefined };
     return { ...emptySummary, ...summary, findings: findings.length, witness: { logs } };
   }
   await using resources = new AsyncDisposableStack();
@@ -105,7 +109,7 @@ export async function* auditData(options: AuditDataOptions): AsyncGenerator<Audi
     const next = await findingStream.next();
     if (next.done) return { ...next.value, findings };
     findings += 1;
-    yield next.value;
+    yield boundFinding(next.value);
   }
 }
 
@@ -193,25 +197,38 @@ async function* auditAll(
     steps: registersSummary.steps,
     erased: registersSummary.erased,
   };
+  const isMisreading = ({ code }: AuditLimit): boolean => code === "misread-copy" || code === "misread-recording";
+  const vaultLimits = vault?.notChecked ?? [];
   const limits = [
-    ...(vault?.misreadings ?? []),
+    ...vaultLimits.filter(isMisreading),
     ...settingsResult.unknown,
     ...witnesses,
     ...settingsResult.limits,
-    ...summary.limits,
-    ...(vault?.limits ?? []),
+    ...summary.notChecked,
+    ...vaultLimits.filter((limit) => !isMisreading(limit)),
+    ...(registersSummary?.limits ?? []),
+    ...renewalLimits,
+    ...inheritedLimits,
   ];
-  limits.push(...(registersSummary?.limits ?? []), ...renewalLimits, ...inheritedLimits);
-  return { ...summary, limits, unknown: settingsResult.unknown, unentitled, vault, registers };
+  const messagesOf = (list: readonly AuditLimit[]): string[] => list.map(({ message }) => message);
+  return {
+    ...summary,
+    limits: messagesOf(limits),
+    unknown: messagesOf(settingsResult.unknown),
+    unentitled: messagesOf(unentitled),
+    notChecked: [...unentitled, ...limits].map(boundLimit),
+    vault,
+    registers,
+  };
 }
 
 interface AuditedEntries {
   readonly summary: AuditSummary;
   /** The thumbprints of the keys whose statements need a stored chain of certificates. */
   readonly certificates: ReadonlySet<string>;
-  readonly unentitled: readonly string[];
-  /** The witnesses that were not checked, as sentences. */
-  readonly witnesses: readonly string[];
+  readonly unentitled: readonly AuditLimit[];
+  /** The witnesses that were not checked. */
+  readonly witnesses: readonly AuditLimit[];
 }
 
 async function* auditEntries(
@@ -257,7 +274,7 @@ async function* auditSideData(
     certificates: chainlessCertificateHashes,
     isLogIntact,
   }: { readonly certificates: ReadonlySet<string>; readonly isLogIntact: boolean },
-): AsyncGenerator<AuditFinding, { readonly unknown: readonly string[]; readonly limits: readonly string[] }> {
+): AsyncGenerator<AuditFinding, { readonly unknown: readonly AuditLimit[]; readonly limits: readonly AuditLimit[] }> {
   const findings: AuditFinding[] = [];
   const { folder } = storage;
   const { keys } = notaryState;
@@ -286,12 +303,12 @@ async function* auditSideData(
   yield* findings;
   return {
     unknown: [...settings.uncheckable, ...uncheckable],
-    limits: [describeAnchorLimit(anchorCounts), describeAuditLimit("sessions")],
+    limits: [describeAnchorLimit(anchorCounts), createAuditLimit("sessions")],
   };
 }
 
-function describeAnchorLimit(anchors: AnchorCounts): string {
+function describeAnchorLimit(anchors: AnchorCounts): AuditLimit {
   const count = [...(anchors?.values() ?? [])].reduce((sum, anchorCount) => sum + anchorCount, 0);
-  if (count === 0) return describeAuditLimit("no-anchors");
-  return describeAuditLimit("anchors-offline", { count });
+  if (count === 0) return createAuditLimit("no-anchors");
+  return createAuditLimit("anchors-offline", { count });
 }

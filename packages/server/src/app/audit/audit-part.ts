@@ -29,7 +29,7 @@ export async function* auditPart<Result>(
     const isInvalid = isAttestryError(error) && /^(FATAL_CORRUPT|MALFORMED_)/.test(error.code);
     if (file === undefined && !isInvalid) throw error;
     const message = `The audit of ${name} could not finish: ${file === undefined ? reasonOf(error) : `${file} is damaged.`}`;
-    yield { record: "storage", problem: "unreadable", at: { part: name }, message };
+    yield { code: "part-unfinished", record: "storage", problem: "unreadable", at: { part: name }, message };
     return undefined;
   }
 }

@@ -1,5 +1,6 @@
 /** The report of an audit that the notary ran, as stored in the data folder and returned over HTTP. */
 import { readFileSync } from "node:fs";
+import type { AuditLimit } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
 import { Check } from "typebox/schema";
 import type { VaultAuditSummary } from "../../features/vault/audit/audit-vault.ts";
@@ -19,6 +20,8 @@ export interface AuditScope {
   readonly checkpointTime?: string;
   /** Absent when there is no vault. */
   readonly vault?: Pick<VaultAuditSummary, "objects" | "events" | "bytes">;
+  /** Absent when there is no register. */
+  readonly registers?: { readonly records: number; readonly steps: number };
 }
 
 /** The report of one audit. The audit has passed only if there is no finding and no problem. */
@@ -35,6 +38,8 @@ export interface AuditReport {
   readonly named: readonly AuditFinding[];
   /** What the audit did not or cannot check, as sentences. */
   readonly limits: readonly string[];
+  /** The same, with their codes. Absent in reports of earlier versions. */
+  readonly notChecked?: readonly AuditLimit[];
   /**
    * Stored data that nothing can be checked against, as sentences; also in `limits`. Absent in reports of earlier
    * versions.
@@ -50,6 +55,23 @@ export const maxListedFindings = 1000;
 const text = Type.String();
 const uint = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 
+const params = Type.Record(Type.String(), Type.Unknown(), { description: "The values that the code's words name" });
+
+const valueSchema = defineResource("AuditValue", "A field's value, or why it is not given", {
+  status: Type.Enum(["shown", "none", "unknown", "unmatched", "erased", "withheld", "not-read"], {
+    description:
+      "none: there is no such field; unknown, erased: it cannot be known; unmatched: nothing that the caller may see has the stored hash; withheld: the caller may not see it; not-read: it was not looked up",
+  }),
+  text: Type.Optional(Type.String({ description: "The value; if it is unmatched, the start of the stored hash" })),
+});
+
+const differenceSchema = defineResource("AuditDifference", "A field as the log has it, and as it is stored", {
+  field: Type.String({ description: "A code, such as holders, amount or fields" }),
+  about: Type.Optional(Type.String({ description: "Which one: a field's name, or an entry's number" })),
+  logged: valueSchema,
+  stored: valueSchema,
+});
+
 export const auditReportSchema: TSchema = defineResource(
   "AuditReport",
   "An audit has passed only if it has no findings and no problem; an unfinished one has no scope",
@@ -63,21 +85,29 @@ export const auditReportSchema: TSchema = defineResource(
         rootHash: Type.Optional(text),
         checkpointTime: Type.Optional(text),
         vault: Type.Optional(Type.Object({ objects: uint, events: uint, bytes: uint })),
+        registers: Type.Optional(Type.Object({ records: uint, steps: uint })),
       }),
     ),
     findings: Type.Integer({ minimum: 0, description: "Number of inconsistencies" }),
     named: Type.Array(
       defineResource("AuditFinding", "One inconsistency", {
+        code: Type.Optional(Type.String({ description: "What was found; absent in reports of earlier versions" })),
+        params: Type.Optional(params),
         record: text,
         problem: text,
         at: Type.Record(Type.String(), Type.Unknown(), { description: "What it concerns: index, object, segment, …" }),
         expected: Type.Optional(text),
         found: Type.Optional(text),
+        differences: Type.Optional(Type.Array(differenceSchema)),
+        omittedDifferences: Type.Optional(uint),
         message: text,
       }),
       { description: "The first 1,000 inconsistencies" },
     ),
     limits: Type.Array(text, { description: "What the audit did not or cannot check" }),
+    notChecked: Type.Optional(
+      Type.Array(Type.Object({ code: text, params, message: text }), { description: "The limits, with their codes" }),
+    ),
     unknown: Type.Optional(Type.Array(text, { description: "Stored data that nothing can be checked against" })),
     problem: Type.Optional(Type.Object({ code: text, message: text }, { description: "Why the audit did not finish" })),
   },

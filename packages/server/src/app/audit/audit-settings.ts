@@ -1,7 +1,8 @@
 /** Audits the declared collections, and the retention periods in `vault.json`, against the administrative actions. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
+import type { AuditLimit, CodedAuditFinding } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import { accessSchema } from "../../access/access-schema.ts";
 import { actionContentType, actionSubject, type RecordedAction } from "../../access/action-event.ts";
 import { type AccessSources, readRecordedActions, withHistory } from "../../access/collections/recorded-actions.ts";
@@ -23,8 +24,8 @@ export interface SettingsAuditOptions
 
 export interface SettingsAudit {
   readonly findings: readonly AuditFinding[];
-  /** Sentences that describe stored data which could not be checked, because there is nothing to compare it with. */
-  readonly uncheckable: readonly string[];
+  /** Stored data which could not be checked, because there is nothing to compare it with. */
+  readonly uncheckable: readonly AuditLimit[];
   /** The valid administrative actions, oldest first. */
   readonly actions: readonly RecordedAction[];
 }
@@ -67,19 +68,19 @@ async function compareWithActions(options: SettingsAuditOptions, count: number):
     mayBeUnrecorded,
   });
   const findings: AuditFinding[] = [];
-  const reportMissing = (problem: string, extraFields?: Partial<AuditFinding>): void => {
+  const reportMissing = (problem: string, coded: CodedAuditFinding & { readonly expected?: string }): void => {
     const message = `${problem} Run attestry repair --from BACKUP.`;
-    findings.push({ record: "storage", problem: "missing", at: {}, ...extraFields, message });
+    findings.push({ record: "storage", problem: "missing", at: {}, ...coded, message });
   };
   if (count > 0 && (await tablesOf(accessSchema)) === undefined) {
     const name = storage.isShared ? "The access store" : "access.db";
     const expected = `${count} acts`;
     reportMissing(`${name} is missing, and the log has ${count} administrative actions that belong in it.`, {
-      expected,
+code: "actions-missing", params: { count }, expected,
     });
   }
   if (hasEntries && lacksIssuers(storage))
-    reportMissing("issuers.db, the list of enrolled and revoked issuers, is missing.");
+    reportMissing("issuers.db, the list of enrolled and revoked issuers, is missing.", { code: "file-missing", params: { file: "issuers.db" }, });
 
   const unrecordedIssuers: string[] = [];
   for await (const finding of auditCollections(
@@ -102,9 +103,9 @@ async function compareWithActions(options: SettingsAuditOptions, count: number):
     accessStorage.isShared ? [] : findings,
   );
   const uncheckable = [
-    foreignCount > 0 && describeAuditLimit("foreign-actions", { count: foreignCount }),
+    foreignCount > 0 && createAuditLimit("foreign-actions", { count: foreignCount }),
     ...(await describeUnproved(sources, unrecordedIssuers, accessStorage.isShared)),
-    unrecordedClasses.length > 0 && describeAuditLimit("record-classes", { names: formatNameList(unrecordedClasses) }),
+    unrecordedClasses.length > 0 && createAuditLimit("record-classes", { names: formatNameList(unrecordedClasses) }),
   ];
-  return { findings, uncheckable: uncheckable.filter((sentence) => sentence !== false), actions: history.actions };
+  return { findings, uncheckable: uncheckable.filter((limit) => limit !== false), actions: history.actions };
 }

@@ -34,8 +34,7 @@ export interface Auditing {
   /** As `state`, after asking the other notaries of a database. Never rejects. */
   fetchState(): Promise<AuditState>;
   /**
-   * Starts an audit, unless one is running. The start is in the log when this resolves.
-   * @throws as `ActionLog.record`
+   * Starts an audit, unless one is running. The start is in the log when this resolves, unless the log refuses it.
    */
   start(principal: Principal): Promise<AuditState>;
   /** Interrupts the running audit, which leaves no report. */
@@ -140,11 +139,14 @@ export function createAuditing(deps: AuditingDeps): Auditing {
   }
 
   async function startNewAudit(principal: Principal): Promise<void> {
-    await actions.record(principal, "audit-started", {});
-    const start = await unfinishedAudits.findStart().catch((err: unknown) => {
-      logger.warn({ err }, "this audit will not continue after a stop");
-      return undefined;
-    });
+    // An audit changes nothing, and is needed most when the log is too damaged to take an entry.
+    const start = await actions
+      .record(principal, "audit-started", {})
+      .then(() => unfinishedAudits.findStart())
+      .catch((err: unknown) => {
+        logger.warn({ err }, "this audit's start may not be in the log, and it will not continue after a stop");
+        return undefined;
+      });
     await runAudit(
       principal,
       { startedAt: toIsoTime(start?.time ?? now()), by: principal.name },
@@ -200,7 +202,7 @@ export function createAuditing(deps: AuditingDeps): Auditing {
     }
     const listedFindings: AuditReport["named"][number][] = [];
     let outcome: Pick<AuditReport, "scope" | "problem"> &
-      Partial<Pick<AuditReport, "limits" | "unknown" | "findings">> = {
+      Partial<Pick<AuditReport, "limits" | "notChecked" | "unknown" | "findings">> = {
       problem: { code: "FATAL_INTERNAL", message: "The audit was interrupted." },
     };
     child.on("message", (message: AuditMessage) => {

@@ -1,5 +1,6 @@
 /** Audits the retention periods: the record classes of `vault.json` against the actions in the log. */
 
+import type { AuditValue } from "@attestry/core/client";
 import type { ExpectedClass } from "../../access/state/expected-settings.ts";
 import { defaultRecordClasses, type RecordClasses, type Retention } from "../../features/vault/retention.ts";
 import type { AuditFinding } from "../../log/audit/finding.ts";
@@ -18,14 +19,16 @@ export function checkClasses(
     if (storedRetention === retention) continue;
     const at = { name, entry: setAtEntry };
     const expectedText = formatRetention(retention);
+    const differences = [{ field: "retention", logged: toDays(retention), stored: toDays(storedRetention) }];
+    const coded = { code: "retention-changed", params: { name }, differences } as const;
     const hint = `Correct vault.json. To change a class, use attestry vault set-class, which records the change.`;
     if (storedRetention === undefined) {
       const message = `The record class "${name}" is missing from vault.json; entry ${setAtEntry} set it to keep records ${expectedText}. ${hint}`;
-      findings.push({ record: "class", problem: "missing", at, expected: expectedText, message });
+      findings.push({ ...coded, record: "class", problem: "missing", at, expected: expectedText, message });
     } else {
       const message = `The record class "${name}" was changed in vault.json to keep records ${formatRetention(storedRetention)}; entry ${setAtEntry} set ${expectedText}. ${hint}`;
       findings.push({
-        record: "class",
+        ...coded, record: "class",
         problem: "changed",
         at,
         expected: expectedText,
@@ -45,4 +48,9 @@ function formatRetention(retention: Retention): string {
   if (retention === "forever") return "forever";
   const days = retention / 86_400;
   return days === 1 ? "1 day" : `${days} days`;
+}
+
+function toDays(retention: Retention | undefined): AuditValue {
+  if (retention === undefined) return { status: "none" };
+  return { status: "shown", text: retention === "forever" ? "∞" : String(retention / 86_400) };
 }

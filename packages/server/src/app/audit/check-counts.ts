@@ -6,7 +6,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { PublicKey } from "@attestry/core";
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import type { RecordedAction } from "../../access/action-event.ts";
 import { type MarkerCounts, type NotaryMarker, readNotaryMarker } from "../../access/notary-marker.ts";
 import type { AuditFinding } from "../../log/audit/finding.ts";
@@ -28,7 +29,7 @@ export async function readMarkerFile(
     return await readNotaryMarker({ path: mark, keys, readLegacy: readLegacyNotaryMarker });
   } catch (error) {
     const message = `notary.mark is not valid: ${reasonOf(error)} Restore it from a backup.`;
-    findings.push({ record: "mark", problem: "changed", at: {}, message });
+    findings.push({ code: "file-changed", params: { file: "notary.mark" }, record: "mark", problem: "changed", at: {}, message });
     return undefined;
   }
 }
@@ -48,10 +49,10 @@ export interface CountsAuditOptions {
   readonly anchorCounts: AnchorCounts;
 }
 
-/** Adds what is missing to `findings`, and returns a sentence for each thing that cannot be checked. */
-export async function checkCounts(options: CountsAuditOptions, findings: AuditFinding[]): Promise<string[]> {
+/** Adds what is missing to `findings`, and returns each thing that cannot be checked. */
+export async function checkCounts(options: CountsAuditOptions, findings: AuditFinding[]): Promise<AuditLimit[]> {
   const { folder, log, marker, actions, anchorCounts } = options;
-  const uncheckable: string[] = [];
+  const uncheckable: AuditLimit[] = [];
   const actionCounts = actions.flatMap(({ markerCounts, entryIndex }) =>
     markerCounts === undefined ? [] : [{ ...markerCounts, entryIndex }],
   );
@@ -60,12 +61,12 @@ export async function checkCounts(options: CountsAuditOptions, findings: AuditFi
     const message =
       `notary.mark is missing, although entry ${lastCounts.entryIndex} of the log recorded it. Restore it from a backup; ` +
       "otherwise the notary creates a new one when it starts.";
-    findings.push({ record: "mark", problem: "missing", at: { entry: lastCounts.entryIndex }, message });
+    findings.push({ code: "file-missing", params: { file: "notary.mark" }, record: "mark", problem: "missing", at: { entry: lastCounts.entryIndex }, message });
   }
   const recordedCounts = [...(marker ? [marker] : []), ...actionCounts];
   if (anchorCounts !== undefined) checkAnchors(anchorCounts, recordedCounts, findings);
   if (recordedCounts.length === 0 && anchorCounts?.size === 0 && existsSync(join(folder.folder, "ledger", "contract")))
-    uncheckable.push(describeAuditLimit("anchors-uncounted"));
+    uncheckable.push(createAuditLimit("anchors-uncounted"));
   await checkCosigned(log, recordedCounts, findings);
   if (options.isLogIntact)
     await checkHeadRanges(
@@ -91,7 +92,7 @@ function checkAnchors(
     const summary = storedCount === 0 ? "No anchors are stored" : `Only ${storedCount} anchors are stored`;
     const message = `${summary} on ${ledger}, although this notary had ${count} there. Run attestry repair --from BACKUP.`;
     findings.push({
-      record: "anchor",
+      code: "anchors-missing", params: { ledger, expected: count, found: storedCount }, record: "anchor",
       problem: "missing",
       at: { ledger },
       expected: String(count),
@@ -113,7 +114,7 @@ async function checkCosigned(
     storedSize === 0 ? "No cosigned checkpoints are stored" : `The newest cosigned checkpoint has size ${storedSize}`;
   const message = `${summary}, although witnesses cosigned one of size ${size}. Run attestry repair --from BACKUP; witnesses will cosign the next checkpoint.`;
   findings.push({
-    record: "cosigned",
+    code: "witness-confirmation-missing", params: { size }, record: "cosigned",
     problem: "missing",
     at: { size },
     expected: String(size),
@@ -128,5 +129,5 @@ async function checkLogMarker({ folder, log }: CountsAuditOptions, findings: Aud
   const message =
     `log.mark is missing, which would show that the log was cut short. Compare the log's size (${size}) ` +
     "with a witness or a newer receipt; the notary writes the file again with the next entry.";
-  findings.push({ record: "mark", problem: "missing", at: { size }, message });
+  findings.push({ code: "file-missing", params: { file: "log.mark" }, record: "mark", problem: "missing", at: { size }, message });
 }

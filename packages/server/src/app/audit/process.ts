@@ -3,10 +3,11 @@
  * process instead of a thread, since it needs its own storage, keys and memory, and runs at a lower priority than the
  * notary.
  */
-import { encodeHex, errorCatalogue, isAttestryError } from "@attestry/core";
+import { errorCatalogue, isAttestryError } from "@attestry/core";
 import type { AuditFinding } from "../../log/audit/finding.ts";
-import { type AuditDataOptions, auditData, type DataAuditSummary } from "./audit-data.ts";
-import { type AuditPart, type AuditReport, type AuditScope, maxListedFindings } from "./audit-report.ts";
+import { type AuditDataOptions, auditData } from "./audit-data.ts";
+import { type AuditPart, type AuditReport, maxListedFindings } from "./audit-report.ts";
+import { toReportFields } from "./report-fields.ts";
 
 export type AuditTask = Pick<AuditDataOptions, "data" | "database" | "witnessKeys" | "passphrase"> & {
   /** Those of the audit that is continued. */
@@ -29,7 +30,7 @@ export interface AuditProgress {
 export type AuditMessage =
   | { readonly progress: AuditProgress; readonly bookmarks: ReadonlyMap<string, unknown> }
   | { readonly finding: AuditFinding }
-  | { readonly ended: Pick<AuditReport, "scope" | "limits" | "unknown" | "findings"> }
+  | { readonly ended: Pick<AuditReport, "scope" | "limits" | "notChecked" | "unknown" | "findings"> }
   | { readonly problem: NonNullable<AuditReport["problem"]> };
 
 /** Milliseconds between two progress messages. */
@@ -62,26 +63,6 @@ async function runAudit(task: AuditTask): Promise<AuditMessage> {
     if (progress.findings < maxListedFindings) send({ finding: next.value });
     updateProgress({ findings: progress.findings + 1 });
   }
-}
-
-function toReportFields({
-  head,
-  vault,
-  limits,
-  unknown,
-  unentitled,
-}: DataAuditSummary): Pick<AuditReport, "limits" | "unknown"> & { scope: AuditScope } {
-  const { size = 0, rootHash, time } = head ?? {};
-  const headFields = {
-    ...(rootHash && { rootHash: encodeHex(rootHash) }),
-    ...(time !== undefined && { checkpointTime: new Date(time * 1000).toISOString() }),
-  };
-  const vaultScope = vault && { objects: vault.objects, events: vault.events, bytes: vault.bytes };
-  return {
-    scope: { treeSize: size, ...headFields, ...(vaultScope && { vault: vaultScope }) },
-    limits: [...unentitled, ...limits],
-    unknown,
-  };
 }
 
 function send(message: AuditMessage): void {

@@ -113,11 +113,17 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
     ...ofFile("vault.db", "vault_custody"),
   ],
   "registers.db": [
-    ["UPDATE records SET state = json_set(state, '$.version', 9) WHERE record = 'T-1'", /T-1 .* was edited/],
+    [
+      "UPDATE records SET state = json_set(state, '$.version', 9) WHERE record = 'T-1'",
+      /T-1 .* was changed outside Attestry. What differs: version\./,
+    ],
     ["INSERT INTO records SELECT register, 'T-9', state FROM records LIMIT 1", /T-9 .* has no steps/],
     ["DELETE FROM records WHERE record = 'T-1'", /has steps of record T-1 .* but not the record/],
     ["DELETE FROM records WHERE record = 'T-1'; DELETE FROM touched WHERE record = 'T-1'", /record T-1 .* is missing/],
-    ["UPDATE records SET state = 'no JSON' WHERE record = 'T-1'", /T-1 .* was edited/],
+    [
+      "UPDATE records SET state = 'no JSON' WHERE record = 'T-1'",
+      /T-1 .* was changed outside Attestry. What differs: content\./,
+    ],
     ["UPDATE steps SET step = x'00' WHERE rowid = 2", /of entry \d+ .* does not have the hash in the log/],
     ["DELETE FROM steps WHERE rowid = 2", /of entry \d+ .* is missing from registers\.db/],
     ["INSERT INTO steps SELECT register, 99, step, 999 FROM steps LIMIT 1", /step of entry 999 was inserted/],

@@ -27,7 +27,7 @@ export interface UnfinishedAudits {
 }
 
 /** Change it whenever a bookmark changes its form. */
-const format = "audit bookmarks 1";
+const format = "audit bookmarks 2";
 /** Seconds after which an audit begins again: what it has checked would be too old to report. */
 const maxAgeSeconds = 7 * 86_400;
 

@@ -7,6 +7,8 @@ import { encodeHex } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { makeFolder, renameFileSync, syncFolder } from "@attestry/files";
 import type { SaveEvidence } from "../../platform/db/repair-result.ts";
+import { replacePrivateFile } from "../../platform/system/private-file.ts";
+import type { AuditReport } from "../audit/audit-report.ts";
 
 export interface RepairEvidence {
   /** The file of saved rows; undefined until a row is saved. */
@@ -15,6 +17,8 @@ export interface RepairEvidence {
   readonly saveRow: SaveEvidence;
   /** Moves a file of the data folder into `evidence/`. */
   saveFile(path: string): Promise<void>;
+  /** Writes the report of the audit before the repair, and returns its file. */
+  saveReport(report: AuditReport): Promise<string>;
 }
 
 export function createRepairEvidence(data: string): RepairEvidence {
@@ -51,6 +55,12 @@ export function createRepairEvidence(data: string): RepairEvidence {
       return fileExists ? path : undefined;
     },
     saveRow,
+    async saveReport(report) {
+      const reportPath = `${stem}-findings.json`;
+      makeFolder(folder, 0o700);
+      await replacePrivateFile(reportPath, JSON.stringify(report, undefined, 2));
+      return reportPath;
+    },
     async saveFile(file) {
       const name = relative(data, file);
       const target = `${stem}-${name.replace(/[\\/]/g, "-")}`;

@@ -29,7 +29,7 @@ import { checkRestoreFinished } from "../../platform/folder/restore-markers.ts";
 import { replacePrivateFile } from "../../platform/system/private-file.ts";
 import { describeAlarm, readAlarms, readSavedAlarms, saveAuditResult } from "../alarms/saved-alarms.ts";
 import { repairAnchors } from "../audit/audit-anchors.ts";
-import { auditData } from "../audit/audit-data.ts";
+import { type AuditDataOptions, auditData } from "../audit/audit-data.ts";
 import { maxListedFindings, repairedNoteName } from "../audit/audit-report.ts";
 import { acquireFolderLock } from "../backup/folder-lock.ts";
 import { removeMovedAccess } from "../upgrade/access-upgrade.ts";
@@ -42,6 +42,7 @@ import { removeOrphanedContent } from "./remove-orphaned-content.ts";
 import { createRepairEvidence, type RepairEvidence } from "./repair-evidence.ts";
 import { dropForeignCode, restoreContent, restoreRenewals } from "./repair-files.ts";
 import { repairSettings } from "./repair-settings.ts";
+import { saveFindings } from "./save-findings.ts";
 
 export interface RepairOptions {
   readonly data: string;
@@ -58,6 +59,8 @@ export interface RepairOptions {
    * reason.
    */
   readonly writeOff?: { readonly names: readonly string[]; readonly reason: string } | undefined;
+  /** Whether it first audits the data as it is, and keeps the findings as evidence. `attestry repair` always does. */
+  readonly savesFindings?: boolean | undefined;
   readonly logger?: Logger | undefined;
 }
 
@@ -72,6 +75,8 @@ export interface RepairResult extends RepairOutcome, WriteOffLists {
   readonly alarms: readonly string[];
   /** The file with the replaced rows; undefined if none was replaced. */
   readonly evidence: string | undefined;
+  /** The file with the findings from before the repair; undefined if there were none. */
+  readonly report: string | undefined;
   /** The backup's snapshot that was used. */
   readonly snapshot: number | undefined;
   /**
@@ -109,6 +114,7 @@ export async function repair(options: RepairOptions): Promise<RepairResult> {
     await createKeyExchange({ folder, passphrase: options.passphrase }).pull(storage.database);
   const backupCopy = from && resources.use(await restoreBackupCopy(data, from));
   const evidence = createRepairEvidence(data);
+  const report = options.savesFindings ? await saveFindings(auditOptionsOf(options), evidence) : undefined;
   const { mended: repaired, damagedFiles } = await dropForeignCode(storage, evidence);
   const outcomeLists = { mended: repaired, needsBackup: [], writtenOff: [], canWriteOff: [] };
   const job: RepairJob = { ...options, storage, backupCopy, evidence, damagedFiles, ...outcomeLists };
@@ -136,7 +142,7 @@ export async function repair(options: RepairOptions): Promise<RepairResult> {
   const alarms = isRepaired ? await clearAlarms(folder, evidence) : [];
   const ok = isRepaired && alarms.length === 0;
   const snapshotInfo = { snapshot: backupCopy?.snapshotNumber, passedOver: backupCopy?.skippedSnapshots ?? [] };
-  return { ok, ...outcomeLists, findings, alarms, evidence: evidence.path, ...snapshotInfo };
+  return { ok, ...outcomeLists, findings, alarms, evidence: evidence.path, report, ...snapshotInfo };
 }
 
 function checkFolder({ folder, keys }: DataFolder, database: string | undefined): void {
@@ -246,21 +252,18 @@ async function openVaultKeys({ storage, passphrase }: RepairJob): Promise<Pick<K
   return loadKeysToRead({ folder, passphrase }, neededIds);
 }
 
+function auditOptionsOf({ data, database, passphrase, witnessKeys = [] }: RepairOptions): AuditDataOptions {
+  return { data, passphrase, witnessKeys, ...(database !== undefined && { database }) };
+}
+
 async function collectFindings(job: RepairJob): Promise<AuditFinding[]> {
-  const { data, database, passphrase, witnessKeys = [] } = job;
   const findings: AuditFinding[] = [];
   try {
-    for await (const finding of auditData({
-      data,
-      passphrase,
-      witnessKeys,
-      ...(database !== undefined && { database }),
-    }))
-      if (findings.push(finding) === maxListedFindings) break;
+    for await (const finding of auditData(auditOptionsOf(job))) if (findings.push(finding) === maxListedFindings) break;
   } catch (error) {
     if (!isAttestryError(error) || job.needsBackup.length === 0) throw error;
     const message = `The audit could not finish: ${error.message}`;
-    findings.push({ record: "storage", problem: "unreadable", at: {}, message });
+    findings.push({ code: "part-unfinished", record: "storage", problem: "unreadable", at: {}, message });
   }
   return findings;
 }

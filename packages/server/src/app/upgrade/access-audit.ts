@@ -1,6 +1,7 @@
 /** What the audit and the repair must know of the access data of earlier versions, which proves less than today's. */
 
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import { listIssuers } from "../../access/collections/issuer-rows.ts";
 import { type AccessSources, readRecordedActions } from "../../access/collections/recorded-actions.ts";
 import { sealedContentOfIssuer } from "../../access/state/prove-issuer.ts";
@@ -15,7 +16,7 @@ export const mayBeUnrecorded: (sources: AccessSources) => Promise<boolean> = mem
 });
 
 /**
- * Sentences about what an earlier version left without a proof.
+ * What an earlier version left without a proof.
  * @param unrecordedIssuers the names of the issuers that `mayBeUnrecorded` has let pass
  * @param isMoved whether the access tables are in a shared database
  */
@@ -23,21 +24,21 @@ export async function describeUnproved(
   sources: AccessSources,
   unrecordedIssuers: readonly string[],
   isMoved: boolean,
-): Promise<(string | false)[]> {
+): Promise<(AuditLimit | false)[]> {
   const { history, onOtherNotariesCount } = await readRecordedActions(sources);
   const legacyTokens = [...history.expectedSettings.tokens.values()].filter(
     ({ key, isKeyBackfilled, revokedAtEntry }) => (!key || isKeyBackfilled) && revokedAtEntry === undefined,
   );
   return [
     onOtherNotariesCount > 0 &&
-      describeAuditLimit(isMoved ? "actions-not-in-database" : "actions-not-in-folder", {
+      createAuditLimit(isMoved ? "actions-not-in-database" : "actions-not-in-folder", {
         count: onOtherNotariesCount,
       }),
     unrecordedIssuers.length > 0 &&
-      describeAuditLimit(sources.storage.isShared ? "issuers-shared" : "issuers-unrecorded", {
+      createAuditLimit(sources.storage.isShared ? "issuers-shared" : "issuers-unrecorded", {
         names: formatNameList(unrecordedIssuers),
       }),
     legacyTokens.length > 0 &&
-      describeAuditLimit("legacy-tokens", { names: formatNameList(legacyTokens.map(({ name }) => name)) }),
+      createAuditLimit("legacy-tokens", { names: formatNameList(legacyTokens.map(({ name }) => name)) }),
   ];
 }

@@ -3,7 +3,8 @@
  * signature, and reports each stored value that differs. Memory use does not depend on the log's size.
  */
 
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import type { SignedHead } from "../store/log-store.ts";
 import type { AuditContext, AuditOptions } from "./audit-context.ts";
 import { checkTileRows, checkUnexpectedEntries } from "./check-extra-rows.ts";
@@ -18,9 +19,11 @@ export interface AuditSummary {
   readonly findings: number;
   /** What an audit of the log alone cannot check, as sentences. */
   readonly limits: readonly string[];
+  /** The same, with their codes. */
+  readonly notChecked: readonly AuditLimit[];
 }
 
-const auditLimitations: readonly string[] = [describeAuditLimit("older-copy"), describeAuditLimit("signatures")];
+const notChecked: readonly AuditLimit[] = [createAuditLimit("older-copy"), createAuditLimit("signatures")];
 
 /**
  * Yields each finding at once, and returns the summary. The log may grow meanwhile: it is audited up to its size at the
@@ -33,7 +36,7 @@ export async function* auditLog(options: AuditOptions): AsyncGenerator<AuditFind
     findingCount += context.findings.length;
     yield* context.findings.splice(0);
   }
-  return { head: context.newestHead, findings: findingCount, limits: auditLimitations };
+  return { head: context.newestHead, findings: findingCount, limits: notChecked.map(({ message }) => message), notChecked };
 }
 
 /** Yields after each step, so that findings do not accumulate in memory. */

@@ -7,7 +7,8 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { equalBytes, sha256 } from "@attestry/core";
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import { v } from "@attestry/core/internal/schema";
 import { parseStoredJson } from "../../platform/system/stored-json.ts";
 import { hashHeadsFile, listSuccessions } from "../log-succession.ts";
@@ -25,11 +26,11 @@ export interface PredecessorsOptions {
 
 const successionSchema = v.object({ headsHash: v.optional(v.string()) });
 
-/** @returns what was not checked, as sentences */
-export async function* auditPredecessors(options: PredecessorsOptions): AsyncGenerator<AuditFinding, string[]> {
+/** @returns what was not checked */
+export async function* auditPredecessors(options: PredecessorsOptions): AsyncGenerator<AuditFinding, AuditLimit[]> {
   const { dataFolder, log, notaryKeyNames, isShared } = options;
   if (isShared && !existsSync(join(dataFolder, "predecessors"))) return [];
-  const limitations: string[] = [];
+  const limitations: AuditLimit[] = [];
   // harmless: reported; by the log's own audit
   for (const [position, { index, digest }] of (await listSuccessions(log, notaryKeyNames).catch(() => [])).entries()) {
     const successionFile = `predecessors/${position + 1}/succession.json`;
@@ -38,7 +39,7 @@ export async function* auditPredecessors(options: PredecessorsOptions): AsyncGen
       const problem = existsSync(join(dataFolder, file)) ? "changed" : "missing";
       const description =
         problem === "missing" ? "is missing" : `is not the file that entry ${index} of the log vouches for`;
-      return { record: "storage", problem, at: { file }, message: `${file} ${description}. Restore it from a backup.` };
+      return { code: `file-${problem}`, params: { file }, record: "storage", problem, at: { file }, message: `${file} ${description}. Restore it from a backup.` };
     };
     const content = await readFile(join(dataFolder, successionFile)).catch(() => undefined); // harmless: reported
     if (content === undefined || !equalBytes(sha256(content), digest)) {
@@ -46,7 +47,7 @@ export async function* auditPredecessors(options: PredecessorsOptions): AsyncGen
       continue;
     }
     const { headsHash } = parseStoredJson(content.toString(), successionSchema, successionFile);
-    if (headsHash === undefined) limitations.push(describeAuditLimit("predecessor-heads", { file: headsFile }));
+    if (headsHash === undefined) limitations.push(createAuditLimit("predecessor-heads", { file: headsFile }));
     // harmless: reported
     else if (headsHash !== (await hashHeadsFile(join(dataFolder, headsFile)).catch(() => undefined)))
       yield createFinding(headsFile);

@@ -3,14 +3,16 @@
  * stay in the log for good, and no repair removes them, so they are listed apart from the findings.
  */
 import { encodeHex, handOverKind, type Statement } from "@attestry/core";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import { guardNameOf, reservedSignerOf } from "@attestry/core/internal/owners";
 import { scanContentType } from "@attestry/core/row";
 
 export interface AuthorityAudit {
   /** Call it for each entry, in the log's order. */
   add(index: number, statement: Statement): void;
-  /** A sentence for each such entry, up to `maxListed`, and then one that counts the rest. */
-  listUnentitled(): string[];
+  /** Each such entry, up to `maxListed`, and then a limit that counts the rest. */
+  listUnentitled(): AuditLimit[];
 }
 
 /** @param ownKeys thumbprints of the notary's own keys and of the log's receipt keys, current and earlier */
@@ -19,7 +21,7 @@ export function createAuthorityAudit(ownKeys: readonly Uint8Array[], maxListed =
   const replacedKeyIds = new Set<string>();
   /** By guard, the issuers of its scans; the first holds the name. */
   const issuersByGuard = new Map<string, string[]>();
-  const sentences: string[] = [];
+  const listed: AuditLimit[] = [];
   let count = 0;
 
   function findGuardProblem({ subject, contentType, issuer }: Statement): string | undefined {
@@ -49,9 +51,10 @@ export function createAuthorityAudit(ownKeys: readonly Uint8Array[], maxListed =
     add(index, statement) {
       const reason = findProblem(statement);
       if (reason === undefined || ++count > maxListed) return;
-      sentences.push(`Entry ${index} (${statement.subject}) is signed by ${statement.issuer}. ${reason}`);
+      const { subject, issuer } = statement;
+listed.push(createAuditLimit("unentitled-entry", { entry: index, subject, issuer, reason }));
     },
     listUnentitled: () =>
-      count > maxListed ? [...sentences, `There are ${count - maxListed} more such entries.`] : sentences,
+      count > maxListed ? [...listed, createAuditLimit("unentitled-more", { count: count - maxListed })] : listed,
   };
 }

@@ -1,7 +1,11 @@
 /** The findings of every part of the audit. */
+import type { AuditDifference, CodedAuditFinding } from "@attestry/core/client";
 
-/** One inconsistency in stored data. Hashes are hexadecimal. */
-export interface AuditFinding {
+/** One inconsistency in stored data. Its `code` and `params` give its words for an auditor, in each language. */
+export type AuditFinding = CodedAuditFinding & AuditFindingFacts;
+
+/** Hashes are hexadecimal. */
+export interface AuditFindingFacts {
   /**
    * The kind of data. Log: an `entry`; a hash of a `tile`; a row for duplicates (`seen`) or for searches (`lookUp`);
    * the `head` of a batch; the `checkpoint` that is served; a `cosigned` checkpoint; an `anchor` or time stamp. Vault:
@@ -44,7 +48,11 @@ export interface AuditFinding {
   readonly at: Readonly<Record<string, number | string>>;
   readonly expected?: string;
   readonly found?: string;
-  /** A readable one-line description. */
+  /** The fields that differ. Those of a register's record have values only after a view has added them. */
+  readonly differences?: readonly AuditDifference[];
+  /** How many further fields differ. */
+  readonly omittedDifferences?: number;
+  /** One line in English, for whoever runs the server. */
   readonly message: string;
 }
 

@@ -34,7 +34,8 @@ export function createLookUpChecker(context: AuditContext): LookUpChecker {
   function report({ run, key, index }: RowLocation, problem: AuditFinding["problem"]): void {
     const at = { run, key: typeof key === "string" ? key : encodeHex(key), index };
     const message = `The look-up row of entry ${index} under ${at.key} is ${problem}.`;
-    context.findings.push({ record: "lookUp", problem, at, message });
+    const code = problem === "missing" ? "index-missing" : "index-wrong";
+    context.findings.push({ code, params: { entry: index }, record: "lookUp", problem, at, message });
   }
 
   return {

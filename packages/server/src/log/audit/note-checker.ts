@@ -1,7 +1,8 @@
 /** Checks the signed notes of checkpoints: the log's signatures, and the cosignatures of witnesses with known keys. */
 
 import { AttestryError, type Checkpoint, equalBytes, parseNote, type VerifierKey } from "@attestry/core";
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import { findInvalidSignatures } from "../cosigned-notes.ts";
 import type { HeadVerifier } from "../head-signer.ts";
 
@@ -9,7 +10,7 @@ export interface NoteChecker {
   /** Parses a checkpoint, and checks the log's signatures and the cosignatures by known keys. */
   check(note: Uint8Array): Promise<Checkpoint>;
   /** The witnesses whose cosignatures could not be checked, as sentences. */
-  listLimitations(): string[];
+  listLimitations(): AuditLimit[];
 }
 
 export function createNoteChecker(verifier: HeadVerifier, witnessKeys: readonly VerifierKey[]): NoteChecker {
@@ -28,13 +29,13 @@ export function createNoteChecker(verifier: HeadVerifier, witnessKeys: readonly 
         `The cosignature of ${invalidSignature.name} does not match the checkpoint.`,
       );
     },
-    listLimitations(): string[] {
+    listLimitations(): AuditLimit[] {
       if (uncheckedNames.size > 0) {
         const names = [...uncheckedNames].slice(0, 8).join(", ");
-        return [describeAuditLimit("witness-keys", { names })];
+        return [createAuditLimit("witness-keys", { names })];
       }
       if (witnessKeys.length > 0) return [];
-      return [describeAuditLimit("no-witness")];
+      return [createAuditLimit("no-witness")];
     },
   };
 }

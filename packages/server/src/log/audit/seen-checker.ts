@@ -41,7 +41,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
       return (await store.findDuplicates([statement]))[0];
     } catch (error) {
       const at = { issuedAt: statement.issuedAt, leafHash: encodeHex(statement.leafHash) };
-      findings.push({ record: "seen", problem: "unreadable", at, message: `A row cannot be read: ${reasonOf(error)}` });
+      findings.push({ code: "trail-unreadable", record: "seen", problem: "unreadable", at, message: `A row cannot be read: ${reasonOf(error)}` });
       return undefined;
     }
   }
@@ -75,7 +75,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
   function reportExtra(row: LogRows["seen"]): void {
     const at = { index: row.index, issuedAt: row.issuedAt, leafHash: encodeHex(row.leafHash) };
     const message = `A row says that a statement is entry ${row.index}, which is a different one.`;
-    findings.push({ record: "seen", problem: "extra", at, message });
+    findings.push({ code: "index-wrong", params: { entry: row.index }, record: "seen", problem: "extra", at, message });
   }
 
   return {
@@ -95,12 +95,12 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
       const at = { index, issuedAt: statement.issuedAt, leafHash: encodeHex(statement.leafHash) };
       if (foundIndex === undefined) {
         const message = `The row that detects a duplicate of entry ${index} is missing.`;
-        findings.push({ record: "seen", problem: "missing", at, message });
+        findings.push({ code: "index-missing", params: { entry: index }, record: "seen", problem: "missing", at, message });
       } else {
         reportedRows.add(rowKey(statement));
         const message = `The row that detects a duplicate of entry ${index} names entry ${foundIndex}.`;
         const indexes = { expected: String(index), found: String(foundIndex) };
-        findings.push({ record: "seen", problem: "changed", at, ...indexes, message });
+        findings.push({ code: "index-wrong", params: { entry: foundIndex }, record: "seen", problem: "changed", at, ...indexes, message });
       }
     },
     addWrongEntry(index: number, leafHash: Uint8Array): void {

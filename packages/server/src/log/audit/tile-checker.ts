@@ -98,7 +98,7 @@ function report(
   difference: Pick<AuditFinding, "expected" | "found"> = {},
 ): void {
   const message = `The tile at level ${at.level}, index ${at.index} ${description}.`;
-  findings.push({ record: "tile", problem, at: { ...at }, ...difference, message });
+  findings.push({ code: "proof-data-differs", record: "tile", problem, at: { ...at }, ...difference, message });
 }
 
 /** Reports a tile with too few hashes, but not a missing tile, which has already been reported. */

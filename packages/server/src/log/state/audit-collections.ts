@@ -1,10 +1,12 @@
 /** The audit of declared collections: each difference that `compareCollection` finds, in words. */
 
 import { encodeHex, sha256 } from "@attestry/core";
+import type { AuditValue } from "@attestry/core/client";
+import { toBoundedText } from "@attestry/core/internal/audit";
 import { describeOversized, type OversizedValue } from "../../platform/db/sql/column-widths.ts";
 import { differingColumns } from "../../platform/db/sql/compare-tables.ts";
 import type { AuditFinding } from "../audit/finding.ts";
-import type { Collection, CollectionDeclaration, CollectionSources } from "./collection.ts";
+import type { Collection, CollectionDeclaration, CollectionSources, RowFinding } from "./collection.ts";
 import { compareCollection, findUnstorable, isAsExpected, type RowComparison } from "./compare-rows.ts";
 import { rowKeyOf, withoutSecrets } from "./stored-rows.ts";
 
@@ -35,13 +37,29 @@ export function rowNameOf(collection: CollectionDeclaration<object>, { target, e
   return expected.name ?? collection.describeRow({ ...target, ...expected.row });
 }
 
+const codeByProblem = {
+  changed: "item-changed",
+  signature: "item-changed",
+  unreadable: "item-changed",
+  missing: "item-missing",
+  extra: "item-inserted",
+  moved: "item-replaced",
+  older: "item-restored",
+} as const;
+
+type CodedRowFinding = Omit<RowFinding, "code"> & {
+  readonly code?: RowFinding["code"] | (typeof codeByProblem)[keyof typeof codeByProblem];
+};
+
+const withheld: AuditValue = { status: "withheld" };
+
 function toFindings(
   collection: CollectionDeclaration<object>,
   difference: RowComparison,
   storageName: string,
   unstorable: OversizedValue | undefined,
 ): AuditFinding[] {
-  const { findingKind, table, columnLabels = {}, secondaryColumns = [] } = collection;
+  const { findingKind, table, columnLabels = {}, secondaryColumns = [], secretColumns = [] } = collection;
   const { target, stored, expected } = difference;
   const row = { ...target, ...expected.row };
   const keyEntries = Object.entries(rowKeyOf(collection, row)).map(([column, value]) => [
@@ -61,23 +79,17 @@ function toFindings(
     unstorable === undefined
       ? repairHint
       : `It is too long for SQL Server: ${describeOversized(sharedName, unstorable)}. There, have the database's owner widen that column first. ${repairHint}`;
-  const toFinding = (
-    problem: AuditFinding["problem"],
-    description: string,
-    overrides: Partial<AuditFinding> = {},
-  ): AuditFinding => {
-    return {
-      record: findingKind,
-      problem,
-      at: location,
-      ...overrides,
-      message: `${name} ${description}.${entryReference} ${hint}`,
-    };
-  };
-  if (expected.finding !== undefined) return [toFinding(expected.finding.problem, expected.finding.description)];
-  if (stored === undefined) return [toFinding("missing", `is missing from ${storageName}`)];
-  if (expected.status === "absent") return [toFinding("extra", `was inserted into ${storageName}, or changed there`)];
-  if (expected.row === undefined) return [toFinding("changed", `differs from the one in ${storageName}`)];
+  const toFinding = ({ problem, description, code = codeByProblem[problem] }: CodedRowFinding): AuditFinding => ({
+    code,
+    record: findingKind,
+    problem,
+    at: location,
+    message: `${name} ${description}.${entryReference} ${hint}`,
+  });
+  if (expected.finding !== undefined) return [toFinding(expected.finding)];
+  if (stored === undefined) return [toFinding({ problem: "missing", description: `is missing from ${storageName}` })];
+  if (expected.status === "absent") return [toFinding({ problem: "extra", description: `was inserted into ${storageName}, or changed there` })];
+  if (expected.row === undefined) return [toFinding({ problem: "changed", description: `differs from the one in ${storageName}` })];
 
   const storedRow = withoutSecrets(collection, stored);
   const expectedRow = withoutSecrets(collection, expected.row);
@@ -91,7 +103,13 @@ function toFindings(
       expected: isExpectedValueKnown ? formatValue(column, expectedRow[column]) : "the one that the notary wrote",
     };
     const description = `in ${storageName} was edited: ${field} is ${texts.found}, not ${texts.expected}`;
-    return toFinding("changed", description, { ...texts, at: { ...location, field } });
+    const values = {
+      logged: isExpectedValueKnown ? toAuditValue(column, expectedRow[column]) : ({ status: "unknown" } as const),
+      stored: toAuditValue(column, storedRow[column]),
+    };
+    const isSecret = secretColumns.includes(column);
+    const differences = [{ field: "fields", about: field, ...(isSecret ? { logged: withheld, stored: withheld } : values) }];
+    return { ...toFinding({ problem: "changed", description }), ...texts, differences, at: { ...location, field } };
   });
 }
 
@@ -102,5 +120,10 @@ function formatValue(column: string, value: unknown): string {
   if (value instanceof Uint8Array)
     return value.length > maxShownBytes ? `of SHA-256 ${encodeHex(sha256(value))}` : encodeHex(value) || "empty";
   if (typeof value === "number" && column.endsWith("_at")) return new Date(value * 1000).toJSON() ?? String(value);
-  return value === null || value === undefined ? "none" : JSON.stringify(value);
+  return value === null || value === undefined ? "none" : toBoundedText(JSON.stringify(value));
+}
+
+function toAuditValue(column: string, value: unknown): AuditValue {
+  if (value === null || value === undefined) return { status: "none" };
+  return { status: "shown", text: typeof value === "string" ? toBoundedText(value) : formatValue(column, value) };
 }

@@ -96,11 +96,18 @@ export interface RowExpectation<Row> {
   /** What the repair lists as needing a backup. Default: the name of a `lost` row. */
   readonly missingData?: string | undefined;
   /** One finding for the whole difference, instead of one per column. `description` follows the row's name. */
-  readonly finding?: { readonly problem: AuditFinding["problem"]; readonly description: string } | undefined;
+  readonly finding?: RowFinding | undefined;
   /** The row's name, with what the log adds to it. */
   readonly name?: string;
   /** What the log adds to the row's location. */
   readonly at?: AuditFinding["at"];
+}
+
+export interface RowFinding {
+  readonly problem: AuditFinding["problem"];
+  readonly description: string;
+  /** Set where an auditor must learn more than the `problem` says. */
+  readonly code?: "access-not-granted" | "erased-data-stored" | "alert-not-sent" | "anchor-beyond-trail";
 }
 
 /** Opens a schema's tables; undefined if they do not exist. */

@@ -75,5 +75,6 @@ async function findAnchorFault(
     faults.push("was inserted or edited");
   const problem = faults.length > 0 ? "changed" : "extra";
   if (isThisLog && isFinal && head?.size !== row.size) faults.push("matches no head of the log");
-  return faults.length === 0 ? undefined : { problem, description: faults.join(", and ") };
+  if (faults.length === 0) return undefined;
+  return { problem, description: faults.join(", and "), ...(problem === "extra" && { code: "anchor-beyond-trail" }) };
 }

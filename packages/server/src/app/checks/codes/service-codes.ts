@@ -49,7 +49,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     "stored data needs repair",
     () => [
       "The notary says that its stored data needs repair.",
-      "attestry status lists it. Keep a copy of the data as evidence, stop the notary, and run attestry repair (docs/repair.md).",
+      "attestry status lists it. Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair (docs/repair.md).",
     ],
     { hasOwnNotice: true },
   ),

@@ -4,8 +4,9 @@
  */
 
 import { isAttestryError } from "@attestry/core";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import { fallbackIf } from "@attestry/core/internal/fallback";
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import { checkAmendment, checkApprovals, parseRules, readApproval } from "@attestry/core/register";
 import { type AccessTables, accessSchema } from "../../../access/access-schema.ts";
 import type { RecordedAction } from "../../../access/action-event.ts";
@@ -27,13 +28,13 @@ interface ActionSources {
   readonly notaryState: NotaryState;
 }
 
-/** @returns a sentence for each version in which the operator replaced a lost passkey */
+/** @returns a limit for each version in which the operator replaced a lost passkey */
 export async function* auditAmendments(
   store: RegisterStore,
   registers: Iterable<string>,
   sources: ActionSources,
-): AsyncGenerator<AuditFinding, string[]> {
-  const recoveries: string[] = [];
+): AsyncGenerator<AuditFinding, AuditLimit[]> {
+  const recoveries: AuditLimit[] = [];
   for (const register of registers) {
     const files = (await listRules(store)).filter((file) => file.register === register);
     for (const [index, { text, entry }] of files.entries()) {
@@ -47,21 +48,21 @@ export async function* auditAmendments(
         const finding = { record: "step", problem: "signature", at: { register, entry } } as const;
         if (ground === undefined) {
           const message = `The rules of the register "${register}" were changed against themselves: ${error.message}`;
-          yield { ...finding, message };
+          yield { ...finding, code: "rules-unapproved", params: { register }, message };
           continue;
         }
         const { version } = parseRules(text);
         if (ground.kind !== "announcement") {
-          recoveries.push(describeAuditLimit("replaced-passkey", { version, register }));
+          recoveries.push(createAuditLimit("replaced-passkey", { version, register }));
           continue;
         }
         const name = ground.announcement.acknowledgment?.name;
         if (name !== undefined) {
-          recoveries.push(describeAuditLimit("acknowledged-recovery", { version, register, name }));
+          recoveries.push(createAuditLimit("acknowledged-recovery", { version, register, name }));
           continue;
         }
         const message = `In version ${version} of the rules of "${register}", the operator alone replaced the officers. Ask the former officers whether that was right, and look at each step since. Then somebody else must acknowledge it at /staff/approvals (docs/office-recovery.md).`;
-        yield { ...finding, message };
+        yield { ...finding, code: "officers-replaced", params: { version, register }, message };
       }
     }
   }

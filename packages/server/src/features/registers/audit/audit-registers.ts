@@ -4,7 +4,8 @@
  */
 
 import { isAttestryError } from "@attestry/core";
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import { parseErasure, rulesContentType } from "@attestry/core/register";
 import { type AuditBookmarks, runBookmarked } from "../../../log/audit/bookmarks.ts";
 import type { AuditFinding } from "../../../log/audit/finding.ts";
@@ -39,8 +40,8 @@ export interface RegistersAuditSummary {
   readonly steps: number;
   /** Names and values that lawful orders have erased. */
   readonly erased: number;
-  /** One sentence for each thing that the audit could not check. */
-  readonly limits: readonly string[];
+  /** What the audit could not check. */
+  readonly limits: readonly AuditLimit[];
 }
 
 export interface RegistersAuditOptions {
@@ -72,12 +73,12 @@ export async function* auditRegisters(
     const location = storage.isShared ? "the database" : "registers.db";
     if (!isAttestryError(error) || error.code !== "NOT_FOUND") {
       const message = `The registers in ${location} cannot be read: ${reasonOf(error)} ${repairHint}`;
-      yield { record: "storage", problem: "unreadable", at: {}, message };
+      yield { code: "registers-unreadable", record: "storage", problem: "unreadable", at: {}, message };
       return { records: 0, steps: 0, erased: 0, limits: [] };
     }
     for await (const entry of notaryState.scanEvents(rulesContentType)) {
       const message = `No registers are in ${location}, and the log has steps of registers from entry ${entry} on. ${repairHint}`;
-      yield { record: "storage", problem: "missing", at: { entry }, message };
+      yield { code: "registers-missing", record: "storage", problem: "missing", at: { entry }, message };
       break;
     }
     return undefined;
@@ -130,7 +131,7 @@ async function* auditStore(
   const wrappedKey = await readWrappedKey(store);
   if (wrappedKey !== undefined && readKeyringStatus(folder, wrappedKey) === "other") {
     const message = `${registersKeyMissingMessage} It is from before a replacement of that key, or one of the two was changed.`;
-    yield { record: "storage", problem: "changed", at: { file: "keys/registers.keyring" }, message };
+    yield { code: "file-changed", params: { file: "keys/registers.keyring" }, record: "storage", problem: "changed", at: { file: "keys/registers.keyring" }, message };
   }
   const tableHasRows = (["rules", "steps", "applications", "orders", "proposals"] as const).map((table) =>
     hasRows(store, table),
@@ -138,16 +139,16 @@ async function* auditStore(
   if (!(await Promise.all(tableHasRows)).includes(true)) return undefined;
 
   const totals = await countStepsAndErasures(store);
-  const createSummary = (...limits: string[]) => ({
+  const createSummary = (...limits: AuditLimit[]) => ({
     ...totals,
     records: recordCount,
     steps: totals.steps + ruleFiles.length,
     limits: [...recoveries, ...limits],
   });
-  if (!options.isLogIntact) return createSummary(describeAuditLimit("registers-damaged-log"));
+  if (!options.isLogIntact) return createSummary(createAuditLimit("registers-damaged-log"));
   const rules = await createRuleFileReader(notaryState, store)([...storedRegisters]);
   const legacyFormats = await options.upgrade.inspect(store, notaryState, rules);
-  if (legacyFormats.lacksFacts) return createSummary(describeAuditLimit("registers-not-upgraded"));
+  if (legacyFormats.lacksFacts) return createSummary(createAuditLimit("registers-not-upgraded"));
 
   const secretsOrError = await loadExistingSecrets({ folder, passphrase: options.passphrase }, store).catch(
     (error: unknown) => {
@@ -169,9 +170,9 @@ async function* auditStore(
   if ((await blinding.findFactStore().catch(() => "lost")) === "lost") return createSummary(); // harmless: reported
   yield* auditItems(inspector);
   return createSummary(
-    describeAuditLimit("unsigned-applications"),
+    createAuditLimit("unsigned-applications"),
     ...(secretsOrError instanceof Error && !isDamaged
-      ? [describeAuditLimit("registers-names", { reason: secretsOrError.message })]
+      ? [createAuditLimit("registers-names", { reason: secretsOrError.message })]
       : []),
   );
 }
@@ -184,7 +185,8 @@ async function* auditItems(inspector: RegisterInspector): FindingStream<void> {
       reported.add(name);
       const message = `What is stored of ${describeItem(item)} differs from the log. ${repairHint}`;
       const location = { register: item.register, [item.kind]: item.id };
-      yield { record: item.kind === "record" ? "record" : "casework", problem: "changed", at: location, message };
+      const code = item.kind === "record" ? "record-changed" : "item-changed";
+yield { code, record: item.kind === "record" ? "record" : "casework", problem: "changed", at: location, message };
     }
   }
   await itemTables.scanItems(inspector);

@@ -4,12 +4,14 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
+import type { CodedAuditFinding } from "@attestry/core/client";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
-import { createReplay, parseRules, type Rules } from "@attestry/core/register";
+import { parseRules, type RecordState } from "@attestry/core/register";
 import type { JoinBuilder } from "kysely";
 import type { AuditFinding } from "../../../log/audit/finding.ts";
 import { selectRows } from "../../../platform/db/sql/simple-queries.ts";
-import { readRelatedSteps } from "../records/related-steps.ts";
+import { listDifferingParts, parseStoredRecord } from "../records/compare-records.ts";
+import { type RulesInForce, replayRecord } from "../records/replay-record.ts";
 import type { RegisterStore, StoredStep } from "../store/register-store.ts";
 import { type HistoryStep, parseHistoryStep } from "../store/state/prove-history.ts";
 import { scanRecords } from "../store/tables/record-queries.ts";
@@ -30,13 +32,7 @@ export interface CheckedRange {
 
 /** How many records a thread gets in one request, and reads at once. */
 export const recordsPerRange = 20;
-export const repairHint = "Stop the notary, and run attestry repair.";
-
-/** The rule files of a register, each with the entry at which it came into force. */
-interface RulesInForce {
-  readonly files: readonly Rules[];
-  readonly startEntries: readonly number[];
-}
+export const repairHint = "Save the audit's report first. Then stop the notary, and run attestry repair.";
 
 /** @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
 type CheckRange = (range: RecordRange) => Promise<CheckedRange>;
@@ -116,43 +112,47 @@ export async function* findMissingRecords({ db }: RegisterStore): AsyncGenerator
   const query = db.selectFrom("touched").leftJoin("records", joinRecords).where("records.record", "is", null);
   for (const { register, record } of await query.select(["touched.register", "touched.record"]).execute()) {
     const message = `The storage has steps of record ${record} of the register "${register}", but not the record. ${repairHint}`;
-    yield { record: "record", problem: "missing", at: { register, record }, message };
+    yield { code: "record-missing", record: "record", problem: "missing", at: { register, record }, message };
   }
 }
 
 async function readRules(store: RegisterStore, register: string): Promise<RulesInForce> {
   const rules = (await listRules(store)).filter((file) => file.register === register);
-  return { files: rules.map(({ text }) => parseRules(text)), startEntries: rules.map(({ entry }) => entry) };
+  return rules.map(({ text, entry }) => ({ rules: parseRules(text), entryIndex: entry }));
 }
 
 async function checkRecord(
   readRecordSteps: ReadSteps,
   recordRef: { readonly register: string; readonly number: string },
   storedState: string,
-  { files, startEntries }: RulesInForce,
-): Promise<Pick<AuditFinding, "problem" | "message"> | undefined> {
+  files: RulesInForce,
+): Promise<(CodedAuditFinding & Pick<AuditFinding, "problem" | "message" | "differences">) | undefined> {
   const name = `Record ${recordRef.number} of the register "${recordRef.register}"`;
-  const replay = createReplay(files);
   const readHistory = async (register: string, record: string): Promise<HistoryStep[]> =>
     (await readRecordSteps(register, record)).map(parseHistoryStep);
+  let derived: RecordState | undefined;
   try {
-    for (const { registeredStep, parsedStep, entry } of await readRelatedSteps({ readSteps: readHistory }, recordRef)) {
-      const rulesInForce = files[startEntries.findLastIndex((startEntry) => startEntry < entry)];
-      if (rulesInForce === undefined)
-        return { problem: "changed", message: `${name} has a step from before the register had rules.` };
-      await replay.addParsed(registeredStep, parsedStep, rulesInForce);
-    }
+    derived = await replayRecord({ readSteps: readHistory }, recordRef, files);
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    return { problem: "changed", message: `${name} does not follow from its steps: ${error.message}` };
-  }
-  const derived = replay.records.get(recordRef.number);
-  if (derived === undefined) return { problem: "extra", message: `${name} has no steps that opened it. ${repairHint}` };
-  const text = JSON.stringify(derived);
-  if (storedState !== text && !isDeepStrictEqual(tryParseJson(storedState, v.unknown()), JSON.parse(text)))
     return {
+      code: "history-invalid",
       problem: "changed",
-      message: `${name} was edited: its steps come to something else. ${repairHint}`,
+      message: `${name} does not follow from its steps: ${error.message}`,
     };
-  return undefined;
+  }
+  if (derived === undefined)
+    return { code: "record-unopened", problem: "extra", message: `${name} has no steps that opened it. ${repairHint}` };
+  const text = JSON.stringify(derived);
+  if (storedState === text || isDeepStrictEqual(tryParseJson(storedState, v.unknown()), JSON.parse(text)))
+    return undefined;
+  // A finding goes into files, mails and the server's log, so it names parts of the record, and never a value.
+  const parts = listDifferingParts(derived, parseStoredRecord(storedState));
+  const notRead = { status: "not-read" } as const;
+  return {
+    code: "record-changed",
+    problem: "changed",
+    differences: parts.map((field) => ({ field, logged: notRead, stored: notRead })),
+    message: `${name} was changed outside Attestry. What differs: ${parts.join(", ")}. ${repairHint}`,
+  };
 }

@@ -2,6 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { AttestryError, type Content, concatBytes, encodeHex, equalBytes } from "@attestry/core";
+import type { AuditLimit } from "@attestry/core/client";
 import { fallbackIf, hasCode, isRefusal } from "@attestry/core/internal/fallback";
 import type { AuditFinding } from "../../../log/audit/finding.ts";
 import { reasonOf } from "../../../log/audit/scan-store.ts";
@@ -27,8 +28,8 @@ export interface ContentAudit extends ContentSources {
   checkedBytes: number;
   /** The number of erased objects whose ciphertext is in a storage with a retention policy. */
   retainedCount: number;
-  /** A sentence for each release that an earlier version may have made wrongly. */
-  readonly misreadings: string[];
+  /** Each release that an earlier version may have made wrongly. */
+  readonly misreadings: AuditLimit[];
   /** The objects whose header was found edited, so that it is not named twice. */
   readonly editedHeaders: Set<string>;
   /** The segments that do not decrypt at their positions. `reportDamage` finds out where they came from. */
@@ -38,19 +39,29 @@ export interface ContentAudit extends ContentSources {
 /** The most damaged segments that are remembered, to find out whether they were swapped. */
 const maxDamagedSegments = 1000;
 
+const codeByProblem = {
+  older: "erased-data-stored",
+  missing: "content-missing",
+  unreadable: "content-unreadable",
+  changed: "content-changed",
+  extra: "content-changed",
+  moved: "content-changed",
+} as const;
+
 /** A finding about an object, or about one of its segments. @param sentenceEnd what follows the object's name */
 function createFinding(
   { id, subject }: ObjectFacts,
-  problem: AuditFinding["problem"],
+  problem: keyof typeof codeByProblem,
   sentenceEnd: string,
   segment?: number,
 ): AuditFinding {
   const location = { object: id, subject };
   const name = `${id} (${subject})`;
+  const code = codeByProblem[problem];
   if (segment === undefined)
-    return { record: "object", problem, at: location, message: `Object ${name} ${sentenceEnd}` };
+    return { code, record: "object", problem, at: location, message: `Object ${name} ${sentenceEnd}` };
   const message = `Segment ${segment} of object ${name} ${sentenceEnd}`;
-  return { record: "segment", problem, at: { ...location, segment }, message };
+  return { code, record: "segment", problem, at: { ...location, segment }, message };
 }
 
 /**
@@ -125,8 +136,8 @@ async function noteMisreading(audit: ContentAudit, object: StoredObject, stream:
     return otherStream && decryptedContentOf(audit, other, otherStream);
   }
   const content = decryptedContentOf(audit, object, stream);
-  const sentence = await describeMisreading({ catalogue, openContent }, { object, statement, content });
-  if (sentence !== undefined) audit.misreadings.push(sentence);
+  const limit = await describeMisreading({ catalogue, openContent }, { object, statement, content });
+  if (limit !== undefined) audit.misreadings.push(limit);
 }
 
 /** Its `read` throws FATAL_CORRUPT for a segment that is missing or damaged. */
@@ -167,7 +178,7 @@ async function* checkStatement({ notaryState }: ContentAudit, facts: ObjectFacts
   const { statement } = (await notaryState.log.readEntry(entry).catch(fallbackIf(isRefusal, undefined))) ?? {};
   if (statement?.subject === subject && equalBytes(statement.digest, facts.contentHash)) return;
   const message = `Entry ${entry} of the log is not the statement about object ${id} (${subject}).`;
-  yield { record: "object", problem: "changed", at: { object: id, subject, entry }, message };
+  yield { code: "content-unproved", params: { entry }, record: "object", problem: "changed", at: { object: id, subject, entry }, message };
 }
 
 /** Whether the object was erased since the audit read its events. */
@@ -203,7 +214,7 @@ async function* loadStream(
     const expected = encodeHex(workingStream.header);
     const found = encodeHex(header);
     const message = `The stored record ${id} (${subject}) was edited: its header is not that of its content.`;
-    yield { record: "row", problem: "changed", at: { object: id, subject, field: "header" }, expected, found, message };
+    yield { code: "item-changed", record: "row", problem: "changed", at: { object: id, subject, field: "header" }, expected, found, message };
   }
   return workingStream ?? streams[0];
 }

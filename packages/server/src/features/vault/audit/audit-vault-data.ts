@@ -57,8 +57,8 @@ async function* auditMissingCatalogue(
   }
   if (eventCount === 0) return undefined;
   const message = `The vault's catalogue is missing, and the log has ${eventCount} of its events. Run attestry repair --from BACKUP.`;
-  yield { record: "storage", problem: "missing", at: { entry: firstIndex }, expected: `${eventCount} events`, message };
-  return { objects: 0, events: 0, bytes: 0, findings: 1, limits: [] };
+  yield { code: "catalog-missing", params: { count: eventCount }, record: "storage", problem: "missing", at: { entry: firstIndex }, expected: `${eventCount} events`, message };
+  return { objects: 0, events: 0, bytes: 0, findings: 1, limits: [], notChecked: [] };
 }
 
 /** Opens the keys, if available, and reports each needed key that is missing. Creates no key. */
@@ -72,7 +72,7 @@ async function* loadKeys(
   const needsKeyring = wrapperIds.some((id) => id.startsWith("local:"));
   if (needsKeyring && !existsSync(folder.vaultKeyring)) {
     const message = `The vault's keyring is missing, so its objects cannot be decrypted. Restore ${folder.vaultKeyring} from a backup.`;
-    yield { record: "storage", problem: "missing", at: {}, message };
+    yield { code: "keys-missing", record: "storage", problem: "missing", at: {}, message };
     return undefined;
   }
   const isLocked = needsKeyring && passphrase === undefined && !existsSync(folder.vaultPassphrase);

@@ -4,7 +4,8 @@
  * on the vault's size, unless events are damaged.
  */
 
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import { type AuditBookmarks, runBookmarked } from "../../../log/audit/bookmarks.ts";
 import type { AuditFinding } from "../../../log/audit/finding.ts";
 import { checkStorage } from "../../../log/audit/scan-store.ts";
@@ -32,12 +33,14 @@ export interface VaultAuditSummary {
   readonly limits: readonly string[];
   /** One sentence for each release that an earlier version may have made wrongly. Absent if there is none. */
   readonly misreadings?: readonly string[];
+  /** `misreadings`, then `limits`, with their codes. */
+  readonly notChecked: readonly AuditLimit[];
 }
 
 const contentBookmarkKey = "vault content";
 /** The last object that was checked, and the counts up to it. */
 type ContentBookmark = Partial<
-  Record<"objects" | "events" | "bytes" | "retained", number> & { after: string; misreadings: readonly string[] }
+  Record<"objects" | "events" | "bytes" | "retained", number> & { after: string; misreadings: readonly AuditLimit[] }
 >;
 
 /** Yields each finding at once, and returns the summary. The vault may be in use meanwhile. */
@@ -63,15 +66,16 @@ export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Au
     yield finding;
   }
   const limits = [
-    describeAuditLimit("uploads"),
-    ...(audit.keys === undefined ? [describeAuditLimit("vault-keys")] : []),
-    ...(audit.retainedCount > 0 ? [describeAuditLimit("retained", { count: audit.retainedCount })] : []),
+    createAuditLimit("uploads"),
+    ...(audit.keys === undefined ? [createAuditLimit("vault-keys")] : []),
+    ...(audit.retainedCount > 0 ? [createAuditLimit("retained", { count: audit.retainedCount })] : []),
   ];
   return {
     ...totals,
     bytes: audit.checkedBytes,
-    limits,
-    ...(audit.misreadings.length > 0 && { misreadings: audit.misreadings }),
+    limits: limits.map(({ message }) => message),
+    notChecked: [...audit.misreadings, ...limits],
+    ...(audit.misreadings.length > 0 && { misreadings: audit.misreadings.map(({ message }) => message) }),
   };
 }
 

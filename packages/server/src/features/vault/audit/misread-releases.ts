@@ -3,10 +3,11 @@
  * that were inconsistent, or that they misread (docs/format/recording.md, "Consistent tables").
  */
 import { type Content, equalBytes, maxProofFileLength, parseProofFile, type Statement } from "@attestry/core";
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { boundedReaderOf } from "@attestry/core/internal/media";
 import { filedIdsOf } from "@attestry/core/internal/orders";
-import { describeAuditLimit } from "@attestry/core/internal/proofs";
 import {
   hasInconsistentTables,
   parseSignedFrames,
@@ -25,23 +26,23 @@ export interface MisreadingDeps {
 const maxProofsOfSubject = 20;
 
 /**
- * The sentence for the audit's report, if the object is such a redacted copy, or a recording whose clips are such.
+ * The limit for the audit's report, if the object is such a redacted copy, or a recording whose clips are such.
  * @param content the object's, which was found intact
  */
 export async function describeMisreading(
   deps: MisreadingDeps,
   { object, statement, content }: { object: StoredObject; statement: Statement; content: Content },
-): Promise<string | undefined> {
+): Promise<AuditLimit | undefined> {
   const name = `${object.id} (${object.subject})`;
   if (statement.redaction !== undefined) {
     const copiesFrames = !statement.recipe?.isConverted;
     const isTouched = copiesFrames && ((await isInconsistent(content)) || (await hasInconsistentSource(deps, object)));
-    return isTouched ? describeAuditLimit("misread-copy", { name }) : undefined;
+    return isTouched ? createAuditLimit("misread-copy", { name }) : undefined;
   }
   if (statement.frames === undefined) return undefined;
   if (!(await hasInconsistentTables(await parseUncorrectedVideo(content)))) return undefined;
   const isTouched = (await isInconsistent(content)) || !(await wasSignedCorrected(deps, object, statement, content));
-  return isTouched ? describeAuditLimit("misread-recording", { name }) : undefined;
+  return isTouched ? createAuditLimit("misread-recording", { name }) : undefined;
 }
 
 const isInconsistent = async (content: Content): Promise<boolean> =>

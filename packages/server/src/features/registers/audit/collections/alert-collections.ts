@@ -113,7 +113,7 @@ export const deliveriesCollection: ItemCollection<RegisterTables["deliveries"], 
       status: "present",
       row: { id: await assignId(inspector, "deliveries", { follow, news }), follow, news, ...queuedDeliveryState },
       name: `an alert about ${describeApplication(application)}`,
-      finding: { problem: "missing", description: "is neither queued nor sent" },
+      finding: { code: "alert-not-sent", problem: "missing", description: "is neither queued nor sent" },
     };
   },
 };

@@ -23,6 +23,7 @@ import {
   unsignedSealContentOf,
   unsignedTtlSeconds,
 } from "./application-state.ts";
+import { type DamagedRecord, type ReplaySteps, readDamagedRecord } from "./damaged-record.ts";
 import { type HistoryStep, type LoggedErasure, proveErasures, proveSteps } from "./prove-history.ts";
 import { parseTally, type RegisterTally, tallyFactName } from "./register-facts.ts";
 import type { RegisterProver } from "./register-prover.ts";
@@ -46,6 +47,11 @@ export interface RegisterReader extends RegisterSearches, SubscriptionReader {
   /** An item of any declared kind (`tables/items.ts`); undefined if there is none, or if it is an empty list. */
   readItem<K extends ItemKind>(kind: K, register: string, id: string): Promise<Proved<ItemValues[K]> | undefined>;
   readRecord(register: string, record: string): Promise<Proved<RecordState> | undefined>;
+  /** As `readDamagedRecord`: only for showing an auditor what was changed. */
+  readDamagedRecord(
+    record: Pick<RecordState, "register" | "number">,
+    replay: ReplaySteps,
+  ): Promise<DamagedRecord | undefined>;
   /** Reads the records with these numbers, and leaves out those that do not exist. */
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
   /** Reads candidates from an index, and leaves out the records that do not exist or are damaged. */
@@ -181,6 +187,7 @@ export function createReader(
   return {
     readItem: readOne,
     readRecord: (register, record) => readOne("record", register, record),
+    readDamagedRecord: (record, replay) => readDamagedRecord(prover, store, record, replay),
     readRecords: (register, records) => readMany("record", register, records),
     readIntactRecords: (register, records) => prover.readMatchingValues("record", register, records),
     scanRecords: readPage,

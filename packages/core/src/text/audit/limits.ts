@@ -1,9 +1,7 @@
-/**
- * What an audit did not or cannot check. A report holds these sentences, and its hash is in the log, so a stored report
- * cannot gain codes. The portal therefore finds the code by the sentence; one that is reworded here shows in English
- * in earlier reports.
- */
-export const auditLimitTemplates = {
+/** What an audit did not or cannot check: each code with its English message, as `attestry audit` prints it. */
+import { type AuditLimit, type AuditLimitCode, fillTemplate, type LimitParams } from "./codes.ts";
+
+const messageTemplates: Readonly<Record<AuditLimitCode, string>> = {
   "no-witness": "Witnesses: none was asked, and no witness key was given. --witness VKEY checks its cosignatures.",
   "witness-keys": "Cosignatures of {names} were not checked, since their keys were not given. Add each: --witness VKEY",
   "no-anchors": "Anchors: none are stored, so no ledger and no authority confirms the log's age.",
@@ -48,31 +46,14 @@ export const auditLimitTemplates = {
   "issuers-unrecorded":
     "Whether an administrator enrolled these issuers (an earlier version did not record enrollments by programs): {names}. Revoke the unknown ones.",
   "legacy-tokens": "Whether these tokens still have their original secrets (an earlier version created them): {names}.",
-} as const;
-
-export type AuditLimitCode = keyof typeof auditLimitTemplates;
-
-type NamesIn<Template> = Template extends `${string}{${infer Name}}${infer Rest}` ? Name | NamesIn<Rest> : never;
-type ValueNames<Code extends AuditLimitCode> = NamesIn<(typeof auditLimitTemplates)[Code]>;
-
-/** Every limit in one language. */
-export type AuditLimitTexts = {
-  readonly [Code in AuditLimitCode]: (values: Readonly<Record<ValueNames<Code>, string>>) => string;
+  "unentitled-entry": "Entry {entry} ({subject}) is signed by {issuer}. {reason}",
+  "unentitled-more": "There are {count} more such entries.",
 };
 
-export function describeAuditLimit<Code extends AuditLimitCode>(
+/** @param params may have further values, which only the message names */
+export function createAuditLimit<Code extends AuditLimitCode>(
   code: Code,
-  ...[values]: [ValueNames<Code>] extends [never] ? [] : [Readonly<Record<ValueNames<Code>, string | number>>]
-): string {
-  return auditLimitTemplates[code].replaceAll(/\{(\w+)\}/g, (_, name: ValueNames<Code>) => String(values?.[name]));
-}
-
-/** Undefined for a sentence that is not among the templates. */
-export function translateAuditLimit(sentence: string, texts: AuditLimitTexts): string | undefined {
-  for (const [code, template] of Object.entries(auditLimitTemplates)) {
-    const pattern = template.replaceAll(/[.*+?^$()|[\]\\]/g, "\\$&").replaceAll(/\{(\w+)\}/g, "(?<$1>.*)");
-    const match = new RegExp(`^${pattern}$`, "s").exec(sentence);
-    if (match !== null) return texts[code as AuditLimitCode]({ ...match.groups } as never);
-  }
-  return undefined;
+  ...[params]: keyof LimitParams<Code> extends never ? [] : [LimitParams<Code> & AuditLimit["params"]]
+): AuditLimit {
+  return { code, params: params ?? {}, message: fillTemplate(messageTemplates[code], params) };
 }

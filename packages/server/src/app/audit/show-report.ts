@@ -1,0 +1,46 @@
+/** An audit's report as one principal may see it. */
+import { isAttestryError } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
+import { can, type Principal, withRegisterRoles } from "../../access/roles.ts";
+import type { Registers } from "../../features/registers/registers.ts";
+import { accountViewerFor } from "../../features/registers/routes/request-viewer.ts";
+import { showRecordDifferences } from "../../features/registers/views/record-differences.ts";
+import { createRegisterView } from "../../features/registers/views/register-view.ts";
+import type { AuditFinding } from "../../log/audit/finding.ts";
+import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
+import { redactReport } from "../alarms/redact-items.ts";
+import type { AuditReport } from "./audit-report.ts";
+
+/** For how many findings the values are looked up. A report's paper lists as many. */
+export const maxFindingsWithValues = 100;
+
+/** Without the items of registers that the principal may not know. It has no values of records. */
+export function showReport(report: AuditReport, principal: Principal, registers: Registers | undefined): AuditReport {
+  return can(principal, "register:read") ? report : redactReport(report, (name) => registers?.isPublic(name) === true);
+}
+
+/** As `showReport`, with the values in which records differ now. Damage that prevents a look-up is no error. */
+export async function showReportWithValues(
+  report: AuditReport,
+  principal: Principal,
+  registers: Registers | undefined,
+): Promise<AuditReport> {
+  const named = [...showReport(report, principal, registers).named];
+  for (const [index, finding] of named.slice(0, maxFindingsWithValues).entries()) {
+    if (finding.code !== "record-changed" && finding.code !== "record-missing") continue;
+    const values = await readValues(finding, principal, registers).catch(fallbackIf(isAttestryError, undefined));
+    const unknown = { status: "unknown" } as const;
+    const differences = finding.differences?.map(({ field }) => ({ field, logged: unknown, stored: unknown }));
+    named[index] = { ...finding, ...(values ?? (differences && { differences })) };
+    await yieldToRequests();
+  }
+  return { ...report, named };
+}
+
+async function readValues({ at }: AuditFinding, principal: Principal, registers: Registers | undefined) {
+  if (registers === undefined) return undefined;
+  const register = String(at["register"]);
+  const { context } = registers.keeper;
+  const view = createRegisterView(context, register, accountViewerFor(withRegisterRoles(principal, register)));
+  return showRecordDifferences(context, view, String(at["record"]));
+}
