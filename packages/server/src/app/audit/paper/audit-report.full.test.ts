@@ -96,7 +96,7 @@ test("an audit shows what was changed in records, and its report is a sealed pap
   const owner = "$.holders[0].party";
   write("T0", owner, read("T1", owner));
   write("T2", owner, read("T1", owner));
-  write("T5", "$.state", `<b>\u202e\n漢${"x".repeat(100_000)}`);
+  write("T5", "$.state", `<b>\u202e\n\uf7ff${"x".repeat(100_000)}`);
   write("T6", owner, JSON.parse(originalBirth).fields.find(({ name }: { name: string }) => name === "name").digest);
   write("O1", "$.fields[0].digest", read("O1", "$.fields[1].digest"));
   database.prepare("UPDATE records SET state = ? WHERE record = 'B1'").run(originalBirth);
@@ -109,7 +109,7 @@ test("an audit shows what was changed in records, and its report is a sealed pap
     assert.deepEqual(differencesOf(report, "T2"), ["holders: (erased) -> Rex Mallory"]);
     assert.ok(differencesOf(report, "T3").includes("holders: Dee Leted -> (none)"));
     assert.ok(differencesOf(report, "T4").includes("holders: Una Reed -> (unknown)"));
-    assert.match(differencesOf(report, "T5").join(), /^state: \w+ -> <b>\ufffd\ufffd漢x{193}…$/);
+    assert.match(differencesOf(report, "T5").join(), /^state: \w+ -> <b>\ufffd\ufffd\uf7ffx{193}…$/);
   });
 
   await t.test("what is sealed stays sealed, wherever the insider puts it", () => {
@@ -129,7 +129,8 @@ test("an audit shows what was changed in records, and its report is a sealed pap
   await t.test("the paper has the values, in both languages, even with a letter that no font has", async () => {
     const pdf = await auditor.auditReport("es");
     const words = wordsOf(pdf);
-    assert.match(words, /Record T0 .* changed outside Attestry.* “Eleanor Vance” Stored now “Rex Mallory”/);
+    assert.match(words, /Record T0 .* changed outside Attestry.* “Eleanor Vance” Stored now: “Rex Mallory”/);
+    assert.match(words, /\[U\+F7FF\]x/);
     assert.match(words, /Inscripción T0 .* se modificó fuera de Attestry/);
     assert.doesNotMatch(words, hiddenWords);
     assert.equal((await judgeAsOfficer(server, pdf)).verdict, "verified");

@@ -109,10 +109,10 @@ function describeScope(
 function toFindingSection(finding: AuditFinding, number: number, language: CertificateLanguage): PaperSection {
   const messages = reportMessages[language];
   const { title, text, differences, remark } = describeFinding(finding, language);
-  const differenceRows = differences.flatMap(({ field, values }): LabeledRow[] => [
-    { label: messages.whatDiffers, value: field },
-    ...values.map(({ label, text: value, isValue }) => ({ label, value: isValue ? `“${value}”` : value })),
-  ]);
+  const differenceRows = differences.map(({ field, values }): LabeledRow => {
+    const lines = values.map(({ label, text: value, isValue }) => `${label}: ${isValue ? `“${value}”` : value}`);
+    return { label: field, value: lines.join("\n") };
+  });
   return {
     heading: `${number}. ${title}`,
     rows: [{ label: messages.finding, value: text }, ...differenceRows],

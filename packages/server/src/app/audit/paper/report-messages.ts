@@ -40,7 +40,6 @@ type Label =
   | "files"
   | "registers"
   | "finding"
-  | "whatDiffers"
   | "notChecked"
   | "head"
   | "origin"
@@ -91,7 +90,6 @@ const en: ReportMessages = {
   registers: "Registers",
   registerCounts: (records, steps) => `Records: ${records}; changes and rule files: ${steps}`,
   finding: "Finding",
-  whatDiffers: "What differs",
   omitted: (shown, omitted) => ({
     heading: `Findings that are left out: ${omitted}`,
     text: `This report lists the first ${shown}. The IT staff can list all of them with the command attestry audit.`,
@@ -151,7 +149,6 @@ const es: ReportMessages = {
   registers: "Registros",
   registerCounts: (records, steps) => `Inscripciones: ${records}; cambios y archivos de reglas: ${steps}`,
   finding: "Hallazgo",
-  whatDiffers: "Qué difiere",
   omitted: (shown, omitted) => ({
     heading: `Hallazgos que se omiten: ${omitted}`,
     text: `Este informe enumera los primeros ${shown}. El personal de informática puede enumerarlos todos con el comando attestry audit.`,
