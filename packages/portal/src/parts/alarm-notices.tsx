@@ -40,9 +40,9 @@ function RepairNotice({ alarms }: { readonly alarms: readonly Alarm[] | undefine
         <details open={alarms.length <= 3}>
           <summary>{repair.affectedCount(alarms.length)}</summary>
           <ul>
-            {alarms.slice(0, maxShownAlarms).map(({ kind, part, what, item }) => (
+            {alarms.slice(0, maxShownAlarms).map(({ kind, part, what, item, findings }) => (
               <li key={`${part} ${what}`}>
-                {repair.kinds[kind]} {item ? repair.item(item, what) : <span lang="en">{what}</span>}
+                {repair.kinds[kind]} {item ? repair.item(item, what) : findings || <span lang="en">{what}</span>}
               </li>
             ))}
             {alarms.length > maxShownAlarms && <li>…</li>}
