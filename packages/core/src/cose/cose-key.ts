@@ -67,8 +67,8 @@ export function encodeCoseKey(key: PublicKey): Uint8Array {
 }
 
 /**
- * Reads a COSE_Key; its `alg`, if it has one, must go with the curve, and other members are ignored. @throws
- * MALFORMED_KEY
+ * Reads a COSE_Key; its `alg`, if it has one, must go with the curve, and other members are ignored.
+ * @throws MALFORMED_KEY
  */
 export function parseCoseKey(bytes: Uint8Array): PublicKey {
   return coseKeyFromMap(asMap(decodeCbor(bytes, { code: "MALFORMED_KEY" }), "The COSE key", "MALFORMED_KEY"));

@@ -1,7 +1,7 @@
 /** Recognizes a PDF whose end is missing, as after a download that broke off (ISO 32000-1 §7.5.5). */
 import { findBackwards, latin1TextAt } from "./pdf-search.ts";
 
-/** A line of a seal's proof. The second to last line of a file that was cut there is whole. */
+/** Matches a line of a seal's proof. If a file was cut within the proof, its second to last line is still whole. */
 const proofLine = /\n%[0-9a-f]{32}/;
 
 /**

@@ -10,7 +10,10 @@ import { boundedReaderOf, parseVideo, type Video } from "../media/open-video.ts"
 import type { Content } from "../recording/random-access-content.ts";
 import type { FramesHead } from "./frame-marks.ts";
 
-/** Versions up to 0.4.0 did not correct a sound's description. The signed views show whether the signer did. */
+/**
+ * Parses the video as its signer did. Versions up to 0.4.0 did not correct the description of a sound track; the signed
+ * views show whether the signer corrected it.
+ */
 export async function parseSignedVideo(content: Content, head: FramesHead): Promise<Video | undefined> {
   const video = await parseVideo(boundedReaderOf(content));
   if (video?.container !== "mp4" || !video.tracks.some(({ isCorrected }) => isCorrected)) return video;

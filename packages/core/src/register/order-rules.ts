@@ -24,9 +24,12 @@ export function keepsOrders(rules: Rules): boolean {
   return rules.expires !== undefined && serviceKind in rules.entries && hasSealing(rules);
 }
 
-/** Whether the step's document is the order itself, or changes its terms. One that stays, ends or seals it is not. */
+/**
+ * Whether the step's document is the order itself, or changes the order's terms. A document that stays, ends or seals
+ * the order does neither.
+ */
 export function statesTerms(rules: Rules, rule: StepRule | undefined): boolean {
-  // The notary's own steps rest on an office's whole table.
+  // A step that the notary takes as keeper rests on an office's whole table, and not on an order's document.
   if (rule?.instrument !== true || rule.needs.flat().includes("keeper")) return false;
   return rule.change.length === 0 || allows(rule, "set", "text") || allows(rule, "set", rules.expires);
 }

@@ -27,7 +27,10 @@ export function describeRecordForce(rules: Rules, state: string, stepName?: stri
   return { force: forceOf(rules, state, stepName), ...(hasCounterSteps(rules) && { isInstrument: true }) };
 }
 
-/** By the rules, and not by the profile: taking its stamp away must not publish anything. */
+/**
+ * Whether the register has a counter's steps. This is decided by the rules and not by the profile, because removing the
+ * stamp from the profile must not make anything public.
+ */
 export const hasCounterSteps = ({ steps }: Rules): boolean => "record" in steps && "shield" in steps;
 
 function leadsTo({ steps }: Rules, state: string, isGoal: (state: string) => boolean): boolean {

@@ -13,7 +13,9 @@ export interface RecoveryStatement {
    * approves; or the id of the announcement that is objected to, or acknowledged.
    */
   readonly about: string;
-  /** For a new key: the newest earlier one, so that old signatures cannot bring a replaced key back. */
+  /**
+   * For a new key: the newest earlier recovery key. Naming it keeps old signatures from bringing a replaced key back.
+   */
   readonly previousKey?: RegisterParty | undefined;
 }
 

@@ -50,7 +50,10 @@ function findLeftovers(rule: StepRule, { fields, entries }: RecordContents, chan
   };
 }
 
-/** For a step that seals the original: the changes that remove what `change` leaves of it. The name must be given. */
+/**
+ * For a step that seals the original: the changes that remove whatever `change` leaves of the original. The field
+ * `name` is never removed here, so `change` must set it.
+ */
 export function clearOriginal(
   rule: StepRule,
   record: RecordContents | undefined,

@@ -184,7 +184,8 @@ function parseWithoutSource(bytes: Uint8Array): { readonly proof: ProofFile; rea
 
 /**
  * Returns the receipts of known kinds. Receipts of unknown kinds are skipped; they are reported in `unknownFeature`
- * only if no receipt is of a known kind. @throws as `parseProofFile`
+ * only if no receipt is of a known kind.
+ * @throws as `parseProofFile`
  */
 export function readReceipts(sign1: Sign1): Pick<ProofFile, "receipts" | "unknownFeature"> {
   const encoded = readByteStrings(sign1, headerLabels.receipts, "The receipts", maxReceipts);

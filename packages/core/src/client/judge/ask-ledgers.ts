@@ -83,7 +83,10 @@ async function askAboutRecord(nodes: readonly LedgerNode[], facts: RecordFacts, 
   );
 }
 
-/** A contract that the register has left, or that anybody else has deployed, never hears of a sale. */
+/**
+ * Says why the extract's contract may not be the register's own; undefined if there is no doubt. A contract that the
+ * register has left, or that somebody else has deployed, never learns of a sale.
+ */
 function findContractDoubt(facts: RecordFacts, { registers = [] }: Trust): string | undefined {
   const isItsContract = (entry: TrustedLedger): boolean =>
     entry.kind === "evm" && entry.chainId === facts.chainId && `0x${encodeHex(entry.contract)}` === facts.contract;

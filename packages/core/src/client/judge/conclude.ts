@@ -21,7 +21,7 @@ export async function conclude(
 ): Promise<JudgedContent> {
   let complete = await withNamedSources(gathered, context);
   const notary = complete.claims.some(({ result }) => isGenuine(result)) ? await context.reach?.() : undefined;
-  // It is loaded on demand, since a page without a network never needs it.
+  // The module is loaded on demand, since a page without a network never needs it.
   if (notary !== undefined && !("error" in notary))
     complete = await (await import("./gather-record-standings.ts")).withRecordStandings(
       complete,

@@ -29,7 +29,8 @@ export async function withRecordStandings(
 ): Promise<Gathered> {
   const { claims, sources = [] } = gathered;
   const connection = askOnce(notary);
-  // Content without a seal or a proof was searched for already. That is repeated only if it gave no proven step.
+  // The registers were already searched for content that has neither a seal nor a proof. That search is repeated only
+  // if it found a step that is not proven.
   const step = claims.find(({ kind }) => kind === "step")?.result;
   const wasSearched = step ? isGenuine(step) : !claims.some(({ kind }) => kind === "named" || kind === "seal");
   const answers = new Map<JudgeResult, JudgeResult>();
@@ -68,7 +69,7 @@ function askOnce({ findPaper, findRecordStanding, hasCounter }: Registers): Regi
   };
 }
 
-/** A paper that a court has struck does not pass. */
+/** Adds the register's answer to the result. If a court has struck the paper, the verdict becomes `revoked`. */
 function withAnswer(result: JudgeResult, recordStanding: RecordAnswer | undefined): JudgeResult {
   if (recordStanding === undefined) return result;
   const answered = { ...result, recordStanding };
@@ -86,7 +87,7 @@ async function findAnswer(
   const { report, behindSteps, contact, verdict } = result;
   if (report === undefined || !isGenuine(result)) return undefined;
   if (behindSteps !== undefined) return recordStandingOfSteps(behindSteps);
-  // The answer of a notary that is not trusted, or serves another log, is about other records.
+  // A notary that is not trusted, or that serves another log, would answer about other records.
   if (contact !== "reached") return undefined;
   try {
     const paper = recordOfPaper(report);
@@ -97,12 +98,15 @@ async function findAnswer(
     return await findScanStanding(scanDigest, connection);
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    // A notary of an earlier version has no such route, and none tells of a record that is closed.
+    // NOT_FOUND is no failure: a notary of an earlier version lacks this route, and no notary tells of a closed record.
     return error.code === "NOT_FOUND" ? undefined : { incomplete: true };
   }
 }
 
-/** An extract of land lists the instruments that name it, so a later one replaces it, although its record is unchanged. */
+/**
+ * An extract of land lists the instruments that name the land. So a later instrument makes the extract outdated
+ * ("replaced"), although the land's record is unchanged.
+ */
 function withLaterInstruments(
   answer: RecordAnswer | undefined,
   { statement, entry, record }: Report,
@@ -113,7 +117,10 @@ function withLaterInstruments(
   return isOutdated ? { ended: { reason: "replaced", at: change.at }, ...answer } : answer;
 }
 
-/** A document with a seal or a proof of its own may have been recorded too, or be a court's order, and have ended since. */
+/**
+ * Asks whether the document itself was recorded. A document with a seal or a proof of its own may also have been
+ * recorded at a counter, or be a court's order, and may have ended since.
+ */
 async function findScanStanding(digest: Uint8Array, connection: Registers): Promise<RecordAnswer | undefined> {
   if (connection.findPaper === undefined || (await connection.hasCounter?.()) === false) return undefined;
   const { steps, incomplete, behind } = await connection.findPaper(digest);
@@ -151,7 +158,8 @@ function recordOfPaper({ statement, issuedBy }: Report): { register: string; rec
 }
 
 /**
- * What a paper's steps say of it. It has ended if the effect of all has, so one that was recorded again still holds.
+ * The standing of a paper according to its steps. The paper has ended only if the effect of every step has ended, so a
+ * paper that was recorded again still holds.
  * @param steps at least one
  */
 export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer {
@@ -163,7 +171,7 @@ export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer
   const incomplete = steps.some((step) => step.incomplete) && ({ incomplete: true } as const);
   const endings = steps.flatMap(({ ended: step }) => {
     if (step === undefined || step.isPartly) return [];
-    // A notary of version 0.4.0 gives no reason. Its only correction that ends anything is a court's.
+    // A notary of version 0.4.0 gives no reason. In that version, a correction ends a paper only on a court's order.
     const { reason = step.name === "correct-index" ? "void" : "closed", registeredAt: at, instrument } = step;
     return { reason, at, ...(instrument !== undefined && { instrument }) };
   });

@@ -12,7 +12,7 @@ import { isGenuine, isWithdrawn } from "./verdict-precedence.ts";
 export interface StandingContext {
   /** Whole seconds since 1970. */
   readonly now: number;
-  /** The trust file's. */
+  /** The trust file's `maxStatusAge`, in seconds. */
   readonly maxStatusAge?: number | undefined;
   /** The sealed documents that the content was made from. */
   readonly sources?: readonly JudgeResult[];
@@ -30,7 +30,8 @@ export const unknownStanding = (cause: UnknownCause): Standing => ({ state: "unk
 export function decideStanding(result: JudgeResult, context: StandingContext): Standing {
   if (!isGenuine(result)) return unknownStanding("unproven");
   const { sources = [], attachments = [] } = context;
-  // A source that was only amended is withdrawn, and `decide` has found that this does not matter.
+  // Withdrawn sources are left out. A source that was only amended counts as withdrawn too, and `decide` has already
+  // found that this does not matter.
   const sourceStandings = sources
     .filter((source) => isGenuine(source) && !isWithdrawn(source))
     .map((source) => standingOfEntry(source, context))
@@ -45,17 +46,24 @@ export function decideStanding(result: JudgeResult, context: StandingContext): S
   ]);
 }
 
-/** The first of those that speak most against relying on a paper. With none, nothing is known. */
+/**
+ * Returns the standing that speaks most against relying on a paper; of equally bad ones, the first. For an empty list,
+ * the standing is unknown.
+ */
 export function worstStanding(standings: readonly Standing[]): Standing {
   const order = ["ended", "disputed", "unknown", "in_force"] as const;
   const [worst] = order.flatMap((state) => standings.filter((standing) => standing.state === state));
   return worst ?? unknownStanding("unproven");
 }
 
-/** The standing of a record's extracts of one version, by the notary's word alone. It is for an address without facts. */
+/**
+ * The standing of the extracts of one version of a record, by the notary's word alone. It is used for a paper's address
+ * that carries no facts.
+ */
 export function standingOfVersion(version: VersionStatus["standing"], answer: RecordAnswer | undefined): Standing {
   if (version === "outdated") return worstStanding([...standingsOfRecord(answer), ended({ reason: "replaced" })]);
-  // Extracts of one version of land may list different instruments, and an address does not say which extract it is of.
+  // Extracts of one version of a land record may list different instruments, and the address does not identify the
+  // extract.
   const isKnown = version === "current" && answer !== undefined && !answer.isClosed && !answer.instrumentsChanged;
   return worstStanding([...standingsOfRecord(answer), isKnown ? { state: "in_force" } : unknownStanding("register")]);
 }
@@ -105,14 +113,14 @@ function toEnding({ reason, at, by, instrument, note, lastDay }: NonNullable<Rec
   return { reason: toEndReason(reason), ...Object.fromEntries(details) };
 }
 
-/** The log says that the paper has ended. Its register may know better why. */
+/** The ending of a paper that the log shows as withdrawn. The paper's register may know a more exact reason. */
 function endingOfWithdrawn({ recordStanding: answer }: JudgeResult, report: Report): Ending {
   const logged = loggedEndingOf(report);
   if (answer?.ended !== undefined) {
     const ending = toEnding(answer.ended);
     return ending.reason === logged.reason ? { ...logged, ...ending } : ending;
   }
-  // The record holds again, as after an appeal, and only a new paper shows that.
+  // If the record holds again, as after an appeal, only a new paper shows that. The old paper then counts as replaced.
   const isRestored = answer !== undefined && !answer.isClosed && !answer.incomplete && logged.note === undefined;
   if (!isRestored || logged.reason === "expired") return logged;
   const { instrument: _, ...rest } = logged;
@@ -145,7 +153,10 @@ function endingOfStatement(later: LaterStatement, { statement, issuedBy }: Repor
   };
 }
 
-/** A register's step outranks another signer's entry, so that a stranger voids no deed. That signer may be its author. */
+/**
+ * Lists other signers' withdrawals as disputes. A register's step outranks another signer's entry, so that a stranger
+ * cannot void a deed. But that signer may be the paper's author, so the withdrawal is still reported.
+ */
 function disputesOf({ lesserClaims = [] }: JudgeResult): Standing[] {
   return lesserClaims.flatMap((claim) =>
     claim.kind === "entry" && (claim.verdict === "revoked" || claim.verdict === "superseded")
@@ -159,7 +170,7 @@ function findDoubts(result: JudgeResult, report: Report, context: StandingContex
   const isFresh = (time: number): boolean => context.now - time <= (context.maxStatusAge ?? defaultMaxAgeSeconds);
   const isAnswered = ({ checks }: Report): boolean =>
     checks.some(({ name, status }) => name === "later" && status === "pass");
-  // A ledger that has a later version has made the verdict `superseded`, so this answer says "current".
+  // If the ledger had a later version, the verdict would be `superseded`. So a ledger's answer here means "current".
   const currentAsOf = Math.max(report.currentAsOf ?? 0, ledgerAnswer?.asOf ?? 0);
   const doubts: UnknownCause[] = [];
   if ([report, report.source ?? report].every(isAnswered)) {
@@ -172,7 +183,10 @@ function findDoubts(result: JudgeResult, report: Report, context: StandingContex
   return doubts;
 }
 
-/** Whether the paper can end without a later statement in the log, or its proof does not show that it ever held. */
+/**
+ * Whether the register must be asked. It must if the paper can end without a later statement in the log, or if the
+ * paper's proof does not show that it ever held.
+ */
 function needsRegister({ behindSteps }: JudgeResult, { issuedBy, record }: Report): boolean {
   if (behindSteps !== undefined || issuedBy?.capacity !== undefined) return true;
   return record !== undefined && (record.isInstrument === true || record.force === undefined);

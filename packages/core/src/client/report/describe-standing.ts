@@ -14,7 +14,7 @@ const endTexts: Readonly<Record<EndReason, string>> = {
   closed: "Its record was closed",
 };
 
-/** The causes that are left out are told by the verdict's own sentence, or by an open check. */
+/** A cause without a text here is already explained by the verdict's own sentence, or by an open check. */
 const unknownTexts: { readonly [cause in UnknownCause]?: string } = {
   stale: "What is known of its revocation is too old to show that it holds today.",
   register: "Whether it holds today is not known: only its register can say that, and has not.",

@@ -22,7 +22,10 @@ export function withUnreadReason(report: FileReport, { contents, isCutShort }: J
   return { ...report, summary: `${refusalText} ${describeWhole(report)}` };
 }
 
-/** The usual sentences would suspect a change where the cause is known. */
+/**
+ * Describes the file as a whole. The usual summary would suggest that the file was changed, although the real cause is
+ * known.
+ */
 function describeWhole({ verdict, summary, revisionLength, behindSteps }: FileReport): string {
   if (revisionLength !== undefined)
     return `Its first ${revisionLength} bytes are the registered revision: save them with --revision FILE, and read that.`;
