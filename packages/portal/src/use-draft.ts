@@ -28,7 +28,10 @@ interface OpenDraft extends Draft {
   name: string;
   /** The values at the last render. */
   seen?: DraftValues;
-  /** `userActCount` when the form was opened or sent. What it then changes by itself is not the user's work. */
+  /**
+   * The value of `userActCount` when the form was opened or sent. Until the user acts again, a change is the form's own
+   * doing, and not the user's work.
+   */
   quietSince: number;
 }
 

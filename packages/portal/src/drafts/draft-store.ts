@@ -31,7 +31,10 @@ function readStoredText(): string | undefined {
   return readStored(storageKey, "sessionStorage");
 }
 
-/** The old text goes in any case, or a full storage would bring back a form that was sent. */
+/**
+ * Removes the old text before it writes the new one. Otherwise a full storage would keep the old text, and bring back a
+ * form that was already sent.
+ */
 function store(text: string | undefined): boolean {
   writeStored(storageKey, undefined, "sessionStorage");
   const isStored = writeStored(storageKey, text, "sessionStorage");

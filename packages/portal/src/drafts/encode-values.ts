@@ -36,7 +36,7 @@ export function encodeValues(values: DraftValues): EncodedValues {
   return { text, isComplete };
 }
 
-/** @param text from `encodeValues`; its encryption vouches for that */
+/** @param text a result of `encodeValues`. It is not checked, since its encryption shows that the portal wrote it. */
 export function decodeValues(text: string): DraftValues {
   return JSON.parse(text, (_name, member) => {
     const type = member?.[tagName];

@@ -80,7 +80,10 @@ function EndedDialog({ words }: NoticeProps): VNode {
   );
 }
 
-/** The browser lets this tab close itself only sometimes. */
+/**
+ * Tries to close this tab once the user has signed in again. The browser does not always allow that, so the tab also
+ * shows a notice.
+ */
 function RenewedNotice({ words }: NoticeProps): VNode | null {
   const isSignedIn = sessionState.latest?.session.signedIn === true;
   useEffect(() => {

@@ -20,7 +20,10 @@ const tickMs = 1000;
 /** The time between questions to the notary, near and after the end. */
 const askIntervalMs = 15_000;
 const activityIntervalMs = 30_000;
-/** After this long behind the sign-in, the page is reloaded, so that its drafts exist only encrypted. */
+/**
+ * When the sign-in dialog has hidden the page for this long, the page is reloaded, so that its drafts exist only
+ * encrypted.
+ */
 const maxHiddenMs = 15 * 60_000;
 /** A recording that plays counts too, since its viewer touches nothing. A page's own reads do not. */
 const activityEvents = ["pointerdown", "keydown", "input", "wheel", "timeupdate"];

@@ -19,7 +19,7 @@ interface RecoveryNoticeProps {
 }
 
 export function RecoveryNotice({ register, canAnswer = false }: RecoveryNoticeProps): VNode {
-  // A notary that cannot answer this cannot answer the page's own requests, which show the problem.
+  // An error is not shown here. If this request fails, the page's own requests fail too, and they show the problem.
   const { value = [], reload } = useReloadable(() => createRecoveryClient({ url: location.origin }).list());
   return (
     <>

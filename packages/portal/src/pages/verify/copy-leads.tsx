@@ -1,6 +1,7 @@
 /**
- * The way on from a file that was not found: the office's own version of what its QR codes name, or a search by its
- * number. A genuine code can be pasted onto forged pages, so nothing here speaks for the file. It is loaded on demand.
+ * What a visitor can do next about a file that was not found: open the office's own version of what its QR codes name,
+ * or search by its number. A genuine code can be pasted onto forged pages, so nothing here vouches for the file. This
+ * module is loaded on demand.
  */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";

@@ -1,4 +1,4 @@
-/** Loads the way on from a PDF or picture that was not found, which most visitors never need. */
+/** Loads the next steps that are offered for a PDF or picture that was not found. Most visitors never need them. */
 import type { VNode } from "preact";
 import { isMirror } from "../../mirror.ts";
 import { useRemote } from "../../use-remote.ts";

@@ -1,4 +1,4 @@
-/** English words for the way on from a file that was not found. */
+/** English words for the next steps that are offered for a file that was not found. */
 
 export const words = {
   heading: "Was it saved again, merged or scanned?",

@@ -1,4 +1,4 @@
-/** Spanish words for the way on from a file that was not found. */
+/** Spanish words for the next steps that are offered for a file that was not found. */
 import type { words as en } from "../en/copy-leads.ts";
 
 export const words: typeof en = {

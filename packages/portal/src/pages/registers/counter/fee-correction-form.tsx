@@ -12,7 +12,7 @@ import type { AmendInstrumentProps } from "./amend-instrument.tsx";
 import { ChargeFields, chargeOf, emptyChargeInput } from "./charge-fields.tsx";
 import { CounterError } from "./counter-error.tsx";
 
-/** Nothing if none of the instrument's fees depends on a price or an exemption. */
+/** Renders nothing if none of the instrument's fees depends on a price or an exemption. */
 export function FeeCorrectionForm({
   words,
   context,

@@ -40,7 +40,10 @@ export function useLostNumbers(register: string): readonly LostNumbers[] | undef
   return useRemote(() => registers.lostNumbers(register), register).value;
 }
 
-/** The counter itself never gives out a lost number, so a recording under one is a second one. */
+/**
+ * Says that an instrument was recorded again. The counter never gives out a lost number by itself, so a recording under
+ * a lost number must be a second recording.
+ */
 export function RecordedAgainNotice({
   words: { recordedAgain: words },
   record: { register, number, steps, fields },

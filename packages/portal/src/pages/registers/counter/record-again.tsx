@@ -13,7 +13,7 @@ interface StampedCopyDropProps {
   onFile(file: File): void;
 }
 
-/** Nothing in a register that has lost no numbers. */
+/** Renders nothing in a register that has lost no numbers. */
 export function StampedCopyDrop({ words, register, onFile }: StampedCopyDropProps): VNode | null {
   if (!useLostNumbers(register)?.length) return null;
   return (

@@ -20,7 +20,7 @@ type Decision = "accepted" | "rejected";
 interface AlarmsProps extends FeedContext {
   /** How many are open. */
   readonly count: number;
-  /** Changes with the last night. */
+  /** A value that changes whenever the feed's last night changes. */
   readonly version: string;
   onDecided(): void;
 }

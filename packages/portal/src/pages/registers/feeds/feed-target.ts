@@ -108,7 +108,10 @@ export function createRegisterTarget(words: MappingWords, rules: Rules, profile:
 export const casesTitleOf = (words: MappingWords, name: string): string =>
   name === casesFeed ? words.cases : `${words.cases} (${name})`;
 
-/** A feed whose name is no register's fills the cases. @throws UNAVAILABLE_SERVER */
+/**
+ * Loads what the feed fills: the register of that name or, if there is none, the vault's cases.
+ * @throws UNAVAILABLE_SERVER
+ */
 export async function loadTarget(words: MappingWords, name: string): Promise<FeedTarget> {
   const rules = await fetchRules(name).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
   if (rules !== undefined) return createRegisterTarget(words, rules, (await loadProfiles([name]))[0]);

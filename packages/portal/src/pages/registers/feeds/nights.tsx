@@ -16,7 +16,7 @@ import { usePages } from "./use-pages.ts";
 
 interface NightsProps extends FeedContext {
   readonly settings: FeedSettings | undefined;
-  /** Changes with the last night. */
+  /** A value that changes whenever the feed's last night changes. */
   readonly version: string;
 }
 

@@ -63,7 +63,7 @@ function createIndexTarget({ words, context: { rules, profile } }: OldIndexProps
   };
 }
 
-/** The next years' table keeps the meanings of its codes. */
+/** Keeps the earlier meanings of a column's codes when the table of further years is chosen. */
 function withEarlierCodes(assignment: Assignment, earlier: readonly Assignment[]): Assignment {
   const member = assignment.meaning === "party" ? "detail" : "value";
   const value = assignment[member];

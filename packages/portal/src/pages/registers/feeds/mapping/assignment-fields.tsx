@@ -26,7 +26,7 @@ interface AssignmentFieldsProps {
   readonly sample: TableSample;
   readonly assignment: Assignment;
   onChange(assignment: Assignment): void;
-  /** Undefined if the table needs it. */
+  /** Undefined if the table needs this meaning, so that it cannot be removed. */
   readonly onRemove: (() => void) | undefined;
 }
 

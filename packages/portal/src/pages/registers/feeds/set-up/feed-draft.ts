@@ -23,7 +23,7 @@ import {
 import type { SampleFile, SampleNight } from "./sample-night.ts";
 
 export interface FeedDraft extends Omit<FeedMapping, "scope" | "tables"> {
-  /** It is never guessed, since one night cannot show it. */
+  /** The scope is never guessed, since a single night's export cannot show it. */
   readonly scope?: FeedMapping["scope"] | undefined;
   readonly tables: readonly TableDraft[];
 }

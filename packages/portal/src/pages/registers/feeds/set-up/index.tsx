@@ -71,7 +71,7 @@ function SetUpForm(props: SetUpFormProps): VNode {
       setSampleCount(sampleCount + 1);
     });
   function setTable(index: number, table: TableDraft | undefined): void {
-    // The other tables hang on the first.
+    // The other tables depend on the first, so removing the first table removes them all.
     const without = index === 0 ? [] : draft.tables.toSpliced(index, 1);
     setDraft({ ...draft, tables: table === undefined ? without : draft.tables.with(index, table) });
   }

@@ -36,7 +36,10 @@ const maxSampleBytes = 256 * 1024;
 const maxTables = 20;
 const tablePattern = /\.(csv|tsv|psv|txt|tab|dat|idx|asc|exp)$/i;
 
-/** Adds the files to the earlier ones. The name of a folder that holds them all, tables included, is the night's. */
+/**
+ * Adds the files to the earlier sample. If one folder holds them all, tables included, it is taken for the night's
+ * folder, and its name is left out of the paths.
+ */
 export async function addToSample(earlier: SampleNight, chosen: readonly File[]): Promise<SampleNight> {
   const paths = chosen.map((file) => file.webkitRelativePath || pathOf(file));
   const folder = `${paths[0]?.split("/")[0]}/`;
