@@ -21,7 +21,7 @@ export function createDraftKeys(issuer: Pick<NotaryIssuer, "deriveSecret">, addr
   return {
     provide(request, reply, principal, sessionId) {
       const earlierSecret = cookie.read(request);
-      // It is not random, so that two tabs which ask at the same moment get the same key.
+      // The browser's secret is derived and not random, so that two tabs which ask at the same moment get the same key.
       const browserSecret = earlierSecret ?? deriveSecret(sessionId, "drafts");
       if (earlierSecret === undefined) cookie.set(request, reply, browserSecret);
       return deriveSecret(encodeHex(issuer.deriveSecret("drafts")), `${browserSecret} ${ownerKeyOf(principal)}`);

@@ -17,7 +17,7 @@ export interface NoticeSection {
   readonly firstRecipient: string | undefined;
 }
 
-/** What a secret of Kubernetes and one of Key Vault can both be called. */
+/** File names that suit both a Kubernetes secret and a Key Vault secret. */
 const secretFilePattern = /^[a-z][a-z\d]{0,30}(-[a-z][a-z\d]{0,30}){0,3}\.secret$/;
 /** The deployments use these for other secrets. */
 const takenFiles = ["database.secret", "entra.secret"];
@@ -57,7 +57,7 @@ export function readNoticeSection(
   document.commentBefore = null;
   const secretFiles = new Set<string>();
   visit(document, {
-    // A comment may hold what a value must not.
+    // Comments are removed, since a comment may hold something that is not allowed in a value, such as a secret.
     Node(_, node) {
       node.comment = null;
       node.commentBefore = null;

@@ -44,7 +44,7 @@ export async function loadPublicTimeStamps(
       const allActions = requireComplete(await actions.listAll(), () => new AttestryError("UNAVAILABLE_MISMATCH"));
       const choice = allActions.findLast(({ action }) => action === "time-stamps-chosen");
       const isOn = choice === undefined ? publicTimeStamps : choice.facts["on"] === true;
-      // Only a change is logged, so any choice shows that they were on at some time.
+      // Only a change is logged, so any logged choice shows that the authorities were turned on at some time.
       const trusted = isOn || choice !== undefined ? configs : [];
       notary.chooseAuthorities({ trusted, areAsked: isOn && isStarted && !serveOnly });
       return isOn;

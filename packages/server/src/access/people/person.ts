@@ -148,7 +148,8 @@ export function isSameName(a: string, b: string): boolean {
 
 /**
  * Tidies and checks a person's name. It must have no colon and no bracket, because the names of OpenID users have a
- * colon, and the notary's own names have a bracket. @throws MALFORMED_REQUEST
+ * colon, and the notary's own names have a bracket.
+ * @throws MALFORMED_REQUEST
  */
 export function parseName(text: string): string {
   const name = tidyText(text).replaceAll(/ +/g, " ");

@@ -19,7 +19,8 @@ export async function checkLogExtendsBackup(
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
   if (await log.hasHead({ size: treeSize, rootHash: decodeHex(rootHash) })) return;
-  // The notary learns from this file that it is behind. Anybody could have made a backup, so the log must have signed it.
+  // The notary learns from this file that it is behind. Anybody could have made a backup, so the file is written only
+  // if the log's own keys signed the checkpoint.
   const checkpoint = await log.verifier
     .readOwnCheckpoint(encodeUtf8(lastCheckpoint))
     .catch(fallbackIf(isAttestryError, undefined));

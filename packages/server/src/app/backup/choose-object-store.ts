@@ -95,7 +95,10 @@ async function copySecrets(config: ObjectsConfig, sourceFolder: string, data: st
   return { ...config, ...paths };
 }
 
-/** The copy's own objects may be there, from an earlier attempt or from `--prepare`. */
+/**
+ * Refuses a store that has objects which are not in the backup. The copy's own objects may be there already, from an
+ * earlier attempt or from `--prepare`.
+ */
 async function checkHasNoOtherRecords(config: ObjectsConfig, data: string): Promise<void> {
   await using resources = new AsyncDisposableStack();
   const objects = resources.adopt(await openConfiguredStore(config, data), (store) => store.close());

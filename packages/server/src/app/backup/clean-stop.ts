@@ -14,7 +14,7 @@ import type { BackupStore, StoreCredentials } from "./repository/backup-store.ts
 import { describeLocation, isRemoteLocation, openBackupStore } from "./repository/open-backup-store.ts";
 import { type BackupLocation, type BackupRepository, readBackupId } from "./repository/repository.ts";
 
-/** The note in a data folder that names the proof which its next start must withdraw. */
+/** A note in the data folder. It names the proof that the notary's next start must withdraw. */
 export const stopNoteFileName = "backup.stopped";
 
 const noteSchema = v.object({
@@ -86,7 +86,10 @@ function readNote(data: string): v.InferOutput<typeof noteSchema> | undefined {
   return existsSync(path) ? tryParseJson(readFileSync(path), noteSchema) : undefined;
 }
 
-/** Either step is enough. A full disk allows only the removal, and a storage that locks its files only the new file. */
+/**
+ * Withdraws a proof by removing its file, or by writing a withdrawal file; either step is enough. A full disk allows
+ * only the removal, and a storage that locks its files allows only the new file.
+ */
 async function withdraw(store: BackupStore, name: string): Promise<void> {
   const isRemoved = await store.remove(name).then(() => true, fallbackIf(isAttestryError, false));
   if (isRemoved && store.isDurableWhenRead) return;

@@ -37,8 +37,8 @@ const generatedSuffix = /\/\d{4}-\d\d-\d\d-[0-9a-f]{12}$/;
 const maxStemBytes = 231;
 
 /**
- * The old name with the day and 48 random bits. Chance keeps two restores of one backup apart, which know nothing of each
- * other.
+ * Returns the predecessor's name with the day and 48 random bits. The random bits give different names to two restores
+ * of one backup, which know nothing of each other.
  */
 export function nameSuccessor(predecessor: string, now: Date): string {
   const characters = [...predecessor.replace(generatedSuffix, "")];

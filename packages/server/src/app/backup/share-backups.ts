@@ -30,7 +30,9 @@ export interface ShareBackupsDeps {
   readonly peers: Peers;
   readonly data: string;
   readonly hasLocation: boolean;
-  /** A job stays in it until it has ended, so the next notary with the duty repeats one that was interrupted. */
+  /**
+   * A job stays in this queue until it has ended, so the next notary with the duty repeats a job that was interrupted.
+   */
   readonly queuedJobs: Set<BackupTask["job"]>;
   readFailure(): BackupState["failure"];
   saveFailure(failure: BackupState["failure"]): Promise<void>;
@@ -73,7 +75,7 @@ export function shareBackups(deps: ShareBackupsDeps): SharedBackups {
     write: (value) => (value ? queuedJobs.add(job) : queuedJobs.delete(job)),
     changedAtMs: () => 0,
   });
-  // The queue comes first, so that a full disk does not keep a notary from following it.
+  // The queue's fields are written first, so that a full disk does not keep a notary from following the queue.
   const fields = { isBackupQueued: isQueued("backup"), isTrialQueued: isQueued("trial"), failure, last, trial };
   const exchange = shareFields(peers.notes, name, fields);
 

@@ -27,7 +27,8 @@ export async function checkTls({ tls, publicUrl, proxyUrl, now }: TlsSubject): P
   const own = tls && checkCertificate(new X509Certificate(tls.cert), proxyUrl ? undefined : publicUrl, now);
   if (own !== undefined && own.code !== "tls-valid") return own;
   if (!proxyUrl?.startsWith("https:")) return own ?? [];
-  // The certificate's names and dates matter most when clients refuse it. Its issuer may be one that only they trust.
+  // The certificate is fetched without being verified: its names and dates matter most when clients refuse it, and its
+  // issuer may be one that only the clients trust.
   const { certificate } = await probe(`${proxyUrl}/healthz`, probeTimeoutMs, { rejectUnauthorized: false });
   return certificate === undefined ? [] : checkCertificate(certificate, proxyUrl, now);
 }

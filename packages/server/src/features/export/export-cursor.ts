@@ -12,12 +12,12 @@ export interface ExportCursor {
   readonly erasureCount: number;
   /** The registers that are still to be read. */
   readonly registers: readonly string[];
-  /** The last record that was read of the first of them. */
+  /** The last record that was read from the first of `registers`. */
   readonly afterRecord?: string | undefined;
   readonly hasReportedSeal?: boolean | undefined;
-  /** The vault's objects from this entry of the log on were read. */
+  /** The vault's objects at this index of the log and above have been read. */
   readonly beforeIndex?: number | undefined;
-  /** Once the objects are read: the position of the last case that was, or 0. */
+  /** Set once all objects are read: the position of the last case that was read, or 0. */
   readonly casePosition?: number | undefined;
   /** The hash of the inventory so far. */
   readonly chain: string;

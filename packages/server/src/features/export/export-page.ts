@@ -109,8 +109,8 @@ export function createExportPage(): ExportPage {
 }
 
 /**
- * A name for a user's text that every file system takes. The hash keeps apart what differs only in case or in the
- * characters that are left out, and no name is a device's on Windows.
+ * Turns a user's text into a name that every file system accepts. The added hash keeps apart texts that differ only in
+ * case or in the characters that are left out. It also keeps the name from being a device's name on Windows.
  */
 export function toSafeName(text: string, hashLength: number): string {
   const readable = text

@@ -64,7 +64,7 @@ async function exportRoutes(app: FastifyInstance, context: RegisterRouteContext)
       const names = registers?.listNames() ?? [];
       const viewers = await Array.fromAsync(names, viewerIn);
       const key = issuer.deriveSecret("export cursor");
-      // Another pass shows other records, so it must not continue what this one began.
+      // A request with another pass sees other records, so it must not continue an export that this pass began.
       const exporter = JSON.stringify([ownerKeyOf(principal), viewers[0]?.parties ?? []]);
       const { cursor: cursorText, isResuming } = request.body;
       const cursor = cursorText === undefined ? undefined : parseCursor(cursorText, key, exporter);

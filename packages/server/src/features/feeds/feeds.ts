@@ -84,7 +84,10 @@ export interface FeedsDeps {
 
 const feedDuty = "feeds";
 const lookIntervalMs = 60_000;
-/** Shielding a name is no administrative action, so the alarms are also reviewed this often. */
+/**
+ * Alarms are reviewed after erasures, and also at this interval, because shielding a name is not an administrative
+ * action and so triggers no review.
+ */
 const reviewIntervalMs = 3_600_000;
 /** Less than a client's time limit. */
 const answerTimeoutMs = 20_000;
@@ -123,7 +126,9 @@ export function createFeeds(deps: FeedsDeps): Feeds {
   const decisionLock = createKeyedLock();
   const running = new Set<Promise<unknown>>();
   const stopping = new AbortController();
-  /** Why a feed's newest export must wait, as JSON. Only one notary looks into the folders. */
+  /**
+   * Why a feed's newest export must wait, as JSON. The value is shared, because only one notary looks into the folders.
+   */
   const waitingByFeed = createSharedValues("feed waiting", { ...deps.access, now });
   const schedules: Schedule[] = [];
 

@@ -34,7 +34,7 @@ interface UnsavedCase {
   readonly index: number;
 }
 
-/** A start decrypts fewer numbers than this. */
+/** The fewest cases that `save` adds to the index. So a start has to decrypt fewer numbers than this. */
 export const minSavedCases = 32;
 /** An entry has at most 65,535 bytes, and each fact takes 64. */
 const maxSavedCases = 800;
@@ -122,7 +122,10 @@ export function createCaseNumbers({ reader, issuer, labels, logger }: CaseNumber
     }
   }
 
-  /** The facts that add the oldest unsaved cases to the index; none if they are few. It never passes a damaged case. */
+  /**
+   * The facts that add the oldest unsaved cases to the index; none if there are only a few such cases. Cases after a
+   * damaged case are never added.
+   */
   async function draftNextFacts() {
     await catchUp();
     const firstDamagedIndex = damagedIndexes.values().reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);

@@ -56,7 +56,10 @@ export function createSharedVaultKeys(deps: SharedVaultKeysDeps): SharedVaultKey
     }
   };
 
-  /** Earlier versions logged no key. They re-wrapped in the order of ids, so the first data key shows their rotation. */
+  /**
+   * Detects a rotation by an earlier version, which logged no key. Those versions re-wrapped the data keys in the order
+   * of their ids, so the first data key shows the rotation.
+   */
   async function checkFirstDataKey(): Promise<void> {
     const [firstKey] = await catalogue.listKeys("", undefined, 1);
     if (firstKey === undefined || firstKey.wrapperId === keys.id) return;

@@ -9,7 +9,11 @@ import { createFactLists } from "./fact-lists.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 
 export interface SidecarSubjects {
-  /** Some may have no object. None if the object is no recording. @throws UNAVAILABLE_MISMATCH */
+  /**
+   * Lists the subjects that the recording's sidecars may have; some of them may have no object. The list is empty if
+   * the object is not a recording.
+   * @throws UNAVAILABLE_MISMATCH
+   */
   find(recording: ObjectFacts): Promise<string[]>;
   /** Makes sure that `find` has the sidecar's subject, whatever happens to the catalogue. Safe to repeat. */
   add(recording: ObjectFacts, sidecar: ObjectFacts): Promise<void>;

@@ -20,7 +20,10 @@ export interface LogPause {
   onDecided(work: () => Promise<void>): void;
   /** Starts that work if another notary of the database has decided, or the hold has ended. */
   update(): void;
-  /** For the upgrade of an earlier version's registers, which cannot be read before it. */
+  /**
+   * Suspends the pause while `work` runs. The upgrade of an earlier version's registers needs this, because those
+   * registers cannot be read until they are upgraded.
+   */
   suspendDuring<T>(work: () => Promise<T>): Promise<T>;
 }
 

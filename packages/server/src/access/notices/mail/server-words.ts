@@ -5,7 +5,9 @@ const maxWordsLength = 300;
 /** A part of a secret is hidden from this length on, since a server may repeat only its beginning. */
 const minPartLength = 8;
 
-/** A sentence with a space before it, or nothing if there are no words. */
+/**
+ * Quotes the server's words, without secrets, as a sentence with a space before it. Returns "" if there are no words.
+ */
 export function quoteServerWords(words: string, secrets: readonly string[]): string {
   const head = words.slice(0, 4 * maxWordsLength);
   const line = toSingleLine(hideSecrets(head, secrets)).trim();

@@ -86,7 +86,10 @@ export function watchFolder(data: string): FolderWatch {
   const fingerprintOf = (paths: readonly string[]): string =>
     String(paths.map((path) => (isSetting(path) ? fileFingerprintOf(join(data, path)) : path)));
 
-  /** Undefined if the folder changed at the wrong moment. Nothing in it waits, so no poll comes in between. */
+  /**
+   * Returns undefined if the folder changed at the wrong moment. The function is synchronous, so no poll can run in
+   * between.
+   */
   function tryCapture<Facts>(request: CaptureRequest<Facts>): { files: StoredFiles; facts: Facts } | undefined {
     const paths = listBackupFiles(data);
     const fingerprint = fingerprintOf(paths);

@@ -7,7 +7,10 @@ import type { BackupOptions } from "../backup-options.ts";
 import type { IncrementAnswer, IncrementTask } from "./process.ts";
 
 export interface IncrementState {
-  /** For how many seconds acknowledged work may have waited for the backup, counted from the notary's start at most. */
+  /**
+   * For how many seconds acknowledged work may have waited for the backup. Time before the notary's start is not
+   * counted.
+   */
   readonly lagSeconds: number;
   /** Why the last attempt failed. */
   readonly problem?: string | undefined;

@@ -190,7 +190,10 @@ export function openIncrementWriter(options: BackupOptions): IncrementWriter {
 const addAll = <T>(set: ReadonlySet<T>, items: readonly T[]): ReadonlySet<T> =>
   items.length === 0 ? set : new Set([...set, ...items]);
 
-/** False if the last increment was lost, or if there is a later one, as after a write whose answer was lost. */
+/**
+ * Whether the backup's increments still end where this chain does. False if the last increment was lost, or if there is
+ * a later increment, as after a write whose answer was lost.
+ */
 async function isAtEnd({ repository, snapshotNumber, lastNumber, isAtSnapshot }: Chain): Promise<boolean> {
   const has = async (number: number): Promise<boolean> =>
     (await repository.read(incrementName(snapshotNumber, number))) !== undefined;

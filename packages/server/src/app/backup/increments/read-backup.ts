@@ -86,14 +86,20 @@ export async function chooseSnapshot(
   return { snapshot, increments, newestStateId: isWhole ? stateId : undefined, newestSnapshot, unreadableSnapshots };
 }
 
-/** The snapshot with the log of its last increment, or that of the snapshot before if its increments reach further. */
+/**
+ * Returns the newest snapshot, with the log's state from its last increment. If the increments of the snapshot before
+ * it reach further, that earlier snapshot is used instead.
+ */
 export async function findLongestState(repository: BackupRepository, newest: Snapshot): Promise<Snapshot> {
   const snapshot = await findLongestSnapshot(repository, newest);
   const last = await readLastIncrement(repository, snapshot.number);
   return advance(snapshot, last === undefined ? [] : [last]);
 }
 
-/** While a snapshot is being written, increments still follow the one before. For a moment they are the newer state. */
+/**
+ * While a snapshot is being written, increments are still added to the snapshot before it. So for a moment those
+ * increments hold the newer state.
+ */
 async function findLongestSnapshot(repository: BackupRepository, newest: Snapshot): Promise<Snapshot> {
   const { treeSize } = (await readLastIncrement(repository, newest.number)) ?? newest;
   const earlierIncrement = await readLastIncrement(repository, newest.number - 1);

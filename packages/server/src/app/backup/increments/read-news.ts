@@ -42,7 +42,8 @@ export function readNews(databaseOf: (path: string) => DatabaseSync | undefined,
     treeSize: head.size,
     rootHash: encodeHex(head.rootHash),
     lastCheckpoint: new TextDecoder().decode(log.note),
-    // An object with an earlier entry is in the backup already: it was at least a committed upload then.
+    // An object whose entry is older than the known tree is in the backup already: at that time it was at least a
+    // committed upload.
     newObjects: [
       ...select<VaultObjectRow>(
         "vault.db",

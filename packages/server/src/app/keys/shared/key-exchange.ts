@@ -94,7 +94,10 @@ export function createKeyExchange({ folder, passphrase, onTampering }: KeyExchan
     return (await isRowSealed(createSealCheck(earlierKeys), "note", row)) ? "earlier" : "none";
   }
 
-  /** Undefined for a row that may be overwritten. One that a notary wrote under another passphrase may not. */
+  /**
+   * Decrypts the row. Returns undefined for a row that cannot be decrypted and may be overwritten. A row that a notary
+   * wrote under another passphrase must not be overwritten, so it is refused.
+   */
   async function openRow(row: SealedRow, state: SharingState, key: Uint8Array): Promise<OpenedRow | undefined> {
     const opened = decryptRow(row, listSharingKeys(state, key));
     if (opened !== undefined || state.earlierKeys.some(({ id }) => id === keyIdOf(row))) return opened;

@@ -147,7 +147,7 @@ export function createSharedKeyrings(
           return getKeyring(name).unwrap(wrapped, context);
         },
         addKey: () => addKey(name),
-        // A key that is newer than one in use stays, since another notary may be wrapping with it.
+        // A key that is newer than a key in use is kept, since another notary may be wrapping with it.
         retire: (inUse) => retire(name, (ids) => ids.findIndex((id) => inUse.has(id) || id === ids.at(-1))),
       };
     },

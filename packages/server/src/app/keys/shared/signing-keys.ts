@@ -39,7 +39,9 @@ export interface SigningKeysDeps {
   readonly passphrase: string | undefined;
   /** Encrypts the key files that are written. */
   readonly keysPassphrase: string | undefined;
-  /** If not, the folder's newer keys are left out of the result, which saves decrypting them. */
+  /**
+   * Whether the result will be shared. If not, the folder's newer keys are left out of it, which saves decrypting them.
+   */
   readonly isPublishing: boolean;
 }
 
@@ -177,7 +179,7 @@ async function importTimeStampKeys(deps: SigningKeysDeps, files: KeyFiles): Prom
   await replacePrivateFile(pathOf(certificatesName), certificates);
 }
 
-/** Identifies the log's keys and the notary's own, which a running notary cannot exchange. */
+/** Identifies the log's keys and the notary's own key. A notary must restart before it can use new ones. */
 export async function readSigningKeysId({ keys, custodyKey }: DataFolder): Promise<string> {
   const paths = [join(keys, keyFileNames.es256), custodyKey].filter((path) => existsSync(path));
   return String(await Promise.all(paths.map(async (path) => encodeHex((await readPublicKey(path)).bytes))));

@@ -62,7 +62,7 @@ export type Comparison =
       readonly refusal?: FeedRefusal | undefined;
       /** Whether the change would show more of the record to the public. A mark in the export is not enough for that. */
       readonly mayDisclose?: boolean;
-      /** Whether the record was like the item before. */
+      /** Whether the item equals an earlier version of the record. */
       readonly isEarlierVersion: boolean;
     };
 
@@ -102,7 +102,7 @@ export interface FeedTarget {
   storeFiles(item: FeedItem, read: (file: ExportFile) => AsyncIterable<Uint8Array>): Promise<string | FeedRefusal>;
   /**
    * Adds records that were absent. One answer for each item.
-   * @param isBacklog they are an office's past, and no news to those who follow all of it
+   * @param isBacklog whether the records are the office's past, and so are no news to those who follow the whole target
    */
   add(items: readonly ItemToWrite[], isBacklog: boolean): Promise<(FeedRefusal | undefined)[]>;
   change(change: TargetChange): Promise<FeedRefusal | undefined>;

@@ -40,7 +40,10 @@ export function alarmKindOf({ item, comparison }: ComparedCandidate): FeedAlarm[
   return hasFileDifference(comparison.differences) ? "file" : "changed";
 }
 
-/** An export may leave out a file that has not changed, so only a changed one is part of the difference. */
+/**
+ * The fingerprint that identifies a difference. An export may leave out a file that has not changed, so files are part
+ * of the fingerprint only if one of them has changed.
+ */
 export const differenceOf = ({ item, fingerprint, comparison }: ComparedCandidate): string =>
   hasFileDifference(comparison.differences) ? fingerprint : item.fingerprint;
 
@@ -137,7 +140,10 @@ async function applyPage(context: NightContext, run: NightRun, page: readonly Ca
   await addRecords(context, absent, run.isBacklog);
 }
 
-/** Leaves the scratch's lists of corrections and of each kind of alarm. Vanished records are not compared yet. */
+/**
+ * Adds the new records, and fills the scratch's lists of corrections and of each kind of alarm. Vanished records are
+ * not compared yet.
+ */
 export async function applyExport(context: NightContext, run: NightRun): Promise<void> {
   const { definition, scratch, signal } = context;
   if (definition.mapping.scope === "full" && !run.isOlder)

@@ -12,7 +12,7 @@ import type { NightScratch } from "./night-scratch.ts";
 
 const linesPerWrite = 1000;
 
-/** Returns whether it counts. */
+/** Loads the cache into the scratch. Returns whether the cache counts, that is, whether it has the logged hash. */
 export async function loadCache(path: string, loggedHash: string | undefined, scratch: NightScratch): Promise<boolean> {
   if (loggedHash === undefined || !existsSync(path)) return false;
   const hasher = createHash("sha256");
@@ -26,7 +26,10 @@ export async function loadCache(path: string, loggedHash: string | undefined, sc
   return false;
 }
 
-/** Returns its hash. A file that a crash has cut short has another hash, so it needs no care. */
+/**
+ * Writes the cache, and returns its hash. A crash needs no special care: a file that was cut short has another hash,
+ * and so does not count.
+ */
 export async function saveCache(path: string, scratch: NightScratch): Promise<string> {
   const hasher = createHash("sha256");
   function* encode(): Generator<string> {

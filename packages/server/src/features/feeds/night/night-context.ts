@@ -25,7 +25,7 @@ export interface NightContext {
 /** A record of the export that may need a change. It is plain JSON. */
 export interface Candidate {
   readonly item: FeedItem;
-  /** Of the item with its files. */
+  /** The fingerprint of the item together with its files. */
   readonly fingerprint: string;
   /** In the first table; undefined if the record has vanished. */
   readonly row?: number | undefined;

@@ -8,7 +8,10 @@ import { type Candidate, listChangedParts, type NightContext, storeFiles, withou
 
 type AlarmKind = FeedAlarm["kind"];
 
-/** More differences of one kind than this point to a damaged export, and would hide the one that matters. */
+/**
+ * Whether there are too many differences of one kind. So many point to a damaged export, and their alarms would hide
+ * the one that matters.
+ */
 export function isTooMany(count: number, followedCount: number): boolean {
   return count > 200 || (count > 20 && count > followedCount / 10);
 }
@@ -129,7 +132,7 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
       );
       if (isTooMany(scratch.countOf(kind), deps.followedCount) && !isAskedFor) return raiseOneForAll(kind, 0);
       await raiseEach(kind);
-      // Alarms stay for good, so even a person's request raises only a page of them.
+      // Alarms can never be deleted, so at most one page of them is raised, even at a person's request.
       if (scratch.countOf(kind) > pageSize) await raiseOneForAll(kind, 1);
     },
   };

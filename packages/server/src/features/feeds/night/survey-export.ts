@@ -100,7 +100,8 @@ export async function surveyExport(context: NightContext): Promise<Survey | Wait
   const exportedAtMs = Math.max(...tables.values().map(({ modifiedAtMs }) => modifiedAtMs));
   if (mapping.doneFile !== undefined) {
     const doneFiles = await Array.fromAsync(mappedPaths.filter(createFileMatcher(mapping.doneFile)), source.describe);
-    // In a folder that is written again each night, the last file of the night before is still there.
+    // If the folder is overwritten each night, the `doneFile` of the night before is still there. So the file counts
+    // only if it is at least as new as the tables.
     if (!doneFiles.some((file) => file !== undefined && file.modifiedAtMs >= exportedAtMs))
       return { name: source.name, code: "no_done_file", file: mapping.doneFile };
   }

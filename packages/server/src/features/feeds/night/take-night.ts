@@ -25,7 +25,7 @@ export interface NightDeps extends Omit<NightContext, "scratch" | "tally" | "has
   notify(kind: FeedAlarm["kind"], count: number): Promise<void>;
 }
 
-/** So many new records are an office's past, even after its first night. */
+/** With at least this many new records, an export counts as the office's backlog, even after the feed's first night. */
 const minBacklog = 20_000;
 
 interface FeedPast {
@@ -139,7 +139,8 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   const previousStartSize = lastTaken?.startSize ?? 0;
   const raiser = createAlarmRaiser(context, { ...deps, night, alarms: past.alarms, previousStartSize, followedCount });
   await applyExport(context, { night, isOlder, isBacklog, knownAlarms, onKnownAlarm: raiser.repeat });
-  // A table of names that is cut short changes marked rows too. So among too many changes, a mark excuses nothing.
+  // If a table of names is cut short, rows that are marked as corrections change too. So when there are too many
+  // changes, marked rows are treated like all other changes.
   if (isTooMany(scratch.countOf("changed"), followedCount))
     for (const page of scratch.readPages("corrections", pageSize))
       for (const candidate of page) scratch.push("changed", candidate);

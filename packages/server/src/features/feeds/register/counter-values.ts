@@ -21,9 +21,10 @@ export const isRestricted = (
 type Additions = Pick<OldRecord, "fields" | "entries">;
 
 /**
- * Nobody can be asked whether a name means the protected person, so one that is like theirs is protected here too. The
- * image is then withheld until a clerk releases it. So is a new image, if anything of the one before it was hidden.
- * @param values those that the record has now
+ * Adds the counter's values to a feed's record. No clerk can be asked whether a name means a protected person, so every
+ * name that is like a protected one is protected here too. The image is then withheld until a clerk releases it. A new
+ * image is also withheld if anything of the image before it was hidden.
+ * @param values the values that the record has now
  */
 export function withCounterValues<T extends Additions>(
   { rules, profile, isProtected }: CounterPolicy,

@@ -43,7 +43,7 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
     }
 
     async function readInsights(viewer: Viewer, numbers: readonly string[]): Promise<Insight[]> {
-      // Those who set a feed up read no records.
+      // A viewer without a role, such as an administrator who only sets the feed up, learns nothing of any record.
       if (viewer.roles.length === 0) return numbers.map(() => "none");
       const view = createRegisterView(context, register, viewer);
       const records = await context.reader.readRecords(register, numbers);

@@ -72,7 +72,7 @@ async function apply(
       notes.length === 0 ? received : { ...received, notes },
     );
     if (application.state === "registered" || application.state === "submitted") return undefined;
-    // It must not be registered later, when nobody compares it with the export.
+    // The application is withdrawn, so that it is not registered later, when nobody compares it with the export.
     if (application.state === "waiting") await endApplication(tx, application, "WITHDRAWN", application.message);
     return { code: "rules", detail: application.message };
   } catch (error) {
@@ -97,7 +97,10 @@ function toRecord({ policy }: Writer, item: ItemToWrite): OldRecord {
   return policy === undefined ? record : withCounterValues(policy, record, parseStoredFiles(item).scan);
 }
 
-/** Another notary may have added it a moment ago. */
+/**
+ * Explains a record that exists already. Another notary may have added the same record a moment ago, which is no reason
+ * for a refusal.
+ */
 async function explainExisting(tx: WriteLock, rules: Rules, item: ItemToWrite): Promise<FeedRefusal | undefined> {
   const [review] = await reviewItems(tx, rules, [item], true);
   return review?.comparison.kind === "same" ? undefined : { code: "not_own" };

@@ -15,11 +15,17 @@ import { alarmRows, detailRows, feedRows, nightRows } from "./feed-collections.t
 export interface StoredFeed {
   readonly name: string;
   readonly target: FeedDefinition["target"];
-  /** The one that was approved when the last was proposed, and the last. Empty if the feed is stopped. */
+  /**
+   * The definition that was approved when the newest one was proposed, and the newest definition. Empty if the feed is
+   * stopped.
+   */
   readonly definitions: readonly FeedDefinition[];
   /** ISO 8601. */
   readonly proposedAt: string;
-  /** For cases: the identities of whoever proposed the last definition, and the one that a custodian has approved. */
+  /**
+   * For cases: the identities of whoever proposed the newest definition. `approvedHash` names the definition that a
+   * custodian has approved.
+   */
   readonly proposedBy?: readonly string[];
   readonly approvedHash?: string | undefined;
 }
@@ -52,11 +58,11 @@ export interface AlarmDetails {
   /** Without values. */
   readonly differences: FeedAlarm["differences"];
   readonly lastSeenAt: string;
-  /** The record's, when the difference was last seen. */
+  /** The record's version when the difference was last seen. */
   readonly version?: string;
   /** Undefined once it is accepted, and if it must not be kept. */
   readonly item?: ItemToWrite | undefined;
-  /** The item's. It outlasts the item, so that the files can be erased with their record. */
+  /** The item's `storedFiles`. It is kept longer than the item, so that the files can be erased with their record. */
   readonly storedFiles?: string | undefined;
   readonly obstacle?: FeedAlarm["obstacle"];
 }

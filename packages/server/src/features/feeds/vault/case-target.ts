@@ -26,9 +26,12 @@ export interface CaseTargetDeps {
   isRegister(name: string): boolean;
 }
 
-/** An export that returns to a version before these is judged like any other change. */
+/**
+ * How many versions of a recording are remembered. An export that returns to an older version is judged like any other
+ * change.
+ */
 const maxVersions = 20;
-/** So many exhibits are filed at once, and share the log's writes. */
+/** This many exhibits are filed at once, so that they share the log's writes. */
 const groupSize = 32;
 
 export function createCaseTarget(feed: string, deps: CaseTargetDeps): FeedTarget {

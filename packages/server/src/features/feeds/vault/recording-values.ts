@@ -19,7 +19,7 @@ export interface TimeFormat {
   readonly timeZone: string | undefined;
 }
 
-/** As the vault's own forms. */
+/** The same limit as in the vault's own forms. */
 const maxValueLength = 200;
 
 /** @throws MALFORMED_REQUEST unless the mapping has only what an exhibit can hold */

@@ -23,12 +23,12 @@ export interface StoreRequest {
   readonly item: FeedItem;
   readonly actor: Actor;
   readonly recordClass: string | undefined;
-  /** Set for a copy that awaits a person's decision. It follows each file's content. */
+  /** Bytes that are appended to each file's content. Set for a copy that awaits a person's decision. */
   readonly trailer?: Uint8Array;
   read(file: ExportFile): AsyncIterable<Uint8Array>;
 }
 
-/** The feed stands where a subject has the device. */
+/** The name that stands for the feed in a subject, in place of a device's name. */
 export const deviceOf = (feed: string, prefix = "feed"): string => `${prefix}-${feed.replaceAll(" ", ".")}`;
 
 /** The recordings among the files; or all files, if they are photos or documents. */

@@ -1,6 +1,7 @@
 /**
- * A swapped file must not verify before a person has accepted it, but that person must be able to watch it. So it waits
- * in the vault with a trailer, which gives it another hash, and becomes an exhibit only without that.
+ * A swapped file must not verify before a person has accepted it, but that person must be able to watch it. So the file
+ * waits in the vault with a trailer appended, which gives it another hash. Once it is accepted, it is stored again
+ * without the trailer, as an exhibit.
  */
 import { concatBytes, decodeHex, encodeUtf8 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
@@ -30,7 +31,10 @@ export function createCopyReader(
   };
 }
 
-/** Otherwise a copy would outlive its exhibit's disposal. One that staff have held or filed stays. */
+/**
+ * Erases the copies, which would otherwise outlive their exhibit's disposal. A copy that staff have put on hold or
+ * filed stays.
+ */
 export async function eraseCopies(vault: Vault, copyIds: readonly string[], actor: Actor): Promise<void> {
   for (const id of copyIds)
     await vault

@@ -3,7 +3,7 @@ import { type LimitTable, MiB, rate } from "../../../platform/http/route-limit.t
 import { programLimits } from "./program-schemas.ts";
 
 export const verifyLimits: LimitTable<"verify" | "verifyPdf"> = {
-  // A verdict also counts as the reading that it needs: usually four requests.
+  // A verdict also counts against the rate limit for the read requests that it makes, which are usually four.
   verify: {
     description: "verdicts by hash",
     maxBodyBytes: programLimits.maxProofBodyBytes,

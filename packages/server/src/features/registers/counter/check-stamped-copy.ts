@@ -13,7 +13,9 @@ export interface StampedCopy extends StampFacts {
   readonly statement: Uint8Array;
 }
 
-/** Witnesses are not among these: the lost entries are those that a witness is least likely to have seen. */
+/**
+ * The witnesses' check is not required, because a witness is least likely to have seen the very entries that were lost.
+ */
 const requiredChecks: readonly CheckName[] = ["content", "signature", "inclusion", "receipt", "checkpoint", "log"];
 
 const refusalMessages = {

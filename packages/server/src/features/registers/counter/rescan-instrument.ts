@@ -82,7 +82,7 @@ export function rescanInstrument(counter: CounterContext, number: string, rescan
         instruments: [scan.saltedHash],
         alertedNames: isAlerted ? await readIndexedNames(tx, record) : [],
       },
-      // So the new file is not recorded a second time, under a number of its own.
+      // Logs the new scan's hash, so that the file is not recorded a second time under a number of its own.
       (application) => logNumberReservation(tx, register, scan.saltedHash, application),
     );
   });

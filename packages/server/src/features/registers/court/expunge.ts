@@ -81,7 +81,7 @@ export async function eraseExpungedFile(
     await vault.erase(object, readOrder(steps), { who: "the notary", purpose: reason });
 }
 
-/** Safe to repeat. What cannot be erased does not keep the rest. */
+/** Safe to repeat. If one part cannot be erased, the other parts are still erased. */
 async function eraseRecord(
   context: RegisterContext,
   vault: ErasingVault | undefined,
@@ -90,7 +90,7 @@ async function eraseRecord(
 ): Promise<void> {
   const steps = await context.reader.readSteps(register, number);
   const order = readOrder(steps);
-  // The logged step is the action that allows this.
+  // No further action is logged: the expunging step, which is in the log, already allows this erasure.
   await eraseValues(context, register, number, { order, reason, logAction: async () => {} }).catch((error: unknown) => {
     if (!isAttestryError(error) || error.code !== "NOT_FOUND") logFailure(error);
   });

@@ -75,8 +75,9 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
   const { footersByPage } = describeIn(officeLanguage);
   const certificate = { cover: await pdfWorker.run("paper", cover), footersByPage };
   const certify = (pdf: Uint8Array) => pdfWorker.run("stamp", pdf, noStamp, certificate);
-  // The pages are drawn anew if the judge has signed the file digitally, since it then cannot be added to. So are those
-  // of a sealed PDF, whose entry the copy's statement would have to name.
+  // The pages are drawn anew if the judge has signed the file digitally, since nothing can then be added to the file.
+  // The pages of a sealed PDF are drawn anew too, since the copy's statement would otherwise have to name that PDF's
+  // entry.
   const hasSeal = findCopySources(scan.pdf, notary.origin).length > 0;
   const copy = (hasSeal ? undefined : await certify(scan.pdf)) ?? (await certify(await drawPages(scan, [], pdfWorker)));
   if (copy === undefined) throw createScanError("damaged");

@@ -86,7 +86,8 @@ export function createDeathMatcher(context: RegisterContext, store: RegisterStor
       );
       for (const number of [...waiting, ...other]) {
         if (isClosed) return;
-        // A death that is registered with its first step was imported. Today's deaths never wait behind those.
+        // A death that is registered with its first step was imported. Only imported deaths wait for room, so today's
+        // deaths are never held up by them.
         if (numbers.get(number) === 1 && openDeaths.size >= maxOpenDeaths && !isWaiting(number)) continue;
         const [death] = await reader.readIntactRecords(register, [number]);
         const outcome = death && (await settleDeath(context, birthRegisters, death).catch(skipMismatch(undefined)));

@@ -25,7 +25,8 @@ export function findImportStep(
   if (otherStates.length === 0) return undefined;
   const word = state.trim().toLowerCase();
   const lastDay = fields[rules.expires ?? ""]?.trim() ?? "";
-  // An order that has only passed its last day can still be extended. Without such a day, it would seem to be in force.
+  // An order that has only passed its last day can still be extended, so it is imported in the usual state. An expired
+  // order without such a day would seem to be in force in that state, so it is imported as ended.
   if (word === usualState || (word === expiredState && isDay(lastDay) && lastDay < today)) return importStepName;
   const otherState = word === expiredState ? "ended" : word;
   return otherStates.includes(otherState) ? `${importStepName}-${otherState}` : undefined;

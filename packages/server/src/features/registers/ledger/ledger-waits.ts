@@ -63,7 +63,7 @@ export function createLedgerWaits(): LedgerWaits {
         } catch (error) {
           const wait = waits.get(rules.register)?.wait;
           if (wait === undefined || !isAttestryError(error) || error.data["reason"] !== "refused") throw error;
-          // Later rules may wait while the ledger has these, and the refusal then has another cause.
+          // The ledger may already have these rules while later rules wait. The refusal then has another cause.
           if ((await ledger.readMissingApprovals?.(rules)) === undefined) throw error;
           const message = `The record cannot be put on the register's ledger yet. ${wait.message}`;
           throw new AttestryError(error.code, message, { data: { ...error.data, reason: "rules-unapproved" } });

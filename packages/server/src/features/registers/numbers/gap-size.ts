@@ -5,16 +5,17 @@ import { importStepName } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 const hourSeconds = 3600;
-/** Every so many applications, one is read. */
+/** Only one in this many applications is read. */
 const sampleStride = 25;
 const maxSamples = 800;
 
 /**
- * Twice the busiest hour for every hour, day and night, and one more. An office without a past still gets a floor: 100,
- * about 1,900 after an hour, 15,000 after three days, and 170,000 after a year, which six digits can hold.
+ * Estimates the gap as twice the busiest hour's count for every hour that has passed, day and night, and for one hour
+ * more. To that it adds a minimum, which even an office without a past gets: 100 at first, about 1,900 after an hour,
+ * 15,000 after three days, and 170,000 after a year, which six digits can hold.
  *
- * Nothing in it is random, and it grows faster than an office works. So a later restore of the same backup begins after
- * all that an earlier one has given out.
+ * The estimate has no random part, and it grows faster than an office works. So a later restore of the same backup
+ * begins after all that an earlier one has given out.
  */
 export function estimateGapSize(elapsedSeconds: number, busiestHour: number): number {
   const seconds = Math.max(0, elapsedSeconds);

@@ -45,7 +45,7 @@ export async function planGap(
     const skipped = lastSkippedInstrumentOf(earlierGaps, series.year);
     const last = await findHighestCount(context, register, series, skipped);
     const proved = Math.max(last, highestProvedCount(restores, register, series));
-    // Half of the year's numbers that are left stay, so that the counter can go on.
+    // The gap takes at most half of the numbers that the year has left, so that the counter can go on.
     const to = proved + Math.min(size, Math.floor((maxInstrumentCount - proved) / 2));
     return { ...series, from: last + 1, to, isExact: false };
   }

@@ -6,7 +6,7 @@ import { type FoundEntry, findAllEntries, findNewestEntry } from "../../../log/f
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
-/** No genuine paper was registered as often. */
+/** The most entries of one paper that are read. No genuine paper is registered this often. */
 const maxEntries = 256;
 
 /**

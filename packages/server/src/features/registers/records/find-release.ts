@@ -15,7 +15,9 @@ export interface ReleaseSearch {
 
 const maxReferences = 1000;
 
-/** A release also names the deed of the land, or an earlier release, and ends neither. */
+/**
+ * The kinds of instrument that a release does not end. A release may also name the land's deed, or an earlier release.
+ */
 const lastingKinds: readonly string[] = ["deed", "release", "partial-release", "court-order", "military-discharge"];
 
 /** An office may add kinds of its own, and an imported document keeps what it was called. */

@@ -30,7 +30,10 @@ export function lostNumberError(number: string, { since, until, isExact }: LostN
   return new AttestryError("NOT_FOUND", message, { data: { fault: "lost_number" } });
 }
 
-/** A paper with a lost number may be about, so no other record is opened under it. @throws MALFORMED_STEP */
+/**
+ * Somebody may hold a paper with a lost number, so no other record may be opened under that number.
+ * @throws MALFORMED_STEP
+ */
 export async function checkNoLostNumber(context: Pick<ReadContext, "gaps">, step: Step): Promise<void> {
   const newNumbers = newNumbersOf(step);
   const lost = newNumbers.length === 0 ? [] : await listLostNumbers(context, step.register);

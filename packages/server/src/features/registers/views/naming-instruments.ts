@@ -14,7 +14,7 @@ import type { RegisterView } from "./register-view.ts";
 
 export interface NamingInstrument {
   readonly record: RecordState;
-  /** The viewer's on it. */
+  /** The viewer's grants on the instrument. */
   readonly grants: Grants;
   /** The parcel's number as the index has it. */
   readonly line: string;

@@ -73,7 +73,10 @@ function summarizeStep({ timeZone = "UTC" }: ReadContext, { number, parsedStep, 
   };
 }
 
-/** No step makes an order expire. Earlier verifiers know an ending only as a step, so they are told of one. */
+/**
+ * No step makes an order expire. But earlier verifiers know an ending only as a step, so an expiry is described to them
+ * as a step named `expire`.
+ */
 function describeEnding(context: ReadContext, { force, status, stateStep }: OrderOutcome): PaperStep["ended"] {
   if (force === "full" || force === "pending") return undefined;
   const ending = { ...summarizeStep(context, stateStep), reason: force };

@@ -35,7 +35,7 @@ export interface VisitedLog {
   readonly origin: string;
   /** A log of another name counts as the successor if these keys have signed it. */
   readonly keys: readonly VerifierKey[];
-  /** It must have been read before the visit began. */
+  /** The head that this office has cosigned. It must have been read before the visit began. */
   readonly cosigned: Pick<WitnessedHead, "size" | "rootHash">;
 }
 
@@ -59,7 +59,8 @@ export async function visitPartner(log: VisitedLog, fetch: WitnessFetch, signal:
       cosigned.size === 0 ||
       (head.size >= cosigned.size && (await (await loadTileTree(read, head, createError)).extendsTree(cosigned)));
     if (head.origin !== origin) {
-      // Only this office's own checkpoint shows that nothing is missing. The partner's word can just lower the count to 1.
+      // Only this office's own checkpoint can show that nothing is missing. The partner's word can lower the count of
+      // missing entries, but not below 1.
       const inheritedSize = hasCosigned
         ? cosigned.size
         : parseInheritedSize(await read({ path: "/v1/status" }), origin);

@@ -12,7 +12,10 @@ import type { Database } from "./shared-database.ts";
 
 const intervalMs = 2000;
 
-/** The limit is $1, in milliseconds. Half as much again is allowed, as a statement on a slow line may take that long. */
+/**
+ * The limit is $1, in milliseconds. A session gets one and a half times the limit, since a statement on a slow line may
+ * take that long.
+ */
 const postgresSql = `
   WITH own AS (SELECT * FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'attestry')
   SELECT pg_terminate_backend(pid) FROM own AS silent

@@ -18,7 +18,7 @@ export interface VersionWatch {
   add(schema: DatabaseSchema): void;
   /** The newest version that this program knows of each watched schema, by its name. */
   listKnownVersions(): Record<string, number>;
-  /** Whether the versions were found to be known within that many milliseconds. */
+  /** Whether a check within the last `maxAgeMs` milliseconds found only versions that this program knows. */
   isConfirmed(maxAgeMs: number): boolean;
   /** Looks at the versions. @throws FATAL_VERSION, now and from then on; the querier's errors */
   check(querier: Querier, kind: Database["kind"]): Promise<void>;

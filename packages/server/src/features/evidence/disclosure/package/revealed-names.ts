@@ -20,7 +20,7 @@ export async function listRevealedNames(
   files: readonly VaultObject[],
 ): Promise<RevealedName[]> {
   const statements = await Array.fromAsync(files, async ({ entryIndex }) => (await notary.entry(entryIndex)).statement);
-  // A key's thumbprint, as the notary has for a name, names nobody.
+  // An issuer name that is a key's thumbprint, like the notary's own, identifies no person.
   const isNamed = (issuer: string): boolean => issuer !== access.notaryIssuer.name && !issuer.startsWith("urn:ietf:");
   const textsByKind: readonly (readonly [RevealedName["kind"], readonly string[]])[] = [
     ["file", await readFileNames(vault, position, files)],

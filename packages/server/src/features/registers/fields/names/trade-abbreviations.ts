@@ -6,7 +6,7 @@ function toFullForms(...lines: string[]): ReadonlyMap<string, string> {
   return new Map(groups.flatMap(([word = "", ...forms]) => forms.map((form) => [form, word] as const)));
 }
 
-/** Nobody is called so. A word that `name-words.ts` abbreviates is listed by that abbreviation. */
+/** These abbreviations are nobody's name. A word that `name-words.ts` abbreviates is listed by that abbreviation. */
 const fullForms = toFullForms(
   "savings savs svgs svg svngs,mtg mtge mrtg mortg,assn assoc assc,associates assocs,federal fedl,natl ntl",
   "bank bnk,banking bkg,financial finl fincl fncl,funding fndg,lending lndg,insurance insur,mutual mutl,credit crdt",

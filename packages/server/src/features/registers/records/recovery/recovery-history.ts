@@ -30,7 +30,7 @@ export interface LoggedRules {
 
 export interface RecoveryKey {
   readonly party: RegisterParty;
-  /** The first of them made it. */
+  /** Those who have signed the key. The first of them made it. */
   readonly signers: readonly RegisterParty[];
   /** Whole seconds of Unix time, as all times here. */
   readonly time: number;
@@ -65,9 +65,9 @@ export interface Announcement {
 export interface RecoveryHistory {
   readonly register: string;
   readonly files: readonly LoggedRules[];
-  /** Those that had enough signatures, oldest first, each with the entry of its last signature. */
+  /** The recovery keys that had enough signatures, oldest first, each with the entry of its last signature. */
   readonly keys: (RecoveryKey & { readonly entryIndex: number })[];
-  /** Those that still lack signatures, by their thumbprints. */
+  /** The recovery keys that still lack signatures, by their thumbprints. */
   readonly proposedKeys: Map<RegisterParty, RecoveryKey>;
   /** Every address that a holder has ever given. */
   readonly addresses: Map<RegisterParty, Set<string>>;

@@ -34,7 +34,8 @@ const maxAddressesPerHolder = 16;
 const maxProposedKeys = 16;
 
 /**
- * @param signatures of one passkey, whose public key the browser may only know to be one of two
+ * @param signatures the signatures of one passkey; there are two if the browser does not know which of two public keys
+ *   is the passkey's
  * @param log logs the statement; it is not called for one that is known already
  * @throws NOT_FOUND, MALFORMED_REQUEST, VERIFY_SIGNATURE, POLICY_FORBIDDEN, POLICY_TOO_LARGE, CONFLICT_EXISTS
  */

@@ -100,7 +100,8 @@ export function recoverOffices(
         "closed",
         "This recovery needs public notice, and the registers are closed to the public. Open them first: attestry reopen.",
       );
-    // The announcement's 30 days include the week.
+    // An announced recovery needs no delay of its own: the announcement's 30 days include the week of
+    // `recoveryDelaySeconds`.
     const lostAt = (party: RegisterParty): number => Number(endTimes.get(party)) + (isAlone ? 0 : recoveryDelaySeconds);
     const isLeaving = (party: RegisterParty): boolean =>
       compareRules(current, next).some((change) => change.about === "office" && change.party === party);
@@ -173,7 +174,7 @@ export function findRecoveryFault(
   return hasOtherApprovals ? undefined : "approval-missing";
 }
 
-/** An office must not become vacant by it, since the administrator would then decide everything alone. */
+/** A succession must leave no office vacant, since the administrator would then decide everything alone. */
 function isSuccession(current: Rules, next: Rules, lostKeys: readonly RegisterParty[]): boolean {
   const changes = compareRules(current, next);
   const countChanges = (office: string, direction: string): number =>

@@ -32,7 +32,10 @@ export const replaced: PaperEnding = { reason: "replaced" };
 
 export const hasEnded = (rules: Rules, state: string): boolean => !["full", "pending"].includes(forceOf(rules, state));
 
-/** Why the papers of a record end that a step has left in this state. The log is public, so a closed one only "has changed". */
+/**
+ * The reason with which a record's papers end when a step leaves the record in this state. The log is public, so for a
+ * record that the public may not see, the reason says only that the record "has changed".
+ */
 export function publicEndingOf(rules: Rules, state: string): PaperEnding {
   const { public: grants } = rules.visibility;
   const isPublic = !canHideRecords(rules) && isGranted(grants, "record") && isGranted(grants, "state", state);
@@ -44,7 +47,7 @@ export function publicEndingOf(rules: Rules, state: string): PaperEnding {
 export function endingClaimsOf(subject: string, leafHash: Uint8Array, { reason, order }: PaperEnding): EventKind {
   const kind = reason === "void" || reason === "expired" ? "revokes" : "supersedes";
   const relation = { kind, target: leafHash, reason: reasonTexts[reason] } as const;
-  // These two are what a statement without a mark means.
+  // These two reasons need no mark, because they are what a statement without a mark means.
   const isPlain = reason === "replaced" || reason === "expired";
   const also = standingSubjects({ force: reason, ...(order !== undefined && { order }) }, sha256(leafHash));
   return { contentType: outdatedContentType, subject, relation, ...(!isPlain && { also }) };

@@ -91,7 +91,8 @@ function findOrigin(files: readonly RuleFile[]): TemplateOrigin | undefined {
   const { template } = closest;
   if (closest.text === template.shipped.rules)
     return { template, isFromEarlierVersion: false, pendingRules: undefined };
-  // What the office takes out after an update is its own change, and is not offered again.
+  // If the register has had the update before, whatever the office took out afterwards is its own change, and is not
+  // offered again.
   const distinctFiles = new Map(files.map(({ rules, text }) => [rules.ownRules, text]));
   const wasUpdated = [...distinctFiles.values()].some((text) => mergeRules(template, text) === undefined);
   return {
