@@ -17,14 +17,16 @@ import { loadLocalSigner, peakMegabytes, processorSeconds, startNotary } from ".
 const register = "instruments";
 const imageSize = { width: 480, height: 512 };
 const changeCount = 100;
-/** The vault's rate is taken from at most so many of the files. */
+/** The vault's rate is measured with at most this many of the files. */
 const maxStoredCount = 10_000;
-/** As many as a feed stores at once. */
+/** The number of files that a feed stores at once. */
 const uploadsAtOnce = 64;
 
 const listNumbers = (count: number): string[] => Array.from({ length: count }, (_, index) => String(1e8 + index));
 
-/** @param correctedCount so many rows, spread over the table, have another name and the mark of a correction */
+/**
+ * @param correctedCount the number of rows, spread over the table, that get another name and the mark of a correction
+ */
 function writeTables(folder: string, count: number, correctedCount: number): void {
   const interval = Math.floor(count / correctedCount);
   const documents = listNumbers(count).map((number, index) => {
@@ -41,7 +43,9 @@ async function startOffice(data: string, root: string) {
 
 type Office = Awaited<ReturnType<typeof startOffice>>;
 
-/** A night leaves work behind, such as indexing, which belongs to it and not to the next. */
+/**
+ * Waits for the work that a night leaves behind, such as indexing, so that it counts for that night and not the next.
+ */
 async function waitUntilIdle(pid: number): Promise<void> {
   for (let before = 0; processorSeconds(pid) - before > 0.03; await setTimeout(3000)) before = processorSeconds(pid);
 }

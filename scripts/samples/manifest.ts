@@ -31,7 +31,10 @@ export interface Source {
 /** The package of one of our own releases. */
 export interface Release {
   readonly commit: string;
-  /** Of the package as it was released. One that is built here has other bytes, so only a cached one is compared. */
+  /**
+   * The hash of the package as it was released. A package that is built here has other bytes, so only a cached package
+   * is compared with it.
+   */
   readonly cachedSha256: string;
 }
 

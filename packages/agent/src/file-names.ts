@@ -25,13 +25,14 @@ const keyFileName = "file-names.key";
 const keyBytes = 32;
 
 /**
- * Returns a function that gives the name to sign for a path below the watched folder. A stem that the device has
- * signed before keeps the form that its proof shows. So a sidecar still joins its recording, and a reused name its
- * predecessor, after an upgrade, a lost key, or a move to another machine.
+ * Returns a function that gives the name to sign for a path below the watched folder. A stem that the device has signed
+ * before keeps the form that its proof shows. So even after an upgrade, a lost key, or a move to another machine, a
+ * sidecar still joins its recording, and a file that reuses a name still joins its predecessor.
  * @throws (the function) UNAVAILABLE_STORAGE, FATAL_CORRUPT
  */
 export function createFileNamer({ device, folder, data, arePublic }: FileNameOptions): (file: string) => string {
-  // One listing of a folder is enough, since what this run adds has the same names that it would be given again.
+  // Each folder is listed only once. The listing misses the proofs that this run adds, but their files would be given
+  // the same names again anyway.
   const proofsByFolder = new Map<string, ReadonlyMap<string, readonly string[]>>();
   let key: Uint8Array | undefined;
 

@@ -28,7 +28,7 @@ export function sortOutEarlierFiles(root: string, isListed: (path: string) => bo
     // A listed file is absent if its download has failed.
     if (isListed(path)) return existsSync(join(root, path));
     const stem = /^(vault\/files\/[^/]+\/[^./]+)\./.exec(path)?.[1];
-    // The notary describes an erased file, and does not list its content.
+    // For an erased file, the notary lists a description but no content.
     if (stem !== undefined) return isListed(`${stem}.about.json`);
     return path.startsWith("tables/");
   }
@@ -41,7 +41,7 @@ export function sortOutEarlierFiles(root: string, isListed: (path: string) => bo
   for (const folder of contentFolders) {
     for (const path of listFiles(root, folder)) {
       if (isListed(path)) continue;
-      // A name that begins with a dot is an interrupted download, or the operating system's.
+      // A name that begins with a dot belongs to an interrupted download, or to the operating system.
       if (isObsolete(path) || path.includes("/.")) remove(path);
       else {
         const keptPath = join(root, keptFolder, path);

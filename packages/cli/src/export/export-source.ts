@@ -31,7 +31,10 @@ export interface ExportSource {
   readTrustFile(): Promise<Uint8Array>;
   /** @throws CONFLICT_EXISTS if the export must begin again */
   readPage(cursor: string | undefined, isResuming: boolean): Promise<ExportPage>;
-  /** Gives a stored file to `save`, and again if the connection breaks. @returns why it cannot be read, if so */
+  /**
+   * Passes a stored file's content to `save`, and calls `save` again if the connection breaks.
+   * @returns why the file cannot be read; undefined if it was saved
+   */
   download(id: string, save: (content: AsyncIterable<Uint8Array>) => Promise<void>): Promise<string | undefined>;
   /** The summary's proof. It waits a while for the witnesses that the trust file asks for. */
   readProof(summary: NonNullable<ExportPage["summary"]>, trustFile: Uint8Array): Promise<Uint8Array>;
@@ -89,7 +92,7 @@ export async function connectExportSource(options: ReadingOptions, output: Outpu
         return undefined;
       } catch (error) {
         if (!isAttestryError(error) || /^(POLICY_(UNAUTHORISED|FORBIDDEN)|PUSHBACK)$/.test(error.code)) throw error;
-        // Damage in the middle of a file breaks the connection too. It is the file's fault if the notary is well.
+        // Damage in the middle of a file breaks the connection too. If the notary is ready, the file is at fault.
         await notary.checkReady();
         return error.message;
       }

@@ -5,7 +5,7 @@ export interface ExportStatus {
   readonly summary: Readonly<
     Record<"records" | "versions" | "files" | "cases", number> & Record<"startedAt" | "finishedAt", string>
   >;
-  /** The first of them, as sentences. */
+  /** The first problems that the notary has reported, as sentences. */
   readonly problems: readonly string[];
   readonly problemCount: number;
   /** How many files the folder `earlier` has. */

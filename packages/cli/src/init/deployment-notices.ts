@@ -31,7 +31,7 @@ export function findNotices(
       `${path} has the settings for notices, so ${flagOf(mailOption)} does not apply. Edit that file instead.`,
     );
   if (target === "kubernetes") return readNoticeSection(path);
-  // The template has the parameter alertWebhook.
+  // The section's webhook is left out, because Azure's template has its own parameter for it, alertWebhook.
   const section = readNoticeSection(path, { omitsWebhook: true });
   return { ...section, ...(givenPath !== undefined && { textToKeep: readNoticeSection(path).text }) };
 }

@@ -113,7 +113,11 @@ async function registerWithToken(
   return postWithToken("/v1/supersede", { ...file, entry, reason: supersedes.reason }, options);
 }
 
-/** The proof's own index may be that of another log, where the same number is another entry. @throws NOT_FOUND */
+/**
+ * Looks up the index of the proof's entry at this notary. The index in the proof cannot be used: it may be from another
+ * log, and the same number would then be another entry here.
+ * @throws NOT_FOUND
+ */
 export async function findEntryIndex({ statement }: ProofFile, { server }: SignerOptions): Promise<number> {
   const notary = createNotaryClient({ url: serverUrl(server) });
   const { entries } = await collectEntries(notary, { digest: statement.digest, issuer: statement.issuer }, maxLookedUp);

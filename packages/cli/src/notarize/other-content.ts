@@ -41,7 +41,8 @@ export function createOtherContentFinder(url: string, issuer: string, before: nu
       );
       return tryParseJson(answer, answerSchema);
     } catch (error) {
-      // The files are registered, so they must get their proofs. Each is reported as unchecked.
+      // The files are already registered, so they must get their proofs despite this error. Each is reported as
+      // unchecked.
       if (isAttestryError(error)) return undefined;
       throw error;
     }

@@ -9,7 +9,7 @@ export function parseMaxGasPrice(text: string | undefined): string | undefined {
   throw new AttestryError("USAGE", `--max-gas-price takes ${format?.expectedText}, not "${text}".`);
 }
 
-/** In whole coins. Less is a chain without real fees. */
+/** The smallest monthly cost that is shown, in whole coins. A lower cost means that the chain has no real fees. */
 const minShownCost = 0.000001;
 
 /** Undefined on a chain without fees. */

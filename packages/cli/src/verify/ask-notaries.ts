@@ -32,7 +32,10 @@ export async function askNotaries(
   return { ...report, ...(contents && { contents }) };
 }
 
-/** This machine may well run the trust file's notary, and then there is nothing to advise. */
+/**
+ * Returns the advice, unless the notary serves a log of the trust file. This machine may well run that very notary, and
+ * then there is nothing to advise.
+ */
 async function findAdvice({ advice, reach }: ChosenNotary, { trust }: VerifyContext): Promise<string | undefined> {
   if (advice === undefined) return undefined;
   const connection = await reach();
@@ -52,8 +55,9 @@ function noteAsked<Report extends FileReport>(
 }
 
 /**
- * The first rule that an answer meets is its rank. An entry counts most from the notary of its own log, and a
- * withdrawal there is not hidden by another agency's entry. A file is not found only if every notary says so.
+ * Ranks the notaries' answers: an answer's rank is the first rule that it meets. An entry counts most if it comes from
+ * the notary of its own log, so another agency's entry cannot hide a withdrawal in that log. A file is reported as not
+ * found only if every notary says so.
  */
 const ranking: readonly ((answer: Answer<FileReport>) => boolean)[] = [
   (answer) => isOfOwnLog(answer) && answer.report.verdict !== "verified",

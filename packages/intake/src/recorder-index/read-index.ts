@@ -11,7 +11,9 @@ import type { DayOrder } from "../register/parse-day.ts";
 import { type BookDocument, createBookFinder } from "./book-references.ts";
 import { type IndexTable, listIndexRows, toIndexSample } from "./index-tables.ts";
 
-/** `lost_id`: the row may be any document's, so it keeps all from being imported. The others only warn. */
+/**
+ * `lost_id`: the row may belong to any document, so it prevents the whole import. The other codes are only warnings.
+ */
 type IndexCode = "lost_id" | "no_name" | "no_party" | "no_target" | "unknown_book" | "several_targets";
 
 export interface IndexProblem {
@@ -43,7 +45,7 @@ interface IndexDocument {
 
 type Report = (table: number, index: number, why: IndexProblem["why"]) => void;
 
-/** No tidied cell has it. */
+/** A separator that no tidied cell contains. */
 const separator = "\u001f";
 /** The line of the first row, below the header. */
 const firstLine = 2;

@@ -17,7 +17,7 @@ export interface GuessContext {
 
 interface Column {
   readonly name: string;
-  /** Those that are not empty. */
+  /** The column's cells that are not empty. */
   readonly texts: readonly string[];
 }
 
@@ -36,7 +36,7 @@ const findNamed = (columns: readonly Column[], names: readonly string[] = []): C
 const isCode = (text: string): boolean => /^[A-Z][A-Z&\d-]{0,5}$/.test(text);
 const isDistinct = ({ texts }: Column): boolean => new Set(texts).size > texts.length * 0.8;
 
-/** For a table without a header. */
+/** By meaning, a test of whether a column's cells fit that meaning. It is used for a table without a header. */
 const contentTests: Readonly<Record<string, (column: Column) => boolean>> = {
   "field recorded": (column) => mostly(column, isDay),
   "field date-of-birth": (column) => mostly(column, isDay),
@@ -82,7 +82,10 @@ function findId(sample: TableSample): Column | undefined {
   return findNamed(columns, knownColumnNames["id"]) ?? columns.find((each) => isDistinct(each) && isNumbered(each));
 }
 
-/** The column that shares the most values with the first table's id, or else its name. */
+/**
+ * The column that joins this table to the first: the column that is named like the first table's id, or else the column
+ * that shares the most values with that id.
+ */
 function findJoinColumn(columns: readonly Column[], first: TableSample): Column | undefined {
   const id = findId(first);
   const ids = new Set(id?.texts);
@@ -143,7 +146,7 @@ export function guessAssignments(sample: TableSample, context: GuessContext): As
     if (column !== undefined) free.delete(column);
     return column && templateFor(meaning, column.name);
   }
-  // The first table has what a record has once, and the others have its lists.
+  // The first table holds the values that a record has only once. The other tables hold a record's lists.
   const isExpected = (key: string): boolean =>
     first === undefined ? key !== "party" : /^(party|holder|parcel|entry |refers|cited-|field legal)/.test(key);
   for (const meaning of meanings.filter(({ key }) => key !== "number" && key !== "id" && isExpected(key))) {
@@ -181,7 +184,7 @@ export function listDays({ assignments }: TableDraft, sample: TableSample): stri
   return dayParts.flatMap(({ column }) => readSampleValues(sample, `{${column}}`).map(stripTimeOfDay));
 }
 
-/** American order, unless a day shows the other. */
+/** Guesses the American order (month, day, year), unless one of the days shows another order. */
 export const guessDayOrder = (days: readonly string[]): DayOrder =>
   inferDayOrder([...days, "01/02/2000"]) ?? "month-day-year";
 

@@ -1,6 +1,9 @@
 /** What offices' systems call their columns and codes. Names are in lower case, with one space between words. */
 
-/** By meaning. A column that is called like the meaning itself, or like its label, needs no line. */
+/**
+ * The usual names of columns, by meaning. A column that is named like the meaning itself, or like its label, need not
+ * be listed.
+ */
 export const knownColumnNames: Readonly<Record<string, readonly string[]>> = {
   number: ["crfn", "cfn", "instrument number", "document number", "state file number", "certificate number", "no"],
   id: ["document id", "doc id", "evidence id"],

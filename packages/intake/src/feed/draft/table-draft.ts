@@ -112,7 +112,10 @@ export function listColumns({ value, detail = "" }: Assignment): string[] {
 
 export const isMark = (meaning: string): boolean => meaning === "correction" || meaning === "deleted";
 
-/** An assignment that waits for its column. A mark also waits for its texts, since "N" must not mean yes. */
+/**
+ * Creates an assignment whose column is yet to be chosen. For a mark, the texts that mean yes must be chosen too, since
+ * a cell such as "N" must not count as yes.
+ */
 export function createAssignment({ key, choices }: Meaning): Assignment {
   if (key === "party") return { meaning: key, value: "", detail: { from: "", codes: {} } };
   if (isMark(key)) return { meaning: key, value: { from: "", codes: {}, otherwise: "" } };

@@ -11,7 +11,7 @@ export type TableLayout = Pick<FeedTable, "file" | "separator" | "hasHeader" | "
 export interface TableSample {
   /** Without a header, their positions from 1. */
   readonly columns: readonly string[];
-  /** Only those of the usual width. */
+  /** Only the rows that have the table's usual width. */
   readonly rows: readonly (readonly string[])[];
 }
 
@@ -46,7 +46,7 @@ export const isDay = (text: string): boolean =>
     parseDay(stripTimeOfDay(text).replace(/^(\d{4})(\d\d)(\d\d)$/, "$1-$2-$3"), order),
   );
 
-/** A header's cells are words, and none of them returns in its column. */
+/** Whether the first row looks like a header: its cells are words, and none of them occurs again in its column. */
 function looksLikeHeader([first = [], ...rest]: readonly string[][]): boolean {
   const isWord = (cell: string): boolean => /\p{L}/u.test(cell) && !/\d{3}/.test(cell) && !isDay(cell);
   return first.every(
@@ -67,7 +67,10 @@ export function guessLayout(file: string, text: string): TableLayout {
   return withWidth({ file, separator, hasHeader: looksLikeHeader(splitRows(start, { separator })) }, text);
 }
 
-/** A table without a header gets the sample's width, so that a night of only damaged rows cannot set another. */
+/**
+ * A table without a header gets the sample's width. Otherwise a night in which all rows are damaged could set another
+ * width.
+ */
 export function withWidth({ width: _width, ...layout }: TableLayout, text: string): TableLayout {
   const { width } = measure(splitRows(text, layout));
   return layout.hasHeader === false && width > 0 ? { ...layout, width } : layout;
