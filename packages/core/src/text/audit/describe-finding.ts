@@ -22,7 +22,10 @@ export const auditWords: Readonly<Record<Language, AuditWords>> = {
 export interface DescribedValue {
   readonly label: string;
   readonly text: string;
-  /** False if the text says why there is no value. Show a value so that it cannot pass for such a text. */
+  /**
+   * False if the text is not a value, but says why there is none. Display a real value so that it cannot be mistaken
+   * for such an explanation.
+   */
   readonly isValue: boolean;
 }
 
@@ -37,7 +40,7 @@ export interface DescribedFinding {
   readonly entry: number | undefined;
 }
 
-/** The findings of which an auditor asks what the data was before. */
+/** The codes of the findings for which an auditor will ask what the data was before the change. */
 const codesOfChanges = ["entry-changed", "entries-changed", "item-changed", "content-changed", "record-changed"];
 
 const lookUp = (table: Readonly<Record<string, string>>, key: string | undefined): string | undefined =>

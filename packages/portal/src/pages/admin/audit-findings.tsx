@@ -11,7 +11,7 @@ import type { AdminContext, AdminWords } from "./admin-context.ts";
 
 type AuditWords = AdminWords["audit"];
 
-/** Give it a new key for each report, since it asks for the values only once. */
+/** Give this component a new `key` for each report, since it asks for the values only once. */
 export function AuditFindings({
   context,
   report,

@@ -11,10 +11,10 @@ import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import { redactReport } from "../alarms/redact-items.ts";
 import type { AuditReport } from "./audit-report.ts";
 
-/** For how many findings the values are looked up. A report's paper lists as many. */
+/** The most findings whose values are looked up. The report's paper lists the same number of findings. */
 export const maxFindingsWithValues = 100;
 
-/** Without the items of registers that the principal may not know. It has no values of records. */
+/** The report without the items of registers that the principal may not know. The result has no values of records. */
 export function showReport(report: AuditReport, principal: Principal, registers: Registers | undefined): AuditReport {
   return can(principal, "register:read") ? report : redactReport(report, (name) => registers?.isPublic(name) === true);
 }

@@ -10,7 +10,7 @@ import type { AuditReport } from "../audit-report.ts";
 import { type ReportSeal, reportMessages } from "./report-messages.ts";
 
 export interface ReportFacts extends Pick<Paper, "agency" | "timeZone" | "issuedAt"> {
-  /** As the person who saves it may see it. Each of its `named` findings is printed. */
+  /** The report, as the person who saves it may see it. Each of its `named` findings is printed. */
   readonly report: AuditReport;
   readonly savedBy: string;
   /** The log's name. */

@@ -119,7 +119,10 @@ export function listDifferingValues(logged: RecordState, stored: UnprovedRecord 
 
 export const eitherOf = ({ logged, stored }: ValuePair): RecordValue => (logged ?? stored) as RecordValue;
 
-/** The parts in which two records differ that are not equal. They name no value and no field. */
+/**
+ * The parts in which two records differ; the caller knows that the records are not equal. The result names no value and
+ * no field.
+ */
 export function listDifferingParts(logged: RecordState, stored: UnprovedRecord | undefined): AuditField[] {
   const parts = stored === undefined ? [] : listDifferingValues(logged, stored).map((pair) => eitherOf(pair).part);
   return parts.length === 0 ? ["content"] : [...new Set(parts)];

@@ -136,7 +136,10 @@ function createValueReader(
   }
 
   return {
-    /** The row may be the sealed original, put back. Which fields that had is sealed too. */
+    /**
+     * The row may be the sealed original, which somebody has put back. Even the names of the original's fields are
+     * sealed.
+     */
     isSealedAway: (pair: ValuePair): boolean =>
       lastSeal !== undefined && pair.stored !== undefined && (pair.logged === undefined || !pair.stored.hashOf),
     async showValue(value: RecordValue | undefined): Promise<AuditValue> {
