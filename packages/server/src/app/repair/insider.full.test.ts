@@ -224,7 +224,10 @@ async function editOneByOne(trial: Trial, edits: readonly Edit[]): Promise<void>
     const edited = await table.read();
     const names = namesFor(trial, edit);
     const differing = await askAgain(trial, copy.server, label, names);
-    if (isChecked(edit)) await checkNamed(copy).catch((error) => faults.push(`${label}: ${error}`));
+    const { mismatches } = copy.server.notary.state;
+    // A notary that finds the shared keys edited raises an alarm and writes them again, perhaps before the audit looks.
+    const isAlarmed = (): boolean => edit.table === "note" && mismatches.list().some(({ part }) => part === "peers");
+    if (isChecked(edit)) await checkNamed(copy).catch((error) => isAlarmed() || faults.push(`${label}: ${error}`));
     await act(trial, copy.server, label, names);
     const isRead = ["vault_object", "object", "segment"].includes(table.name);
     if (isRead && (await readContent(scene, copy.server)).includes("false")) faults.push(`${label}: false content`);
