@@ -95,7 +95,7 @@ export function listMenuItems(session: Session | undefined, registers: MenuRegis
 /** Pages that belong to an item, though their address does not begin with the item's. The first match counts. */
 const ownersByPath: readonly (readonly [RegExp, MenuItem["name"]])[] = [
   [/^\/registers\/[^/]+\/work$/, "work"],
-  [/^\/registers\/(passkey|mine|[^/]+\/apply)$/, "apply"],
+  [/^\/registers\/(passkey|mine|get-copy|[^/]+\/(apply|get-copy))$/, "apply"],
   [/^\/(registers(?!\/[^/]+\/(fees|import)$)|entry)\b/, "find"],
 ];
 

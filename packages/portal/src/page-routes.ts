@@ -72,6 +72,19 @@ export const pages: readonly PageEntry[] = [
     () => import("./pages/registers/naming/invitation-page.tsx"),
     applicationWords,
   ),
+  definePage("registers", /^\/registers\/get-copy$/, () => import("./pages/registers/get-copy/choose.tsx"), {
+    en: () => import("./words/en/paper-offers.ts"),
+    es: () => import("./words/es/paper-offers.ts"),
+  }),
+  definePage(
+    "registers",
+    /^\/registers\/(?<register>[^/]+)\/get-copy$/,
+    () => import("./pages/registers/get-copy/index.tsx"),
+    {
+      en: () => import("./words/en/get-copy.ts"),
+      es: () => import("./words/es/get-copy.ts"),
+    },
+  ),
   definePage("registers", /^\/registers\/alerts$/, () => import("./pages/registers/alerts/index.tsx"), registerWords),
   definePage("registers", /^\/registers\/mine$/, () => import("./pages/registers/mine/index.tsx"), applicationWords),
   definePage(

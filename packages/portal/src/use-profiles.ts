@@ -11,17 +11,19 @@ export interface OfferedStep {
 
 const localize = (text: LocalizedText | undefined): string | undefined => text?.[currentLanguage()] ?? text?.en;
 
+const capitalize = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1).replaceAll("-", " ");
+
 const loadProfilesLazily = async (registers: readonly string[]): Promise<Profile[]> =>
   registers.length === 0 ? [] : (await import("./profiles.ts")).loadProfiles(registers);
 
 /** Resolves to a function that gives a register's title, or else its name. */
 export async function fetchRegisterTitles(registers: readonly string[]): Promise<(register: string) => string> {
   const profiles = await loadProfilesLazily(registers);
-  return (name) => localize(profiles.find(({ register }) => register === name)?.title) ?? name;
+  return (name) => localize(profiles.find(({ register }) => register === name)?.title) ?? capitalize(name);
 }
 
 export function useRegisterTitles(registers: readonly string[]): (register: string) => string {
-  return useRemote(() => fetchRegisterTitles(registers), registers.join()).value ?? String;
+  return useRemote(() => fetchRegisterTitles(registers), registers.join()).value ?? capitalize;
 }
 
 /** The steps that these registers offer to the public. */

@@ -148,7 +148,7 @@ function addShow(command: Command): void {
     "Writes a certified extract as a PDF, and its proof beside it. With --key it writes your own extract: the PDF alone, with what you may see. attestry verify checks them.",
   );
   extractCommand.requiredOption("--out <file>", "where to write the PDF");
-  extractCommand.option("--lang <code>", "en or es", "en");
+  extractCommand.option("--lang <code>", "en, or es to add a Spanish translation", "en");
   addExamplesHelp(extractCommand, {
     "attestry register extract land 4711 --out title.pdf": "a PDF with its proof inside",
   });

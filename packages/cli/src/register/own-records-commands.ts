@@ -51,7 +51,7 @@ export function addOwnRecordsCommands(command: Command): void {
     "--kind <name>",
     "which of the register's certificates (default: the first that you may get)",
   );
-  certificateCommand.option("--lang <code>", "en or es", "en");
+  certificateCommand.option("--lang <code>", "en, or es to add a Spanish translation", "en");
   addExamplesHelp(certificateCommand, {
     "attestry register certificate births B17 --key mother.pem --out birth.pdf": "after the office has approved it",
   });

@@ -106,7 +106,9 @@ function addPreviewOptions(command: Command): Command {
     .option("--preview <pdf>", "change nothing; write a specimen of the certificate or the stamp there")
     .option("--kind <name>", "the specimen's kind of certificate (default: the first)")
     .addOption(
-      new Option("--lang <code>", "the language of the specimen and the labels").choices(["en", "es"]).default("en"),
+      new Option("--lang <code>", "the language of the labels; es also adds a translation to the specimen")
+        .choices(["en", "es"])
+        .default("en"),
     );
 }
 

@@ -9,6 +9,7 @@ export {
   feeCorrectionStepName,
   findVoidingOrder,
   hasCounter,
+  hasPublicCopies,
   isIndexName,
   isTypedField,
   parcelRole,

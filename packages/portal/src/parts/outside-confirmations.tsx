@@ -5,6 +5,7 @@
 import type { Confirmation, LateConfirmation, Report } from "@attestry/core";
 import type { VNode } from "preact";
 import { isMirror, serverUrl } from "../mirror.ts";
+import { useShell } from "../shell.ts";
 import { requestNamedSigners } from "../verify/verifier.ts";
 import type { NamedSigner, VerifyResult } from "../verify/verify-messages.ts";
 import { confirmations as english } from "../words/en/confirmations.ts";
@@ -71,7 +72,7 @@ function BothTimes({ words, late }: { readonly words: Words; readonly late: Late
 }
 
 function ConfirmedBy({ words, confirmation }: { readonly words: Words; readonly confirmation: Confirmation }): VNode {
-  const names = confirmation.organizations.join(", ");
+  const names = new Intl.ListFormat(useShell().language).format(confirmation.organizations);
   return (
     <p class="verdict__basis">
       {confirmation.isTimeOnly ? words.timeOnly(names) : words.history(names)} <Time at={confirmation.since} />

@@ -2,6 +2,7 @@
 
 import { type Check, encodeHex, type Report } from "@attestry/core";
 import type { VNode } from "preact";
+import { currentLanguage } from "../language.ts";
 import { isMirror } from "../mirror.ts";
 import type { verdicts } from "../words/en/verdicts.ts";
 import { HashText } from "./hash-text.tsx";
@@ -93,7 +94,7 @@ function TimeFacts({ words, report: { statement, notAfter, notBefore } }: Verifi
           </dd>
           <dd>
             {words.sources[notAfter.source]}
-            {notAfter.source === "log" ? "" : `: ${notAfter.names.join(", ")}`}
+            {notAfter.source === "log" ? "" : `: ${new Intl.ListFormat(currentLanguage()).format(notAfter.names)}`}
           </dd>
           {!notAfter.independent && notAfter.source !== "log" && <dd>{words.nobodyElse}</dd>}
         </>

@@ -41,7 +41,7 @@ export async function showAndApprove(page: Page): Promise<void> {
   await approve(page);
 }
 
-/** Finds the application under "My titles", as somebody without an account does, and approves it. */
+/** Finds the application under "My records", as somebody without an account does, and approves it. */
 export async function approveAwaiting(
   { phone }: Day,
   who: PasskeyHolder,

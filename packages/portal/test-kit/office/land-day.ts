@@ -110,7 +110,7 @@ export async function sell(day: Day): Promise<void> {
 
   // The other owner wants to be told by mail.
   await phone.open(jose, "/registers");
-  await follow(page, "My titles");
+  await follow(page, "My records");
   await press(page, "Show with your passkey");
   await sees(page, "Mortgage for Old Savings Bank");
   const own = await save(page.getByRole("button", { name: "Get an extract (PDF)" }));
@@ -301,7 +301,7 @@ export async function losePhone(day: Day): Promise<() => Promise<void>> {
     assert.equal((await day.reconsider("land", application, renewed)).state, "registered");
     await phone.open(renewed, "/registers/mine");
     await press(page, "Show with your passkey");
-    await page.getByRole("link", { name: "Record 4712" }).waitFor();
+    await page.locator(".own-record", { hasText: "Record 4712" }).waitFor();
     const { holders } = await day.registrar.record("land", "4712");
     assert.deepEqual(holders.map(({ party }) => party).sort(), [renewed.party, people.mother.party].sort());
   };

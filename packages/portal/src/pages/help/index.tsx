@@ -13,6 +13,7 @@ type Topic = keyof Words["topics"];
 
 /** Where the link at the end of a section leads, by the section's name. */
 const links: Readonly<Record<string, string>> = {
+  getCopy: "/registers/get-copy",
   check: "/",
   lookUp: "/registers",
   apply: "/registers",
@@ -23,7 +24,7 @@ const links: Readonly<Record<string, string>> = {
 };
 
 /** The sections that an office without registers leaves out. */
-const registerSections = ["lookUp", "apply", "passkeys", "registers"];
+const registerSections = ["getCopy", "lookUp", "apply", "passkeys", "registers"];
 
 export function Page({ words, route }: PageProps<Words>): VNode {
   const { title, intro, sections, contactText: formatContactText } = words.topics[route.params["topic"] as Topic];

@@ -71,6 +71,11 @@ export function importHref(register: string): string {
   return registerPath(register, "import");
 }
 
+/** Without a register, the page that asks which paper is needed. */
+export function getCopyHref(register?: string): string {
+  return register === undefined ? "/registers/get-copy" : registerPath(register, "get-copy");
+}
+
 export const passkeyHref = "/registers/passkey";
 export const myRecordsHref = "/registers/mine";
 

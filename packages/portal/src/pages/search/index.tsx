@@ -7,6 +7,8 @@ import { useShell } from "../../shell.ts";
 import { useRegisterTitles } from "../../use-profiles.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { words as en } from "../../words/en/search.ts";
+import { OfferList } from "../registers/get-copy/offer-list.tsx";
+import { usePaperOffers } from "../registers/get-copy/use-paper-offers.ts";
 import { searchHref as registerSearchHref } from "../registers/register-hrefs.ts";
 import { loadResultGroups, type ResultGroup } from "./result-groups.tsx";
 import { SearchForm } from "./search-form.tsx";
@@ -24,6 +26,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
     `${searchHref({ ...fields, in: "" }, cursor ?? undefined)} ${language}`,
   );
   const found = groups?.filter(({ count, isUnsettled }) => count > 0 || isUnsettled) ?? [];
+  const offers = usePaperOffers(words.offers, fields.q) ?? [];
   const chosen = found.find(({ id }) => id === fields.in);
   return (
     <div>
@@ -34,8 +37,14 @@ export function Page({ words, route }: PageProps<Words>): VNode {
         <div>
           <p role="status">
             {!groups && !problem && words.searching}
-            {groups && found.length === 0 && `${words.none} ${hasRegisters() ? words.noneHint : ""}`}
+            {groups && found.length + offers.length === 0 && `${words.none} ${hasRegisters() ? words.noneHint : ""}`}
           </p>
+          {offers.length > 0 && chosen === undefined && (
+            <section aria-labelledby="paper-offers">
+              <h2 id="paper-offers">{words.offers.title}</h2>
+              <OfferList offers={offers} />
+            </section>
+          )}
           {(chosen ? [chosen] : found).map(({ id, title, problem: groupProblem, content }) => (
             <section key={id} aria-labelledby={id}>
               <h2 id={id}>{title}</h2>

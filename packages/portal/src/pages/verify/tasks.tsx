@@ -11,7 +11,7 @@ export function Tasks({ words }: { readonly words: VerifyWords["tasks"] }): VNod
   const { value: session } = useRemote(fetchSession, "session");
   const { words: commonWords } = useShell();
   const offeredSteps = useOfferedSteps(staffedRegisters);
-  const { lookUp, apply, staff } = words;
+  const { copy, lookUp, apply, staff } = words;
   const lookUpTask = {
     title: lookUp.title,
     text: hasLand ? lookUp.text : lookUp.textWithoutLand,
@@ -26,11 +26,12 @@ export function Tasks({ words }: { readonly words: VerifyWords["tasks"] }): VNod
     links: {
       "/help#apply": apply.howToApply,
       "/registers/passkey": apply.approve,
-      "/registers/mine": hasLand ? apply.mine : apply.mineWithoutLand,
       ...Object.fromEntries(offeredSteps.map(({ href, label }) => [href, label])),
     },
   };
+  const copyTask = { ...copy, links: { "/registers/get-copy": copy.choose, "/registers/mine": copy.mine } };
   const tasks = [
+    ...(hasRegisters() ? [copyTask] : []),
     lookUpTask,
     ...(hasRegisters() ? [applyTask] : []),
     {

@@ -92,6 +92,8 @@ function isDamagedSeal({ verdict, report }: NonNullable<VerifyResult["seals"]>[n
 /** The registered step that has the file among its documents. */
 function SupportedStep({ words, step }: { words: VerifyWords["step"]; step: PaperStep }): VNode {
   const { register, record, day, ended } = step;
+  // Whoever holds a sealed order learns whether it is in force, but is shown neither its step nor its record.
+  const canOpenRecord = step.order === undefined || step.step !== undefined;
   const { language } = useShell();
   const formatDay = (isoDay: string): string => formatIsoDate(isoDay, language) ?? isoDay;
   return (
@@ -101,7 +103,9 @@ function SupportedStep({ words, step }: { words: VerifyWords["step"]; step: Pape
         !step.order &&
         ended.instrument === undefined &&
         words[ended.isPartly ? "partly" : "ended"](formatDay(ended.day))}{" "}
-      <a href={`/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}`}>{words.open}</a>
+      {canOpenRecord && (
+        <a href={`/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}`}>{words.open}</a>
+      )}
     </p>
   );
 }

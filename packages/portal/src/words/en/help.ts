@@ -20,7 +20,7 @@ interface HelpWords {
   /** In place of the agency's name, if none is configured. */
   readonly agency: string;
   readonly topics: {
-    readonly help: Topic<"check" | "answers" | "paper" | "lookUp" | "apply" | "passkeys" | "staff">;
+    readonly help: Topic<"getCopy" | "check" | "answers" | "paper" | "lookUp" | "apply" | "passkeys" | "staff">;
     readonly accessibility: Topic<"works" | "limits" | "tested">;
     readonly privacy: Topic<"files" | "public" | "registers" | "visits" | "device">;
   };
@@ -36,6 +36,11 @@ export const words: HelpWords = {
       intro:
         "Here you can check that a document is genuine, and look up what this office has registered. You need no account.",
       sections: {
+        getCopy: {
+          heading: "Get a certificate or copy",
+          text: "Choose the document that you need. Its page says who can get it, and what to do if the office does not know you yet. Documents are issued in English, and you can add a Spanish translation.",
+          link: "Choose a certificate or copy",
+        },
         check: {
           heading: "Check a document or recording",
           steps: [

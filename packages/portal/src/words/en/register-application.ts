@@ -339,15 +339,17 @@ export const words = {
     },
   },
   myRecords: {
-    title: "My titles",
+    title: "My records",
     intro: "The records in which you have a right. Your passkey shows who you are.",
     partial: "The search is still running. More records may appear here in a minute.",
-    hide: "Hide my titles",
-    withoutLand: { title: "My records", hide: "Hide my records" },
+    hide: "Hide my records",
     none: "Your passkey has no right in any record; what you have sold is not listed. If you own land, hold a mortgage, or need a certificate, go to the register’s office once with an identity document, and it adds your passkey.",
     more: (count: number): string => `Show more (${count} left)`,
     lostPasskey:
       "Lost your phone? Create a new passkey, and take this device and an identity document to the register’s office.",
+    unnamed:
+      "The names in this record are not public, and are shown here once the office has approved your certificate.",
+    getCopy: "Get a certificate or copy",
     pendingApplications: "Your pending applications",
   },
   declarant: {

@@ -22,13 +22,18 @@ export const words = {
     heading: "There is no such extract",
     text: "The register has no such version of this record. Check the address, or scan the code again.",
   },
+  anyPaper: {
+    heading: (record: string | undefined, number: string): string => `${record ?? "Record"} ${number}`,
+    current: "This document is still current",
+    unknown: "There is no such document",
+  },
   changedOrder:
     "Only this extract is out of date. The order itself may still be in force: scan its certified copy, or ask the court.",
   registeredSince: "Registered since",
   doubts: {
     not_issued: {
       heading: "Do not rely on this paper",
-      text: "The register has issued no extract with the facts in this QR code. Scan it again. If you get this answer again, ask the agency.",
+      text: "The register has issued nothing with the facts in this QR code. Scan it again. If you get this answer again, ask the agency.",
     },
     unknown: {
       heading: "This paper could not be checked",
@@ -58,7 +63,7 @@ export const words = {
   paper: {
     fileHeading: "Do you have the PDF file?",
     heading: "Is the paper itself genuine?",
-    text: "This address holds no signed facts, so this page confirms no name on the paper. If you typed it, scan the QR code. Otherwise check the PDF file, or ask for a new extract.",
+    text: "This address holds no signed facts, so this page confirms no name on the paper. If you typed it, scan the QR code. Otherwise check the PDF file, or ask for a new one.",
     drop: "Drop the PDF file here or",
     choose: "choose it",
     hint: "It stays on your device.",

@@ -52,7 +52,7 @@ export const words = {
     passkey: "Buying, selling or lending?",
     passkeyText:
       "You approve with a passkey on your phone: no account, no password. Create one, and see what awaits your approval.",
-    myRecords: "My titles",
+    myRecords: "My records",
     passkeyLink: "Your passkey",
   },
   record: {
@@ -67,7 +67,8 @@ export const words = {
     holders: "Owners",
     charges: "Mortgages, liens, restrictions and notices",
     entries: "Entries",
-    askForExtract: "For a certified extract, or a name that is not shown here, ask the office.",
+    askForExtract: "For a name that is not shown here, ask the office.",
+    getExtract: "Get a certified extract",
     noCharges: "No mortgage, restriction or notice is on this record.",
     parcel: "Parcel",
     notPublic: "Kept by the register, not public",

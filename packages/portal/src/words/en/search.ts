@@ -1,9 +1,11 @@
 /** English words of the page `search`. */
 import { words as entries } from "./entry-list.ts";
+import { words as offers } from "./paper-offers.ts";
 import { words as registers } from "./registers.ts";
 
 export const words = {
   title: "Find a record",
+  offers: offers as typeof offers,
   entries: entries as typeof entries,
   registers: registers as typeof registers,
   more: "More ways to search",

@@ -56,6 +56,12 @@ export const words = {
   },
   tasks: {
     heading: "What else would you like to do?",
+    copy: {
+      title: "Get a certificate or copy",
+      text: "Download or order a certified document from this office’s records.",
+      choose: "Choose a certificate or copy",
+      mine: "My records",
+    },
     lookUp: {
       title: "Look up a record",
       text: "See who holds a property and its history, or when a document was registered.",
@@ -66,9 +72,7 @@ export const words = {
     apply: {
       title: "Apply or approve",
       text: "Sell, buy or mortgage a property. You approve with your phone, without an account.",
-      mine: "My titles",
       textWithoutLand: "Apply to this office. You approve with your phone, without an account.",
-      mineWithoutLand: "My records",
       howToApply: "How to apply",
       approve: "See what awaits your approval",
     },

@@ -11,6 +11,11 @@ export const words: typeof en = {
       intro:
         "Aquí puede comprobar que un documento es auténtico y consultar lo que esta oficina ha registrado. No necesita ninguna cuenta.",
       sections: {
+        getCopy: {
+          heading: "Obtener un certificado o una copia",
+          text: "Elija el documento que necesita. Su página explica quién puede obtenerlo y qué hacer si la oficina aún no tiene sus datos. Los documentos se emiten en inglés, y usted puede agregar una traducción al español.",
+          link: "Elegir un certificado o una copia",
+        },
         check: {
           heading: "Comprobar un documento o una grabación",
           steps: [

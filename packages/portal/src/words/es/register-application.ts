@@ -346,15 +346,17 @@ export const words: typeof en = {
     },
   },
   myRecords: {
-    title: "Mis títulos",
+    title: "Mis inscripciones",
     intro: "Las inscripciones en las que usted tiene un derecho. Su llave de acceso indica quién es usted.",
     partial: "El sistema sigue buscando. En un minuto pueden aparecer aquí más inscripciones.",
-    hide: "Ocultar mis títulos",
-    withoutLand: { title: "Mis inscripciones", hide: "Ocultar mis inscripciones" },
+    hide: "Ocultar mis inscripciones",
     none: "Su llave de acceso no tiene derechos en ninguna inscripción; lo que vendió no aparece. Si tiene una propiedad o una hipoteca a su favor, o necesita un certificado, vaya una vez a la oficina con un documento de identidad, y allí agregarán su llave.",
     more: (count) => `Mostrar más (quedan ${count})`,
     lostPasskey:
       "¿Perdió el teléfono? Cree una llave de acceso nueva y acuda a la oficina del registro con este dispositivo y un documento de identidad.",
+    unnamed:
+      "Los nombres de esta inscripción no son públicos. Aparecerán aquí cuando la oficina apruebe su certificado.",
+    getCopy: "Obtener un certificado o una copia",
     pendingApplications: "Sus solicitudes pendientes",
   },
   declarant: {

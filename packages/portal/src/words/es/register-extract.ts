@@ -22,13 +22,18 @@ export const words: typeof en = {
     heading: "No hay tal extracto",
     text: "El registro no tiene esa versión de la inscripción. Revise la dirección o vuelva a escanear el código.",
   },
+  anyPaper: {
+    heading: (record, number) => `${record ?? "Inscripción"} ${number}`,
+    current: "Este documento sigue vigente",
+    unknown: "No existe ese documento",
+  },
   changedOrder:
     "Solo este extracto está desactualizado. La orden puede seguir vigente: escanee su copia certificada o consulte al tribunal.",
   registeredSince: "Inscrito desde entonces",
   doubts: {
     not_issued: {
       heading: "No confíe en este papel",
-      text: "El registro no ha expedido ningún extracto con los datos de este código QR. Vuelva a escanearlo. Si recibe la misma respuesta, pregunte a la agencia.",
+      text: "El registro no ha expedido ningún documento con los datos de este código QR. Vuelva a escanearlo. Si recibe la misma respuesta, pregunte a la agencia.",
     },
     unknown: {
       heading: "No se pudo comprobar este papel",

@@ -52,7 +52,7 @@ export const words: typeof en = {
     passkey: "¿Compra, vende o presta?",
     passkeyText:
       "Usted aprueba con una llave de acceso en su teléfono: sin cuenta y sin contraseña. Cree una y vea qué espera su respuesta.",
-    myRecords: "Mis títulos",
+    myRecords: "Mis inscripciones",
     passkeyLink: "Su llave de acceso",
   },
   record: {
@@ -67,7 +67,8 @@ export const words: typeof en = {
     holders: "Titulares",
     charges: "Hipotecas, gravámenes, restricciones y anotaciones",
     entries: "Anotaciones",
-    askForExtract: "Para un extracto certificado, o un nombre que no aparece aquí, consulte a la oficina.",
+    askForExtract: "Si un nombre no aparece aquí, consulte a la oficina.",
+    getExtract: "Obtener un extracto certificado",
     noCharges: "En esta inscripción no consta ninguna hipoteca, restricción ni anotación.",
     parcel: "Parcela",
     notPublic: "Lo guarda el registro; no es público",

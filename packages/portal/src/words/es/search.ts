@@ -1,10 +1,12 @@
 /** Spanish words of the page `search`. */
 import type { words as en } from "../en/search.ts";
 import { words as entries } from "./entry-list.ts";
+import { words as offers } from "./paper-offers.ts";
 import { words as registers } from "./registers.ts";
 
 export const words: typeof en = {
   title: "Buscar un documento o una inscripción",
+  offers,
   entries,
   registers,
   more: "Más formas de buscar",

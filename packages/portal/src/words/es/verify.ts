@@ -56,6 +56,12 @@ export const words: typeof en = {
   },
   tasks: {
     heading: "¿Qué más desea hacer?",
+    copy: {
+      title: "Obtener un certificado o una copia",
+      text: "Descargue o pida un documento certificado de esta oficina.",
+      choose: "Elegir un certificado o una copia",
+      mine: "Mis inscripciones",
+    },
     lookUp: {
       title: "Hacer una consulta",
       text: "Vea de quién es una propiedad y su historial, o cuándo se registró un documento.",
@@ -66,9 +72,7 @@ export const words: typeof en = {
     apply: {
       title: "Solicitar o aprobar",
       text: "Venda, compre o hipoteque una propiedad. Usted aprueba con su teléfono, sin cuenta.",
-      mine: "Mis títulos",
       textWithoutLand: "Presente una solicitud. Usted aprueba con su teléfono, sin cuenta.",
-      mineWithoutLand: "Mis inscripciones",
       howToApply: "Cómo presentar una solicitud",
       approve: "Ver qué espera su aprobación",
     },

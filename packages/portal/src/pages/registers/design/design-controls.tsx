@@ -28,11 +28,21 @@ interface WordingFieldProps extends Pick<DesignEditorProps, "words" | "isNew"> {
   readonly text: LocalizedText | undefined;
   /** A sentence gets a field in which all of it shows. It is still one line of text. */
   readonly isSentence?: boolean;
+  /** For a text that is never translated. */
+  readonly isEnglishOnly?: boolean;
   onChange(text: LocalizedText | undefined): void;
 }
 
 /** A text in both languages. A template's Spanish text is cleared when its English is replaced, since they then differ. */
-export function WordingField({ words, isNew, label, text, isSentence = false, onChange }: WordingFieldProps): VNode {
+export function WordingField({
+  words,
+  isNew,
+  label,
+  text,
+  isSentence = false,
+  isEnglishOnly = false,
+  onChange,
+}: WordingFieldProps): VNode {
   const id = useId();
   const isSpanishEdited = useRef(!isNew);
   const update = (english: string, spanish = ""): void => {
@@ -49,16 +59,18 @@ export function WordingField({ words, isNew, label, text, isSentence = false, on
         value={text?.en ?? ""}
         onInput={(en) => update(en, isSpanishEdited.current ? text?.es : "")}
       />
-      <TextField
-        id={`${id}-es`}
-        label={words.inSpanish(label)}
-        isMultiline={isSentence}
-        value={text?.es ?? ""}
-        onInput={(es) => {
-          isSpanishEdited.current = true;
-          update(text?.en ?? "", es);
-        }}
-      />
+      {!isEnglishOnly && (
+        <TextField
+          id={`${id}-es`}
+          label={words.inSpanish(label)}
+          isMultiline={isSentence}
+          value={text?.es ?? ""}
+          onInput={(es) => {
+            isSpanishEdited.current = true;
+            update(text?.en ?? "", es);
+          }}
+        />
+      )}
     </div>
   );
 }

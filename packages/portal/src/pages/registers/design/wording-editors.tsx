@@ -111,11 +111,12 @@ export function WordingEditors(
     label: string,
     wording: LocalizedText | undefined,
     apply: (profile: Design["profile"], text?: LocalizedText) => unknown,
-    { isSentence = false } = {},
+    { isSentence = false, isEnglishOnly = false } = {},
   ): VNode => (
     <WordingField
       key={label}
       isSentence={isSentence}
+      isEnglishOnly={isEnglishOnly}
       {...props}
       label={label}
       text={wording}
@@ -169,8 +170,11 @@ export function WordingEditors(
         <Panel heading={words.groups.stamp}>
           <p>{words.stampHint}</p>
           {profile.stamp.lines.map((line, index) =>
-            renderWording(words.line(index + 1), line, ({ stamp }, next = { en: "" }) =>
-              stamp?.lines.splice(index, 1, next),
+            renderWording(
+              words.line(index + 1),
+              line,
+              ({ stamp }, next = { en: "" }) => stamp?.lines.splice(index, 1, next),
+              { isEnglishOnly: true },
             ),
           )}
         </Panel>

@@ -9,7 +9,7 @@ import { Alert } from "../../../parts/alert.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
-import { formatTerm, localizeText } from "../terms.ts";
+import { formatFieldValue, formatTerm, localizeText } from "../terms.ts";
 
 type Words = typeof en;
 
@@ -31,7 +31,10 @@ export function ExtractFacts({ words, facts }: { readonly words: Words; readonly
       words={labels}
       heading={labels.fields}
       section={fields}
-      formatRow={([name = "", value]) => [formatTerm(terms.fields, name), value || labels.notKept]}
+      formatRow={([name = "", value]) => [
+        formatTerm(terms.fields, name),
+        formatFieldValue(terms, value) || labels.notKept,
+      ]}
     />
   );
   return (

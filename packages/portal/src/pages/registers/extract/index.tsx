@@ -24,7 +24,7 @@ import { ParcelInstruments } from "../parcel-instruments.tsx";
 import { fetchRules, isLostNumberError, registers } from "../register-client.ts";
 import { readRoute, recordHref } from "../register-hrefs.ts";
 import { StandingNotice } from "../standing-notice.tsx";
-import { formatTerm, registerTitleOf } from "../terms.ts";
+import { formatTerm, localizeText, registerTitleOf } from "../terms.ts";
 import { CheckExtractFile } from "./check-extract-file.tsx";
 import { ExtractFacts } from "./extract-facts.tsx";
 import "../../../style/registers.scss";
@@ -99,7 +99,21 @@ function useFragment(): string {
   return fragment.current;
 }
 
-export function Page({ words, route }: PageProps<Words>): VNode {
+/** A certificate's code has the same address as an extract's, so a register with certificates names neither. */
+function withPaperWords(words: Words): Words {
+  const { profile } = words.terms;
+  if (Object.keys(profile?.certificates ?? {}).length === 0) return words;
+  const { heading, current, unknown } = words.anyPaper;
+  return {
+    ...words,
+    heading: (number) => heading(localizeText(profile?.record), number),
+    current: { ...words.current, heading: current },
+    unknown: { ...words.unknown, heading: unknown },
+  };
+}
+
+export function Page({ words: extractWords, route }: PageProps<Words>): VNode {
+  const words = withPaperWords(extractWords);
   const { register, number } = readRoute(route);
   const version = Number(route.query.get("version"));
   const fragment = useFragment();

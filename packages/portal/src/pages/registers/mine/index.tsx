@@ -1,11 +1,11 @@
 /**
- * "My titles": the records in which a person's passkey has a right, the applications that await their approval, and
+ * "My records": the records in which a person's passkey has a right, the applications that await their approval, and
  * alerts by mail.
  */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { hasLand, staffedRegisters } from "../../../office.ts";
+import { staffedRegisters } from "../../../office.ts";
 import type { PageProps } from "../../../page-props.ts";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
@@ -19,7 +19,7 @@ import { NewPasskey } from "../new-passkey.tsx";
 import { clearPass, readCurrentPass, signPass } from "../pass.ts";
 import { listInAllRegisters, PendingApplications } from "../pending-applications.tsx";
 import { findPasskeyOrigin, registers } from "../register-client.ts";
-import { passkeyHref } from "../register-hrefs.ts";
+import { getCopyHref, passkeyHref } from "../register-hrefs.ts";
 import { WrongOriginNotice } from "../wrong-origin-notice.tsx";
 import { OwnAlerts } from "./own-alerts.tsx";
 import { OwnApplications } from "./own-applications.tsx";
@@ -28,7 +28,7 @@ import "../../../style/registers.scss";
 
 export function Page({ words }: PageProps<ApplicationWords>): VNode {
   const { terms } = words;
-  const labels = hasLand ? words.myRecords : { ...words.myRecords, ...words.myRecords.withoutLand };
+  const labels = words.myRecords;
   const offeredSteps = useOfferedSteps(staffedRegisters);
   const [passkeys, setPasskeys] = useState(readOwnPasskeys);
   const [pass, setPass] = useState(readCurrentPass);
@@ -79,6 +79,9 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
         </div>
       )}
       <ul>
+        <li>
+          <a href={getCopyHref()}>{labels.getCopy}</a>
+        </li>
         {offeredSteps.map(({ href, label }) => (
           <li key={href}>
             <a href={href}>{label}</a>

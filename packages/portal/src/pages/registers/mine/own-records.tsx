@@ -17,7 +17,7 @@ import type { ApplicationWords } from "../display-context.ts";
 import { NextAction } from "../next-action.tsx";
 import { createPeople } from "../people.ts";
 import { EntryList, formatParcels, HolderList, type RecordStateProps } from "../record-state.tsx";
-import { summaryFieldsOf } from "../record-summary.tsx";
+import { recordTitleOf } from "../record-title.ts";
 import { fetchRules, registers } from "../register-client.ts";
 import { applicationHref, applyHref, recordHref } from "../register-hrefs.ts";
 import { formatTerm, localizeText, registerTitleOf, withRegisterTerms } from "../terms.ts";
@@ -31,14 +31,26 @@ export interface OwnRecordsProps {
 /** Records are shown ten at a time, since each needs its own request and a bank has many. */
 const pageSize = 10;
 
-export function OwnRecords({ words: baseWords, register, records }: OwnRecordsProps): VNode {
-  const { name } = register;
-  const words = withRegisterTerms(baseWords, name);
-  const [visibleCount, setVisibleCount] = useState(pageSize);
-  const { value: rules } = useRemote(() => fetchRules(name), name);
+export function OwnRecords({ words, register, records }: OwnRecordsProps): VNode {
   return (
-    <section aria-labelledby={`own-${name}`}>
-      <h2 id={`own-${name}`}>{registerTitleOf(register)}</h2>
+    <section aria-labelledby={`own-${register.name}`}>
+      <h2 id={`own-${register.name}`}>{registerTitleOf(register)}</h2>
+      <OwnRecordList words={words} register={register.name} records={records} />
+    </section>
+  );
+}
+
+export function OwnRecordList({
+  words: baseWords,
+  register,
+  records,
+}: Omit<OwnRecordsProps, "register"> & { readonly register: string }): VNode {
+  const words = withRegisterTerms(baseWords, register);
+  const [visibleCount, setVisibleCount] = useState(pageSize);
+  const { value: rules, problem } = useRemote(() => fetchRules(register), register);
+  return (
+    <>
+      {problem && <ProblemAlert error={problem} />}
       <ul class="found">
         {rules &&
           records
@@ -51,7 +63,7 @@ export function OwnRecords({ words: baseWords, register, records }: OwnRecordsPr
           onClick={() => setVisibleCount(visibleCount + pageSize)}
         />
       )}
-    </section>
+    </>
   );
 }
 
@@ -61,7 +73,7 @@ interface OwnRecordProps {
   readonly summary: FoundRecord;
 }
 
-function OwnRecord({ words, rules, summary: { number, state, parcels } }: OwnRecordProps): VNode {
+function OwnRecord({ words, rules, summary: { number, state, parcels, about = [] } }: OwnRecordProps): VNode {
   const { terms } = words;
   const { register } = rules;
   const { language } = useShell();
@@ -70,12 +82,10 @@ function OwnRecord({ words, rules, summary: { number, state, parcels } }: OwnRec
     number,
   );
   const people = createPeople({ record, ownParties: readOwnPasskeys().map(({ party }) => party) });
-  const summaryValue = record?.fields.find(
-    ({ name, value }) => summaryFieldsOf(register).includes(name) && value,
-  )?.value;
+  const title = recordTitleOf(terms.profile, record, language) ?? (about.join(" · ") || undefined);
   const summaryParts = [
+    title !== undefined && words.record(number),
     formatTerm(terms.states, state),
-    summaryValue,
     parcels.length > 0 && terms.change.parcels(formatParcels(parcels, language)),
   ];
   const { profile } = terms;
@@ -88,12 +98,15 @@ function OwnRecord({ words, rules, summary: { number, state, parcels } }: OwnRec
   return (
     <li class="found__one own-record">
       <h3>
-        <a href={recordHref(register, number)}>{words.record(number)}</a>
+        <a href={recordHref(register, number)}>
+          <bdi>{title ?? words.record(number)}</bdi>
+        </a>
       </h3>
       <p>{summaryParts.filter(Boolean).join(" · ")}</p>
       {problem && <ProblemAlert error={problem} />}
       {record && (
         <>
+          {title === undefined && certificateForms.length > 0 && <p>{words.myRecords.unnamed}</p>}
           <VisibleRights terms={terms} people={people} state={recordStateOf(record)} />
           {record.applications.map((application) => (
             <div key={application.application}>

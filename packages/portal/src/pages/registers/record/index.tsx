@@ -15,7 +15,7 @@ import { readOwnPasskeys } from "../../../passkeys.ts";
 import { fetchSession, hasPermission, hasPermissionIn, type Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
-import { CertificateButtons } from "../certificate-buttons.tsx";
+import { CertificateButtons, DocumentDownload } from "../certificate-buttons.tsx";
 import { CounterPart, LostNumbersPart, useHasCounter } from "../counter/counter-part.tsx";
 import { withDeclaredValues } from "../declaration.ts";
 import type { RegisterWords } from "../display-context.ts";
@@ -26,7 +26,7 @@ import { createPeople } from "../people.ts";
 import { recordTitleOf } from "../record-title.ts";
 import { RecoveryNotice } from "../recovery-notice.tsx";
 import { fetchRules, isLostNumberError, registers } from "../register-client.ts";
-import { applyHref, readRoute, searchHref } from "../register-hrefs.ts";
+import { applyHref, getCopyHref, readRoute, searchHref } from "../register-hrefs.ts";
 import { formatFieldValue, formatTerm, registerTitleOf, withRegisterTerms } from "../terms.ts";
 import { FeedOrigin, isFromFeed } from "./feed-origin.tsx";
 import { FollowRecord } from "./follow-record.tsx";
@@ -160,6 +160,7 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
     rules === undefined ||
     (!isErased && Object.values(rules.steps).some(({ from }) => from.includes(record.expiredFrom ?? record.state)));
   const isPublic = rules !== undefined && isPublicRegister(rules);
+  const isOwn = [...record.holders, ...record.entries].some(({ party = "" }) => people.isYou(party));
   // In a register that is not public, a list may be empty only because its items are hidden, so the page must not say
   // "none".
   const seesEverything = isPublic || isStaff;
@@ -188,6 +189,7 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
         actions={
           <>
             <CertificateButtons terms={terms} record={record} />
+            {isPublic && isOwn && !isStaff && <DocumentDownload terms={terms} record={record} hasWallet={false} />}
             {staffSession &&
               rules &&
               keepsOrders(rules) &&
@@ -199,6 +201,11 @@ function RecordDetails({ words, record, rules, staffSession }: RecordDetailsProp
                 <a class="usa-button" href={applyHref(register, number)}>
                   {words.record.apply}
                 </a>
+              </p>
+            )}
+            {isPublic && !isOwn && !isStaff && (
+              <p>
+                <a href={getCopyHref(register)}>{words.record.getExtract}</a>
               </p>
             )}
             {staffSession && !isSealedOrder && <IssueExtract words={words} record={record} session={staffSession} />}

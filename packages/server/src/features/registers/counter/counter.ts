@@ -17,7 +17,7 @@ import type {
   Shielding,
 } from "@attestry/core/client";
 import { fallbackIf } from "@attestry/core/internal/fallback";
-import { canHideRecords, findVoidingOrder, hasCounter } from "@attestry/core/internal/register";
+import { findVoidingOrder, hasCounter, hasPublicCopies } from "@attestry/core/internal/register";
 import { createKeyedLock } from "@attestry/core/lock";
 import { type Hash, isGranted, type RecordState } from "@attestry/core/register";
 import { readTrustDraft } from "../../../access/published-trust.ts";
@@ -181,11 +181,7 @@ export function createCounter(
       const isCurrent = (await readLatest())?.version === storedRecord.version;
       return isCurrent ? paper : buildPaper(counter);
     };
-    // A paper shows names, so copies are public only where the rules make the names and the field `copy` public.
-    const { public: publicGrants } = view.rules.visibility;
-    const isCopyPublic =
-      isGranted(publicGrants, "names") && isGranted(publicGrants, "field", "copy") && !canHideRecords(view.rules);
-    return kind === "certified" && isCopyPublic
+    return kind === "certified" && hasPublicCopies(view.rules)
       ? buildPaper(await loadCounterContext(request))
       : asStaff(request, buildPaper);
   }

@@ -59,6 +59,7 @@ async function observe(t: TestContext, base: string, token: string, name: string
     alerts.map(({ body }) => /\d{4}-\d{6}/.exec(body)?.[0]),
     [redacted],
   );
+  assert.match(alerts[0]?.body ?? "", new RegExp(`Grantor: BIRCH, EVA M\\s+Deed ${redacted}:`));
   const found = async (client: typeof staff): Promise<string[]> =>
     (
       await eventually(

@@ -50,6 +50,10 @@ test("an owner and a parent get their own records and documents", { skip: noScan
     await assert.rejects(county.anybody.ownExtract("land", "1"), forbidden);
     await assert.rejects(clientOf(server, mother).ownExtract("births", "B1"), forbidden);
 
+    const notice: Change[] = [{ verb: "add", kind: "notice", party: neighbour.party }];
+    await county.apply({ about: ["land", "1", "notify"], change: notice }, neighbour);
+    await assert.rejects(clientOf(server, neighbour).ownExtract("land", "1"), /names you in 1 is not registered yet/);
+
     const price = (await county.anybody.record("land", "2")).fields.find(({ name }) => name === "price");
     const change: Change[] = [
       { verb: "add", kind: "notice", party: stranger.party },
@@ -69,10 +73,16 @@ test("an owner and a parent get their own records and documents", { skip: noScan
       await assert.rejects(own.certificate("births", "B1"), forbidden, "the office has not approved one");
       const set = { sex: "female", "date-of-birth": "2020-03-04", mother: "Inés Díaz" };
       await county.apply({ about: ["births", "B1", "correct-identity"], set }, mother, senior);
+      const namesFor = async (who: typeof mother) =>
+        (await clientOf(server, who).ownRecords("births")).records[0]?.about;
+      assert.equal(await namesFor(mother), undefined, "the rules show a parent no value before the office approves");
       const certified = await county.apply({ about: ["births", "B1", "certify"] }, senior, mother, clerk);
       assert.equal(certified.state, "registered");
       await assert.rejects(clientOf(server, neighbour).certificate("births", "B1"), { code: "NOT_FOUND" });
       await assert.rejects(clientOf(server, senior).certificate("births", "B1"), forbidden, "he only applied for it");
+
+      assert.deepEqual(await namesFor(mother), ["Child 1"]);
+      assert.equal(await namesFor(neighbour), undefined);
 
       const pdf = await own.certificate("births", "B1");
       const facts = /Birth Certificate Record B1 .* Child 1 Date of birth March 4, 2020 Sex Female Mother Inés Díaz/;
@@ -92,6 +102,7 @@ test("an owner and a parent get their own records and documents", { skip: noScan
       await county.apply({ about: ["births", "B1", "correct"], set: { name: "Eva Díaz" } }, mother, officer);
       assert.equal(await judge(pdf), "superseded");
       await assert.rejects(own.certificate("births", "B1"), forbidden);
+      assert.equal(await namesFor(mother), undefined);
     },
   );
 

@@ -2,10 +2,12 @@
 import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, RegisterRecord } from "@attestry/core/client";
+import { legalForceOf } from "@attestry/core/internal/register";
 import {
   isGranted,
   isPublicRegister,
   nameFieldOf,
+  partiesIn,
   type RecordState,
   type RegisterParty,
   type Rules,
@@ -97,6 +99,12 @@ export function createOwnRecordService(
       grantsWholeRecord([...view.grants, ...viewerGrantsOf(view.rules, viewer, [record])])
     )
       return withOwnNames(context, viewer, record, description);
+    const waiting = await context.reader.listWaiting(register, [number]);
+    if (waiting.some(({ step }) => partiesIn(step.change).some((party) => viewer.parties.includes(party))))
+      throw new AttestryError(
+        "POLICY_FORBIDDEN",
+        `The application that names you in ${number} is not registered yet. Ask for the extract again once it is.`,
+      );
     throw noRightError(number);
   }
 
@@ -120,8 +128,13 @@ export function createOwnRecordService(
       const seesAll = seesAllRecords(view.rules, viewer);
       if (!seesAll && viewer.parties.length > 0) await context.searchIndex.catchUpFully();
       const { records, isComplete } = await findRecordsOfParties(context, register, viewer.parties);
+      const summarize = async (record: RecordState, index: number) => {
+        const summary = await view.showSearchSummary(record);
+        const about = summary && index < maxNamedRecords ? await readCertifiedNames(context, record, viewer) : [];
+        return summary && about.length > 0 ? { ...summary, about } : summary;
+      };
       const summaries = await Promise.all(
-        records.map((record) => view.showSearchSummary(record).catch(skipMismatch(undefined))),
+        records.map((record, index) => summarize(record, index).catch(skipMismatch(undefined))),
       );
       return {
         records: summaries.filter((summary) => summary !== undefined),
@@ -183,6 +196,25 @@ export function createOwnRecordService(
       throw notReadyError(rules, number, kind);
     },
   };
+}
+
+/** Each costs a reading of the record's steps. A person has few records, and a bank knows its own by number. */
+const maxNamedRecords = 20;
+
+/** The headline of a certificate that the viewer can get now, which may be more than the record's page shows them. */
+async function readCertifiedNames(context: ReadContext, record: RecordState, { parties }: Viewer): Promise<string[]> {
+  const certification = (await findCertifications(context, record)).find(({ recipients }) =>
+    parties.some((party) => recipients.includes(party)),
+  );
+  if (certification === undefined) return [];
+  const { kind, rule } = certification;
+  const { certificates } = await context.profiles.readParsed(record.register);
+  const fields = (new Map(Object.entries(certificates)).get(kind)?.headline ?? []).filter((field) =>
+    rule.fields.includes(field),
+  );
+  const certified = await describeCertified(context, record, { fields, parties: [] });
+  if (legalForceOf(context.ruleBook.current(record.register).rules, certified.state) !== "full") return [];
+  return certified.fields.flatMap(({ value }) => value ?? []);
 }
 
 function notReadyError({ certificates }: Rules, number: string, kind: string | undefined): AttestryError {

@@ -1,0 +1,12 @@
+/** English words of the page that asks which paper somebody needs, and of the links to each paper's page. */
+export const words = {
+  title: "Get a certificate or copy",
+  which: "Which one do you need?",
+  recordedCopy: (examples: string): string => `Copy of a recorded document (${examples}, …)`,
+  copyFrom: (register: string): string => `Certified copy: ${register}`,
+  incomplete: "This list could not be loaded in full. Reload the page.",
+  other: {
+    heading: "If yours is not listed",
+    text: "Another office may keep it. This office can tell you which.",
+  },
+};
