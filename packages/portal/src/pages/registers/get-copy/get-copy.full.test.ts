@@ -62,7 +62,9 @@ test("a citizen starts from the errand", { skip: noScanner }, async (t) => {
 
   await t.test("a visitor gets the copy of a deed", async () => {
     const counter = officeAt(server.url, readFileSync(join(home, "registrar.token"), "utf8"));
-    const { number } = await counter.record(await paper("DEED", "", 1), "deed", "WREN, OTTO", "LARK, IDA");
+    const { number } = await counter.record(await paper("DEED", "", 1), "deed", "WREN, OTTO", "LARK, IDA", {
+      price: 100_000,
+    });
     await phone.open(undefined, "/search?q=copy+of+my+deed");
     await follow(page, "Copy of a recorded document (deed, mortgage, …)");
     await press(page, "Find the record");
