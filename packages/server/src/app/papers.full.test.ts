@@ -131,7 +131,7 @@ test("papers", { skip: noScanner }, async (t) => {
           else
             assert.match(
               translation ?? "",
-              /^ ?Kent County .*Traducción.*Kent County (certifica|ha |no ha ).*\d:\d\d:\d\d .{2,5} C[SD]T/,
+              /^ ?Kent County .*Traducción.*Kent County (certifica|(no )?inscribió).*\d:\d\d:\d\d .{2,5} C[SD]T/,
             );
           for (const page of [firstPage, translation ?? firstPage]) {
             assert.match(page, officer);

@@ -54,6 +54,7 @@ export const words = {
   createPasskey: "Create a passkey",
   fees: {
     heading: "Fee",
+    free: "A download from this site is free.",
     howToPay: "This site takes no payments. Ask the office how to pay.",
     unknown: "This site takes no payments. Ask the office whether it charges a fee.",
   },

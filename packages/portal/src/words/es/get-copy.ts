@@ -57,6 +57,7 @@ export const words: typeof en = {
   createPasskey: "Crear una llave de acceso",
   fees: {
     heading: "Costo",
+    free: "La descarga en este sitio es gratis.",
     howToPay: "Este sitio no acepta pagos. Pregunte en la oficina cómo pagar.",
     unknown: "Este sitio no acepta pagos. Pregunte en la oficina si se cobra una cuota.",
   },

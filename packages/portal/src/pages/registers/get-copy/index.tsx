@@ -50,7 +50,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
             </p>
           )}
           <AgencyContact />
-          <Fees words={words.fees} rules={rules} profile={profile} />
+          <Fees words={words.fees} rules={rules} profile={profile} isAtOnce={way === "search" || way === "download"} />
         </>
       )}
     </div>
@@ -89,9 +89,11 @@ interface FeesProps {
   readonly words: Words["fees"];
   readonly rules: Rules;
   readonly profile: Profile | undefined;
+  /** Whether the paper is downloaded without the office, which then cannot charge for it. */
+  readonly isAtOnce: boolean;
 }
 
-function Fees({ words, rules, profile }: FeesProps): VNode {
+function Fees({ words, rules, profile, isAtOnce }: FeesProps): VNode {
   const { language } = useShell();
   const fees = listPaperFees(rules, profile, formatLocalDay(Date.now() / 1000, inputTimeZone));
   return (
@@ -103,7 +105,7 @@ function Fees({ words, rules, profile }: FeesProps): VNode {
           <strong>{formatAmount({ amount, currency: profile?.fees?.currency }, language)}</strong>
         </p>
       ))}
-      <p>{fees.length > 0 ? words.howToPay : words.unknown}</p>
+      <p>{fees.length > 0 ? words.howToPay : words[isAtOnce ? "free" : "unknown"]}</p>
     </>
   );
 }

@@ -8,7 +8,7 @@ import { appoint, type Change, courtOrderRules, orderHash } from "@attestry/core
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
 import { startTestServer, type TestServer } from "../../../../test-kit/notary.ts";
 import { createPerson, hashOf } from "../../../../test-kit/register.ts";
-import { paper } from "../../../../test-kit/registers/counter.ts";
+import { paper, textOf } from "../../../../test-kit/registers/counter.ts";
 import { countyAt, opening } from "../../../../test-kit/registers/county.ts";
 import { caption, codeAddressOf, judgeAsOfficer, openCourt, register } from "../../../../test-kit/registers/court.ts";
 
@@ -95,6 +95,16 @@ test("a court's orders", async (t) => {
       const guessed = new URL(`${server.url}/?order=${hash}.${"0".repeat(32)}`);
       assert.equal((await judgeAsOfficer(server, guessed)).verdict, "not_found");
       await assert.rejects(anybody.orderCopy(register, "PO-2"), { code: "POLICY_UNAUTHORISED" });
+    },
+  );
+
+  await t.test(
+    "a copy that is asked for in Spanish has its English certificate first, and English footers",
+    async () => {
+      const pages = textOf(await countyAt(server).admin.orderCopy(register, "PO-2", "es")).split("\f");
+      assert.match(pages[0] ?? "", /Certified Copy/i);
+      assert.match(pages[1] ?? "", /Copia certificada.*Traducción/is);
+      assert.match(pages[2] ?? "", /Certified copy of order PO-2/);
     },
   );
 

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { createRegisterClient, judgePaper, type PaperAnswer } from "@attestry/core/client";
 import { signPaper } from "@attestry/core/register";
 import { startTestServer, trustIn } from "../../../../../test-kit/notary.ts";
+import { textOf } from "../../../../../test-kit/registers/counter.ts";
 import { noScanner, scan } from "../../../../../test-kit/scan.ts";
 import { retireCustodyKey } from "../../../../app/keys/retire-keys.ts";
 import { dataFolder } from "../../../../platform/folder/data-folder.ts";
@@ -23,7 +24,10 @@ test("the QR code holds the facts, even with long names, and only facts that wer
   await registrar.importRecords("births", { records: [{ number: "B1", holders: [], fields }] });
   await registrar.importRecords("land", { records: [{ number: "1", holders }] });
   const [link, birth = ""] = scan((await registrar.extract("births", "B1")).pdf).split("#");
-  const address = scan((await registrar.extract("land", "1", "es")).pdf);
+  // The translation's address is the longer one.
+  const { pdf } = await registrar.extract("land", "1", "es");
+  const pages = textOf(pdf).split("\f");
+  const address = scan(pdf, pages.findIndex((text) => text.includes("Traducción")) + 1);
   assert.equal(link, `${publicUrl}/registers/births/extracts/B1?version=1`);
   assert.ok(address.length > 900 && address.length <= 997, "the largest code");
 
