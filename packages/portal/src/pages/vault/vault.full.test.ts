@@ -226,7 +226,7 @@ test("videos and pictures are displayed; types that may contain scripts are only
 
   await page.goto(`${server.url}/vault/${vector.id}`);
   await page.getByRole("button", { name: "Download to view" }).waitFor();
-  assert.match(await page.title(), /\| Evidence \|/);
+  assert.match(await page.title(), /\| Stored files \|/);
 });
 
 test("an export is verified before it is saved, and recorded; a damaged one is not saved", async (t) => {
