@@ -1,0 +1,39 @@
+/** Counts the lines of ARCHITECTURE.md's section "What an auditor must read". */
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+
+const root = join(import.meta.dirname, "../..");
+export const architecturePath: string = join(root, "ARCHITECTURE.md");
+
+/** The files of each row of the section's table, below `packages/`. */
+const filesByRow: readonly (readonly string[])[] = [
+  ["core/src/{crypto,cose,merkle,note}/**/*.ts"],
+  ["core/src/{statement,log-keys,trust,verify}/**/*.ts"],
+  [
+    "server/src/{platform/keys,log/issuers,log/signatures,log/status,log/store/sqlite}/**/*.ts",
+    "server/src/{log,log/store}/*.ts",
+  ],
+  ["core/src/map/**/*.ts", "server/src/log/{map,state,audit,repair}/**/*.ts"],
+  ["server/src/{platform/http,notary/routes}/**/*.ts", "server/src/notary/*.ts"],
+  ["server/src/access/*.ts", "server/src/access/!(notices)/**/*.ts"],
+];
+const registerFiles = ["core/src/register/**/*.ts", "server/src/features/registers/**/*.ts"];
+
+function countLines(patterns: readonly string[]): number {
+  const cwd = join(root, "packages");
+  const files = globSync(patterns, { cwd }).filter((file) => !file.endsWith(".test.ts"));
+  return files.reduce((sum, file) => sum + readFileSync(join(cwd, file), "utf8").split("\n").length - 1, 0);
+}
+
+const formatRounded = (count: number, unit: number): string =>
+  (Math.round(count / unit) * unit).toLocaleString("en-US");
+
+/** The page's text with today's counts. */
+export function updateLineCounts(page: string): string {
+  const counts = filesByRow.map(countLines);
+  const total = counts.reduce((sum, count) => sum + count);
+  return page
+    .replace(/(?<=^\| (\d) \|.*\| )[\d,]+(?= \|$)/gm, (_, row) => formatRounded(counts[Number(row) - 1] ?? 0, 100))
+    .replace(/(?<=rests on about )[\d,]+/, formatRounded(total, 1000))
+    .replace(/(?<=Registers add )[\d,]+/, formatRounded(countLines(registerFiles), 1000));
+}
