@@ -9,7 +9,7 @@ import { testPdf } from "../../../../../core/test-kit/pdf.ts";
 import { openCounter } from "../../../../test-kit/registers/open-counter.ts";
 import type { CopyCertificate } from "../../../pdf/pades/certified-copy.ts";
 import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
-import type { Paper } from "../../../pdf/paper.ts";
+import type { IssuedPaper, Paper } from "../../../pdf/paper.ts";
 import { loadTemplates } from "../store/state/templates.ts";
 import { type PaperKind, type PaperRequest, renderPaper, renderSpecimen } from "./render-paper.ts";
 
@@ -46,7 +46,7 @@ test("papers", async (t) => {
     let hidden: readonly HiddenArea[] = [];
     async function run(job: string, input: unknown, endorsement: Endorsement, certificate?: CopyCertificate) {
       const footers = certificate?.footersByPage ?? [];
-      if (job === "paper") slips.push(input as Paper);
+      if (job === "paper") slips.push((input as IssuedPaper).original);
       else stamps.push({ pages: endorsement.linesByPage.map((lines) => lines.map(plain)), hidden, footers });
       return testPdf(job);
     }
@@ -61,6 +61,7 @@ test("papers", async (t) => {
     const order = {
       ...{ rules, profile, fieldValues, register: "instruments", number: "7", language: "en", clerk: "Ben" },
       versions: [],
+      listPublicParties: async () => [],
       recordedValues: fieldValues,
       context: { issuer: access.notaryIssuer, now: () => Date.parse("2031-05-06T10:00:00Z") / 1000, timeZone: "UTC" },
       notary: { origin: "notary.example", proofFile: notary.proofFile, signPdf: async () => signed },
