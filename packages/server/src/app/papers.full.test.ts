@@ -10,6 +10,7 @@ import PDFDocument from "pdfkit";
 import { createLongScan } from "../../test-kit/long-scan.ts";
 import { extractOf } from "../../test-kit/names.ts";
 import { startTestServer } from "../../test-kit/notary.ts";
+import { checkTags, noTagReader, readTags } from "../../test-kit/pdf-tags.ts";
 import { officeAt, paper, secretArea, startInstruments, textOf } from "../../test-kit/registers/counter.ts";
 import { countyAt, createPeople, populate } from "../../test-kit/registers/county.ts";
 import { noScanner, scan } from "../../test-kit/scan.ts";
@@ -58,7 +59,7 @@ test("only the frame lays out a paper", () => {
   ]);
 });
 
-test("papers", { skip: noScanner }, async (t) => {
+test("papers", { skip: noScanner || noTagReader }, async (t) => {
   const server = await startTestServer(t, { agency, timeZone: "America/Chicago" });
   const [county, people] = [countyAt(server), createPeople()];
   await populate(county, people);
@@ -122,6 +123,7 @@ test("papers", { skip: noScanner }, async (t) => {
         async () => {
           const pdf = await issue(language);
           save(`${name} ${language}`, pdf);
+          assert.match(checkTags(pdf), /^Document .*Kent County.* H1 /);
           const pages = pagesOf(pdf);
           const [firstPage = ""] = pages;
           assert.match(firstPage, /^ ?Kent County .*Kent County (certifies|has ).*\d:\d\d:\d\d [AP]M C[SD]T/);
@@ -167,6 +169,25 @@ test("papers", { skip: noScanner }, async (t) => {
       pagesOf(stamped)[0] ?? "",
       new RegExp(`Instrument ${deed} Recorded .* [AP]M C[SD]T Deed · .* \\$18\\.50`),
     );
+  });
+
+  await t.test("a stamped copy is tagged, and keeps its size if its margin is blank", () => {
+    assert.match(
+      checkTags(stamped),
+      /^Document P .*Kent County Instrument .* P \(block\) "DEED" P \(block\) "DEED, continued"/,
+    );
+    assert.deepEqual(sizesOf(stamped), ["612 x 792", "612 x 792"]);
+  });
+
+  await t.test("a certified copy is read in its order: certificate, stamp, pages", async () => {
+    const scanCopy = await stranger.paper(redacted, "certified-copy");
+    assert.match(checkTags(scanCopy), /Certified Copy.* Figure .*Recorded .* Figure .* Figure/);
+    assert.match(readTags(scanCopy).figures.join("|"), /QR code .*\|Page 1 of 2 .* a picture.*\|Page 2 of 2 /);
+    const { number } = await record(await clerk.paper(rejected, "receipt"), "deed", "OAK", "BIRCH");
+    const copy = await stranger.paper(number, "certified-copy");
+    save("copy of a tagged document", copy);
+    assert.match(checkTags(copy), /^Document .*Certified Copy.*Recorded .* Document .* H1 .*It is not signed/);
+    assert.ok(!execFileSync("pdfinfo", ["-meta", "-"], { input: copy }).includes("pdfuaid"), "it claims no PDF/UA");
   });
 
   await t.test("a certified copy has a line on each page, and keeps the size of each", async () => {

@@ -5,6 +5,7 @@ export { damagedPdfError } from "./pdf-errors.ts";
 export { firstPage, type PdfNode, type PdfObjects, type PdfPage, pagesOf } from "./pdf-pages.ts";
 export { checkPdfOpens, createPdfReader } from "./pdf-reader.ts";
 export {
+  decodePdfText,
   dictionaryOf,
   encodePdfValue,
   isReference,

@@ -1,14 +1,23 @@
 /** Makes a certified copy of a PDF: a certificate, then the stamped pages, each with a line at its foot. */
-import { createPdfReader, damagedPdfError, firstPage, type PdfPage, pagesOf } from "@attestry/core/internal/pdf";
+import {
+  createPdfReader,
+  damagedPdfError,
+  decodePdfText,
+  firstPage,
+  type PdfPage,
+  pagesOf,
+} from "@attestry/core/internal/pdf";
 import { pageSize } from "../pdf-document.ts";
 import { addStamps, type Endorsement, openForStamping } from "./endorsement.ts";
 import { addStrip, type Box, fitPage, formatNumbers, visibleBoxOf } from "./page-strip.ts";
 import { createPageImporter } from "./pdf/import-page.ts";
 import type { PdfEditor } from "./pdf/pdf-editor.ts";
+import { openStructureTree, type StructureTree } from "./pdf/structure-tree.ts";
 import { searchableText } from "./searchable-text.ts";
+import { importTags, setTitle } from "./tag-pages.ts";
 
 export interface CopyCertificate {
-  /** A PDF of our own, whose pages go first. */
+  /** A PDF of our own, whose pages go first. The copy gets its tags and its title. */
   readonly cover: Uint8Array;
   readonly footersByPage: readonly string[];
 }
@@ -35,12 +44,14 @@ export function certifyCopy(
   const originalBoxes = pages.map((page) => visibleBoxOf(editor, page));
   const coverBox = coverBoxFor(visibleBoxOf(editor, firstPage(editor)));
   for (const page of pages) editor.set(page, "/Annots", []); // links, which would stay where their text was
-  addStamps(editor, endorsement);
+  const tree = openStructureTree(editor);
+  addStamps(editor, tree, endorsement);
   for (const [index, page] of [...pagesOf(editor)].entries()) {
     addFooter(editor, page, footersByPage[index] ?? "");
     fitPage(editor, page, originalBoxes[index] as Box);
   }
-  prependCover(editor, cover, coverBox);
+  prependCover(editor, tree, cover, coverBox);
+  tree.finish();
   editor.save();
   return Buffer.concat(editor.chunks);
 }
@@ -74,13 +85,17 @@ function coverBoxFor([left, bottom, right, top]: Box): Box {
   return isLargeEnough ? [0, 0, width, height] : [0, 0, pageSize.width, pageSize.height];
 }
 
-function prependCover(pdf: PdfEditor, cover: Uint8Array, box: Box): void {
+function prependCover(pdf: PdfEditor, tree: StructureTree, cover: Uint8Array, box: Box): void {
   const root = pdf.resolveNode(pdf.catalog.entries.get("/Pages"));
   const kids = pdf.resolve(root.entries.get("/Kids"));
   if (!Array.isArray(kids)) throw damagedPdfError("it has no tree of pages");
   const pageCount = [...pagesOf(pdf)].length;
   const source = createPdfReader(cover);
-  const coverPages = [...pagesOf(source)].map(createPageImporter(source, pdf));
+  const importPage = createPageImporter(source, pdf);
+  const copyByNumber = new Map(pagesOf(source).map((page) => [page.ownerReference.number, importPage(page)]));
+  const coverPages = [...copyByNumber.values()];
+  importTags(source, tree, copyByNumber);
+  setTitle(pdf, decodePdfText(source.resolve(source.resolveNode(source.trailer.get("/Info")).entries.get("/Title"))));
   for (const page of coverPages) fitPage(pdf, page, box);
   pdf.set(root, "/Kids", [...coverPages.map(({ ownerReference }) => ownerReference), ...kids]);
   pdf.set(root, "/Count", String(pageCount + coverPages.length));

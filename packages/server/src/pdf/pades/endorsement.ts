@@ -1,11 +1,13 @@
-/** Prints an office's stamp on every page of a PDF, on strips that cover nothing. */
+/** Prints an office's stamp on every page of a PDF, where it covers nothing: in a blank margin, or else on an added strip. */
 import { randomBytes } from "node:crypto";
 import { checkSealable } from "@attestry/core";
 import { addressKey, pagesOf } from "@attestry/core/internal/pdf";
 import { addStrip, formatNumbers } from "./page-strip.ts";
 import { createPdfEditor, type PdfEditor } from "./pdf/pdf-editor.ts";
+import { openStructureTree, type StructureTree } from "./pdf/structure-tree.ts";
 import { addSearchableFont, searchableText } from "./searchable-text.ts";
 import { isSigned } from "./signature-field.ts";
+import { inOfficeLanguage, setTitle, tagPages } from "./tag-pages.ts";
 
 export interface Endorsement {
   readonly corner: "top-left" | "top-right";
@@ -14,17 +16,23 @@ export interface Endorsement {
   readonly height: number;
   /** The lines on each page. */
   readonly linesByPage: readonly (readonly string[])[];
+  /** For a file without XMP metadata. One that has it keeps it, and so stays PDF/A. */
+  readonly title?: string;
   /** The page that checks the paper. It is not printed, but a verifier finds it even in a rewritten copy. */
   readonly address?: string | undefined;
   /** Facts of the recording, for programs. They are not printed. */
   readonly recording?: Uint8Array | undefined;
 }
 
+/** For each of a page's columns, from left to right as it is shown: the share of its height that is blank from the top. */
+export type TopMargin = readonly number[];
+
 /** A key in the dictionary of a stamp's stream. Such a dictionary is never compressed, so it can be searched for. */
 export const recordingKey = "/AttestryRecording";
 
 /** Points. The margin is wider than the edge that printers leave blank. */
 const margin = 14;
+const clearance = 2;
 const padding = 6;
 const textSize = 9;
 const leading = 12;
@@ -33,12 +41,23 @@ const leading = 12;
  * Returns the PDF, followed by a revision with the stamps. That has a random salt, so that the hash of the stamped file
  * confirms no guess at its content. A seal stays in the file, so that every verifier follows it. Undefined if a stamp
  * would break a signature.
+ * @param topMargins by page; a page without one gets a strip
  * @throws USAGE_FILE
  */
-export function stampEndorsement(pdf: Uint8Array, endorsement: Endorsement): Uint8Array | undefined {
+export function stampEndorsement(
+  pdf: Uint8Array,
+  endorsement: Endorsement,
+  topMargins: readonly (TopMargin | undefined)[],
+): Uint8Array | undefined {
   const editor = openForStamping(pdf);
   if (editor === undefined) return undefined;
-  addStamps(editor, endorsement);
+  const tree = openStructureTree(editor);
+  // A margin that looks blank may have content in a hidden layer, and another reader may have found other pages.
+  const areMarginsKnown =
+    !editor.catalog.entries.has("/OCProperties") && topMargins.length === [...pagesOf(editor)].length;
+  addStamps(editor, tree, endorsement, areMarginsKnown ? topMargins : []);
+  tree.finish();
+  if (endorsement.title !== undefined && !editor.catalog.entries.has("/Metadata")) setTitle(editor, endorsement.title);
   editor.save();
   return Buffer.concat(editor.chunks);
 }
@@ -50,9 +69,19 @@ export function openForStamping(pdf: Uint8Array): PdfEditor | undefined {
   return isSigned(editor) ? undefined : editor;
 }
 
-/** The caller saves the revision. @throws USAGE_FILE */
-export function addStamps(editor: PdfEditor, endorsement: Endorsement): void {
+/**
+ * Also tags the pages. The first page's stamp is read before them; the later ones are running heads, which screen readers
+ * skip. The caller finishes the tree, and saves the revision.
+ * @throws USAGE_FILE
+ */
+export function addStamps(
+  editor: PdfEditor,
+  tree: StructureTree,
+  endorsement: Endorsement,
+  topMargins: readonly (TopMargin | undefined)[] = [],
+): void {
   const pages = [...pagesOf(editor)];
+  tagPages(editor, tree, pages);
   addSearchableFont(editor, pages);
   const streamEntries = {
     "/AttestrySalt": `<${randomBytes(16).toString("hex")}>`,
@@ -60,21 +89,42 @@ export function addStamps(editor: PdfEditor, endorsement: Endorsement): void {
     ...(endorsement.recording && { [recordingKey]: `<${Buffer.from(endorsement.recording).toString("hex")}>` }),
   };
   for (const [pageIndex, page] of pages.entries()) {
-    const lines = (endorsement.linesByPage[pageIndex] ?? []).map(searchableText);
+    const texts = endorsement.linesByPage[pageIndex] ?? [];
+    if (texts.length === 0) continue;
+    const lines = texts.map(searchableText);
     const minSize = pageIndex === 0 ? endorsement : { width: 0, height: 0 };
     const height = Math.max(minSize.height, lines.length * leading + 2 * padding);
     const maxLineLength = Math.max(...lines.map(({ length }) => length));
-    const draw = (pageWidth: number): string => {
+    const placeFrame = (pageWidth: number): { x: number; width: number } => {
       const width = Math.min(pageWidth - 2 * margin, Math.max(minSize.width, maxLineLength * textSize + 2 * padding));
+      return { x: endorsement.corner === "top-left" ? margin : pageWidth - margin - width, width };
+    };
+    const findBlankSpan = (pageWidth: number, depth: number): [number, number] | undefined => {
+      const { x, width } = placeFrame(pageWidth);
+      const [left, right] = [x - clearance, x + width + clearance];
+      return isBlank(topMargins[pageIndex] ?? [], left / pageWidth, right / pageWidth, depth)
+        ? [left, right]
+        : undefined;
+    };
+    const draw = (pageWidth: number): string => {
+      const { x, width } = placeFrame(pageWidth);
       const size = Math.min(textSize, (width - 2 * padding) / maxLineLength);
-      const x = endorsement.corner === "top-left" ? margin : pageWidth - margin - width;
-      const y = 2;
+      const y = clearance;
       const text = lines.map(({ operators }, lineIndex) => {
         const baseline = y + height - padding - textSize - lineIndex * leading;
         return `q ${formatNumbers([size, 0, 0, size, x + padding, baseline])} cm\n${operators} Q`;
       });
       return [`0 G 0.8 w ${formatNumbers([x, y, width, height])} re S`, ...text].join("\n");
     };
-    if (lines.length > 0) addStrip(editor, page, { height: height + margin + 2, isOnTop: true, draw, streamEntries });
+    const paragraph = { S: "/P", ...inOfficeLanguage };
+    const contentId = pageIndex === 0 ? tree.addContent(tree.addElement(paragraph, "first"), page) : undefined;
+    const stripHeight = height + margin + clearance;
+    addStrip(editor, page, { height: stripHeight, isOnTop: true, draw, findBlankSpan, contentId, streamEntries });
   }
+}
+
+/** All three numbers are shares of the page. */
+function isBlank(topMargin: TopMargin, left: number, right: number, depth: number): boolean {
+  const columns = topMargin.slice(Math.floor(left * topMargin.length), Math.ceil(right * topMargin.length));
+  return columns.length > 0 && columns.every((blankShare) => blankShare >= depth);
 }

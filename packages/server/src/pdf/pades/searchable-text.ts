@@ -4,19 +4,20 @@
  */
 import { dictionaryOf, type PdfPage, type PdfValue } from "@attestry/core/internal/pdf";
 import type { PdfEditor } from "./pdf/pdf-editor.ts";
+import { encodePdfText } from "./pdf/structure-tree.ts";
 import { listLatin1Widths, outlineText } from "./text-outline.ts";
 
-const fontName = "/AttestryText";
+export const searchableFontName = "/AttestryText";
 
 /** As `outlineText`. The page needs the font of `addSearchableFont`. */
 export function searchableText(text: string): ReturnType<typeof outlineText> {
   const { operators, length } = outlineText(text);
-  const plainText = text.replaceAll(/\s/g, " ");
+  const plainText = `${text.replaceAll(/\s/g, " ")} `; // the space keeps lines apart when they are read aloud
   const latin1Text = plainText.replaceAll(/[^ -~¡-ÿ]/gu, "?");
   const shown = `<${Buffer.from(latin1Text, "latin1").toString("hex")}> Tj`;
-  const actualText = Buffer.from(`\ufeff${plainText}`, "utf16le").swap16().toString("hex");
-  const marked = latin1Text === plainText ? shown : `/Span <</ActualText <${actualText}>>> BDC ${shown} EMC`;
-  return { operators: `${operators}\nBT 3 Tr ${fontName} 1 Tf ${marked} ET`, length };
+  const marked =
+    latin1Text === plainText ? shown : `/Span <</ActualText ${encodePdfText(plainText)}>> BDC ${shown} EMC`;
+  return { operators: `${operators}\nBT 3 Tr ${searchableFontName} 1 Tf ${marked} ET`, length };
 }
 
 export function addSearchableFont(pdf: PdfEditor, pages: readonly PdfPage[]): void {
@@ -35,7 +36,7 @@ export function addSearchableFont(pdf: PdfEditor, pages: readonly PdfPage[]): vo
   const copyOf = (value: PdfValue | undefined): Map<string, PdfValue> => new Map(value instanceof Map ? value : []);
   for (const page of pages) {
     const resources = copyOf(page.inheritedAttribute("/Resources"));
-    const fonts = copyOf(pdf.resolve(resources.get("/Font"))).set(fontName, font);
+    const fonts = copyOf(pdf.resolve(resources.get("/Font"))).set(searchableFontName, font);
     pdf.set(page, "/Resources", resources.set("/Font", fonts));
   }
 }

@@ -7,6 +7,7 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { type AuditReport, createAccessClient, createRegisterDataClient } from "@attestry/core/client";
 import { startTestServer, type TestServer } from "../../../../test-kit/notary.ts";
+import { checkTags, noTagReader } from "../../../../test-kit/pdf-tags.ts";
 import { tokenWith } from "../../../../test-kit/register.ts";
 import { noPdfText } from "../../../../test-kit/registers/counter.ts";
 import { createPeople } from "../../../../test-kit/registers/county.ts";
@@ -48,7 +49,9 @@ function withEditedByte(pdf: Uint8Array): Uint8Array {
   return new Uint8Array(edited);
 }
 
-test("an audit shows what was changed in records, and its report is a sealed paper", { skip: noPdfText }, async (t) => {
+test("an audit shows what was changed in records, and its report is a sealed paper", {
+  skip: noPdfText || noTagReader,
+}, async (t) => {
   const server = await startTestServer(t);
   const people = createPeople();
   const office = vitalOfficeAt(server, people);
@@ -128,6 +131,7 @@ test("an audit shows what was changed in records, and its report is a sealed pap
 
   await t.test("the paper has the values, in both languages, even with a letter that no font has", async () => {
     const pdf = await auditor.auditReport("es");
+    checkTags(pdf);
     const words = wordsOf(pdf);
     assert.match(words, /Record T0 .* changed outside Attestry.* “Eleanor Vance” Stored now: “Rex Mallory”/);
     assert.match(words, /\[U\+F7FF\]x/);

@@ -85,5 +85,9 @@ export function describeStamp(input: PaperInput, pages: number, extraLines: read
     ),
     ...extraLines,
   ];
-  return { ...frame, linesByPage: Array.from({ length: pages }, linesForPage) };
+  return {
+    ...frame,
+    title: `Instrument ${number}, as recorded`,
+    linesByPage: Array.from({ length: pages }, linesForPage),
+  };
 }

@@ -7,6 +7,7 @@ import { createRegisterDataClient, createVaultClient, type Standing } from "@att
 import { appoint, type Change, courtOrderRules, orderHash } from "@attestry/core/register";
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
 import { startTestServer, type TestServer } from "../../../../test-kit/notary.ts";
+import { checkTags, noTagReader } from "../../../../test-kit/pdf-tags.ts";
 import { createPerson, hashOf } from "../../../../test-kit/register.ts";
 import { paper, textOf } from "../../../../test-kit/registers/counter.ts";
 import { countyAt, opening } from "../../../../test-kit/registers/county.ts";
@@ -107,6 +108,10 @@ test("a court's orders", async (t) => {
       assert.match(pages[2] ?? "", /Certified copy of order PO-2/);
     },
   );
+
+  await t.test("a certified copy is tagged", { skip: noTagReader }, async () => {
+    assert.match(checkTags(await court.issueCopy("PO-1")), /^Document Part .*H1 .* Figure .* P /);
+  });
 
   await t.test("a copy of a vacated order cannot borrow the code of one in force", async () => {
     await court.enter("PO-3");

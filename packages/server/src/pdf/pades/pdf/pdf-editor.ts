@@ -27,6 +27,8 @@ export interface PdfEditor extends PdfObjects {
   append(node: PdfNode, key: string, items: readonly PdfValue[]): void;
   add(value: PdfValue): PdfReference;
   addStream(data: Uint8Array, entries?: PdfDictionary): PdfReference;
+  /** Replaces the document information dictionary (ISO 32000-1 §14.3.3). */
+  replaceInfo(entries: PdfDictionary): void;
   /** Appends the changes as one revision, and returns its bytes, which are the last of `chunks`. */
   save(): Buffer;
 }
@@ -80,6 +82,10 @@ export function createPdfEditor(pdf: Uint8Array): PdfEditor {
       if (!Array.isArray(array)) throw damagedPdfError(`${key} is not an array`);
       array.push(...items);
       markAsChanged(isReference(value) ? value : node.ownerReference);
+    },
+    replaceInfo(entries) {
+      const info = add(entries);
+      revision = { ...revision, trailer: new Map(revision.trailer).set("/Info", info) };
     },
     save() {
       const { bytes, nextRevision } = encodeUpdate(revision, [...changedObjects.values()]);
