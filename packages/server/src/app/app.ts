@@ -17,6 +17,7 @@ import type { Wallets } from "../features/registers/wallets/wallets.ts";
 import type { Vault } from "../features/vault/vault.ts";
 import type { Notary } from "../notary/notary.ts";
 import { addStaleDatabaseHook } from "../notary/routes/behind-hook.ts";
+import { addCatchUpHook } from "../notary/routes/catch-up-hook.ts";
 import { notaryLimits } from "../notary/routes/notary-limits.ts";
 import { addOutdatedHook } from "../notary/routes/outdated-hook.ts";
 import { addResponseSigning } from "../notary/routes/signed-responses.ts";
@@ -145,6 +146,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   addOutdatedHook(app, notary.storage.database);
   const { admit } = options;
   if (admit !== undefined) app.addHook("onRequest", async (request) => admit(request));
+  addCatchUpHook(app, notary);
   const isAdminToken =
     options.adminToken === undefined ? (): boolean => false : createSecretMatcher(options.adminToken);
   addAccessHook(app, options.access?.identify ?? createIdentify({ isAdminToken }));

@@ -42,6 +42,7 @@ import { createHistory } from "./metrics/status-history.ts";
 import type { Notary, NotaryOptions, NotaryStatus } from "./notary.ts";
 import { createNotaryPdfs } from "./notary-pdfs.ts";
 import { createCurrentWitnesses } from "./notary-witnesses.ts";
+import { createCatchUp } from "./peers/catch-up.ts";
 import { joinPeers } from "./peers/join-peers.ts";
 import { leaderDuty } from "./peers/peers.ts";
 import { createRegistration, type RegistrationResult } from "./register-statements.ts";
@@ -149,6 +150,9 @@ async function assembleNotary(
     options,
     resources,
   );
+  const catchUpDeps = { getKnownSize: getLogSize, refreshHead: sequencer.refresh, getSignedHeads, logger };
+  const catchUp = store.shared && createCatchUp({ ...catchUpDeps, readStoredSize: store.shared.readSize });
+  catchUp?.addTask(issuers.catchUp);
   const entries = createProvedEntries({ store, reader, signer, logState, head: () => sequencer.head });
   const search = { ...entries, digestIndex, mismatches };
   const { awaitLedgersQueried } = anchoring;
@@ -293,6 +297,7 @@ async function assembleNotary(
     issuers,
     storage,
     peers,
+    catchUp,
     state: logState,
     get behind(): string | undefined {
       return freshness.behindReason;

@@ -32,6 +32,7 @@ import type { ClosureWatch } from "./closure/closure.ts";
 import type { LogPause } from "./closure/log-pause.ts";
 import type { Metrics } from "./metrics/notary-metrics.ts";
 import type { StatusHistory } from "./metrics/status-history.ts";
+import type { CatchUp } from "./peers/catch-up.ts";
 import type { Peers, PeerTimes } from "./peers/peers.ts";
 import type { RegistrationResult } from "./register-statements.ts";
 import type { WitnessStatus } from "./witness/witness-client.ts";
@@ -172,6 +173,8 @@ export interface Notary
   readonly storage: Storage;
   /** The notaries that share the database; undefined on embedded storage. */
   readonly peers: Peers | undefined;
+  /** Follows the other notaries' entries before each request; undefined on embedded storage. */
+  readonly catchUp: CatchUp | undefined;
   /** The current state as derived from the log, even if the storage was edited. */
   readonly state: LogState;
   /**

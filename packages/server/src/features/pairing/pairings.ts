@@ -139,6 +139,7 @@ export async function loadPairings({
   // A notary whose log is damaged still starts, to serve what it has.
   await sync().catch((err: unknown) => logger.error({ err }, "the pairings cannot be read"));
   notary.peers?.onHeartbeat(() => syncLock.run(sync));
+  notary.catchUp?.addTask(() => syncLock.run(sync));
   return {
     witness: createOfficeWitness({ store, memory, closure: notary.closure, now }),
     async change(step) {

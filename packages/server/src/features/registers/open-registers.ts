@@ -245,6 +245,7 @@ export async function openRegisters({
   // Another notary that has stopped may have been sending steps to a ledger, or alerts to subscribers. Its work is
   // resumed here.
   peers?.onPeerEnded("registers", reevaluateAll);
+  notary.catchUp?.addTask(() => ruleBook.refresh());
   const refreshRules = (): Promise<void> => ruleBook.refresh().then(secretsKey.checkCurrent);
   if (store.isShared)
     resources.adopt(

@@ -177,6 +177,9 @@ export interface SharedLog {
   /** The storage's own clock, milliseconds of Unix time. */
   readTime?(): Promise<number>;
 
+  /** The stored size, which nothing has checked. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
+  readSize(): Promise<number>;
+
   /** Calls back with the stored size several times a second, until the store is closed. */
   watch(onSize: (size: number) => Promise<void>): void;
 

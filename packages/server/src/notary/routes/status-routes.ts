@@ -37,7 +37,12 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
     },
   });
 
-  const config = { limit: notaryLimits.health, skipsRateLimit: true, whileClosed: "served" } as const;
+  const config = {
+    limit: notaryLimits.health,
+    skipsRateLimit: true,
+    skipsCatchUp: true,
+    whileClosed: "served",
+  } as const;
   app.get(
     "/healthz",
     {

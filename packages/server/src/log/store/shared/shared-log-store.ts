@@ -120,6 +120,7 @@ function createStore(
         ? undefined
         : {
             withWriteLock: createLogLock(database, sql),
+            readSize: () => readSize(database, sql),
             watch: sizeWatcher.watch,
             reportLoss: (lostHead) => reportLoss(database, sql, lostHead),
             readTime: async () =>
