@@ -157,12 +157,14 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     void timeStamps.start();
     if (!isWaiting) await startWriting();
   };
-  // Ledger drivers load slowly, so this is normally deferred until the server can answer its first request.
-  if (access.hasPendingRevocations || upgrade !== undefined) await startWork();
-  else setImmediate(startWork);
+  const isWorkUrgent = access.hasPendingRevocations || upgrade !== undefined;
+  if (isWorkUrgent) await startWork();
   peers?.offerDuty(leaderDuty);
   // harmless: tried again; if this fails, the next heartbeat tells the other notaries
   await peers?.sendHeartbeat().catch(() => {});
+  // Ledger drivers load slowly, so this is normally deferred until the server can answer its first request. It follows the
+  // heartbeat, since only a notary that knows that it leads ends what has expired meanwhile.
+  if (!isWorkUrgent) setImmediate(startWork);
   cleanup.defer(async () => peers?.leave()); // runs before the parts that its tasks use are closed
   const { objects } = readVaultConfig(folder.vaultConfig);
   const resources = cleanup.move();
