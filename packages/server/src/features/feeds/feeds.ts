@@ -4,6 +4,7 @@ import { AttestryError } from "@attestry/core";
 import type { FeedAlarm, FeedNight, FeedNightReport, FeedSettings, FeedState } from "@attestry/core/client";
 import { runEvery, type Schedule } from "@attestry/core/internal/every";
 import { createKeyedLock } from "@attestry/core/lock";
+import { retry } from "@attestry/core/retry";
 import type { Logger } from "pino";
 import type { AccessControl } from "../../access/access-control.ts";
 import type { Notices } from "../../access/notices/notices.ts";
@@ -19,7 +20,7 @@ import { type Decision, decideAlarm, reviewAlarm, showAlarm } from "./feed-alarm
 import { createFeedSetUp } from "./feed-set-up.ts";
 import type { FeedDefinition } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";
-import { createNightClaims } from "./night/night-claims.ts";
+import { createNightClaims, isClaimedElsewhere } from "./night/night-claims.ts";
 import { type NightDeps, planNight, takeNight } from "./night/take-night.ts";
 import { underLease } from "./night/under-lease.ts";
 import { createRegisterTargets } from "./register/register-target.ts";
@@ -246,7 +247,12 @@ export function createFeeds(deps: FeedsDeps): Feeds {
         return showAlarm(context, principal, await decideAlarm(context, principal, alarm, decision));
       }),
     async takeNow(name) {
-      const looking = look(name, true);
+      // It waits for another notary's night as for one of its own. Two that wait must not come back together.
+      const looking = retry(
+        () => look(name, true),
+        (error) => (isClaimedElsewhere(error) ? 500 + 1000 * Math.random() : undefined),
+        { signal: stopping.signal },
+      );
       await withTimeout(answerTimeoutMs, looking, () => void looking.catch((error: unknown) => warn(name, error)));
       return describe(await readFeed(name));
     },

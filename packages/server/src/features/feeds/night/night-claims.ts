@@ -3,7 +3,7 @@
  * the others', so at least one of two sees the other. A notary that is killed or silent drops its claim with
  * its heartbeat, so the work gets the lease that the claim rests on.
  */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Lease } from "../../../notary/peers/lease.ts";
 import type { Peers } from "../../../notary/peers/peers.ts";
 
@@ -13,6 +13,11 @@ export interface NightClaims {
 }
 
 const topic = "feeds";
+const claimedFault = "feed_claimed";
+
+/** Whether `run` has refused because another notary works on the feed. */
+export const isClaimedElsewhere = (error: unknown): boolean =>
+  isAttestryError(error) && error.data["fault"] === claimedFault;
 
 export function createNightClaims(
   peers: Pick<Peers, "publish" | "readPublished" | "sendHeartbeat" | "currentLease"> | undefined,
@@ -31,6 +36,7 @@ export function createNightClaims(
           throw new AttestryError(
             "PUSHBACK",
             `Another notary is taking an export of the feed ${feed}. Try again later.`,
+            { data: { fault: claimedFault } },
           );
         return await work(lease);
       } finally {
