@@ -6,7 +6,9 @@ import { sha256 } from "@attestry/core";
 import { createDeviceClient, createRegisterClient, createVaultClient, type VaultClient } from "@attestry/core/client";
 import { createRestoreClient } from "@attestry/core/internal/restore-client";
 import { type AuditDataOptions, auditData } from "../src/app/audit/audit-data.ts";
-import { type RunningServer, type ServerOptions, startServer } from "../src/app/server.ts";
+import type { RunningServer, ServerOptions } from "../src/app/server.ts";
+import { findClusterDatabase } from "./cluster/cluster-storage.ts";
+import { startServerOrCluster } from "./cluster/start-cluster.ts";
 import { randomContent } from "./http/vault.ts";
 import { createIssuer } from "./notary.ts";
 import { createPerson, type RegisterStage, startRegister } from "./register.ts";
@@ -50,7 +52,7 @@ export interface RunningCopy extends RunningServer {
 }
 
 export async function startCopy(t: TestContext, options: ServerOptions): Promise<RunningCopy> {
-  const server = await startServer({ port: 0, failedSignInDelayMs: 0, ...options });
+  const server = await startServerOrCluster({ port: 0, failedSignInDelayMs: 0, ...options });
   t.after(() => server.close());
   const contact = { url: server.url, token: readFileSync(join(options.data, "admin.token"), "utf8").trim() };
   return {
@@ -68,5 +70,8 @@ export async function confirmRestore({ url, token }: { readonly url: string; rea
 }
 
 export async function findingsOf(options: AuditDataOptions): Promise<string[]> {
-  return (await Array.fromAsync(auditData(options))).map(({ message }) => message);
+  const database = options.database ?? findClusterDatabase(options.data);
+  return (await Array.fromAsync(auditData({ ...options, ...(database && { database }) }))).map(
+    ({ message }) => message,
+  );
 }

@@ -23,9 +23,11 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
-import { type RunningServer, type ServerOptions, startServer } from "../src/app/server.ts";
+import type { RunningServer, ServerOptions } from "../src/app/server.ts";
 import type { Notary } from "../src/notary/notary.ts";
 import { publicKeyOf } from "../src/platform/keys/pkcs8.ts";
+import { findClusterDatabase } from "./cluster/cluster-storage.ts";
+import { startServerOrCluster } from "./cluster/start-cluster.ts";
 
 export { temporaryFolder };
 
@@ -83,12 +85,15 @@ export interface TestServer extends RunningServer {
   batch(statements: readonly Uint8Array[]): Promise<BatchAnswer>;
 }
 
-/** A real server on a free loopback port with an enrolled issuer. Closed when the test ends. */
+/**
+ * A real server on a free loopback port with an enrolled issuer. Closed when the test ends. When
+ * `three-notaries.full.test.ts` runs the test, three notaries answer at that port in turn.
+ */
 export async function startTestServer(t: TestContext, options: Partial<ServerOptions> = {}): Promise<TestServer> {
   const data = options.data ?? temporaryFolder(t);
   // A run in the background would read rows that a test has edited, and send mail that it does not expect.
   const checkTimes = { firstDelayMs: Number.POSITIVE_INFINITY, intervalMs: Number.POSITIVE_INFINITY };
-  const server = await startServer({ data, port: 0, checkTimes, failedSignInDelayMs: 0, ...options });
+  const server = await startServerOrCluster({ data, port: 0, checkTimes, failedSignInDelayMs: 0, ...options });
   t.after(() => server.close());
   const issuer = createIssuer();
   await server.notary.issuers.addKey(issuer.signer.publicKey);
@@ -96,7 +101,7 @@ export async function startTestServer(t: TestContext, options: Partial<ServerOpt
   return {
     ...server,
     data,
-    database: options.database,
+    database: options.database ?? findClusterDatabase(data),
     issuer,
     token: readFileSync(join(data, "admin.token"), "utf8").trim(),
     fetch: request,

@@ -45,6 +45,11 @@ const logKeyPath = "keys/log-es256.pem";
 const excludedPathPattern =
   /^([a-z-]+\.db|(alarms|audit|latency|guard-reports)\.json|security\.log.*|(ledger|evidence)\/.*|.*\.join)$/;
 
+/** The paths of the files in a data folder that a further notary gets. */
+export function listJoinFiles(data: string): string[] {
+  return listBackupFiles(data).filter((path) => !excludedPathPattern.test(path));
+}
+
 /**
  * Writes the join file of a notary, which may be running. It includes `log.mark`, so a notary that joins refuses a
  * database that is older than the file.
@@ -57,7 +62,7 @@ export async function writeJoinFile({ data, file, passphrase: inputPassphrase }:
   const passphrase = requirePassphrase(inputPassphrase);
   // A join file encrypted with a mistyped passphrase would be useless.
   await createFileSigner(join(data, logKeyPath), { passphrase });
-  const paths = listBackupFiles(data).filter((path) => !excludedPathPattern.test(path));
+  const paths = listJoinFiles(data);
   const files = await Promise.all(paths.map(async (path) => [path, await readFile(join(data, path))] as const));
   const secret = randomBytes(keyLength);
   const kdfParams = newKdfParams();

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { test } from "node:test";
-import { parseTrustFile, verify } from "@attestry/core";
+import { encodeHex, encodeUtf8, parseTrustFile, sha256, verify } from "@attestry/core";
 import { createAccessClient } from "@attestry/core/client";
 import { postJson, randomDigest, temporaryFolder } from "../../../test-kit/notary.ts";
 import { type Office, pairOffices, startOffice } from "../../../test-kit/pairing.ts";
@@ -26,6 +26,10 @@ test("two offices pair, confirm each other's proofs, and those proofs outlast th
   assert.equal((await readTrust(alder)).runBy?.[0]?.organization, "Birch County");
   assert.equal(await isConfirmed(), true);
   assert.deepEqual(await birch.findings(), ["witness-cosigns", "partner-working"]);
+  const { origin } = alder.notary;
+  const query = new URLSearchParams({ log: origin });
+  for (const path of [`?${query}`, `/?${query}`, `/${encodeHex(sha256(encodeUtf8(origin)))}/checkpoint`])
+    assert.equal((await birch.fetch(`/witness${path}`)).status, 200, path);
 
   const stranger = await alder.fetch(`/witness/pairings/${id}/end`, postJson({ secret: "0".repeat(64) }));
   assert.equal(stranger.status, 404);

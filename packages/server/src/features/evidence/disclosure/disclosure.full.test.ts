@@ -82,6 +82,7 @@ test("a recipient needs the link and a code, confirms the receipt, and is cut of
     assert.equal((await later.readContents()).recipient, "D. Counsel");
   });
 
+  assert.equal((await counsel.readContents()).recipient, "D. Counsel");
   assert.equal(await counsel.confirmReceipt(), await counsel.confirmReceipt());
   assert.deepEqual(await statesOf(server, id), ["received"]);
   assert.equal(await codeOf(await order(server, id, "erase")), "POLICY_RETAINED");

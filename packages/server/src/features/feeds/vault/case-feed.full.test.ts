@@ -8,10 +8,10 @@ import { createFeedClient, createVaultClient, type FeedSettings } from "@attestr
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import type { FeedMapping } from "@attestry/intake/feed";
 import { acceptLink } from "../../../../test-kit/access/staff.ts";
+import { findingsOf } from "../../../../test-kit/backup.ts";
 import { countsOf, startFeedOffice, writeExport } from "../../../../test-kit/feeds.ts";
 import { postJson } from "../../../../test-kit/notary.ts";
 import { tokenWith } from "../../../../test-kit/register.ts";
-import { auditData } from "../../../app/audit/audit-data.ts";
 
 const feed = "cases";
 const fields = {
@@ -186,7 +186,7 @@ test("a camera vendor's nights", async (t) => {
 
   await t.test("the audit finds nothing", async () => {
     await server.close();
-    assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+    assert.deepEqual(await findingsOf({ data: server.data }), []);
   });
 });
 

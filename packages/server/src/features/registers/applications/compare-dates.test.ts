@@ -4,11 +4,11 @@ import { type TestContext, test } from "node:test";
 import type { AttestryError } from "@attestry/core";
 import { renameRules } from "@attestry/core/internal/register";
 import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
+import { findingsOf } from "../../../../test-kit/backup.ts";
 import { clockFrom } from "../../../../test-kit/clock.ts";
 import { startTestServer } from "../../../../test-kit/notary.ts";
 import { hashOf } from "../../../../test-kit/register.ts";
 import { countyAt, createPeople, opening } from "../../../../test-kit/registers/county.ts";
-import { auditData } from "../../../app/audit/audit-data.ts";
 import { loadTemplates } from "../store/state/templates.ts";
 
 const { officer, clerk, owner, stranger } = createPeople();
@@ -82,7 +82,7 @@ test("a child's marriage and a wedding outside the license's term need an answer
   ]);
   assert.equal((await step("correct", { note: "No date changes" })).state, "registered");
   await server.close();
-  assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
+  assert.deepEqual(await findingsOf({ data }), []);
 });
 
 test("a correction cannot put a birth after its registration", async (t) => {

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Change, newVersion, parseRules, rulesContentType, rulesSubject } from "@attestry/core/register";
+import { findingsOf } from "../../../../test-kit/backup.ts";
 import { createPerson, type Person, startRegister } from "../../../../test-kit/register.ts";
 import { filesIn } from "../../../../test-kit/storage.ts";
 import { loadNotaryIssuer } from "../../../access/notary-issuer.ts";
@@ -42,7 +43,7 @@ test("a pending sale survives the replacement of an officer, and only a current 
   const { pdf } = await registrar.extract("land", "1");
   assert.ok(pdf.length > 0);
   await server.close();
-  assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+  assert.deepEqual(await findingsOf({ data: server.data }), []);
 });
 
 test("offices are filled one after the other, and a pending appointment carries over to the new version", async (t) => {

@@ -8,12 +8,12 @@ import { reachNotary } from "@attestry/core/client";
 import { judgeContent } from "../../../../../core/src/client/judge/judge-content.ts";
 import { contentOf } from "../../../../../core/src/client/judge/read-content.ts";
 import { temporaryFolder } from "../../../../../files/test-kit/folder.ts";
+import { findingsOf } from "../../../../test-kit/backup.ts";
 import { startCertificateAuthority } from "../../../../test-kit/certificate-authority.ts";
 import { startTestServer, trustIn } from "../../../../test-kit/notary.ts";
 import { clientOf } from "../../../../test-kit/register.ts";
 import { countyAt, createPeople, populate } from "../../../../test-kit/registers/county.ts";
 import { createWallet } from "../../../../test-kit/wallet.ts";
-import { auditData } from "../../../app/audit/audit-data.ts";
 import type { ServerOptions } from "../../../app/server.ts";
 import { createFileSigner } from "../../../platform/keys/file-signer.ts";
 
@@ -118,7 +118,7 @@ test("a person's wallet gets a credential once, and its status follows the recor
   });
 
   await server.close();
-  assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+  assert.deepEqual(await findingsOf({ data: server.data }), []);
 });
 
 test("the agency's certificate signs, without its root", async (t) => {

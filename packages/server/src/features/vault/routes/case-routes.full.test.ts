@@ -6,9 +6,9 @@ import { test } from "node:test";
 import { createDeviceClient, createVaultClient, type ObjectQuery } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { acceptLink } from "../../../../test-kit/access/staff.ts";
+import { findingsOf } from "../../../../test-kit/backup.ts";
 import { randomContent, startVaultServer } from "../../../../test-kit/http/vault.ts";
 import { createIssuer } from "../../../../test-kit/notary.ts";
-import { auditData } from "../../../app/audit/audit-data.ts";
 
 test("somebody who has only one case learns nothing of another, by any route", async (t) => {
   const server = await startVaultServer(t);
@@ -91,7 +91,7 @@ test("exhibits and cases are found by title, officer, notes and days, none of wh
   for (const path of globSync(join(server.data, "*.db{,-wal}")))
     assert.doesNotMatch(readFileSync(path, "latin1"), /Quill|26-1147/, path);
   await server.close();
-  assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+  assert.deepEqual(await findingsOf({ data: server.data }), []);
 });
 
 test("a device stores in the class that the administrator gave it, whichever it asks for", async (t) => {
@@ -114,5 +114,5 @@ test("a device stores in the class that the administrator gave it, whichever it 
   assert.deepEqual([await store(), (await devices.list())[0]?.recordClass], ["interview", "interview"]);
   await assert.rejects(devices.setClass("cam-8", "patrol"), { code: "NOT_FOUND" });
   await server.close();
-  assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+  assert.deepEqual(await findingsOf({ data: server.data }), []);
 });

@@ -9,11 +9,11 @@ import { endOfDay } from "@attestry/core/internal/time-zone";
 import { judgeContent } from "../../../../../../core/src/client/judge/judge-content.ts";
 import { contentOf } from "../../../../../../core/src/client/judge/read-content.ts";
 import { temporaryFolder } from "../../../../../../files/test-kit/folder.ts";
+import { findingsOf } from "../../../../../test-kit/backup.ts";
 import { startTestServer, trustIn } from "../../../../../test-kit/notary.ts";
 import { clientOf, hashOf } from "../../../../../test-kit/register.ts";
 import { countyAt, createPeople, opening } from "../../../../../test-kit/registers/county.ts";
 import { createWallet } from "../../../../../test-kit/wallet.ts";
-import { auditData } from "../../../../app/audit/audit-data.ts";
 import type { ServerOptions } from "../../../../app/server.ts";
 import { loadTemplates } from "../../store/state/templates.ts";
 
@@ -86,7 +86,7 @@ test("a licence expires at the agency's midnight: on its page, its papers, their
   await apply({ about: ["licenses", "L1", "renew"], set: { "valid-until": "2999-01-01" } }, clerk);
   assert.match(textOf(await admin.certificate("licenses", "L1", "es")), /Válida hasta 1 de enero de 2999/);
   await server.close();
-  assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
+  assert.deepEqual(await findingsOf({ data }), []);
 });
 
 test("the verdict on an extract of a licence that had expired says so", { skip }, async (t) => {
