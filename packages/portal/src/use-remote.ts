@@ -3,6 +3,7 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { runEvery as schedule } from "@attestry/core/internal/every";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { areUpdatesPaused } from "./live-updates.ts";
 import { listenTo, reportRefusal, sessionState } from "./session-events.ts";
 
 export interface Remote<T> {
@@ -13,6 +14,9 @@ export interface Remote<T> {
   /** When the answer came, milliseconds of Unix time. */
   readonly fetchedAt: number | undefined;
 }
+
+/** A faster repeat waits for something that the user has started, so it goes on while updates are paused. */
+const minPausableMs = 5000;
 
 const emptyRemote = { value: undefined, problem: undefined, fetchedAt: undefined } as const;
 
@@ -49,7 +53,7 @@ export function useRemote<T>(load: () => Promise<T>, key: string, intervalMs?: n
   }, [key]);
 
   useEffect(() => {
-    if (intervalMs === undefined) return;
+    if (intervalMs === undefined || (intervalMs >= minPausableMs && areUpdatesPaused())) return;
     const poll = (stopSignal: AbortSignal): unknown =>
       document.visibilityState === "visible" && !sessionState.hasEnded && fetchValue(() => !stopSignal.aborted);
     return schedule("asking again", intervalMs, poll).stop;

@@ -14,6 +14,7 @@ import { buildIfNeeded, distFolder } from "../build.ts";
 import { observe } from "./conformance.ts";
 import { emptyContext, newContext } from "./contexts.ts";
 import { openBrowser, timeoutMs } from "./launch.ts";
+import { listFaults, measureLooks } from "./measure-page.ts";
 
 export { openBrowser, plainHost } from "./launch.ts";
 
@@ -113,7 +114,7 @@ function watchFaults(page: Page, origin: string): string[] {
   return faults;
 }
 
-/** Checks that axe-core finds no violation of WCAG 2.2 A and AA, or of its best practices. */
+/** Checks that axe-core finds no violation of WCAG 2.2 A and AA, or of its best practices, and nor does `measureLooks`. */
 export async function checkAccessibility(page: Page): Promise<void> {
   if (!(await page.evaluate(() => "axe" in globalThis))) await loadAxe(page);
   const { violations, ...criteria } = await page.evaluate(async () => {
@@ -123,6 +124,7 @@ export async function checkAccessibility(page: Page): Promise<void> {
     const { violations, passes, incomplete } = await axe.run({
       resultTypes: ["violations"],
       selectors: false,
+      rules: { "label-content-name-mismatch": { enabled: true } }, // WCAG 2.5.3; axe-core counts it as experimental
       preload: { assets: ["media"] }, // only an experimental rule, which does not run, needs copies of the style sheets
     });
     return {
@@ -131,8 +133,10 @@ export async function checkAccessibility(page: Page): Promise<void> {
       undecided: incomplete.flatMap(({ tags }) => tags),
     };
   });
-  assert.deepEqual(violations, []);
+  const measured = await measureLooks(page);
+  assert.deepEqual([...violations, ...listFaults(measured)], []);
   observe({ by: "axe-core", ...criteria });
+  observe({ by: "measurement", passed: Object.keys(measured) });
 }
 
 /**

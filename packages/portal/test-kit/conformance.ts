@@ -3,7 +3,7 @@ import { appendFileSync } from "node:fs";
 
 /** One check of one state of a page. Criteria are named as axe-core tags them: "wcag143" is 1.4.3. */
 export interface Observation {
-  readonly by: "axe-core" | "keyboard";
+  readonly by: "axe-core" | "keyboard" | "measurement";
   readonly passed: readonly string[];
   /** Criteria that axe-core could not decide, and that need a manual check. */
   readonly undecided?: readonly string[];

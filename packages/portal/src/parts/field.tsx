@@ -17,6 +17,8 @@ export interface TextFieldProps extends FieldProps {
   readonly isDateTime?: boolean;
   /** Gives it several lines, and room for a page of text. */
   readonly isMultiline?: boolean;
+  /** If it asks for something of the user's own, which the browser may then fill in (WCAG 2.1, 1.3.5). */
+  readonly autocomplete?: "name" | "email" | "one-time-code";
   onInput(value: string): void;
 }
 
@@ -82,7 +84,15 @@ export function ChoiceField({ options, value, onChange, ...field }: ChoiceFieldP
 }
 
 /** One line of text of at most 512 characters, unless it is long. Its id is also its name. */
-export function TextField({ value, isDate, isDateTime, isMultiline, onInput, ...field }: TextFieldProps): VNode {
+export function TextField({
+  value,
+  isDate,
+  isDateTime,
+  isMultiline,
+  autocomplete,
+  onInput,
+  ...field
+}: TextFieldProps): VNode {
   const Input = (isMultiline ? "textarea" : "input") as "input";
   return (
     <Field {...field}>
@@ -95,7 +105,7 @@ export function TextField({ value, isDate, isDateTime, isMultiline, onInput, ...
           name={field.id}
           value={value}
           maxLength={isMultiline ? 4096 : 512}
-          autocomplete="off"
+          autocomplete={autocomplete ?? "off"}
           spellcheck={false}
           onInput={(event) => onInput(event.currentTarget.value)}
         />

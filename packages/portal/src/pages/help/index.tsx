@@ -1,10 +1,12 @@
 /** The pages of text for citizens: help, accessibility and privacy. */
 import type { VNode } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { agency } from "../../agency.ts";
+import { areUpdatesPaused, pauseUpdates } from "../../live-updates.ts";
 import { hasRegisters } from "../../office.ts";
 import type { PageProps } from "../../page-props.ts";
 import { AgencyContact } from "../../parts/agency-contact.tsx";
+import { Checkbox } from "../../parts/checkbox.tsx";
 import type { words as en, HelpSection } from "../../words/en/help.ts";
 import "../../style/help.scss";
 
@@ -40,10 +42,26 @@ export function Page({ words, route }: PageProps<Words>): VNode {
         .map(([name, section]) => (
           <Section key={name} name={name} section={section} />
         ))}
+      {route.params["topic"] === "accessibility" && <UpdatesChoice words={words.updates} />}
       <h2>{words.contact}</h2>
       <p>{formatContactText(agency?.name ?? words.agency)}</p>
       <AgencyContact />
     </div>
+  );
+}
+
+function UpdatesChoice({ words }: { readonly words: Words["updates"] }): VNode {
+  const [isPaused, setPaused] = useState(areUpdatesPaused);
+  const choose = (isChecked: boolean): void => {
+    pauseUpdates(isChecked);
+    setPaused(areUpdatesPaused());
+  };
+  return (
+    <>
+      <h2>{words.heading}</h2>
+      <p>{words.text}</p>
+      <Checkbox label={words.pause} isChecked={isPaused} onChange={choose} />
+    </>
   );
 }
 

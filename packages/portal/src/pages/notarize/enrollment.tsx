@@ -89,7 +89,14 @@ function EnrollForm({ words, session, ownKey, onDone }: EnrollFormProps): VNode 
   };
   return (
     <ActionForm draft={draft} class="enrol" words={words} label={words.enroll} action={enroll} onDone={onDone}>
-      <TextField id="issuer-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
+      <TextField
+        id="issuer-name"
+        autocomplete="name"
+        label={words.name}
+        hint={words.nameHint}
+        value={name}
+        onInput={setName}
+      />
     </ActionForm>
   );
 }

@@ -44,7 +44,14 @@ export function RecipientAuth(props: ReceiveProps & { onAuthenticated(): void })
     <form onSubmit={submit}>
       <p>{link.address === undefined ? labels.byPasskey : labels.byCode(link.address)}</p>
       {ticket !== undefined && (
-        <TextField id="code" label={labels.code} hint={labels.codeHint} value={code} onInput={setCode} />
+        <TextField
+          id="code"
+          autocomplete="one-time-code"
+          label={labels.code}
+          hint={labels.codeHint}
+          value={code}
+          onInput={setCode}
+        />
       )}
       {error && <FailureAlert words={words} error={error} />}
       <div class="receive__buttons">

@@ -27,7 +27,14 @@ export function NewPasskey({ terms, passkeyOrigin, onPasskey }: NewPasskeyProps)
     <div class="new-passkey">
       <p>{words.explanation}</p>
       {error && <FailureAlert words={words} error={error} />}
-      <TextField id="passkey-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
+      <TextField
+        id="passkey-name"
+        autocomplete="name"
+        label={words.name}
+        hint={words.nameHint}
+        value={name}
+        onInput={setName}
+      />
       <div class="buttons">
         <Button variant="primary" label={words.create} disabled={busy} onClick={createHandler(createPasskey)} />
         <Button label={words.useExisting} disabled={busy} onClick={createHandler(recoverPasskey)} />

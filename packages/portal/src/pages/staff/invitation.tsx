@@ -77,7 +77,14 @@ function AcceptInvitationForm({ words, secret, presetName }: AcceptInvitationFor
       <p>{words.explanation}</p>
       <p>{words.asksTwiceNote}</p>
       {presetName === "" && (
-        <TextField id="own-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
+        <TextField
+          id="own-name"
+          autocomplete="name"
+          label={words.name}
+          hint={words.nameHint}
+          value={name}
+          onInput={setName}
+        />
       )}
       {error && <FailureAlert words={words} error={error} />}
       <div class="buttons">

@@ -213,6 +213,7 @@ function AddressForm({ words: { recovery: words }, recovery: { register } }: Reg
       >
         <TextField
           id={`address-${register}`}
+          autocomplete="email"
           label={words.address}
           hint={words.addressHint}
           value={address}

@@ -19,6 +19,7 @@ interface HelpWords {
   readonly contact: string;
   /** In place of the agency's name, if none is configured. */
   readonly agency: string;
+  readonly updates: Readonly<Record<"heading" | "text" | "pause", string>>;
   readonly topics: {
     readonly help: Topic<"getCopy" | "check" | "answers" | "paper" | "lookUp" | "apply" | "passkeys" | "staff">;
     readonly accessibility: Topic<"works" | "limits" | "tested">;
@@ -30,6 +31,11 @@ export const words: HelpWords = {
   title: "Help",
   contact: "Ask a person",
   agency: "the agency that runs this site",
+  updates: {
+    heading: "Lists that refresh themselves",
+    text: "Lists of applications and lists for staff refresh themselves. If you pause that, reload a page to see what is new.",
+    pause: "Pause automatic updates in this browser",
+  },
   topics: {
     help: {
       title: "Help",
@@ -95,7 +101,7 @@ export const words: HelpWords = {
     },
     accessibility: {
       title: "Accessibility",
-      intro: "This site is built to meet WCAG 2.2 at level AA, and Section 508. It does not yet do so in every point.",
+      intro: "This site is built to meet WCAG 2.1 at level AA, and Section 508. It does not yet do so in every point.",
       sections: {
         works: {
           heading: "What you can expect",
@@ -110,8 +116,8 @@ export const words: HelpWords = {
           heading: "Known barriers",
           points: [
             "Stored pictures and recordings are shown as they are, without descriptions or captions.",
-            "Lists of applications and lists for staff refresh themselves, and cannot be paused.",
-            "A staff session ends after 30 minutes without use, and gives no warning.",
+            "In a copy of a scanned document, a screen reader can read the certificate and the stamp, but not the scanned pages.",
+            "A staff session ends after 12 hours, even while it is used. You then sign in on the same page, and lose no input.",
             "The manual is in English only.",
           ],
         },
@@ -148,7 +154,7 @@ export const words: HelpWords = {
         device: {
           heading: "What your browser keeps",
           points: [
-            "Your language and currency, this site’s public keys, and a trust file if you install one.",
+            "Your language and currency, whether updates are paused, this site’s public keys, and a trust file if you install one.",
             "A copy of these pages, so that they work offline.",
             "That your passkey has asked for alerts by email, but not the address.",
             "Which passkeys you used here. Their secret part stays on your device.",

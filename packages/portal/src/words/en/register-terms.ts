@@ -71,7 +71,7 @@ export const terms = {
     note: "Drawn from the recorded boundary; not a survey.",
     neighboursNote:
       "The parcel among its neighbors. Choose one to open its record. The map may lack some, and does not settle boundaries.",
-    neighbour: (number: string): string => `Record ${number}`,
+    neighbour: (number: string): string => `Neighboring parcel: record ${number}`,
   },
   approval: {
     done: "approved",

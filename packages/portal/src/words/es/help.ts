@@ -5,6 +5,11 @@ export const words: typeof en = {
   title: "Ayuda",
   contact: "Pregunte a una persona",
   agency: "la oficina responsable de este sitio",
+  updates: {
+    heading: "Listas que se actualizan solas",
+    text: "Las listas de solicitudes y las del personal se actualizan solas. Si las pausa, vuelva a cargar la página para ver las novedades.",
+    pause: "Pausar las actualizaciones automáticas en este navegador",
+  },
   topics: {
     help: {
       title: "Ayuda",
@@ -71,7 +76,7 @@ export const words: typeof en = {
     accessibility: {
       title: "Accesibilidad",
       intro:
-        "Este sitio está hecho para cumplir las WCAG 2.2 en el nivel AA y la Sección 508. Todavía no las cumple en todos los puntos.",
+        "Este sitio está hecho para cumplir las WCAG 2.1 en el nivel AA y la Sección 508. Todavía no las cumple en todos los puntos.",
       sections: {
         works: {
           heading: "Qué puede esperar",
@@ -86,8 +91,8 @@ export const words: typeof en = {
           heading: "Barreras conocidas",
           points: [
             "Las imágenes y grabaciones guardadas se muestran tal cual, sin descripciones ni subtítulos.",
-            "Las listas de solicitudes y las del personal se actualizan solas y no se pueden pausar.",
-            "La sesión del personal termina tras 30 minutos sin uso, sin aviso.",
+            "En la copia de un documento escaneado, un lector de pantalla puede leer el certificado y el sello de inscripción, pero no las páginas escaneadas.",
+            "La sesión del personal termina a las 12 horas, aunque esté en uso. Puede volver a iniciarla en la misma página, sin perder lo que escribió.",
             "El manual solo está en inglés.",
           ],
         },
@@ -125,7 +130,7 @@ export const words: typeof en = {
         device: {
           heading: "Qué guarda su navegador",
           points: [
-            "Su idioma y su moneda, las claves públicas del sistema y, si instala uno, un archivo de confianza.",
+            "Su idioma y su moneda, si pausó las actualizaciones, las claves públicas del sistema y, si instala uno, un archivo de confianza.",
             "Una copia de estas páginas, para que funcionen sin conexión.",
             "Que su llave de acceso ha pedido avisos por correo, pero no la dirección.",
             "Qué llaves de acceso usó aquí. Su parte secreta queda en su dispositivo.",

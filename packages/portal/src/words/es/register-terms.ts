@@ -66,7 +66,7 @@ export const terms: typeof en = {
     note: "Dibujo de los linderos inscritos; no es un plano de agrimensura.",
     neighboursNote:
       "La parcela entre sus vecinas. Elija una para abrirla. Pueden faltar algunas, y el mapa no fija los linderos.",
-    neighbour: (number) => `Inscripción ${number}`,
+    neighbour: (number) => `Parcela vecina: inscripción ${number}`,
   },
   approval: {
     done: "aprobado",

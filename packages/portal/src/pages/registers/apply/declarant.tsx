@@ -42,6 +42,7 @@ export function DeclarantPart({
       <h2 id="declarant">{declarant.heading}</h2>
       <TextField
         id="whose-name"
+        autocomplete="name"
         label={declarant.name}
         hint={hasCertificates && !form.hasHolders ? `${apply.nameHint} ${declarant.hint}` : apply.nameHint}
         error={errors.has("holders") ? apply.fieldErrors.empty : undefined}

@@ -39,7 +39,14 @@ export function Page({ words: counterWords, route }: PageProps<CounterWords>): V
       <p class="intro">{words.intro}</p>
       <form onSubmit={submit}>
         <TextField id="name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
-        <TextField id="mail" label={words.address} hint={words.addressHint} value={address} onInput={setAddress} />
+        <TextField
+          id="mail"
+          autocomplete="email"
+          label={words.address}
+          hint={words.addressHint}
+          value={address}
+          onInput={setAddress}
+        />
         {error && <FailureAlert words={words} error={error} />}
         <div class="buttons">
           <SubmitButton label={words.submit} />

@@ -104,10 +104,13 @@ export function ScanPages({
       height: clamp(Math.abs(y2 - y1), 0, 1),
     };
   };
-  const finishDrag = (event: PointerEvent): void => {
-    const area = draggedAreaOf(event);
+  const cancelDrag = (): void => {
     dragStart.current = undefined;
     setDraftArea(undefined);
+  };
+  const finishDrag = (event: PointerEvent): void => {
+    const area = draggedAreaOf(event);
+    cancelDrag();
     if (area !== undefined && area.width >= minAreaSize && area.height >= minAreaSize)
       onHiddenAreasChange((areas) => [...areas, area]);
   };
@@ -186,7 +189,7 @@ export function ScanPages({
             }}
             onPointerMove={(event) => setDraftArea(draggedAreaOf(event))}
             onPointerUp={finishDrag}
-            onPointerCancel={finishDrag}
+            onPointerCancel={cancelDrag}
           />
           {hiddenAreas.map(
             (area, areaIndex) =>

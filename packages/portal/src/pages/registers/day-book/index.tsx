@@ -56,6 +56,14 @@ export function Page({ words: baseWords, route }: PageProps<RegisterWords>): VNo
         parents={[{ href: searchHref(register), label: registerTitleOf({ name: register, title: register }) }]}
       />
       <h1>{labels.title}</h1>
+      {dayBook && (
+        <p class="on-paper">
+          <strong>
+            {registerTitleOf({ name: register, title: register })}:{" "}
+            {[...new Set([dayBook.from, dayBook.to])].map((day) => formatIsoDate(day, language)).join(" – ")}
+          </strong>
+        </p>
+      )}
       {dayBook && <p class="intro">{labels.intro(formatTimeZone(language, dayBook.timeZone))}</p>}
       <DayRangeForm key={JSON.stringify(activeQuery)} words={words} register={register} initialValues={activeQuery} />
       {problem && <FailureAlert words={labels} error={problem} />}

@@ -145,7 +145,9 @@ test("a registrar previews and imports a county, and its parcels are on the inde
 
   const stranger = await openPage(t, `${server.url}/registers/land/records/4711`);
   assert.ok(stranger);
-  const neighbour = stranger.getByLabel("Map of parcel 02-022-001").getByRole("link", { name: "Record 4712" });
+  const neighbour = stranger
+    .getByRole("group", { name: "Map of parcel 02-022-001" })
+    .getByRole("link", { name: "Neighboring parcel: record 4712" });
   await neighbour.waitFor();
   await look(stranger, "index-map");
   await neighbour.click();

@@ -87,6 +87,7 @@ function InvitationForm({ words: { apply, terms }, secret, firstPasskey, passkey
           )}
           <TextField
             id="name"
+            autocomplete="name"
             label={invitationPage.name}
             hint={invitationPage.nameHint}
             value={name}

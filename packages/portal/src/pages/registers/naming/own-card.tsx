@@ -21,6 +21,7 @@ export function OwnCard({ words, card }: { readonly words: NamingWords; readonly
         <summary>{labels.show}</summary>
         <TextField
           id={`card-${card.party}`}
+          autocomplete="name"
           label={labels.name}
           hint={labels.nameHint}
           value={name}

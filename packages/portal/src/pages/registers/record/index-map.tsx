@@ -26,10 +26,11 @@ export function IndexMap({ words, record }: { readonly words: Terms["map"]; read
     rangeOf(values.map((value) => Math.max(from, Math.min(from + side, value))));
   return (
     <figure class="parcel-map">
-      <svg viewBox={`${-unit} 0 ${side + 2 * unit} ${side + 21 * unit}`} aria-label={words.label(parcel)}>
+      {/* biome-ignore lint/a11y/useSemanticElements: an image's role would hide the links, and a drawing is no fieldset */}
+      <svg viewBox={`${-unit} 0 ${side + 2 * unit} ${side + 21 * unit}`} role="group" aria-label={words.label(parcel)}>
         <title>{words.label(parcel)}</title>
-        {/* biome-ignore lint/a11y/noSvgWithoutTitle: it only cuts off what lies outside the map */}
-        <svg width={side} height={side} viewBox={`${left} ${top} ${side} ${side}`}>
+        {/* It only cuts off what lies outside the map. */}
+        <svg role="none" width={side} height={side} viewBox={`${left} ${top} ${side} ${side}`}>
           {neighbours.map((neighbour) => {
             const { path, points } = drawing.project(neighbour.outline);
             const [west, east] = clampedRange(

@@ -131,6 +131,11 @@ function ExportDialog({
   };
   const unredactedOriginals = exhibits.filter(({ releases = [] }) => releases.length > 0);
   const isDone = result !== undefined && !("disclosure" in result && result.disclosure.state === "interrupted");
+  // The button that had the focus is gone then.
+  const outcome = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (isDone && !busy) outcome.current?.focus();
+  }, [isDone, busy]);
   useEffect(() => {
     if (isDone) draft.discard();
   }, [isDone]);
@@ -195,7 +200,11 @@ function ExportDialog({
           <Progress label={words.checking} fraction={progress?.size ? progress.read / progress.size : undefined} />
         )}
         {error && <RefusalAlert error={error} />}
-        {result && !busy && <ExportResult result={result} />}
+        {result && !busy && (
+          <div ref={outcome} tabIndex={-1}>
+            <ExportResult result={result} />
+          </div>
+        )}
         <div class="confirm__buttons">
           {!isDone && (
             <SubmitButton label={mode === "export" ? words.createPackage : words.send} disabled={busy || !preview} />

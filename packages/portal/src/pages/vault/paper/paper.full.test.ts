@@ -44,6 +44,12 @@ test("a case's report is blacked out, and handed over with a note that was redac
   await openEditor();
   await sheet.evaluate((element) => element.scrollIntoView());
   const { x, y, width, height } = (await sheet.boundingBox()) ?? assert.fail();
+  // A drag that the browser cancels, as when a finger scrolls, hides nothing.
+  await page.mouse.move(x + 0.2 * width, y + 0.1 * height);
+  await page.mouse.down();
+  await sheet.locator("img").dispatchEvent("pointercancel", { clientX: 0, clientY: 0 });
+  await page.mouse.up();
+  assert.equal(await page.locator("button.counter__area").count(), 0);
   await page.mouse.move(x + secretArea.left * width, y + secretArea.top * height);
   await page.mouse.down();
   await page.mouse.move(x + 0.6 * width, y + (secretArea.top + secretArea.height) * height);

@@ -142,7 +142,9 @@ export function RedactionWorkspace({ words, kind, copy, index, draftState, job }
           )}
           {kind !== "audio" && <Checkbox label={words.seeThrough} isChecked={isSeeThrough} onChange={setSeeThrough} />}
           {(saving === "saved" || saving === "saving") && undo && (
-            <span data-saving={saving}>{words.saving[saving]}</span>
+            <span data-saving={saving} aria-live="polite">
+              {words.saving[saving]}
+            </span>
           )}
         </p>
         <details class="redact__keys">
