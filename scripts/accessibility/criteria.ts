@@ -62,7 +62,11 @@ export const wcagCriteria: readonly Criterion[] = [
     methods: ["source", "test"],
     remark: "Fields for the user’s own name and email address have `autocomplete`. A register’s own fields have none.",
   },
-  { number: "1.4.1", name: "Use of Color (A)" },
+  {
+    number: "1.4.1",
+    name: "Use of Color (A)",
+    remark: "axe-core checks only the links within text. Verdicts are given in words.",
+  },
   {
     number: "1.4.2",
     name: "Audio Control (A)",
@@ -70,7 +74,11 @@ export const wcagCriteria: readonly Criterion[] = [
     remark: "A recording plays only after the user asks for it, and can be paused.",
   },
   { number: "1.4.3", name: "Contrast, Minimum (AA)" },
-  { number: "1.4.4", name: "Resize Text (AA)" },
+  {
+    number: "1.4.4",
+    name: "Resize Text (AA)",
+    remark: "Zooming is allowed, and the pages reflow as under 1.4.10. Enlarging only the text was not tried.",
+  },
   {
     number: "1.4.5",
     name: "Images of Text (AA)",

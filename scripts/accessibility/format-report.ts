@@ -30,7 +30,7 @@ the Revised Section 508 Standards (36 CFR 1194). \`npm run accessibility\` write
 | measurement | Our own measurements of colors, boxes and the focus in Chromium. The number counts states of pages. |
 | keyboard | A test reached a control with Tab, or saw the mark of its focus. |
 | test | A test of the repository asserts it. |
-| source | A language model searched the portal's code and English texts for the instances, and read them. That is not repeated when the code changes. |
+| source | A language model searched the portal's code and English texts for the instances, and read those that it found. That is not repeated when the code changes. |
 
 ## WCAG 2.1, levels A and AA
 
