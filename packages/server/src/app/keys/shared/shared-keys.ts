@@ -92,6 +92,8 @@ export async function prepareSharedKeys(
 }
 
 const restartMessage = "Another notary has replaced a key that this one signs with. Restart this notary.";
+const missingKeyCure =
+  "Start a notary that has the key: it shares the key with the others. If none has it, restore it from a backup.";
 
 /** @param refresh takes the other notaries' changes */
 export function createSharedKeyrings(
@@ -143,7 +145,7 @@ export function createSharedKeyrings(
         async unwrap(wrapped, context) {
           const { id } = parseWrapped(wrapped);
           if (!listIds(name).includes(id)) await refresh();
-          if (!listIds(name).includes(id)) throw missingKey(id);
+          if (!listIds(name).includes(id)) throw missingKey(id, missingKeyCure);
           return getKeyring(name).unwrap(wrapped, context);
         },
         addKey: () => addKey(name),

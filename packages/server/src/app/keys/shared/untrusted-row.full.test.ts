@@ -94,6 +94,7 @@ test("folders that diverged under an earlier version heal when their notaries st
   const outdated = await office.start(outdatedData);
   assert.match(await readinessOf(outdated), new RegExp(`lacks the vault's key ${keyring.id}`));
   await assert.rejects(createVaultClient(outdated).beginUpload({ size: 1 }), { code: "UNAVAILABLE_KEYS" });
+  await assert.rejects(outdated.read(deed.id), /Start a notary that has the key/);
   await (await office.start(newerData)).close();
   rmSync(newerData, { recursive: true });
   await waitUntil(async () => (await readinessOf(outdated)) === "ready");

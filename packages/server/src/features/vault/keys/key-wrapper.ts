@@ -70,12 +70,10 @@ export function damagedWrapping(): AttestryError {
 }
 
 /** The error of every driver for a missing key. */
-export function missingKey(id: string): AttestryError {
-  return new AttestryError(
-    "UNAVAILABLE_KEYS",
-    `The key ${id}, which wrapped this object's key, is missing. Restore it from a backup.`,
-    { data: { key: id } },
-  );
+export function missingKey(id: string, cure = "Restore it from a backup."): AttestryError {
+  return new AttestryError("UNAVAILABLE_KEYS", `The key ${id}, which wrapped this object's key, is missing. ${cure}`, {
+    data: { key: id },
+  });
 }
 
 /** Key-encryption keys that this program can create and delete, as far as the key store allows it. */
