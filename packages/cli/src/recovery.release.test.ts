@@ -44,7 +44,7 @@ async function assertStopped(home: string, notary: RunningNotary, size: number, 
   const refused = await notarize(home, notary, `after ${Math.random()}.txt`);
   assert.equal(refused.code, 3, refused.stdout + refused.stderr);
   assert.match(refused.stderr, why);
-  assert.match(refused.stderr, /restore the newest copy.*create a new log/s);
+  assert.match(refused.stderr, /restore the newest copy.*go on with a successor log/s);
   const { treeSize } = (await (await fetch(`${notary.url}/v1/status`)).json()) as { treeSize: number };
   assert.equal(treeSize, size, "no index is given out a second time");
 }
@@ -117,7 +117,7 @@ describe("a log restored from an older copy", () => {
     cpSync(join(home, "backup.db"), join(second.data, "log.db"));
     const refused = await run(["up", "--data", second.data, "--port", "0", "--no-ledger"], { home });
     assert.equal(refused.code, 1);
-    assert.match(refused.stderr, /had 2 entries and now has 1\..*create a new log \(docs\/restore\.md\)/);
+    assert.match(refused.stderr, /had 2 entries and now has 1\..*go on with a successor log \(docs\/restore\.md\)/);
 
     const old = await startNotary(t, home, ["--no-ledger", "--serve-only"]);
     await assertStopped(home, old, 1, /started with --serve-only/);

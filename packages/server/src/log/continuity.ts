@@ -224,4 +224,4 @@ export async function hasSignedHead(
 
 const restoreHint =
   "This copy is old, or a fork, so registration has stopped. Stop the notary and restore the newest copy; if that is " +
-  "lost for good, create a new log (docs/restore.md).";
+  "lost for good, go on with a successor log (docs/restore.md).";

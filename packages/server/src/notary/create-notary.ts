@@ -377,7 +377,7 @@ async function assembleNotary(
 
 const serveOnlyHint =
   "The notary serves what it has, and registers nothing. To resume, restore the newest copy and start without --serve-only; if that " +
-  "copy is lost for good, create a new log (docs/restore.md).";
+  "copy is lost for good, go on with a successor log (docs/restore.md).";
 
 /** The trust that the notary verifies with: its own keys. */
 function buildOwnTrust(
