@@ -33,7 +33,7 @@ import { withdrawCleanStop } from "./clean-stop.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
-import { acquireFolderLock, tryFolderLock } from "./folder-lock.ts";
+import { acquireFolderLock, acquireScratchLock, tryFolderLock } from "./folder-lock.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { openIncrementWriter } from "./increments/increment-writer.ts";
 import { findLongestState } from "./increments/read-backup.ts";
@@ -69,7 +69,7 @@ export interface BackupResult {
   readonly keptByStorage: { readonly erased: number; readonly snapshots: number };
 }
 
-const needsRepairMessage = "An audit failed, or stored data differed from the log, and that was not mended yet.";
+const needsRepairMessage = "An audit failed, or stored data differed from the log, and that was not repaired yet.";
 const movedMessage = "This notary was moved";
 
 /**
@@ -87,7 +87,7 @@ export async function backUp(options: BackupOptions, awaitTurn?: () => Promise<v
   if (isFinal) cleanup.defer(acquireFolderLock(data, "The notary is running. Stop it before the final backup."));
   const scratch = join(options.scratch ?? data, "backup.tmp");
   makeFolder(scratch, 0o700);
-  cleanup.defer(acquireFolderLock(scratch, `Another backup is using ${scratch}. Wait until it finishes.`));
+  cleanup.defer(acquireScratchLock(scratch, `Another backup is using ${scratch}. Wait until it finishes.`));
   const copyPath = join(scratch, "copy");
   cleanup.defer(() => rmSync(copyPath, { recursive: true, force: true }));
 

@@ -1,4 +1,5 @@
 /** The backups that a notary makes of itself, on a schedule or on request, and its trials of a restore. One runs at a time. */
+import { hostname } from "node:os";
 import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
@@ -122,6 +123,7 @@ export function createBackups({
       peers,
       data,
       hasLocation: plan !== undefined,
+      scratch: plan?.scratch ?? data,
       queuedJobs,
       readFailure,
       saveFailure,
@@ -180,7 +182,9 @@ export function createBackups({
     const checkTurn = async (): Promise<void> => shared?.refresh().then(endJobIfDutyMoved);
     const { problem, isFirstSnapshot } = await runInChildProcess({ job, options }, { signal, checkTurn, logger });
     if (signal.aborted) return;
-    await saveResult(job, problem).finally(async () => {
+    // Every notary shows the problem, and its paths may be the same on all their machines.
+    const source = shared === undefined ? "" : `The notary on ${hostname()} reports: `;
+    await saveResult(job, problem && source + problem).finally(async () => {
       await shared?.refresh(); // the others learn the result before they see that the job has ended
       queuedJobs.delete(job);
     });

@@ -15,6 +15,17 @@ export function acquireFolderLock(folder: string, lockedMessage: string): () => 
   }
 }
 
+/** As `acquireFolderLock`, but for the folder of a temporary copy. Its error names the setting for that folder. */
+export function acquireScratchLock(scratch: string, lockedMessage: string): () => void {
+  try {
+    return acquireFolderLock(scratch, lockedMessage);
+  } catch (cause) {
+    if (!isAttestryError(cause) || cause.code !== "UNAVAILABLE_STORAGE") throw cause;
+    const message = `The temporary folder ${scratch} cannot be used (no permission, or the disk is full or read-only). Correct that, or name a folder on another disk: backupScratch in settings.yaml.`;
+    throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
+  }
+}
+
 /** Locks the folder until the result is disposed of. Undefined if another process has the lock. */
 export function tryFolderLock(folder: string): Disposable | undefined {
   try {

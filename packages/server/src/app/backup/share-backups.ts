@@ -4,6 +4,7 @@ import type { Peers } from "../../notary/peers/peers.ts";
 import { type SharedField, shareFields } from "../../notary/peers/shared-fields.ts";
 import { type BackupState, readBackupState, saveRestoreTrialResult } from "../../platform/folder/backup-state.ts";
 import { readLastBackupTime, writeLastBackupTime } from "../../platform/folder/last-backup.ts";
+import { hasRoom } from "../../platform/folder/spare-room.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { BackupTask } from "./process.ts";
 
@@ -16,7 +17,10 @@ export interface RunnerFacts {
 }
 
 export interface SharedBackups {
-  /** Whether the backups fall to this notary. They fall to the oldest that has a location, which is usually the leader. */
+  /**
+   * Whether the backups fall to this notary. They fall to the oldest that has a location, which is usually the leader.
+   * A notary whose disk is full gets them only if no other notary has room.
+   */
   hasDuty(): boolean;
   /** Undefined at the notary that has the duty, and while none has it. */
   readRunnerFacts(): RunnerFacts | undefined;
@@ -30,6 +34,8 @@ export interface ShareBackupsDeps {
   readonly peers: Peers;
   readonly data: string;
   readonly hasLocation: boolean;
+  /** The folder in which a job makes its temporary copy. */
+  readonly scratch: string;
   /**
    * A job stays in this queue until it has ended, so the next notary with the duty repeats a job that was interrupted.
    */
@@ -79,13 +85,24 @@ export function shareBackups(deps: ShareBackupsDeps): SharedBackups {
   const fields = { isBackupQueued: isQueued("backup"), isTrialQueued: isQueued("trial"), failure, last, trial };
   const exchange = shareFields(peers.notes, name, fields);
 
-  if (deps.hasLocation) peers.offerDuty(name);
+  const isBusyElsewhere = (): boolean => readOthers().some(({ isBusy }) => isBusy);
+  let isDiskFull = false;
+  async function measureDisk(): Promise<void> {
+    // harmless: probe; a job creates the folder, or reports why it cannot
+    const isFull = !(await hasRoom(deps.scratch).catch(() => true));
+    // A job's own copy may fill the disk, and a job ends when the duty moves. So the duty moves only between jobs.
+    if (!deps.isBusy() && !isBusyElsewhere()) isDiskFull = isFull;
+  }
+  if (deps.hasLocation) {
+    peers.offerDuty(name, { isLastResort: () => isDiskFull });
+    peers.onHeartbeat(measureDisk);
+  }
   peers.publish(name, (): Published => ({ isBusy: deps.isBusy(), ...(hasDuty() && { facts: deps.readOwnFacts() }) }));
   peers.onHeartbeat(() => exchange().finally(deps.onExchange));
   return {
     hasDuty,
     readRunnerFacts: () => (hasDuty() ? undefined : readOthers().find(({ facts }) => facts !== undefined)?.facts),
-    isBusyElsewhere: () => readOthers().some(({ isBusy }) => isBusy),
+    isBusyElsewhere,
     refresh: () => exchangeNow(peers.sendHeartbeat().then(exchange)),
   };
 }

@@ -7,7 +7,7 @@ import { type BackupState, saveRestoreTrialResult } from "../../platform/folder/
 import { auditData } from "../audit/audit-data.ts";
 import { chunkBytes } from "./backup-files.ts";
 import type { BackupOptions } from "./backup-options.ts";
-import { acquireFolderLock } from "./folder-lock.ts";
+import { acquireScratchLock } from "./folder-lock.ts";
 import { checkSharesMounted } from "./missing-share.ts";
 import { noBackupError, openRepository } from "./repository/repository.ts";
 import { listSnapshotNumbers, readNewestSnapshot } from "./repository/snapshot.ts";
@@ -30,7 +30,7 @@ export async function tryRestore(options: TrialOptions): Promise<TrialResult> {
   const copyPath = join(scratch, "copy");
   makeFolder(scratch, 0o700);
   using cleanup = new DisposableStack();
-  cleanup.defer(acquireFolderLock(scratch, "Another trial of a restore is running. Wait until it finishes."));
+  cleanup.defer(acquireScratchLock(scratch, "Another trial of a restore is running. Wait until it finishes."));
   const clear = (): void => rmSync(copyPath, { recursive: true, force: true });
   clear();
   cleanup.defer(clear);

@@ -1,6 +1,8 @@
 // What a second request expects to find is there at each notary of a database, also when the first one is gone.
 import assert from "node:assert/strict";
-import { cpSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, promises, rmSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { hostname } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
@@ -187,6 +189,43 @@ test("all notaries give one answer about backups, also after a change of leader"
   assert.deepEqual(tried.codes, ["backup-recent", "restore-tried"]);
   assert.equal(tried.state.last, mended.state.last);
   assert.equal(tried.state.trial?.snapshot, 1);
+});
+
+test("a leader with a full disk leaves the backups to a notary that has room", wanted, async (t) => {
+  const data = temporaryFolder(t);
+  const backups = { location: join(temporaryFolder(t), "backup"), intervalSeconds: 3600, firstDelaySeconds: 3000 };
+  const { first, second } = await startOffice(t, { data, backups, registers: [] });
+  const access = createAccessClient(second);
+  async function backUpNow() {
+    await access.startBackup();
+    while ((await access.backups()).running !== undefined) await pause(200);
+    return access.backups();
+  }
+  // As on a full disk, the backup's process cannot create its lock.
+  mkdirSync(join(data, "backup.tmp", "lock"), { recursive: true });
+
+  await t.test("a failure names the machine, and the setting for the temporary folder", async () => {
+    const message = (await backUpNow()).failure?.message ?? "";
+    assert.ok(message.startsWith(`The notary on ${hostname()} reports: `), message);
+    assert.match(message, /backupScratch/);
+  });
+
+  await t.test("another notary makes the backup", async (t) => {
+    const { statfs } = promises;
+    const disk = t.mock.method(promises, "statfs", async (path: string) => ({
+      ...(await statfs(path)),
+      ...(path === data && { bavail: 0 }),
+    }));
+    syncBuiltinESMExports();
+    t.after(() => {
+      disk.mock.restore();
+      syncBuiltinESMExports();
+    });
+    await eventually("the duty has moved", () => first.notary.peers?.hasDuty("backups") === false);
+    const state = await backUpNow();
+    assert.equal(state.failure, undefined);
+    assert.notEqual(state.last, undefined);
+  });
 });
 
 test(

@@ -59,6 +59,22 @@ test("a duty moves within seconds when its notary is cut off, never overlaps, an
   assert.equal(first.status().running, 3);
 });
 
+test("a notary that is the last resort has a duty only while no other notary offers it", async (t) => {
+  const { cutOff, start, pass } = setScene(t);
+  const first = await start(leaderDuty);
+  const second = await start(leaderDuty, "backups");
+  let isLastResort = true;
+  first.offerDuty("backups", { isLastResort: () => isLastResort });
+  assert.equal(await pass(3, "backups"), "B B B");
+  assert.equal(await pass(1), "A", "its other duties stay");
+  isLastResort = false;
+  assert.match(await pass(2, "backups"), / A$/);
+  isLastResort = true;
+  assert.match(await pass(2, "backups"), / B$/); // the other notary learns of a change with its next beat
+  cutOff.add(second);
+  assert.match(await pass(8, "backups"), /^B .* A$/);
+});
+
 test("after an outage of the database one notary leads again", async (t) => {
   const { cutOff, start, pass } = setScene(t);
   for (const one of [await start(leaderDuty), await start(leaderDuty)]) cutOff.add(one);

@@ -23,7 +23,7 @@ export interface Peers {
   /** Values that outlast the notary that wrote them. */
   readonly notes: SealedRows;
   /** Offers to do a duty, from the next beat on. */
-  offerDuty(duty: string): void;
+  offerDuty(duty: string, offer?: DutyOffer): void;
   /**
    * Whether the duty falls to this notary now. False while it cannot write its row. But if there has been no leader for
    * a long time, every notary that offers the duty has it, so that a lock on the table cannot stop all periodic work.
@@ -54,6 +54,11 @@ export interface Peers {
   sendHeartbeat(): Promise<void>;
   /** Stops the tasks, and hands this notary's duties to the others at once. Never rejects. */
   leave(): Promise<void>;
+}
+
+interface DutyOffer {
+  /** Asked at each beat. While it is true, every other notary that offers the duty goes first. */
+  readonly isLastResort?: () => boolean;
 }
 
 export interface PeersStatus {
@@ -91,6 +96,8 @@ interface Heartbeat extends Partial<ProgramVersions> {
   /** When the beat was written, in milliseconds of Unix time. It grows with each beat. */
   readonly time: number;
   readonly duties: readonly string[];
+  /** Those of `duties` that the notary takes only if no other notary does. */
+  readonly lastResortDuties?: readonly string[];
   /**
    * Whether the notary knows that it leads. It is stated explicitly, because with delayed beats each notary could take
    * another for the leader, and nobody would notice that none leads.
@@ -119,7 +126,7 @@ export function createPeers(deps: PeersDeps): Peers {
   const { heartbeatRows, notes, canTakeDuties, readVersions, times = defaultTimes, logger } = deps;
   const id = randomBytes(8).toString("hex");
   const name = `${hostname()} (${id.slice(0, 6)})`;
-  const offeredDuties = new Set<string>();
+  const offeredDuties = new Map<string, DutyOffer>();
   const topics = new Map<string, () => unknown>();
   const takeoverHandlers: ((topics: Heartbeat["topics"]) => unknown)[] = [];
   /** A task runs after each heartbeat, and at no other time. */
@@ -144,7 +151,8 @@ export function createPeers(deps: PeersDeps): Peers {
 
   function holderOf(duty: string): Peer | undefined {
     const candidates = [...runningSelf(), ...runningOthers()].filter(({ duties }) => duties.includes(duty));
-    return candidates.sort((a, b) => a.rank - b.rank || (a.id < b.id ? -1 : 1))[0];
+    const penaltyOf = ({ lastResortDuties }: Peer): number => (lastResortDuties?.includes(duty) ? 1 : 0);
+    return candidates.sort((a, b) => penaltyOf(a) - penaltyOf(b) || a.rank - b.rank || (a.id < b.id ? -1 : 1))[0];
   }
 
   const isLeader = (): boolean => holderOf(leaderDuty)?.id === id;
@@ -170,7 +178,8 @@ export function createPeers(deps: PeersDeps): Peers {
       ...readVersions?.(),
       rank,
       time: Math.max(Date.now(), (ownBeat?.time ?? 0) + 1),
-      duties: canTakeDuties() ? [...offeredDuties] : [],
+      duties: canTakeDuties() ? [...offeredDuties.keys()] : [],
+      lastResortDuties: [...offeredDuties].flatMap(([duty, offer]) => (offer.isLastResort?.() ? [duty] : [])),
       leads: isLeader(),
       topics: Object.fromEntries([...topics].map(([topic, readValue]) => [topic, readValue()])),
       ...(hasLeft && { hasLeft }),
@@ -231,7 +240,7 @@ export function createPeers(deps: PeersDeps): Peers {
 
   return {
     notes,
-    offerDuty: (duty) => void offeredDuties.add(duty),
+    offerDuty: (duty, offer = {}) => void offeredDuties.set(duty, offer),
     hasDuty: (duty) => !hasLeft && (isActingLeader() ? offeredDuties.has(duty) : holderOf(duty)?.id === id),
     isLeaderless: () => vacancy.isLong,
     currentLease: leases.current,

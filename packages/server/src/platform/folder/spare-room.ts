@@ -7,10 +7,15 @@ const minFreeBytes = 100e6;
 /** How much may be written between two calls of `checkRoom`. */
 export const roomCheckIntervalBytes: number = 2 ** 24;
 
+export async function hasRoom(folder: string): Promise<boolean> {
+  const { bavail, bsize } = await statfs(folder);
+  return bavail * bsize > minFreeBytes;
+}
+
 /** @param makeRoom is called once if there is none @throws UNAVAILABLE_STORAGE */
 export async function checkRoom(folder: string, makeRoom?: () => Promise<void>): Promise<void> {
-  const hasRoom = (): Promise<boolean> => statfs(folder).then(({ bavail, bsize }) => bavail * bsize > minFreeBytes);
-  if (await hasRoom()) return;
+  if (await hasRoom(folder)) return;
   await makeRoom?.();
-  if (!(await hasRoom())) throw new AttestryError("UNAVAILABLE_STORAGE", "The disk is too full to make this copy.");
+  if (!(await hasRoom(folder)))
+    throw new AttestryError("UNAVAILABLE_STORAGE", "The disk is too full to make this copy.");
 }
