@@ -23,8 +23,8 @@ export function buildPackage(root: string, commit: string, fileName: string): Ui
     runNode(source, npm, "pack", "--ignore-scripts", "--loglevel=error", "--pack-destination", workFolder);
     return readFileSync(join(workFolder, fileName));
   } catch (cause) {
-    const cure = "The build needs npm's registry: check the network, and run npm run samples again.";
-    throw new Error(`Commit ${commit} was not built (${String(cause)}). ${cure}`, { cause });
+    const remedy = "The build needs npm's registry: check the network, and run npm run samples again.";
+    throw new Error(`Commit ${commit} was not built (${String(cause)}). ${remedy}`, { cause });
   } finally {
     rmSync(workFolder, { recursive: true, force: true });
   }

@@ -65,11 +65,11 @@ function planDownload(name: string, source: Source, sample: Sample, hosts: Hosts
     stateIfMade: "downloaded",
     async make() {
       const content = await downloadSample(address, sample).catch((cause: unknown) => {
-        const cure = "Check the network, and run npm run samples again. Behind a proxy, set NODE_USE_ENV_PROXY=1.";
-        throw new Error(`It was not read from ${address}: ${messageOf(cause)}. ${cure}`, { cause });
+        const remedy = "Check the network, and run npm run samples again. Behind a proxy, set NODE_USE_ENV_PROXY=1.";
+        throw new Error(`It was not read from ${address}: ${messageOf(cause)}. ${remedy}`, { cause });
       });
-      const cure = "Check whether a proxy changes downloads, or else correct scripts/samples/manifest.json.";
-      checkDigest(content, sample.sha256, `The sample from ${address}`, cure);
+      const remedy = "Check whether a proxy changes downloads, or else correct scripts/samples/manifest.json.";
+      checkDigest(content, sample.sha256, `The sample from ${address}`, remedy);
       return content;
     },
   };
@@ -85,9 +85,9 @@ function planBuild(name: string, { commit, cachedSha256 }: Release, deps: Sample
   };
 }
 
-function checkDigest(content: SampleContent, expected: string, subject: string, cure: string): void {
+function checkDigest(content: SampleContent, expected: string, subject: string, remedy: string): void {
   const found = digestOf(content);
-  if (found !== expected) throw new Error(`${subject} has the SHA-256 ${found}, and not ${expected}. ${cure}`);
+  if (found !== expected) throw new Error(`${subject} has the SHA-256 ${found}, and not ${expected}. ${remedy}`);
 }
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -46,8 +46,8 @@ export function describeRootOwned(dataDir: string, folders: readonly string[] = 
     return path === undefined ? [] : [{ folder, path }];
   });
   if (findings[0] === undefined) return undefined;
-  const cure = ["chown", "-R", "--from=root", `${owner.uid}:${owner.gid}`, ...findings.map(({ folder }) => folder)];
-  return `${findings[0].path} belongs to root, so the service cannot use it. Run as root: ${quoteCommandLine(cure)}`;
+  const remedy = ["chown", "-R", "--from=root", `${owner.uid}:${owner.gid}`, ...findings.map(({ folder }) => folder)];
+  return `${findings[0].path} belongs to root, so the service cannot use it. Run as root: ${quoteCommandLine(remedy)}`;
 }
 
 function findRootOwned(folder: string, owner: Account): string | undefined {

@@ -18,7 +18,7 @@ export type Exposure =
   /** The access list cannot be read. */
   | { readonly state: "unknown" }
   /** `hint` is what to type to make it private. */
-  | { readonly state: "open"; readonly cure: string };
+  | { readonly state: "open"; readonly remedy: string };
 
 /** Whether others can read or change a file, or on Windows what inherits from a folder. @throws the system's error */
 export function exposureOf(path: string): Exposure {
@@ -26,7 +26,7 @@ export function exposureOf(path: string): Exposure {
   const isFolder = stats.isDirectory();
   if (process.platform !== "win32") {
     if ((stats.mode & 0o077) === 0) return { state: "private" };
-    return { state: "open", cure: quoteCommandLine(["chmod", isFolder ? "700" : "600", path]) };
+    return { state: "open", remedy: quoteCommandLine(["chmod", isFolder ? "700" : "600", path]) };
   }
   const userSid = currentUserSid();
   const grants = readGrants(resolve(path));
@@ -34,7 +34,7 @@ export function exposureOf(path: string): Exposure {
   if (grants.every(({ sid, isEffective }) => isTrustedSid(sid, userSid) || !(isEffective || isFolder)))
     return { state: "private" };
   const icaclsArgLists = [[path, "/reset"], restrictionArgs(path, isFolder, [userSid, ...systemSids])];
-  return { state: "open", cure: icaclsArgLists.map((args) => quoteCommandLine(["icacls", ...args])).join(", then ") };
+  return { state: "open", remedy: icaclsArgLists.map((args) => quoteCommandLine(["icacls", ...args])).join(", then ") };
 }
 
 /**
@@ -45,7 +45,10 @@ export function checkPrivate(path: string): void {
   const exposure = exposureOf(path);
   if (exposure.state === "unknown") warnUnreadableAcl(path);
   if (exposure.state !== "open") return;
-  throw new AttestryError("USAGE_FILE", `Others can read or change ${path}. Restrict it to yourself: ${exposure.cure}`);
+  throw new AttestryError(
+    "USAGE_FILE",
+    `Others can read or change ${path}. Restrict it to yourself: ${exposure.remedy}`,
+  );
 }
 
 /**

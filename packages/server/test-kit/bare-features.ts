@@ -14,14 +14,14 @@ export interface BareFeatures extends Features {
   readonly notary: Notary;
 }
 
-/** Its own `programs` and `disclosing` are closed, so that they do not compete with those of the test. */
+/** Its own `apiClients` and `disclosureService` are closed, so that they do not compete with those of the test. */
 export async function openBareFeatures(t: TestContext, settings: Partial<ServerOptions> = {}): Promise<BareFeatures> {
   const options = { data: temporaryFolder(t), ...settings };
   const opening = new AsyncDisposableStack();
   t.after(() => opening.disposeAsync());
   const base = await startBaseServices(options, opening, () => false);
   const features = await startFeatures(options, base, opening, { reportProgress() {} });
-  await Promise.all([features.programs.close(), features.disclosing.close(), features.access.start()]);
+  await Promise.all([features.apiClients.close(), features.disclosureService.close(), features.access.start()]);
   return { ...features, notary: base.notary };
 }
 

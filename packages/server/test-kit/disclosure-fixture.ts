@@ -41,14 +41,14 @@ export function sampleArchive(id: string, by = "Ana"): Archive {
 }
 
 export async function openDisclosureFixture(t: TestContext): Promise<DisclosureFixture> {
-  const { notary, access, vault, disclosing } = await openBareFeatures(t, smallPortal(t));
+  const { notary, access, vault, disclosureService } = await openBareFeatures(t, smallPortal(t));
   const issuer = createIssuer();
   await notary.issuers.addKey(issuer.signer.publicKey);
   const clock = { now: now() };
   const letters: PublicMailMessage[] = [];
   const { logger, lines } = recordLog();
   const deps: DisclosureDeps = {
-    ...disclosing.deps,
+    ...disclosureService.deps,
     notary: override(notary, { certificate: async () => encodeUtf8("a certificate") }),
     mail: { isEnabled: () => true, send: async (letter) => void letters.push(letter) },
     now: () => clock.now,

@@ -15,7 +15,7 @@ import { type Guards, type GuardsDeps, loadGuards } from "../src/features/guards
 import type { FoundEntry } from "../src/log/find-entries.ts";
 import type { Notary } from "../src/notary/notary.ts";
 import type { Peers } from "../src/notary/peers/peers.ts";
-import type { SealedRows } from "../src/notary/peers/sealed-rows.ts";
+import type { SealedNotes } from "../src/notary/peers/sealed-notes.ts";
 import { type InventedScan, inventGuard } from "./guard.ts";
 import { createIssuer, type Issuer, temporaryFolder } from "./notary.ts";
 
@@ -94,7 +94,7 @@ export function createGuardWorld(t: TestContext): GuardWorld {
   const notes = {
     list: async () => structuredClone(world.notes),
     write: async (name: string, value: unknown) => void world.notes.set(name, structuredClone(value)),
-  } as unknown as SealedRows;
+  } as unknown as SealedNotes;
 
   let started = 0;
   const start: GuardWorld["start"] = async ({ serveOnly, isLeading } = {}) => {

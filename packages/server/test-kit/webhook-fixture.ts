@@ -6,12 +6,12 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Relation } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { localPrincipal, type Principal } from "../src/access/roles.ts";
-import type { EventType } from "../src/features/programs/event-feeds.ts";
 import {
-  createProgramWebhooks,
-  type ProgramWebhooks,
+  createApiClientWebhooks,
+  type ApiClientWebhooks,
   type WebhooksDeps,
-} from "../src/features/programs/program-webhooks.ts";
+} from "../src/features/api-clients/api-client-webhooks.ts";
+import type { EventType } from "../src/features/api-clients/event-feeds.ts";
 import type { Notary } from "../src/notary/notary.ts";
 import { type BareFeatures, eventually, override } from "./bare-features.ts";
 import type { Json } from "./http/programs.ts";
@@ -49,10 +49,10 @@ export interface WebhookFixture {
   /** In seconds, and in entries. At first the clock stands still, and each entry is anchored at once. */
   readonly world: { now: number; anchored: number };
   readonly deps: WebhooksDeps;
-  webhooks: ProgramWebhooks;
+  webhooks: ApiClientWebhooks;
   restart(changes?: Partial<WebhooksDeps>): Promise<void>;
   /** A program with a token, which has not subscribed. */
-  addProgram(expiresAt?: number): Promise<Subscriber>;
+  addApiClient(expiresAt?: number): Promise<Subscriber>;
   subscribe(events?: readonly EventType[]): Promise<Subscriber>;
   /** Lets two events of a later subscriber arrive, one after the other. By then, what was due before has been sent. */
   settle(): Promise<void>;
@@ -70,15 +70,15 @@ export function openWebhookFixture(
   const credentials = override(access.credentials, { list: () => nextTurn().then(access.credentials.list) });
   const allowedNetworks = ["127.0.0.1"];
   const deps = { notary: anchoring, access: { ...access, credentials }, allowedNetworks, now: () => world.now, logger };
-  const programs: Principal[] = [];
+  const apiClients: Principal[] = [];
   let control: Subscriber | undefined;
   t.after(async () => {
     await fixture.webhooks.close();
-    for (const who of programs)
+    for (const who of apiClients)
       await fixture.webhooks.unsubscribe(who).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
   });
 
-  async function addProgram(expiresAt?: number): Promise<Subscriber> {
+  async function addApiClient(expiresAt?: number): Promise<Subscriber> {
     const name = `program ${randomUUID()}`;
     const issuer = createIssuer();
     const token = { name, roles: ["issuer"], ...(expiresAt !== undefined && { expiresAt }) } as const;
@@ -115,22 +115,22 @@ export function openWebhookFixture(
         return program.events.map(({ data }) => data.entry);
       },
     };
-    programs.push(program.who);
+    apiClients.push(program.who);
     return program;
   }
 
   const fixture: WebhookFixture = {
     world,
     deps,
-    webhooks: createProgramWebhooks(deps),
-    addProgram,
+    webhooks: createApiClientWebhooks(deps),
+    addApiClient,
     async restart(changes) {
       await fixture.webhooks.close();
-      fixture.webhooks = createProgramWebhooks({ ...deps, ...changes });
+      fixture.webhooks = createApiClientWebhooks({ ...deps, ...changes });
       fixture.webhooks.wake();
     },
     async subscribe(events = ["entry.anchored"]) {
-      const program = await addProgram();
+      const program = await addApiClient();
       await fixture.webhooks.subscribe(program.who, program.url, events);
       return program;
     },

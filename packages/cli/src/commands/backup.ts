@@ -65,7 +65,7 @@ async function backup({ output }: CommandContext, options: Options): Promise<Exi
     // Only in the notary's own location: it registers nothing until it has withdrawn the proof there.
     provesStop: plan && plan.intervalSeconds !== undefined,
     scratch: options.scratch ?? plan?.scratch,
-    onRecord: () => progress.addFiles(1),
+    onObject: () => progress.addFiles(1),
   };
   const rootOwned = describeRootOwned(
     data,

@@ -200,7 +200,7 @@ async function restore(output: Output, options: Options, passphrase: string | un
     witnesses: [...new Set(options.witness?.map(parseWitnessUrl))],
     ledgers: () => configureLedgers(options, data),
     proofs: options.proofs && readProofs(findProofs(options.proofs), (path) => unreadProofs.push(path)),
-    onRecord: () => progress.addFiles(1),
+    onObject: () => progress.addFiles(1),
   };
   const result = await (await import("@attestry/server/backup")).restore(settings).finally(progress.finish);
   printRestoreResult(result, settings, output);

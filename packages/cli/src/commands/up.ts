@@ -279,7 +279,7 @@ interface StartupInfo {
 }
 
 function printWelcome(
-  { url, notary, noRegisters: noRegistersReason, objectStoreName, warnings, makePortalLink }: RunningServer,
+  { url, notary, registersProblem, objectStoreName, warnings, makePortalLink }: RunningServer,
   targets: readonly LedgerConfig[],
   { data, database, publicUrl, passphraseOption }: StartupInfo,
   output: Output,
@@ -332,7 +332,7 @@ Notarize something, in another terminal:
   log       ${name}, ${formatNumber(size)} ${size === 1 ? "entry" : "entries"}
   data      ${sanitize(data)}
   records   ${sanitize(describeRecordStorage(data, database, objectStoreName))}
-${noRegistersReason === undefined ? "" : `  registers none: ${sanitize(noRegistersReason)}\n`}${targets.map((target) => `  ${sanitize(describeLedger(target))}\n`).join("")}
+${registersProblem === undefined ? "" : `  registers none: ${sanitize(registersProblem)}\n`}${targets.map((target) => `  ${sanitize(describeLedger(target))}\n`).join("")}
 ${warnings.map((warning) => `${output.style(["yellow"], sanitize(warning))}\n\n`).join("")}${portalHint}
 ${nextStep}
 ${formatStopHint()}`);

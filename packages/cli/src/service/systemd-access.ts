@@ -56,11 +56,11 @@ function checkAccess(run: ProgramRunner, account: string, path: string, access: 
     throw new AttestryError("USAGE", `${path} does not exist. Put it there, or change the settings.`);
   const foldersAbove = isHidden(path) ? [] : listFoldersAbove(path);
   const closedFolder = foldersAbove.find((folder) => !passes("/", "-x", folder));
-  const cure =
+  const remedy =
     closedFolder === undefined
       ? `Give it to that user; on a share, allow that user there.`
       : `Choose another place, or let that user pass through: chmod o+x ${closedFolder}`;
-  throw new AttestryError("USAGE", `The service's user ${account} cannot ${access} ${path}. ${cure}`);
+  throw new AttestryError("USAGE", `The service's user ${account} cannot ${access} ${path}. ${remedy}`);
 }
 
 /** From the outermost to the innermost. */

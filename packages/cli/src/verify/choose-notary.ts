@@ -35,7 +35,7 @@ export function chooseNotaries({ server, trust, own, hasCredentials }: NotaryCho
   const addresses = trust?.addresses ?? [];
   const ownUrl = serverUrl(own?.url);
   if (addresses.length === 0 || hasCredentials)
-    return [{ url: ownUrl, source: "default", origins: [], advice: trust && describeCure(addresses[0]?.url) }];
+    return [{ url: ownUrl, source: "default", origins: [], advice: trust && describeRemedy(addresses[0]?.url) }];
   return [...Map.groupBy(addresses, ({ url }) => url)].map(([url, logs]): NotaryChoice => {
     const origins = logs.map(({ origin }) => origin);
     // An office often cannot reach its own public address from inside.
@@ -44,7 +44,7 @@ export function chooseNotaries({ server, trust, own, hasCredentials }: NotaryCho
   });
 }
 
-function describeCure(trustFileUrl: string | undefined): string {
+function describeRemedy(trustFileUrl: string | undefined): string {
   return trustFileUrl === undefined
     ? "The trust file has no notary's address, so this machine was asked. Get the agency's current trust file, or name its notary with --server."
     : `A key or a token goes only to a notary that you name, so this machine was asked. To ask the trust file's notary, add --server ${trustFileUrl}`;

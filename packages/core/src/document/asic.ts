@@ -61,15 +61,15 @@ export async function encodeAsic(
 /** @throws USAGE for a name that is the container's own, or for which a verifier would refuse the container */
 function checkNames(names: readonly string[]): void {
   const reserved = names.find((name) => /^(mimetype$|meta-inf\/)/i.test(name));
-  const cure = "Rename that file and its proof.";
+  const remedy = "Rename that file and its proof.";
   if (reserved !== undefined)
-    throw new AttestryError("USAGE", `The name ${reserved} cannot be used in a container. ${cure}`);
+    throw new AttestryError("USAGE", `The name ${reserved} cannot be used in a container. ${remedy}`);
   try {
     const allNames = ["mimetype", asicManifestName, ...names];
     checkDistinctNames(allNames.map((name) => parseMemberName(encodeUtf8(name), true, undefined)));
   } catch (cause) {
     if (!isAttestryError(cause)) throw cause;
-    throw new AttestryError("USAGE", `No container was made. ${cause.message} ${cure}`, { cause });
+    throw new AttestryError("USAGE", `No container was made. ${cause.message} ${remedy}`, { cause });
   }
 }
 

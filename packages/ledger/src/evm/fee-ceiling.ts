@@ -24,16 +24,16 @@ export function feeCeilingOf(account: Pick<EvmAccount, "maxGasPriceWei">): bigin
   return account.maxGasPriceWei ?? defaultMaxGasPriceWei;
 }
 
-const cure = "Wait for fees to fall, or raise maxGasPrice (--max-gas-price).";
+const remedy = "Wait for fees to fall, or raise maxGasPrice (--max-gas-price).";
 
 /** The error for a chain whose price of gas is above the ceiling. */
 export function priceTooHighError(priceWei: bigint, ceilingWei: bigint): AttestryError {
-  const message = `Gas costs ${formatGwei(priceWei)} gwei, above the ceiling of ${formatGwei(ceilingWei)} gwei, so nothing is sent. ${cure}`;
+  const message = `Gas costs ${formatGwei(priceWei)} gwei, above the ceiling of ${formatGwei(ceilingWei)} gwei, so nothing is sent. ${remedy}`;
   return ledgerRefusalError("fee-ceiling", message);
 }
 
 /** The error for a pending transaction that only a fee above the ceiling could replace. */
 export function stuckAtCeilingError(ceilingWei: bigint): AttestryError {
-  const message = `No block takes the transaction, and a higher fee would pass the ceiling of ${formatGwei(ceilingWei)} gwei. It stays pending. ${cure}`;
+  const message = `No block takes the transaction, and a higher fee would pass the ceiling of ${formatGwei(ceilingWei)} gwei. It stays pending. ${remedy}`;
   return ledgerRefusalError("fee-ceiling", message);
 }

@@ -221,7 +221,7 @@ export async function loadAccessControl(deps: AccessControlDeps): Promise<Access
   const readTokenRights = createTokenRightsReader(sources, now);
   defineAccessKinds(principals, { sources, invitations, readTokenRights, now });
   principals.addRule(async ({ kind, sessionStart }) => {
-    if (kind !== "local") await notary.closure.checkAdmitted(kind === "operator" ? sessionStart : undefined);
+    if (kind !== "local") await notary.restrictedMode.checkAdmitted(kind === "operator" ? sessionStart : undefined);
   });
   const credentials = createCredentialStore({ store, sources, principals, readTokenRights, actions, now });
   const enrollment = createEnrollment({ issuers, sources, actions, now });

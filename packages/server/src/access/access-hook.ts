@@ -5,7 +5,7 @@
 import type { TLSSocket } from "node:tls";
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { isClosureError } from "../notary/closure/closure.ts";
+import { isRestrictedModeError } from "../notary/restricted-mode/restricted-mode.ts";
 import { logRefusals } from "../platform/http/security-hook.ts";
 import type { IdentifyRequest } from "./identify.ts";
 import { can, type Permission, type Principal, permittedCaseNumbers, withRegisterRoles } from "./roles.ts";
@@ -50,7 +50,7 @@ export function addAccessHook(app: FastifyInstance, identify: IdentifyRequest): 
       })
       .catch((error: unknown) => {
         // A closed copy still gives everybody proofs and verdicts, and refuses its other public routes itself.
-        if (permission === undefined && isClosureError(error)) return;
+        if (permission === undefined && isRestrictedModeError(error)) return;
         // A browser sends its cookie and certificate unasked, and must still get the pages and the way to sign in. A proxy
         // may add an authorization of another scheme.
         if (permission === undefined && !hasToken(request)) {

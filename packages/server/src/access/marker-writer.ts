@@ -3,7 +3,7 @@
 import { runEvery } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
-import { joinRuns } from "../log/head-run.ts";
+import { joinHeadRanges } from "../log/head-range.ts";
 import type { Issuer } from "../log/issuers/issuer-store.ts";
 import type { Notary } from "../notary/notary.ts";
 import { createMarkerWriter, type MarkerLocation } from "../platform/keys/marker-file.ts";
@@ -55,7 +55,7 @@ export async function startMarkerWriter({
   // The range of signed heads is saved only when the notary stops; otherwise each registration would rewrite the file.
   // Each administrative action records that range too.
   const { heads: earlierHeads } = marker;
-  const withHeads = (): NotaryMarker => ({ ...marker, heads: joinRuns(earlierHeads, notary.signedHeads) });
+  const withHeads = (): NotaryMarker => ({ ...marker, heads: joinHeadRanges(earlierHeads, notary.signedHeads) });
 
   /** Applies a change and writes the file, one write at a time. A failed write is repeated at the next interval. */
   function update(change: () => NotaryMarker | Promise<NotaryMarker>): Promise<void> {

@@ -1,10 +1,10 @@
 /** The extra checks that access control needs when several notaries share its tables. */
 import { AttestryError, type PublicKey } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
-import type { HeadRange } from "../log/head-run.ts";
+import type { HeadRange } from "../log/head-range.ts";
 import type { NotaryState } from "../log/map/notary-state.ts";
 import type { Notary } from "../notary/notary.ts";
-import type { SealedRows } from "../notary/peers/sealed-rows.ts";
+import type { SealedNotes } from "../notary/peers/sealed-notes.ts";
 import { thumbprintUrisOf } from "../platform/keys/own-keys.ts";
 import type { AccessStore, StoredAction } from "./access-store.ts";
 import { type ActionHistory, readActionHistory } from "./state/action-history.ts";
@@ -47,7 +47,7 @@ const keyNoteName = "own key";
  * @throws USAGE, UNAVAILABLE_STORAGE
  */
 export async function checkNotaryKeyCurrent(
-  notes: SealedRows,
+  notes: SealedNotes,
   { name }: { readonly name: string },
   keys: readonly PublicKey[],
 ): Promise<void> {

@@ -1,4 +1,7 @@
 /** The routes and collections of every feature. `start-features.ts` starts the features themselves. */
+
+import { apiClientsFeature } from "../features/api-clients/api-clients-feature.ts";
+import type { ApiClientRouteContext } from "../features/api-clients/routes/api-client-route-context.ts";
 import type { DisclosureRouteContext } from "../features/evidence/disclosure/routes/send-archive.ts";
 import { evidenceFeature } from "../features/evidence/evidence-feature.ts";
 import { exportFeature } from "../features/export/export-routes.ts";
@@ -9,8 +12,6 @@ import type { GuardRouteContext } from "../features/guards/guard-routes.ts";
 import { guardsFeature } from "../features/guards/guards-feature.ts";
 import { pairingFeature } from "../features/pairing/pairing-feature.ts";
 import type { PairingRouteContext } from "../features/pairing/pairing-routes.ts";
-import { programsFeature } from "../features/programs/programs-feature.ts";
-import type { ProgramRouteContext } from "../features/programs/routes/program-route-context.ts";
 import { registersFeature } from "../features/registers/registers-feature.ts";
 import type { RegisterRouteContext } from "../features/registers/routes/register-route-context.ts";
 import type { WalletRouteContext } from "../features/registers/wallets/wallet-routes.ts";
@@ -27,11 +28,11 @@ export interface FeatureRouteContext
     FeedRouteContext,
     WalletRouteContext,
     PairingRouteContext,
-    ProgramRouteContext {}
+    ApiClientRouteContext {}
 
 /** The audit and the repair take the features' collections in this order. */
 export const allFeatures: readonly Feature<FeatureRouteContext>[] = [
-  programsFeature,
+  apiClientsFeature,
   guardsFeature,
   staffFeature,
   vaultFeature,

@@ -7,11 +7,11 @@ import { isDeliveryFailing } from "../access/notices/delivery-failing.ts";
 import type { Notices } from "../access/notices/notices.ts";
 import { createSecretMatcher } from "../access/secrets.ts";
 import { slowFailedSignIns } from "../access/slow-failed-sign-ins.ts";
+import type { ApiClients } from "../features/api-clients/api-clients.ts";
 import type { DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import type { Feeds } from "../features/feeds/feeds.ts";
 import type { Guards } from "../features/guards/guards.ts";
 import type { Pairings } from "../features/pairing/pairings.ts";
-import type { Programs } from "../features/programs/programs.ts";
 import type { Registers } from "../features/registers/registers.ts";
 import type { Wallets } from "../features/registers/wallets/wallets.ts";
 import type { Vault } from "../features/vault/vault.ts";
@@ -38,11 +38,11 @@ import type { Networks } from "./networks.ts";
 import { describeOffice, type OfficeInfo } from "./office.ts";
 import type { PublicTimeStamps } from "./public-time-stamps.ts";
 import { addApiRoutes } from "./routes/api-routes.ts";
-import { addClosureHook } from "./routes/closure-hook.ts";
 import { docsRoutes, homeRoutes } from "./routes/docs-routes.ts";
 import { addRouteLimits } from "./routes/enforce-route-limits.ts";
 import { registerOpenApi } from "./routes/openapi.ts";
 import { addPortal, hasPortal } from "./routes/portal-routes.ts";
+import { addRestrictedModeHook } from "./routes/restricted-mode-hook.ts";
 import type { RouteContext } from "./routes/route-context.ts";
 
 export interface AppSettings extends HttpOptions {
@@ -87,13 +87,13 @@ export interface AppOptions extends AppSettings {
   /** Holds the vault's working copies and scratch files. Default: the system's temporary folder. */
   readonly dataFolder?: string;
   /** Packages for courts, and disclosures; without it their routes do not exist. */
-  readonly disclosing?: DisclosureService;
+  readonly disclosureService?: DisclosureService;
   /** Registers; without them their routes do not exist. */
   readonly registers?: Registers | undefined;
   /** Issues the registers' credentials to wallets. */
   readonly wallets?: Wallets | undefined;
   /** Why the notary has no registers. */
-  readonly noRegisters?: string | undefined;
+  readonly registersProblem?: string | undefined;
   /** Audits on request; without it their route does not exist. */
   readonly auditing?: Auditing;
   /** The notary's own backups; without it their routes do not exist. */
@@ -110,7 +110,7 @@ export interface AppOptions extends AppSettings {
   /** The offices that this one is paired with; without it the notary is no witness. */
   readonly pairings?: Pairings;
   /** The programs that the notary signs for; without it their routes do not exist. */
-  readonly programs?: Programs;
+  readonly apiClients?: ApiClients;
   /** Mail and webhook; without it the test notice's route does not exist. */
   readonly notices?: Notices;
   /** A token that allows everything; for an application without `access`. */
@@ -154,7 +154,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   if (options.access !== undefined)
     slowFailedSignIns(app, { firstDelayMs: options.failedSignInDelayMs ?? 1000, now: options.access.now });
   addStaleDatabaseHook(app, notary);
-  addClosureHook(app, notary.closure, notary.pause);
+  addRestrictedModeHook(app, notary.restrictedMode, notary.pause);
   addResponseSigning(app, notary);
   addRouteLimits(app, rateLimits !== undefined, options.registers);
   await registerOpenApi(app, rateLimits);

@@ -11,14 +11,14 @@ import { passkeyAddress } from "../access/people/passkey-address.ts";
 import { isAdministrator, type Person } from "../access/people/person.ts";
 import { readSignInConfig } from "../access/sign-in-config.ts";
 import { findLastPasskeyOrigin, hasPasskeyApproval } from "../features/registers/passkey-traces.ts";
-import type { SealedRows } from "../notary/peers/sealed-rows.ts";
+import type { SealedNotes } from "../notary/peers/sealed-notes.ts";
 import type { Storage } from "../platform/db/storage.ts";
 import type { DataFolder } from "../platform/folder/data-folder.ts";
 import { createJsonSaver, readSavedJson } from "../platform/system/saved-file.ts";
 import type { ServerOptions } from "./server-options.ts";
 
 /** The ways in that a start has offered. */
-interface WaysIn {
+interface SignInMethods {
   readonly publicUrl?: string | undefined;
   readonly hasClientCa: boolean;
   /** Whether an OpenID provider could make somebody an administrator. */
@@ -31,11 +31,11 @@ export interface LockOutDeps {
   readonly folder: DataFolder;
   readonly storage: Storage;
   readonly access: Pick<AccessControl, "people" | "credentials" | "now">;
-  readonly notes: SealedRows | undefined;
+  readonly notes: SealedNotes | undefined;
   readonly logger: Logger;
 }
 
-export interface CheckedWaysIn {
+export interface CheckedSignInMethods {
   /** The staff's passkeys that were made for another host name. */
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   /** Call it when the start has succeeded. */
@@ -56,13 +56,13 @@ function passkeyHostOf(publicUrl = "http://localhost"): string {
 }
 
 /** @throws USAGE_LOCK_OUT, unless the options accept that */
-export async function checkWaysIn(options: ServerOptions, deps: LockOutDeps): Promise<CheckedWaysIn> {
+export async function checkSignInMethods(options: ServerOptions, deps: LockOutDeps): Promise<CheckedSignInMethods> {
   const { folder, storage, access, notes, logger } = deps;
   // A copy that only serves changes nothing, and people go on using the notary that it was copied from.
   if (options.serveOnly) return { strandedPasskeys: new Set(), save: async () => {} };
   const { providers } = await readSignInConfig(folder.portal);
-  const ownLast = readSavedJson<WaysIn>(folder.waysIn, schema);
-  const last = (await notes?.read<WaysIn>(noteName)) ?? ownLast ?? (await inferWaysIn(storage));
+  const ownLast = readSavedJson<SignInMethods>(folder.signInMethods, schema);
+  const last = (await notes?.read<SignInMethods>(noteName)) ?? ownLast ?? (await inferSignInMethods(storage));
   const [host, lastHost] = [passkeyHostOf(options.publicUrl), passkeyHostOf(last?.publicUrl)];
   const hasProviderAdministrators = providers.some(({ roles }) =>
     Object.values(roles).flat().includes("administrator"),
@@ -102,7 +102,7 @@ export async function checkWaysIn(options: ServerOptions, deps: LockOutDeps): Pr
     );
 
   const stranded = Object.entries(hostByPasskey).filter(([, passkeyHost]) => passkeyHost !== host);
-  const next: WaysIn = {
+  const next: SignInMethods = {
     publicUrl: options.publicUrl,
     hasClientCa,
     hasProviderAdministrators,
@@ -111,21 +111,22 @@ export async function checkWaysIn(options: ServerOptions, deps: LockOutDeps): Pr
   return {
     strandedPasskeys: new Set(stranded.map(([party]) => party)),
     async save() {
-      if (JSON.stringify(next) !== JSON.stringify(ownLast)) await createJsonSaver(folder.waysIn, () => next, logger)();
+      if (JSON.stringify(next) !== JSON.stringify(ownLast))
+        await createJsonSaver(folder.signInMethods, () => next, logger)();
       await notes?.write(noteName, next).catch((err: unknown) => logger.warn({ err }, "the address was not noted"));
     },
   };
 }
 
 /** Earlier versions kept no note of their start. Their address is known only from the registers' rules. */
-async function inferWaysIn(storage: Storage): Promise<WaysIn | undefined> {
+async function inferSignInMethods(storage: Storage): Promise<SignInMethods | undefined> {
   const origin = await findLastPasskeyOrigin(storage);
   if (origin === undefined) return undefined;
   const publicUrl = origin.startsWith("https:") ? origin : undefined;
   return { publicUrl, hasClientCa: false, hasProviderAdministrators: false, strandedPasskeys: {} };
 }
 
-function describeEndedPasskeys(people: readonly Person[], { publicUrl }: WaysIn, lastHost: string): string {
+function describeEndedPasskeys(people: readonly Person[], { publicUrl }: SignInMethods, lastHost: string): string {
   const count = people.length === 1 ? "1 member" : `${people.length} members`;
   const ended =
     people.length > 0 ? `those of ${count} of staff, and all citizens'` : "those with which citizens have signed";

@@ -82,7 +82,7 @@ export interface RunningServer {
   /** The list of checks. */
   readonly checks: Pick<CheckWatch, "list" | "run">;
   /** Why the notary has no registers; undefined if it has them. */
-  readonly noRegisters: string | undefined;
+  readonly registersProblem: string | undefined;
   /** The bucket or container with the stored files; undefined if they are in the data folder or the database. */
   readonly objectStoreName: string | undefined;
   /** Warnings for the operator about this start. */

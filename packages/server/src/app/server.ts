@@ -67,13 +67,13 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   const { securityLog: _log, backups: _plan, registers: _chosen, ...appSettings } = options; // the app takes them opened
   const commonOptions = { ...appSettings, notary, agency, logger, ...(rateLimits && { rateLimits }) };
   await using startupProgress = watchStartupProgress({ ...commonOptions, host, port });
-  const { upgrade, waysIn, ...features } = await startFeatures(
+  const { upgrade, signInMethods, ...features } = await startFeatures(
     { ...options, registers: chosenRegisters },
     baseServices,
     cleanup,
     startupProgress,
   );
-  const { access, programs, noRegisters } = features;
+  const { access, apiClients, registersProblem } = features;
   registers = features.registers;
   notary.setRegisterContracts(() => listRegisterContracts(features.registers?.allRules().values()));
   const timeStamps = await loadPublicTimeStamps(options, { notary, actions: access.actions, logger });
@@ -90,7 +90,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     getTlsCertificates: servedTls.getTls,
     pdfCertificateExpiresAt: pdfSigning?.expiresAt,
   });
-  const { strandedPasskeys } = waysIn;
+  const { strandedPasskeys } = signInMethods;
   const checks = startChecks(options, {
     ...baseServices,
     ...features,
@@ -118,8 +118,8 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   await startupProgress[Symbol.asyncDispose]();
   const url = await listen(app, host, port);
   if (isLoopbackHost && !isProxied && options.tls === undefined) access.setLoopbackUrl(url);
-  await waysIn.save();
-  await notary.closure.restores
+  await signInMethods.save();
+  await notary.restrictedMode.restores
     .refresh()
     .then(notary.readGaps)
     .catch((err: unknown) => logger.error({ err }, "the state of restores cannot be read"));
@@ -142,7 +142,11 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   const connectLedger = (): unknown => serveOnly || registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
   const startWriting = async (): Promise<void> => {
     await upgrade?.();
-    await Promise.all([access.start(), serveOnly || programs.start(), serveOnly || features.disclosing.start()]);
+    await Promise.all([
+      access.start(),
+      serveOnly || apiClients.start(),
+      serveOnly || features.disclosureService.start(),
+    ]);
     if (!serveOnly) features.feeds?.start();
   };
   if (isWaiting)
@@ -179,7 +183,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
     notary,
     access,
     checks,
-    noRegisters,
+    registersProblem,
     objectStoreName: objects && describeObjectStore(objects),
     warnings,
     makePortalLink: () => `${publicUrl ?? url}/auth/local?code=${access.signIn.createLocalCode().code}`,

@@ -4,12 +4,12 @@ import { isAttestryError, keyThumbprint } from "@attestry/core";
 import type { Logger } from "pino";
 import { type AccessControl, loadAccessControl } from "../access/access-control.ts";
 import { createSharedValues } from "../access/shared-values.ts";
+import { createApiClients } from "../features/api-clients/api-clients.ts";
 import { createDisclosureService, type DisclosureService } from "../features/evidence/disclosure/disclosure-service.ts";
 import { createFeeds } from "../features/feeds/feeds.ts";
 import { checkFeedsFolder } from "../features/feeds/sources/find-exports.ts";
 import { loadGuards } from "../features/guards/guards.ts";
 import { loadPairings } from "../features/pairing/pairings.ts";
-import { createPrograms } from "../features/programs/programs.ts";
 import { openRegisters } from "../features/registers/open-registers.ts";
 import { createWallets } from "../features/registers/wallets/wallets.ts";
 import { openVault } from "../features/vault/open-vault.ts";
@@ -22,7 +22,7 @@ import { readNotaryKeys } from "../platform/keys/own-keys.ts";
 import { isLoopback } from "../platform/system/loopback.ts";
 import type { AppOptions } from "./app.ts";
 import { auditedCollections } from "./audited-collections.ts";
-import { type CheckedWaysIn, checkWaysIn } from "./lock-out.ts";
+import { type CheckedSignInMethods, checkSignInMethods } from "./lock-out.ts";
 import type { ServerOptions } from "./server-options.ts";
 import type { BaseServices } from "./start-base-services.ts";
 import type { StartupProgress } from "./startup-progress.ts";
@@ -36,10 +36,10 @@ import { registersUpgrade } from "./upgrade/registers/index.ts";
 export interface Features
   extends Required<Pick<AppOptions, "guards" | "feeds" | "pairings" | "vault" | "registers" | "wallets">> {
   readonly access: AccessControl;
-  readonly disclosing: DisclosureService;
-  readonly programs: ReturnType<typeof createPrograms>;
-  readonly noRegisters: string | undefined;
-  readonly waysIn: CheckedWaysIn;
+  readonly disclosureService: DisclosureService;
+  readonly apiClients: ReturnType<typeof createApiClients>;
+  readonly registersProblem: string | undefined;
+  readonly signInMethods: CheckedSignInMethods;
   /** Completes the upgrade of an earlier version's data; undefined if there is none. */
   readonly upgrade: (() => Promise<void>) | undefined;
 }
@@ -76,7 +76,7 @@ export async function startFeatures(
   const pairings = await loadPairings({ folder: folder.folder, notary, access, allowedNetworks, logger });
   cleanup.defer(pairings.close);
   // Before the registers open, which write a new address into their rules.
-  const waysIn = await checkWaysIn(options, {
+  const signInMethods = await checkSignInMethods(options, {
     folder,
     storage: notary.storage,
     access,
@@ -94,7 +94,7 @@ export async function startFeatures(
     logger,
   });
   cleanup.defer(guards.close);
-  const programs = createPrograms({
+  const apiClients = createApiClients({
     notary,
     access,
     agencyName: agency?.name,
@@ -102,7 +102,7 @@ export async function startFeatures(
     now,
     logger,
   });
-  cleanup.defer(programs.close);
+  cleanup.defer(apiClients.close);
   if (isLoopback(host)) await enrollLocalUser(notary, folder.issuerKey, passphrase, logger);
   await recoverFirstSignerKey(notary, access.notaryIssuer);
   const vault = await openVault({
@@ -126,7 +126,7 @@ export async function startFeatures(
     await upgradeVault().catch((err: unknown) => logger.error({ err }, "the vault's next sweep continues its upgrade"));
   }
   const upgrade = (upgradeAccess ?? vault.upgrade) && upgradeAll;
-  const disclosing = createDisclosureService({
+  const disclosureService = createDisclosureService({
     notary,
     access,
     vault,
@@ -136,7 +136,7 @@ export async function startFeatures(
     now,
     logger,
   });
-  cleanup.defer(disclosing.close);
+  cleanup.defer(disclosureService.close);
   let registersProblem: string | undefined;
   const registers = await openRegisters({
     folder,
@@ -207,13 +207,13 @@ export async function startFeatures(
     feeds,
     guards,
     pairings,
-    programs,
+    apiClients,
     vault,
-    disclosing,
+    disclosureService,
     registers,
-    noRegisters: registersProblem,
+    registersProblem,
     wallets,
-    waysIn,
+    signInMethods,
     upgrade,
   };
 }

@@ -26,8 +26,9 @@ export async function findWarnings(
   if (pdfProblem !== undefined) warnings.push(`No extract is issued while PDFs cannot be signed. ${pdfProblem}`);
   warnings.push(...missingFiles.map(({ problem }) => `${problem} Its copy from an earlier start is used.`));
   if (sealWarning !== undefined) warnings.push(sealWarning);
-  const closure = notary.closure.restores.list().length > 0 ? await notary.closure.check() : undefined;
-  if (closure !== undefined) warnings.push(closure.error.message);
+  const restrictedMode =
+    notary.restrictedMode.restores.list().length > 0 ? await notary.restrictedMode.check() : undefined;
+  if (restrictedMode !== undefined) warnings.push(restrictedMode.error.message);
   return warnings;
 }
 

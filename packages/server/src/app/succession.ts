@@ -47,17 +47,17 @@ export async function runWithSuccessors(
     const { finding = "whole", obstacle } = (await assess()) ?? {};
     if (finding === "whole") return notary.origin;
     if (obstacle !== undefined) throw new AttestryError("CONFLICT_LOCKED", messageByObstacle[obstacle]);
-    const closure = notary.closure.current();
+    const restrictedMode = notary.restrictedMode.current();
     // A copy that did not know that it was old may lack withdrawals that nobody has been asked about.
     const isUnreviewed =
-      closure?.reason === "behind" &&
-      notary.closure.restores.list().every(({ isAccessConfirmed }) => isAccessConfirmed);
+      restrictedMode?.reason === "behind" &&
+      notary.restrictedMode.restores.list().every(({ isAccessConfirmed }) => isAccessConfirmed);
     const origin = nameSuccessor(notary.origin, new Date((options.clock ?? Date.now)()));
     const backupTime = isUnreviewed ? toIsoTime(notary.status.head.time) : undefined;
     await savePendingSuccessor(options.data, { origin, missingHead: notary.missingHead, backupTime });
     nextOrigin = origin;
     problem = undefined;
-    switching = restart(isUnreviewed ? undefined : closure?.since).catch(failure.resolve);
+    switching = restart(isUnreviewed ? undefined : restrictedMode?.since).catch(failure.resolve);
     return origin;
   }
 
@@ -92,7 +92,7 @@ export async function runWithSuccessors(
       return run.access;
     },
     checks: { list: () => run.checks.list(), run: () => run.checks.run() },
-    noRegisters: run.noRegisters,
+    registersProblem: run.registersProblem,
     objectStoreName: run.objectStoreName,
     warnings: run.warnings,
     makePortalLink: () => run.makePortalLink(),

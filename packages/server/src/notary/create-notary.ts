@@ -9,7 +9,7 @@ import { createEntryProver } from "../log/entry-prover.ts";
 import { readStatuses } from "../log/entry-status.ts";
 import { findEntries } from "../log/find-entries.ts";
 import { createFreshness } from "../log/freshness.ts";
-import type { HeadRange } from "../log/head-run.ts";
+import type { HeadRange } from "../log/head-range.ts";
 import { checkOrigin, type HeadSigner } from "../log/head-signer.ts";
 import { createIssuers, localUserName } from "../log/issuers/issuers.ts";
 import { readInheritedKeyChanges, withInheritedKeyChanges } from "../log/key-change-files.ts";
@@ -33,9 +33,6 @@ import { createAnchoring } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import type { AnchorUpgrade } from "./anchoring/open-anchor-store.ts";
 import { listOtherOrganizations } from "./anchoring/trust-sources.ts";
-import { createClosureWatch } from "./closure/closure.ts";
-import { createLogPause } from "./closure/log-pause.ts";
-import { addLossMark, isGapRepeated, loadPendingRestores, type PendingRestores } from "./closure/pending-restores.ts";
 import { loadLatencyHistory } from "./metrics/latency-history.ts";
 import { createMetrics } from "./metrics/notary-metrics.ts";
 import { createHistory } from "./metrics/status-history.ts";
@@ -47,6 +44,14 @@ import { joinPeers } from "./peers/join-peers.ts";
 import { leaderDuty } from "./peers/peers.ts";
 import { createRegistration, type RegistrationResult } from "./register-statements.ts";
 import { createRenewer } from "./renewal/renewer.ts";
+import { createLogPause } from "./restricted-mode/log-pause.ts";
+import {
+  addLossMark,
+  isGapRepeated,
+  loadPendingRestores,
+  type PendingRestores,
+} from "./restricted-mode/pending-restores.ts";
+import { createRestrictedModeWatch } from "./restricted-mode/restricted-mode.ts";
 import { startSequencing } from "./sequencing.ts";
 import { addStatusGauges } from "./status-gauges.ts";
 
@@ -303,7 +308,7 @@ async function assembleNotary(
       return freshness.behindReason;
     },
     checkBehind: freshness.checkBehind,
-    closure: createClosureWatch({
+    restrictedMode: createRestrictedModeWatch({
       freshness,
       restores,
       awaitLedgersQueried,

@@ -11,7 +11,7 @@ import type { EntryProver } from "../log/entry-prover.ts";
 import type { EntryStatus } from "../log/entry-status.ts";
 import type { EntryPage, EntryQuery, FoundEntry } from "../log/find-entries.ts";
 import type { Gap, LedgerLagChecks } from "../log/freshness.ts";
-import type { HeadRange } from "../log/head-run.ts";
+import type { HeadRange } from "../log/head-range.ts";
 import type { Issuers } from "../log/issuers/issuers.ts";
 import type { LogState } from "../log/map/log-state.ts";
 import type { NotaryState } from "../log/map/notary-state.ts";
@@ -20,21 +20,21 @@ import type { StatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import type { CertificateOptions } from "../pdf/certificate.ts";
 import type { ExtractOptions } from "../pdf/extract.ts";
-import type { Letterhead } from "../pdf/paper-heading.ts";
 import type { IssuedPaper } from "../pdf/paper.ts";
+import type { Letterhead } from "../pdf/paper-heading.ts";
 import type { RecordCertificateOptions } from "../pdf/record-certificate.ts";
 import type { DatabaseSchema } from "../platform/db/sql/schema-types.ts";
 import type { Storage } from "../platform/db/storage.ts";
 import type { AnchoringStatus, AnchorSummary, ChosenAuthorities } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import type { RegisterContracts, RunBy } from "./anchoring/trust-sources.ts";
-import type { ClosureWatch } from "./closure/closure.ts";
-import type { LogPause } from "./closure/log-pause.ts";
 import type { Metrics } from "./metrics/notary-metrics.ts";
 import type { StatusHistory } from "./metrics/status-history.ts";
 import type { CatchUp } from "./peers/catch-up.ts";
 import type { Peers, PeerTimes } from "./peers/peers.ts";
 import type { RegistrationResult } from "./register-statements.ts";
+import type { LogPause } from "./restricted-mode/log-pause.ts";
+import type { RestrictedModeWatch } from "./restricted-mode/restricted-mode.ts";
 import type { WitnessStatus } from "./witness/witness-client.ts";
 import type { WitnessFetch } from "./witness/witness-requests.ts";
 
@@ -113,7 +113,7 @@ export interface NotaryOptions {
   readonly clockIsRight?: boolean;
   /** Serves the log, even if it has lost entries, and registers nothing. */
   readonly serveOnly?: boolean | undefined;
-  /** For a notary that starts again within its process: `Closure.since` of its earlier run, so that sessions last. */
+  /** For a notary that starts again within its process: `RestrictedMode.since` of its earlier run, so that sessions last. */
   readonly closedSince?: number | undefined;
   /** Why the log must take no entry for now. When that ends, call `pause.update`. */
   readonly findHold?: (() => Error | undefined) | undefined;
@@ -185,7 +185,7 @@ export interface Notary
   /** Waits for `awaitAsked` and reads a shared database's newest head, then returns `behind`. Never rejects. */
   checkBehind(): Promise<string | undefined>;
   /** Whether this copy may lack withdrawals, and so serves only proofs and verdicts. */
-  readonly closure: ClosureWatch;
+  readonly restrictedMode: RestrictedModeWatch;
   /** Whether the log takes no entry, since its next index may have been given out before a restore. */
   readonly pause: LogPause;
   /** The largest head that the log once published, and that this copy is known to lack. */

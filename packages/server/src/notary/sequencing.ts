@@ -2,7 +2,7 @@
 import type { Logger } from "pino";
 import { createClockCorrection } from "../log/clock-correction.ts";
 import type { ContinuityCheck } from "../log/continuity.ts";
-import { type HeadRange, joinRuns } from "../log/head-run.ts";
+import { type HeadRange, joinHeadRanges } from "../log/head-range.ts";
 import type { LogReader } from "../log/log-reader.ts";
 import { createDigestIndex, type WritableDigestIndex } from "../log/map/digest-index.ts";
 import { loadLogState, type WritableLogState } from "../log/map/log-state.ts";
@@ -73,7 +73,8 @@ export async function startSequencing(
     onAppend({ expectedSize, entries, head }): void {
       logState?.onAppended({ from: expectedSize, entries: entries.map(({ entry }) => entry), covered: head });
       digestIndex?.onAppended(expectedSize, entries, head);
-      if (entries.length > 0) signedHeads = joinRuns(signedHeads, { from: expectedSize, size: head.size, count: 1 });
+      if (entries.length > 0)
+        signedHeads = joinHeadRanges(signedHeads, { from: expectedSize, size: head.size, count: 1 });
     },
     onHead(head: CurrentHead): void {
       if (head.size > publishedSize) metrics.batchEntries.observe(head.size - publishedSize);

@@ -33,7 +33,7 @@ export async function send(
   return { ...(response.status !== 204 && ((await response.json()) as Json)), http: response.status };
 }
 
-export async function addProgram(server: TestServer, name: string): Promise<Program> {
+export async function addApiClient(server: TestServer, name: string): Promise<Program> {
   const { token, id, detail } = await send(server, "tokens", { name, roles: ["issuer"] }, server.token);
   assert.ok(token, detail);
   return { token, id, post: (path, body, key, to = server) => send(to, path, body, token, key) };

@@ -1,10 +1,10 @@
 /** Every limit that a route of the notary can declare, for tests that shrink limits before they start a server. */
 import { signInLimits } from "../../src/access/routes/sign-in-limits.ts";
 import { portalLimit } from "../../src/app/routes/portal-routes.ts";
+import { verifyLimits } from "../../src/features/api-clients/routes/verify-limits.ts";
 import { recipientLimits } from "../../src/features/evidence/disclosure/routes/recipient-limits.ts";
 import { guardLimits } from "../../src/features/guards/guard-limits.ts";
 import { pairingLimits } from "../../src/features/pairing/pairing-routes.ts";
-import { verifyLimits } from "../../src/features/programs/routes/verify-limits.ts";
 import { registerLimits } from "../../src/features/registers/routes/register-limits.ts";
 import { walletLimits } from "../../src/features/registers/wallets/wallet-limits.ts";
 import { notaryLimits } from "../../src/notary/routes/notary-limits.ts";

@@ -23,7 +23,7 @@ import { logSql } from "../../src/log/store/sqlserver/sqlserver-log-sql.ts";
 import { anchorsSchema } from "../../src/notary/anchoring/anchors-schema.ts";
 import { createSqlAnchorStore } from "../../src/notary/anchoring/sql-anchor-store.ts";
 import { peersSchema, peerTables } from "../../src/notary/peers/peers-schema.ts";
-import { createSealedRows } from "../../src/notary/peers/sealed-rows.ts";
+import { createSealedNotes } from "../../src/notary/peers/sealed-notes.ts";
 import { createSharedTables, prepareTables } from "../../src/platform/db/shared/shared-tables.ts";
 import { endSilentSessionsSql } from "../../src/platform/db/shared/silent-sessions.ts";
 import { tryLock } from "../../src/platform/db/shared/transaction-lock.ts";
@@ -147,7 +147,7 @@ async function anchorStatements(made: Map<string, NamedStatement>): Promise<void
 async function peerStatements(made: Map<string, NamedStatement>): Promise<void> {
   const tables = createSharedTables(await withoutRows("peers", made), peersSchema);
   for (const table of peerTables) {
-    const rows = createSealedRows(table, { ...tables, signer: createIssuer().signer });
+    const rows = createSealedNotes(table, { ...tables, signer: createIssuer().signer });
     await Promise.all([rows.write("a", 1), rows.read("a"), rows.list("a"), rows.remove("a")]);
   }
   await tables.close();

@@ -3,7 +3,7 @@ import type { ContainerRefusal } from "../../document/container-refusal.ts";
 import type { JudgeResult } from "../judge/judge-types.ts";
 import type { FileReport } from "./file-report.ts";
 
-const refusalCures: Readonly<Record<ContainerRefusal, string>> = {
+const remedyByRefusal: Readonly<Record<ContainerRefusal, string>> = {
   damaged: "Ask its sender for it again.",
   ambiguous:
     "Ask its sender for a new archive. Or unpack it into an empty folder, and verify and read only that folder.",
@@ -18,7 +18,7 @@ const cutShortText =
 export function withUnreadReason(report: FileReport, { contents, isCutShort }: JudgeResult): FileReport {
   if (isCutShort) return { ...report, isCutShort, summary: `${cutShortText} ${describeWhole(report)}` };
   if (contents === undefined || !("refusal" in contents)) return report;
-  const refusalText = `The documents in it were not checked. ${contents.why} ${refusalCures[contents.refusal]}`;
+  const refusalText = `The documents in it were not checked. ${contents.why} ${remedyByRefusal[contents.refusal]}`;
   return { ...report, summary: `${refusalText} ${describeWhole(report)}` };
 }
 

@@ -17,7 +17,7 @@ test("the verify page says why it cannot use its saved keys or trust file", asyn
     return page;
   };
 
-  for (const [language, problem, cure] of [
+  for (const [language, problem, remedy] of [
     ["en", "Nothing was verified, because keys that this browser saved are damaged", "Remove the damaged keys"],
     ["es", "No se verificó nada, porque hay claves dañadas", "Quitar las claves dañadas"],
   ] as const) {
@@ -26,7 +26,7 @@ test("the verify page says why it cannot use its saved keys or trust file", asyn
     await page.getByText(problem).waitFor();
     assert.equal(await page.locator(".verdict").count(), 0);
     await look(page, `verify-damaged-pin-${language}`);
-    await page.getByRole("button", { name: cure }).click(); // without opening the panel first
+    await page.getByRole("button", { name: remedy }).click(); // without opening the panel first
     await page.getByText(problem).waitFor({ state: "detached" });
     await page.locator(".verify > .file-drop input").setInputFiles(file);
     await page.locator('.verdict[data-outcome="verified"]').waitFor();

@@ -44,7 +44,7 @@ export interface NoticeSender {
    */
   deliver(channel: NoticeChannel, message: NoticeMessage): Promise<RecipientResult[]>;
   /** Resolves when the mail server has accepted the mail. @throws UNAVAILABLE_SERVER, PUSHBACK, USAGE */
-  sendPublicMail(audience: Exclude<MailAudience, "duty">, mail: PublicMailMessage): Promise<void>;
+  sendPublicMail(audience: Exclude<MailAudience, "operators">, mail: PublicMailMessage): Promise<void>;
   /** Connects to the mail server and logs in. @throws UNAVAILABLE_SERVER, USAGE */
   probeMail(): Promise<void>;
 }
@@ -93,12 +93,12 @@ export function createNoticeSender({ getConfig, sender, host, recorder }: Notice
   }
 
   function recordRecipient({ to }: MailConfig, result: RecipientResult): void {
-    const isOnDuty = to.includes(result.address);
-    const ownScope = isOnDuty ? (`to:${result.address}` as const) : "public";
+    const isOperator = to.includes(result.address);
+    const ownScope = isOperator ? (`to:${result.address}` as const) : "public";
     if (result.isAccepted) {
-      if (isOnDuty) recorder?.noteSuccess("mail", "lastAcceptedAt");
+      if (isOperator) recorder?.noteSuccess("mail", "lastAcceptedAt");
       recorder?.endFailures("mail", (scope) => scope === "sending" || scope === ownScope);
-    } else if (isOnDuty) recorder?.noteFailure("mail", ownScope, describeRefusal(result));
+    } else if (isOperator) recorder?.noteFailure("mail", ownScope, describeRefusal(result));
     else if (relayRefusalPattern.test(result.status)) {
       // The server's words may repeat the address, which must not be stored.
       const explanation = " Ask its administrator to allow this machine to send there.";
@@ -118,7 +118,7 @@ export function createNoticeSender({ getConfig, sender, host, recorder }: Notice
       ...frameMail(sender, content),
       to: to === undefined ? config.to : [to],
       headers,
-      isPrivate: audience !== "duty",
+      isPrivate: audience !== "operators",
     };
     const results = await limiter.run(audience, config.limits, () => recordAttempt("mail", smtp.send(config, mail)));
     for (const result of results) recordRecipient(config, result);
@@ -134,7 +134,7 @@ export function createNoticeSender({ getConfig, sender, host, recorder }: Notice
       }
       const { subject, lines, more, advice, to } = message;
       const list = [...lines, ...(more > 0 ? [`and ${more} more`] : [])].map((line) => `- ${line}`);
-      return sendMail("duty", to, { subject, paragraphs: [list, advice.split("\n")], language: "en" });
+      return sendMail("operators", to, { subject, paragraphs: [list, advice.split("\n")], language: "en" });
     },
     async sendPublicMail(audience, { to, subject, paragraphs, language, unsubscribeUrl }) {
       const headers = unsubscribeUrl === undefined ? {} : { "List-Unsubscribe": `<${unsubscribeUrl}>` };

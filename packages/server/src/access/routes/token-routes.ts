@@ -40,12 +40,12 @@ interface SigningKeys {
   ensureKey(actor: Principal, name: string): Promise<void>;
 }
 
-type TokenRouteContext = AccessRouteContext & { readonly programs?: { readonly keys: SigningKeys } | undefined };
+type TokenRouteContext = AccessRouteContext & { readonly apiClients?: { readonly keys: SigningKeys } | undefined };
 
-export async function tokenRoutes(app: FastifyInstance, { access, programs }: TokenRouteContext): Promise<void> {
+export async function tokenRoutes(app: FastifyInstance, { access, apiClients }: TokenRouteContext): Promise<void> {
   if (access === undefined) return;
   forbidCaching(app);
-  addTokenRoutes(app, access, programs?.keys);
+  addTokenRoutes(app, access, apiClients?.keys);
   addSessionRoutes(app, access);
   addActionRoutes(app, access);
 }

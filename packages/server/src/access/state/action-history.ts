@@ -5,7 +5,7 @@
 
 import { encodeHex, sha256 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import type { HeadRange } from "../../log/head-run.ts";
+import type { HeadRange } from "../../log/head-range.ts";
 import type { NotaryState, Proved } from "../../log/map/notary-state.ts";
 import { addWrites, type WritesByTable } from "../../log/state/derived-collection.ts";
 import type { AccessStore, StoredAction } from "../access-store.ts";

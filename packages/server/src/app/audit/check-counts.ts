@@ -12,7 +12,7 @@ import type { RecordedAction } from "../../access/action-event.ts";
 import { type MarkerCounts, type NotaryMarker, readNotaryMarker } from "../../access/notary-marker.ts";
 import type { AuditFinding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan-store.ts";
-import { checkHeadRanges } from "../../log/head-run.ts";
+import { checkHeadRanges } from "../../log/head-range.ts";
 import { highWaterPath } from "../../log/store/high-water.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
 import type { DataFolder } from "../../platform/folder/data-folder.ts";
@@ -29,7 +29,14 @@ export async function readMarkerFile(
     return await readNotaryMarker({ path: mark, keys, readLegacy: readLegacyNotaryMarker });
   } catch (error) {
     const message = `notary.mark is not valid: ${reasonOf(error)} Restore it from a backup.`;
-    findings.push({ code: "file-changed", params: { file: "notary.mark" }, record: "mark", problem: "changed", at: {}, message });
+    findings.push({
+      code: "file-changed",
+      params: { file: "notary.mark" },
+      record: "mark",
+      problem: "changed",
+      at: {},
+      message,
+    });
     return undefined;
   }
 }
@@ -61,7 +68,14 @@ export async function checkCounts(options: CountsAuditOptions, findings: AuditFi
     const message =
       `notary.mark is missing, although entry ${lastCounts.entryIndex} of the log recorded it. Restore it from a backup; ` +
       "otherwise the notary creates a new one when it starts.";
-    findings.push({ code: "file-missing", params: { file: "notary.mark" }, record: "mark", problem: "missing", at: { entry: lastCounts.entryIndex }, message });
+    findings.push({
+      code: "file-missing",
+      params: { file: "notary.mark" },
+      record: "mark",
+      problem: "missing",
+      at: { entry: lastCounts.entryIndex },
+      message,
+    });
   }
   const recordedCounts = [...(marker ? [marker] : []), ...actionCounts];
   if (anchorCounts !== undefined) checkAnchors(anchorCounts, recordedCounts, findings);
@@ -92,7 +106,9 @@ function checkAnchors(
     const summary = storedCount === 0 ? "No anchors are stored" : `Only ${storedCount} anchors are stored`;
     const message = `${summary} on ${ledger}, although this notary had ${count} there. Run attestry repair --from BACKUP.`;
     findings.push({
-      code: "anchors-missing", params: { ledger, expected: count, found: storedCount }, record: "anchor",
+      code: "anchors-missing",
+      params: { ledger, expected: count, found: storedCount },
+      record: "anchor",
       problem: "missing",
       at: { ledger },
       expected: String(count),
@@ -114,7 +130,9 @@ async function checkCosigned(
     storedSize === 0 ? "No cosigned checkpoints are stored" : `The newest cosigned checkpoint has size ${storedSize}`;
   const message = `${summary}, although witnesses cosigned one of size ${size}. Run attestry repair --from BACKUP; witnesses will cosign the next checkpoint.`;
   findings.push({
-    code: "witness-confirmation-missing", params: { size }, record: "cosigned",
+    code: "witness-confirmation-missing",
+    params: { size },
+    record: "cosigned",
     problem: "missing",
     at: { size },
     expected: String(size),
@@ -129,5 +147,12 @@ async function checkLogMarker({ folder, log }: CountsAuditOptions, findings: Aud
   const message =
     `log.mark is missing, which would show that the log was cut short. Compare the log's size (${size}) ` +
     "with a witness or a newer receipt; the notary writes the file again with the next entry.";
-  findings.push({ code: "file-missing", params: { file: "log.mark" }, record: "mark", problem: "missing", at: { size }, message });
+  findings.push({
+    code: "file-missing",
+    params: { file: "log.mark" },
+    record: "mark",
+    problem: "missing",
+    at: { size },
+    message,
+  });
 }

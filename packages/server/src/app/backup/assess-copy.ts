@@ -5,8 +5,8 @@
  * the notary acknowledges an entry even if no witness has cosigned it in time, and anchors it later still.
  */
 import type { RestoreDecision } from "@attestry/core/client";
-import { isUndecided } from "../../notary/closure/pending-restores.ts";
 import type { Notary, NotaryOptions } from "../../notary/notary.ts";
+import { isUndecided } from "../../notary/restricted-mode/pending-restores.ts";
 import { readRetirementReason, restoredRetirementPrefix } from "../../platform/folder/restore-markers.ts";
 import { mayResignHeads } from "./resign-heads.ts";
 
@@ -25,12 +25,13 @@ type CopySettings = Pick<NotaryOptions, "data" | "database" | "serveOnly">;
 
 /** Undefined if there is nothing to decide. */
 export async function assessCopy(notary: Notary, settings: CopySettings): Promise<RestoreDecision | undefined> {
-  const closure = await notary.closure.check();
-  const restores = notary.closure.restores.list();
+  const restrictedMode = await notary.restrictedMode.check();
+  const restores = notary.restrictedMode.restores.list();
   const isInDoubt = (): boolean =>
     notary.missingHead !== undefined || notary.status.blockingError?.code === "UNAVAILABLE_LOG";
   const isFresh = restores.some(({ decision, isAccessConfirmed }) => decision !== "successor" && !isAccessConfirmed);
-  if (!isFresh && notary.missingHead === undefined && !(closure?.reason === "behind" && isInDoubt())) return undefined;
+  if (!isFresh && notary.missingHead === undefined && !(restrictedMode?.reason === "behind" && isInDoubt()))
+    return undefined;
   const sightings = await notary.askOthers();
   const { missingHead } = notary;
   const treeSize = notary.status.head.size;

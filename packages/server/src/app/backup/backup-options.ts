@@ -17,5 +17,5 @@ export interface BackupOptions extends BackupLocation {
   /** If the notary is stopped and its storage is embedded, also leaves the proof of a clean stop in the backup. */
   readonly provesStop?: boolean | undefined;
   /** Called after each vault object. */
-  readonly onRecord?: (() => void) | undefined;
+  readonly onObject?: (() => void) | undefined;
 }

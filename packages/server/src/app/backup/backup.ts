@@ -221,7 +221,7 @@ async function copyWithObjects(options: BackupOptions, copyPath: string, writer:
       if (result === "missing") missing.add(row.id);
       if (result === "stored") storedCount += 1;
       else problems.push(`The stored record ${row.id} is ${result} at the notary, and is not in the backup.`);
-      options.onRecord?.();
+      options.onObject?.();
     });
     if (missing.size === missingBefore) return { time, records: storedCount, problems };
   }

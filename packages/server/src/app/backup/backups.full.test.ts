@@ -86,5 +86,5 @@ test("a copy whose own backup has more entries knows that it is behind, also aft
   await waitUntil(async () => (await access.backups()).running === undefined);
   assert.match(copy.notary.behind ?? "", /^The backup has seen this log/);
   await copy.close();
-  assert.equal((await startTestServer(t, { data })).notary.closure.current()?.reason, "behind");
+  assert.equal((await startTestServer(t, { data })).notary.restrictedMode.current()?.reason, "behind");
 });

@@ -32,7 +32,7 @@ const closed = { code: "UNAVAILABLE_LOG" };
 
 const adminAt = ({ url, token }: TestServer) => ({ url, token });
 
-async function closureOf(server: TestServer): Promise<unknown> {
+async function restrictedModeOf(server: TestServer): Promise<unknown> {
   return (await (await server.fetch("/v1/status")).json()).closed;
 }
 
@@ -98,7 +98,7 @@ test("a copy that may lack withdrawals", async (t) => {
   await t.test("after a restore it answers only proofs and verdicts, on every route", async (own) => {
     assert.equal((await restore({ location, data: at("copy") })).needsConfirmation, true);
     const [copy, declared] = await withRoutes(() => start(own, "copy"));
-    assert.deepEqual([await closureOf(copy), await listOpenDoors(copy)], ["restored", []]);
+    assert.deepEqual([await restrictedModeOf(copy), await listOpenDoors(copy)], ["restored", []]);
     assert.match(String(copy.warnings), /attestry reopen/);
     assert.equal((await (await copy.fetch("/v1/verify", postJson({ sha256 }, token))).json()).verdict, "verified");
     await assert.rejects(confirmRestore({ url: copy.url, token }), closed);
@@ -196,7 +196,7 @@ test("a copy that may lack withdrawals", async (t) => {
     const copy = await start(own, "behind", () => Date.now() + 2000); // later than the operator's sign-in
     assert.equal(await isOperatorIn(copy), true);
     await copy.notary.compareCheckpoint(checkpoint);
-    assert.deepEqual([await closureOf(copy), await listOpenDoors(copy)], ["behind", []]);
+    assert.deepEqual([await restrictedModeOf(copy), await listOpenDoors(copy)], ["behind", []]);
     assert.equal(await isOperatorIn(copy), false, "its end may be among the lost entries");
     const response = await fetch(copy.makePortalLink().replace(publicUrl, copy.url), {
       headers: { cookie },

@@ -69,7 +69,7 @@ export interface RestoreOptions extends BackupLocation, HeadSources, ObjectStore
   /** Marks a copy that will never be started. It leaves the proof of a clean stop in the backup. */
   readonly isTrial?: boolean | undefined;
   /** Called after each vault object. */
-  readonly onRecord?: (() => void) | undefined;
+  readonly onObject?: (() => void) | undefined;
 }
 
 export interface RestoreResult {
@@ -208,7 +208,7 @@ function acquireRestoreFolder(data: string, cleanup: DisposableStack): void {
 async function restoreObjects(
   repository: BackupRepository,
   newestSnapshot: Snapshot,
-  { data, database, keepObjectStore = false, onRecord }: RestoreOptions,
+  { data, database, keepObjectStore = false, onObject }: RestoreOptions,
 ): Promise<{ erased: LaterErasure[]; problems: string[] }> {
   await using resources = new AsyncDisposableStack();
   const objects = resources.adopt(await openVaultObjectStore(data, database, false), (store) => store.close());
@@ -225,7 +225,7 @@ async function restoreObjects(
         problems.push(`The stored record ${row.id} is not in the object store. It may have been erased since.`);
     } else if (!(await restoreObject(row, repository, objects)))
       problems.push(`The stored record ${row.id} is missing or damaged in the backup.`);
-    onRecord?.();
+    onObject?.();
   });
   if (!keepObjectStore) await forEachConcurrently(erasedRows.map(storageIdOf), objects.remove); // an earlier attempt may have copied them
   reapplyKeyErasures(

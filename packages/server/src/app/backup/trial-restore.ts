@@ -63,7 +63,7 @@ async function restoreAndAudit(
     data: copyPath,
     isTrial: true,
     allowUnprotected: options.allowUnprotected,
-    onRecord: () => checkFreeSpace(scratch, 0),
+    onObject: () => checkFreeSpace(scratch, 0),
   });
   const messages = [...problems];
   for await (const { message } of auditData({ data: copyPath, passphrase })) if (messages.push(message) >= 3) break;

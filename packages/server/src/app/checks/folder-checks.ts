@@ -58,7 +58,7 @@ export const folderChecks: Checks<FolderSubject> = {
     const foreignFiles = [...dataFiles, ...listPaths(keys)].filter((path) => (statOf(path)?.uid ?? owner) !== owner);
     const findings = [
       ...exposures.flatMap((exposure): CheckResult[] =>
-        exposure.state === "open" ? [{ code: "permissions-open", about: exposure.path, remedy: exposure.cure }] : [],
+        exposure.state === "open" ? [{ code: "permissions-open", about: exposure.path, remedy: exposure.remedy }] : [],
       ),
       ...foreignFiles.map((about): CheckResult => ({ code: "permissions-foreign", about, ownerId: owner })),
     ];

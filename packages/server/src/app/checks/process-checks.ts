@@ -19,7 +19,7 @@ export interface MissingFile {
 }
 
 export interface ProcessSubject extends TlsSubject {
-  readonly notary: Pick<Notary, "closure" | "missingHead" | "gaps" | "unconfirmedSeconds">;
+  readonly notary: Pick<Notary, "restrictedMode" | "missingHead" | "gaps" | "unconfirmedSeconds">;
   /** Why the last renewal of its TLS certificate was refused. */
   readonly renewalProblem: string | undefined;
   readonly pdfSigning: Pick<PdfSigning, "expiresAt" | "check"> | undefined;
@@ -81,9 +81,9 @@ export const processChecks: Checks<ProcessSubject> = {
     return count > 0 ? { code: "date-unconfirmed", count } : [];
   },
 
-  closure({ notary }) {
-    const closure = notary.closure.current();
-    if (closure !== undefined) return { code: "notary-closed", problem: closure.error.message };
+  restrictedMode({ notary }) {
+    const restrictedMode = notary.restrictedMode.current();
+    if (restrictedMode !== undefined) return { code: "notary-closed", problem: restrictedMode.error.message };
     const lostEntries = findLostEntries(notary);
     return lostEntries === undefined ? [] : { code: `lost-entries-${lostEntries}` };
   },

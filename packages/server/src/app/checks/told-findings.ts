@@ -1,7 +1,7 @@
 /** Keeps what the people on duty were told: in the folder, and for the other notaries of a database. */
 import { v } from "@attestry/core/internal/schema";
 import type { Logger } from "pino";
-import type { SealedRows } from "../../notary/peers/sealed-rows.ts";
+import type { SealedNotes } from "../../notary/peers/sealed-notes.ts";
 import { createJsonSaver, readSavedJson } from "../../platform/system/saved-file.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { type ToldFinding, toldFindingSchema } from "./plan-notices.ts";
@@ -24,7 +24,7 @@ const databaseTimeoutMs = 5000;
 
 export function loadToldFindings(
   path: string,
-  notes: Pick<SealedRows, "read" | "write"> | undefined,
+  notes: Pick<SealedNotes, "read" | "write"> | undefined,
   logger: Pick<Logger, "error" | "warn">,
 ): ToldFindings {
   let saved: Saved = readSavedJson<Saved>(path, schema) ?? { version: 0, findings: [] };

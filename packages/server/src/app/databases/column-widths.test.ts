@@ -10,7 +10,7 @@ import { withoutWidths } from "../../../test-kit/widths.ts";
 import { accessSchema } from "../../access/access-schema.ts";
 import { invitationRows } from "../../access/collections/sealed-rows.ts";
 import { localPrincipal } from "../../access/roles.ts";
-import { webhookRows } from "../../features/programs/program-collections.ts";
+import { webhookRows } from "../../features/api-clients/api-client-collections.ts";
 import { type ItemValues, loadItemStorage } from "../../features/registers/store/tables/item-kinds.ts";
 import { createDerivedStore } from "../../log/state/derived-collection.ts";
 import { createDraft } from "../../log/state/item-draft.ts";

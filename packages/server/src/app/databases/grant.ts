@@ -5,8 +5,8 @@ import type { GrantRoles, RightRow, RightSource, RightsSql } from "../../platfor
 import type { Database, Querier } from "../../platform/db/shared/shared-database.ts";
 import {
   listMissingSnapshotOptions,
-  snapshotsOffCure,
   snapshotsOffProblem,
+  snapshotsOffRemedy,
 } from "../../platform/db/sqlserver/snapshot-options.ts";
 import { sqlServerRights } from "../../platform/db/sqlserver/sqlserver-rights.ts";
 import { sharedSchemas } from "../all-schemas.ts";
@@ -84,7 +84,7 @@ export function grantRights(database: Database, options: GrantOptions): Promise<
 /** What else the owner must do, as lines of SQL that begin with a comment; none if all is set. */
 export async function listSetUpAdvice(database: Database): Promise<string[]> {
   const statements = await listMissingSnapshotOptions(database);
-  return statements.length === 0 ? [] : [`-- ${snapshotsOffProblem} ${snapshotsOffCure}`, ...statements];
+  return statements.length === 0 ? [] : [`-- ${snapshotsOffProblem} ${snapshotsOffRemedy}`, ...statements];
 }
 
 /** Such as "DELETE on attestry.peer; INSERT on 12 tables". */

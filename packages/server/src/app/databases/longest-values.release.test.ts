@@ -9,7 +9,7 @@ import { encodeBase64Url, encodeCoseKey } from "@attestry/core";
 import { findingsOf, startCopy } from "../../../test-kit/backup.ts";
 import { startDiscloser } from "../../../test-kit/disclosure.ts";
 import { listTextInputs, type TextInput } from "../../../test-kit/http/longest-requests.ts";
-import { addProgram, randomHash, send } from "../../../test-kit/http/programs.ts";
+import { addApiClient, randomHash, send } from "../../../test-kit/http/programs.ts";
 import { withHiddenRoutes } from "../../../test-kit/http/routes.ts";
 import { randomContent } from "../../../test-kit/http/vault.ts";
 import { shuffled } from "../../../test-kit/insider/edits.ts";
@@ -74,7 +74,7 @@ async function startFilledNotary(t: TestContext, database: string) {
   const issuer = await post("issuers", { key: newKey() });
   await post("devices", { code: (await post("devices/codes", { name: "camera" }))["code"], key: newKey() });
   const upload = await server.begin({ "upload-length": "1" });
-  const program = await addProgram(server, "p".repeat(64));
+  const program = await addApiClient(server, "p".repeat(64));
   const { entry } = await program.post("notarize", { sha256: randomHash() });
   const office = officeAt(server.url, server.token);
   const instrument = await office.record(await paper("Deed"), "mortgage", "A", "B");

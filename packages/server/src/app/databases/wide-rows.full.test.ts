@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { findingsOf, startCopy } from "../../../test-kit/backup.ts";
-import { addProgram, receive, send } from "../../../test-kit/http/programs.ts";
+import { addApiClient, receive, send } from "../../../test-kit/http/programs.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { createNarrowDatabase } from "../../../test-kit/postgres/sql-server-widths.ts";
 import { withoutWidths } from "../../../test-kit/widths.ts";
 import { accessSchema } from "../../access/access-schema.ts";
 import { localPrincipal } from "../../access/roles.ts";
-import { webhookRows } from "../../features/programs/program-collections.ts";
+import { webhookRows } from "../../features/api-clients/api-client-collections.ts";
 import { createDerivedStore } from "../../log/state/derived-collection.ts";
 import { backUp } from "../backup/backup.ts";
 import { restore } from "../backup/restore.ts";
@@ -41,7 +41,7 @@ async function startNarrowNotary(t: TestContext) {
 
 test("a long webhook address that 0.3.0 logged and could not store is stored by the upgrade", { skip }, async (t) => {
   const { server, sql, where } = await startNarrowNotary(t);
-  const program = await addProgram(server, "permits");
+  const program = await addApiClient(server, "permits");
   const url = `${(await receive(t)).url}/`.padEnd(634, "a");
   assert.equal((await program.post("webhook", { url })).http, 200);
   await server.close();
@@ -58,7 +58,7 @@ test("a long webhook address that 0.3.0 logged and could not store is stored by 
 
 test("a log with a row that cannot be stored starts, and the audit names the row and the cure", { skip }, async (t) => {
   const { server, sql, where } = await startNarrowNotary(t);
-  const other = await addProgram(server, "other");
+  const other = await addApiClient(server, "other");
   await other.post("webhook", { url: (await receive(t)).url });
   await logWideHook(server);
   await server.close();

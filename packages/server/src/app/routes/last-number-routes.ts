@@ -57,8 +57,8 @@ export async function lastNumberRoutes(
       response: { 200: questionsSchema },
     },
     async handler(request) {
-      const closure = await notary.closure.check();
-      if (closure?.reason === "behind") throw closure.error;
+      const restrictedMode = await notary.restrictedMode.check();
+      if (restrictedMode?.reason === "behind") throw restrictedMode.error;
       if (registers === undefined) throw new AttestryError("NOT_FOUND", "This notary keeps no registers.");
       await registers.numberGaps.giveLastNumber(principalOf(request), request.body);
       return listQuestions();

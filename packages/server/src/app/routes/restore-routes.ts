@@ -12,7 +12,7 @@ import {
   type ConfirmationScope,
   createRepeatedFact,
   earliestBackupTime,
-} from "../../notary/closure/pending-restores.ts";
+} from "../../notary/restricted-mode/pending-restores.ts";
 import { toGapJson } from "../../notary/routes/status-routes.ts";
 import { gapSchema } from "../../notary/routes/status-schemas.ts";
 import { forbidCaching } from "../../platform/http/no-store.ts";
@@ -85,14 +85,14 @@ const confirmationBody = Type.Object(
 );
 
 export async function restoreRoutes(app: FastifyInstance, context: RouteContext): Promise<void> {
-  const { notary, access, disclosing, registers, pairings, succession } = context;
+  const { notary, access, disclosureService, registers, pairings, succession } = context;
   if (access === undefined) return;
   forbidCaching(app);
-  const { restores } = notary.closure;
+  const { restores } = notary.restrictedMode;
 
   const describeReview = async (): Promise<RestoreReview> => {
     const decision = await succession?.assess();
-    const closed = (await notary.closure.check())?.reason;
+    const closed = (await notary.restrictedMode.check())?.reason;
     const gap = (await notary.readGaps()).at(-1);
     const partners = ((await pairings?.list())?.pairings ?? [])
       .filter(({ state }) => state === "confirmed" || state === "active")
@@ -108,7 +108,7 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       ...(gap !== undefined && { gap: toGapJson(gap) }),
       ...(partners.length > 0 && { partners }),
       // Once other administrators can sign in, they must not learn who gets evidence.
-      grants: closed === "restored" ? await listGrants(access, disclosing) : [],
+      grants: closed === "restored" ? await listGrants(access, disclosureService) : [],
       erasedFiles: erased
         .filter((erasure) => "object" in erasure)
         .map(({ object, subject }) => ({ id: object, ...(subject !== undefined && { subject }) })),
@@ -143,8 +143,8 @@ export async function restoreRoutes(app: FastifyInstance, context: RouteContext)
       response: { 200: reviewSchema },
     },
     async handler(request) {
-      const closure = await notary.closure.check();
-      if (closure?.reason === "behind") throw closure.error;
+      const restrictedMode = await notary.restrictedMode.check();
+      if (restrictedMode?.reason === "behind") throw restrictedMode.error;
       const scope = registers?.allRules().size === 0 ? "all" : request.body.scope;
       await notary.pause.keepOldLog();
       await registers?.numberGaps.skipLostNumbers(principalOf(request));
@@ -171,7 +171,7 @@ async function findConfirmedBackupTime({ actions }: AccessControl): Promise<stri
 
 async function listGrants(
   { people, credentials, enrollment, notaryIssuer }: AccessControl,
-  disclosing: DisclosureService | undefined,
+  disclosureService: DisclosureService | undefined,
 ): Promise<RestoreReview["grants"]> {
   const toGrant = (
     kind: RestoreReview["grants"][number]["kind"],
@@ -182,7 +182,7 @@ async function listGrants(
   const issuers = (await enrollment.list()).filter(
     ({ revoked, issuer }) => revoked === undefined && issuer !== notaryIssuer.name,
   );
-  const links = (await disclosing?.disclosures.listActive()) ?? [];
+  const links = (await disclosureService?.disclosures.listActive()) ?? [];
   return [
     ...staff.map((person) => toGrant("person", person)),
     ...tokens.map((token) => toGrant("token", token)),

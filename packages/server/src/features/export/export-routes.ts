@@ -42,7 +42,7 @@ const pageSchema = Type.Object({
 });
 
 async function exportRoutes(app: FastifyInstance, context: RegisterRouteContext): Promise<void> {
-  const { access, notary, registers, noRegisters, vault } = context;
+  const { access, notary, registers, registersProblem, vault } = context;
   if (access === undefined) return;
   forbidCaching(app);
   const issuer = access.notaryIssuer;
@@ -60,7 +60,7 @@ async function exportRoutes(app: FastifyInstance, context: RegisterRouteContext)
     async handler(request) {
       const principal = principalOf(request);
       const viewerIn = (register: string): Promise<Viewer> => identifyReader(registers as Registers, request, register);
-      const deps: ExportDeps = { notary, issuer, registers, noRegisters, vault, viewerIn };
+      const deps: ExportDeps = { notary, issuer, registers, registersProblem, vault, viewerIn };
       const names = registers?.listNames() ?? [];
       const viewers = await Array.fromAsync(names, viewerIn);
       const key = issuer.deriveSecret("export cursor");

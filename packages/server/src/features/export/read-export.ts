@@ -19,7 +19,7 @@ export interface ExportDeps {
   readonly issuer: NotaryIssuer;
   readonly registers: Registers | undefined;
   /** Why the registers could not be opened. */
-  readonly noRegisters: string | undefined;
+  readonly registersProblem: string | undefined;
   readonly vault: Vault | undefined;
   viewerIn(register: string): Promise<Viewer>;
 }
@@ -39,7 +39,7 @@ export async function countErasures({ registers, vault }: ExportDeps): Promise<n
 
 /** The first page, with the tables' headers and the registers' rules. @throws POLICY_FORBIDDEN */
 export async function beginExport(deps: ExportDeps): Promise<ExportResult> {
-  const { registers, noRegisters } = deps;
+  const { registers, registersProblem } = deps;
   const page = createExportPage();
   page.addHeaders();
   const cursor = {
@@ -49,8 +49,8 @@ export async function beginExport(deps: ExportDeps): Promise<ExportResult> {
     chain: "",
     counts: { records: 0, versions: 0, files: 0, cases: 0, problems: 0 },
   };
-  if (registers === undefined && noRegisters !== undefined)
-    page.addProblem({ code: "unavailable", message: `The notary could not open its registers. ${noRegisters}` });
+  if (registers === undefined && registersProblem !== undefined)
+    page.addProblem({ code: "unavailable", message: `The notary could not open its registers. ${registersProblem}` });
   for (const name of cursor.registers) {
     const description = await registers?.archive.describe(name, await deps.viewerIn(name));
     if (description !== undefined) await addRegister(page, deps, name, description);

@@ -73,7 +73,7 @@ export interface FeedsDeps {
   /** The folder that holds the feeds' folders. Only the operator chooses it. */
   readonly folder: string | undefined;
   readonly cacheFolder: string;
-  readonly notary: Pick<Notary, "peers" | "status" | "closure" | "timeZone">;
+  readonly notary: Pick<Notary, "peers" | "status" | "restrictedMode" | "timeZone">;
   readonly access: Pick<AccessControl, "actions" | "sources" | "notaryIssuer">;
   readonly notices: Pick<Notices, "send" | "formatTime">;
   readonly registers: Registers;
@@ -181,7 +181,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
 
   async function runDue(): Promise<void> {
     if (deps.folder === undefined || notary.peers?.hasDuty(feedDuty) === false) return;
-    if ((await notary.closure.check()) !== undefined) return;
+    if ((await notary.restrictedMode.check()) !== undefined) return;
     for (const feed of await store.listFeeds())
       if ((await findApproved(feed, targetOf(feed))) !== undefined)
         await look(feed.name, false).catch((error: unknown) => warn(feed.name, error));

@@ -13,7 +13,7 @@ import type { RowCounts, Scan, ScanReport } from "@attestry/core/row";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { FoundEntry } from "../../log/find-entries.ts";
-import type { SealedRows } from "../../notary/peers/sealed-rows.ts";
+import type { SealedNotes } from "../../notary/peers/sealed-notes.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { createJsonSaver, readSavedJson } from "../../platform/system/saved-file.ts";
 import { toFindingJson } from "./guard-actions.ts";
@@ -103,7 +103,7 @@ const summariesFileSchema = v.object({ text: v.string(), seal: v.string() });
 export async function loadGuardSummaries(
   path: string,
   issuer: NotaryIssuer,
-  notes: SealedRows | undefined,
+  notes: SealedNotes | undefined,
   logger: Pick<Logger, "error">,
 ): Promise<GuardSummaries> {
   const byGuardId = new Map<string, GuardSummary>();

@@ -7,7 +7,7 @@ import {
   parseVerifierKey,
   readKeyHistory,
 } from "@attestry/core";
-import type { ClosureWatch } from "../../notary/closure/closure.ts";
+import type { RestrictedModeWatch } from "../../notary/restricted-mode/restricted-mode.ts";
 import { hashText } from "../../notary/witness/pairing/pairing-protocol.ts";
 import { createWitness, type Witness } from "../../notary/witness/witness.ts";
 import type { WitnessService } from "../../notary/witness/witness-routes.ts";
@@ -17,15 +17,15 @@ import { createOutdatedMemoryError, type LogMemory, type WitnessMemory } from ".
 export interface OfficeWitnessDeps {
   readonly store: PairingStore;
   readonly memory: WitnessMemory;
-  readonly closure: Pick<ClosureWatch, "check">;
+  readonly restrictedMode: Pick<RestrictedModeWatch, "check">;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
 
-export function createOfficeWitness({ store, memory, closure, now }: OfficeWitnessDeps): WitnessService {
+export function createOfficeWitness({ store, memory, restrictedMode, now }: OfficeWitnessDeps): WitnessService {
   /** A witness that knows only this log, or none. @throws UNAVAILABLE_LOG, UNAVAILABLE_MISMATCH */
   async function openWitness(origin: string | undefined): Promise<Witness> {
-    const closed = await closure.check();
+    const closed = await restrictedMode.check();
     if (closed !== undefined) throw closed.error;
     const { pairings, isComplete, getKeys } = await store.read();
     if (!isComplete) throw new AttestryError("UNAVAILABLE_MISMATCH");

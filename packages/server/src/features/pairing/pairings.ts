@@ -141,7 +141,7 @@ export async function loadPairings({
   notary.peers?.onHeartbeat(() => syncLock.run(sync));
   notary.catchUp?.addTask(() => syncLock.run(sync));
   return {
-    witness: createOfficeWitness({ store, memory, closure: notary.closure, now }),
+    witness: createOfficeWitness({ store, memory, restrictedMode: notary.restrictedMode, now }),
     async change(step) {
       const result = await step(steps);
       await syncLock.run(sync);

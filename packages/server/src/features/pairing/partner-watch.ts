@@ -58,7 +58,7 @@ export interface PartnerWatch {
 }
 
 export interface PartnerWatchDeps {
-  readonly notary: Pick<Notary, "probeWitness" | "closure">;
+  readonly notary: Pick<Notary, "probeWitness" | "restrictedMode">;
   readonly store: PairingStore;
   readonly memory: WitnessMemory;
   readonly messages: PairingMessages;
@@ -80,7 +80,7 @@ export function createPartnerWatch({ notary, store, memory, messages, fetch, now
   const visitById = new Map<string, PartnerHealth>();
   const probeById = new Map<string, PartnerHealth>();
   const toldEndIds = new Set<string>();
-  const isOpen = (): boolean => notary.closure.current() === undefined;
+  const isOpen = (): boolean => notary.restrictedMode.current() === undefined;
 
   /** Returns the error's code and message if the other office fails. */
   async function tryRequest(request: Promise<void>): Promise<{ code: string; message: string } | undefined> {

@@ -69,7 +69,7 @@ const maxFound = 1000;
 
 export function createRegisters(
   context: RegisterContext,
-  notary: IssueExtractOptions["notary"] & Pick<Notary, "closure">,
+  notary: IssueExtractOptions["notary"] & Pick<Notary, "restrictedMode">,
   { follow, unfollow }: WebhookAlerts,
 ): Omit<
   Registers,
@@ -340,7 +340,7 @@ export function createRegisters(
     },
     changeCounterTerms: (...change) => changeCounterTerms(context, ...change),
     proposeOfficials: (...appointment) => proposeOfficials(context, ...appointment),
-    recoverOffices: (...recovery) => recoverOffices(context, notary.closure, ...recovery),
+    recoverOffices: (...recovery) => recoverOffices(context, notary.restrictedMode, ...recovery),
     listRecoveries: () => Promise.all(ruleBook.registers.map((register) => describeRecovery(context, register))),
     async acceptRecoveryStatement(statement, signatures, log) {
       await acceptRecoveryStatement(context, statement, signatures, log);

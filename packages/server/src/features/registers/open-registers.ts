@@ -199,7 +199,7 @@ export async function openRegisters({
     startRequest: () => createContext(state.startRequest()),
   });
   const context = createContext(state);
-  const numberGaps = createNumberGaps(context, notary.closure.restores);
+  const numberGaps = createNumberGaps(context, notary.restrictedMode.restores);
   const renewals = createRuleRenewals(context, logger);
   let baseUrl = publicUrl ?? "";
   const mailAlerts = createMailAlerts({ context, store, mail, baseUrl: () => baseUrl, logger });
@@ -209,7 +209,7 @@ export async function openRegisters({
     allowedNetworks: alertNetworks,
     baseUrl: () => baseUrl,
     mailAlerts,
-    closure: notary.closure,
+    restrictedMode: notary.restrictedMode,
     logger,
   });
   // Closed in reverse order: first the parts that start transactions, then the transactions, then the alerts that they

@@ -50,7 +50,7 @@ interface AppointmentsBody {
   readonly isRecovery?: boolean;
 }
 export type StaffRouteContext = RegisterRouteContext & {
-  readonly disclosing?: DisclosureService | undefined;
+  readonly disclosureService?: DisclosureService | undefined;
   readonly notices?: Notices | undefined;
 };
 
@@ -60,7 +60,7 @@ const invitationResponse = { 200: invitationSchema };
 
 export async function staffRoutes(
   app: FastifyInstance,
-  { access, registers, disclosing, notices }: StaffRouteContext,
+  { access, registers, disclosureService, notices }: StaffRouteContext,
 ): Promise<void> {
   if (access === undefined) return;
   forbidCaching(app);
@@ -68,7 +68,7 @@ export async function staffRoutes(
   const offices = createStaffOfficeService(access, registers);
   addPasskeyRoutes(app, access, offices);
   addRecoveryRoutes(app, access, registers);
-  const givenOut = createGivenOut(access, disclosing?.disclosures);
+  const givenOut = createGivenOut(access, disclosureService?.disclosures);
 
   async function loadDescriber(request: FastifyRequest): Promise<(person: Person) => Promise<StaffMember>> {
     const officesOf = await offices.loadOfficeLookup();

@@ -1,7 +1,7 @@
 // The wait before each request at a notary that shares its database.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { HeadRange } from "../../log/head-run.ts";
+import type { HeadRange } from "../../log/head-range.ts";
 import { createCatchUp } from "./catch-up.ts";
 
 function setScene() {

@@ -3,7 +3,7 @@
  * database. Without this, a notary would learn of the others' entries only with its next poll.
  */
 import type { Logger } from "pino";
-import type { HeadRange } from "../../log/head-run.ts";
+import type { HeadRange } from "../../log/head-range.ts";
 import { batchCalls } from "../../platform/system/batch-calls.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 

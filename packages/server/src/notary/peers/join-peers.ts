@@ -9,7 +9,7 @@ import type { Storage } from "../../platform/db/storage.ts";
 import { version } from "../../platform/system/version.ts";
 import { createPeers, type Peers, type PeersDeps } from "./peers.ts";
 import { type PeerTables, peersSchema } from "./peers-schema.ts";
-import { createSealedRows, type SealedRows } from "./sealed-rows.ts";
+import { createSealedNotes, type SealedNotes } from "./sealed-notes.ts";
 
 export interface PeerKeys {
   /** The log's ES256 key. */
@@ -28,8 +28,8 @@ export function createSharedNotes(
   connection: Sql<PeerTables>,
   { signer, keyChanges }: PeerKeys,
   onInvalidSeal = (): void => {},
-): SealedRows {
-  return createSealedRows("note", {
+): SealedNotes {
+  return createSealedNotes("note", {
     ...connection,
     signer,
     earlierKeys: keyChanges.map(({ from }) => from.es256),
@@ -53,7 +53,7 @@ export async function joinPeers(
   const { versionWatch } = database;
   const tables = resources.adopt(await openTables(storage, peersSchema), (openedTables) => openedTables.close());
   const notes = createSharedNotes(tables, deps, () => mismatches.report({ part: "peers", kind: "note" }));
-  const heartbeatRows = createSealedRows("peer", { ...tables, signer });
+  const heartbeatRows = createSealedNotes("peer", { ...tables, signer });
   const readVersions = () => ({ version, schemas: versionWatch?.listKnownVersions() ?? {} });
   const peers = createPeers({ ...deps, heartbeatRows, notes, readVersions });
   resources.defer(peers.leave);

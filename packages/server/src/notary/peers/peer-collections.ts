@@ -5,7 +5,7 @@ import { type Collection, type CollectionSources, memoizeBySources } from "../..
 import type { Storage } from "../../platform/db/storage.ts";
 import { createSealCheck } from "../../platform/keys/row-seal.ts";
 import { peersSchema, peerTables, type SealedRow } from "./peers-schema.ts";
-import { isRowSealed } from "./sealed-rows.ts";
+import { isRowSealed } from "./sealed-notes.ts";
 
 type PeerSources = CollectionSources & { readonly storage: Storage };
 

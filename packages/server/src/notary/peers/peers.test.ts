@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { createPeers, leaderDuty, type Peers } from "./peers.ts";
-import type { SealedRows } from "./sealed-rows.ts";
+import type { SealedNotes } from "./sealed-notes.ts";
 
 function setScene(t: TestContext) {
   t.mock.timers.enable({ apis: ["setTimeout", "Date"], now: 1e12 });
   t.mock.method(performance, "now", () => Date.now());
   const table = new Map<string, string>();
-  const rows: SealedRows = {
+  const rows: SealedNotes = {
     read: async () => undefined,
     list: async () => new Map([...table].map(([name, content]) => [name, JSON.parse(content)])),
     write: async (name, value) => void table.set(name, JSON.stringify(value)),
@@ -18,8 +18,8 @@ function setScene(t: TestContext) {
   const all: Peers[] = [];
   const database = { isLocked: false };
   async function start(...duties: string[]): Promise<Peers> {
-    const list: SealedRows["list"] = () => (cutOff.has(peers) ? Promise.reject(new Error("cut off")) : rows.list());
-    const write: SealedRows["write"] = (...row) =>
+    const list: SealedNotes["list"] = () => (cutOff.has(peers) ? Promise.reject(new Error("cut off")) : rows.list());
+    const write: SealedNotes["write"] = (...row) =>
       database.isLocked ? Promise.reject(new Error("locked")) : rows.write(...row);
     const logger = { warn() {} };
     const peers = createPeers({

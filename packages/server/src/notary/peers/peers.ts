@@ -13,7 +13,7 @@ import type { Logger } from "pino";
 import { maxBeatAgeMs, type ProgramVersions } from "../../platform/db/shared/older-notaries.ts";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import { createLeases, type Lease } from "./lease.ts";
-import type { SealedRows } from "./sealed-rows.ts";
+import type { SealedNotes } from "./sealed-notes.ts";
 import { watchVacancy } from "./vacancy.ts";
 
 /** The duty of audits, notices and other periodic work. Each ledger is a duty of its own. */
@@ -21,7 +21,7 @@ export const leaderDuty = "lead";
 
 export interface Peers {
   /** Values that outlast the notary that wrote them. */
-  readonly notes: SealedRows;
+  readonly notes: SealedNotes;
   /** Offers to do a duty, from the next beat on. */
   offerDuty(duty: string, offer?: DutyOffer): void;
   /**
@@ -74,8 +74,8 @@ export interface PeerTimes {
 }
 
 export interface PeersDeps {
-  readonly heartbeatRows: SealedRows;
-  readonly notes: SealedRows;
+  readonly heartbeatRows: SealedNotes;
+  readonly notes: SealedNotes;
   /** Whether this notary is fit for duties. */
   readonly canTakeDuties: () => boolean;
   /** Goes into each beat, so that a newer version does not migrate the database under this notary. */

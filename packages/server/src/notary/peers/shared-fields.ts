@@ -4,7 +4,7 @@
  * change wins. Since each notary remembers it, a note that is deleted or set back is written again.
  */
 import { createLock } from "@attestry/core/lock";
-import type { SealedRows } from "./sealed-rows.ts";
+import type { SealedNotes } from "./sealed-notes.ts";
 
 export interface SharedField<Value> {
   /** The value at this notary. It must survive JSON. */
@@ -33,7 +33,7 @@ const isNewer = (change: Change, other: Change): boolean =>
  * @returns a function that exchanges the changes with the note of that name. It throws UNAVAILABLE_STORAGE, and as `write`.
  */
 export function shareFields(
-  notes: Pick<SealedRows, "read" | "write">,
+  notes: Pick<SealedNotes, "read" | "write">,
   noteName: string,
   fields: Readonly<Record<string, SharedField<unknown>>>,
 ): () => Promise<void> {

@@ -8,8 +8,8 @@ import { optionalTokenSecurity } from "../../platform/http/common-schemas.ts";
 import { commonLimits } from "../../platform/http/route-limit.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { version } from "../../platform/system/version.ts";
-import { earliestBackupTime } from "../closure/pending-restores.ts";
 import type { Notary } from "../notary.ts";
+import { earliestBackupTime } from "../restricted-mode/pending-restores.ts";
 import { toLedgerJson } from "./anchor-routes.ts";
 import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
@@ -89,9 +89,9 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
 export function describeStatus(notary: Notary): NotaryStatus {
   const { head, queued, witnesses, formerWitnessKeys, anchoring } = notary.status;
   const { running, leader } = notary.peers?.status() ?? {};
-  const closed = notary.closure.current()?.reason;
+  const closed = notary.restrictedMode.current()?.reason;
   const lostEntries = findLostEntries(notary);
-  const backupTime = earliestBackupTime(notary.closure.restores);
+  const backupTime = earliestBackupTime(notary.restrictedMode.restores);
   return {
     origin: notary.origin,
     version,
@@ -130,8 +130,10 @@ export function describeStatus(notary: Notary): NotaryStatus {
 }
 
 /** What an open office still has to do about entries that a restore lost. */
-export function findLostEntries(notary: Pick<Notary, "closure" | "missingHead" | "gaps">): NotaryStatus["lostEntries"] {
-  if (notary.closure.current() !== undefined) return undefined;
+export function findLostEntries(
+  notary: Pick<Notary, "restrictedMode" | "missingHead" | "gaps">,
+): NotaryStatus["lostEntries"] {
+  if (notary.restrictedMode.current() !== undefined) return undefined;
   if (notary.missingHead !== undefined) return "seen";
   return notary.gaps.some(({ isRepeated }) => !isRepeated) ? "unrepeated" : undefined;
 }

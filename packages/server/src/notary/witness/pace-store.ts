@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { readPrivateFile, replacePrivateFile } from "../../platform/system/private-file.ts";
-import type { SealedRows } from "../peers/sealed-rows.ts";
+import type { SealedNotes } from "../peers/sealed-notes.ts";
 
 export interface PaceRecord {
   /** When the last request was sent, in milliseconds of Unix time. */
@@ -43,7 +43,7 @@ const recordsSchema = v.array(v.tuple([v.string(), recordSchema]));
 const noteName = "witness pace";
 
 /** A damaged file or note counts as empty: that costs one early request, and the next write mends it. */
-export function createPaceStore(folder: string, notes: SealedRows | undefined): PaceStore {
+export function createPaceStore(folder: string, notes: SealedNotes | undefined): PaceStore {
   if (notes !== undefined)
     return {
       read: async () => new Map(await notes.read<[string, PaceRecord][]>(noteName)),

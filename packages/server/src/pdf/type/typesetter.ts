@@ -80,7 +80,7 @@ export function createTypesetter(loadFont: (path: string) => Font, addOn: FontsA
     const parts = splitGraphemes(text).length > 1 ? splitGraphemes(text) : [...text];
     // pdfkit may measure half a surrogate pair while it looks for where to break a long word. That counts as a space.
     if (parts.length === 1) return [{ fontPath: undefined, text: " ", bidiLevel }];
-    return joinRuns(parts.flatMap((part) => runsOf(part, bidiLevel)));
+    return joinHeadRanges(parts.flatMap((part) => runsOf(part, bidiLevel)));
   }
 
   return {
@@ -93,7 +93,9 @@ export function createTypesetter(loadFont: (path: string) => Font, addOn: FontsA
         text,
         bidiLevel: levels?.[index] ?? 0,
       }));
-      return toVisualOrder(joinRuns(joinRuns(pieces).flatMap(({ text, bidiLevel }) => runsOf(text, bidiLevel))));
+      return toVisualOrder(
+        joinHeadRanges(joinHeadRanges(pieces).flatMap(({ text, bidiLevel }) => runsOf(text, bidiLevel))),
+      );
     },
     shape(font, { text, bidiLevel }) {
       if (addOn !== undefined && (font !== notoSans || bidiLevel % 2 === 1 || text.search(selectorPattern) >= 0))
@@ -112,7 +114,7 @@ function normalizeExceptHan(text: string): string {
 }
 
 /** Joins neighbors of the same font and level. */
-function joinRuns(runs: readonly TextRun[]): TextRun[] {
+function joinHeadRanges(runs: readonly TextRun[]): TextRun[] {
   const joined: TextRun[] = [];
   for (const run of runs) {
     const last = joined.at(-1);

@@ -70,7 +70,7 @@ const relativePaths = {
   /** The warnings that the people on duty were told of. */
   toldFindings: "told.json",
   /** The address and the ways to sign in, as of the last start. */
-  waysIn: "ways-in.json",
+  signInMethods: "ways-in.json",
   /** When mail and the webhook last worked, and how they fail. */
   deliveries: "deliveries.json",
   /** Retention periods, and where the vault's keys are; written by the operator. */

@@ -12,7 +12,7 @@ test("the public leaves room for named recipients, and both for the people on du
     const attempts = Array.from({ length: count }, () => limiter.run(audience, limits, async () => {}));
     return (await Promise.allSettled(attempts)).filter(({ status }) => status === "fulfilled").length;
   };
-  assert.deepEqual([await countSent("public"), await countSent("direct"), await countSent("duty", 3)], [21, 6, 3]);
+  assert.deepEqual([await countSent("public"), await countSent("direct"), await countSent("operators", 3)], [21, 6, 3]);
   const counts = [];
   for (const stepMs of [59_999, 1, 60_000, 60_000, 86_400_000]) {
     now += stepMs;
@@ -36,7 +36,7 @@ test("failed mails use up nothing; each audience has one connection, and the pub
   });
   const second = limiter.run("public", limits, async () => assert.fail("sent"));
   await started.promise;
-  await limiter.run("duty", limits, async () => {});
+  await limiter.run("operators", limits, async () => {});
   now += 16_000;
   slow.resolve();
   await first;

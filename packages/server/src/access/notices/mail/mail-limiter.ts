@@ -7,7 +7,7 @@ import { createLock } from "@attestry/core/lock";
 import type { MailLimits } from "./mail-config.ts";
 
 /** `direct`: a person whom the staff have named. */
-export type MailAudience = "duty" | "direct" | "public";
+export type MailAudience = "operators" | "direct" | "public";
 
 export interface MailLimiter {
   /** @throws PUSHBACK, except for the people on duty; whatever `send` throws */
@@ -22,7 +22,7 @@ const minuteMs = 60_000;
 const dayMs = 86_400_000;
 
 export function createMailLimiter(nowMs: () => number = () => performance.now()): MailLimiter {
-  const locks = { duty: createLock(), direct: createLock(), public: createLock() };
+  const locks = { operators: createLock(), direct: createLock(), public: createLock() };
   /** When the last day's mails were begun, oldest first. */
   let startTimes: number[] = [];
 
@@ -37,7 +37,7 @@ export function createMailLimiter(nowMs: () => number = () => performance.now())
       const queuedAt = nowMs();
       return locks[audience].run(async () => {
         const startedAt = nowMs();
-        if (audience !== "duty" && (startedAt - queuedAt > maxWaitMs || !hasRoom(limits, shares[audience])))
+        if (audience !== "operators" && (startedAt - queuedAt > maxWaitMs || !hasRoom(limits, shares[audience])))
           throw new AttestryError("PUSHBACK", "The mail server takes no more mail now. Try again later.");
         startTimes = [...startTimes.filter((time) => time > startedAt - dayMs), startedAt];
         try {

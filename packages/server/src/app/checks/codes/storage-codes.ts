@@ -1,6 +1,6 @@
 /** The codes of the checks of what is stored: keys, settings, disks, backups and audits. */
 import { registersKeyMissingMessage, vaultKeyMissingMessage } from "../../../features/vault/keyring-status.ts";
-import { snapshotsOffCure, snapshotsOffProblem } from "../../../platform/db/sqlserver/snapshot-options.ts";
+import { snapshotsOffProblem, snapshotsOffRemedy } from "../../../platform/db/sqlserver/snapshot-options.ts";
 import { type CodeDefinition, type Facts, fail, pass, toDo, warn } from "./code-definition.ts";
 
 export type StorageCode =
@@ -185,7 +185,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   "snapshots-on": pass(() => "The database lets reads and backups go on during a write."),
   "snapshots-off": warn("the database needs a setting", ({ names = [] }) => [
     snapshotsOffProblem,
-    `${snapshotsOffCure} ${names.join(" ")}`,
+    `${snapshotsOffRemedy} ${names.join(" ")}`,
   ]),
   "ffmpeg-present": pass(() => "ffmpeg has redacted a trial frame."),
   "ffmpeg-missing": toDo(() => [

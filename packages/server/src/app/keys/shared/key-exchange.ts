@@ -13,7 +13,7 @@ import { finishKeyChange, keyChangesFileName, keyFileNames, preparedPathOf } fro
 import type { LogStore } from "../../../log/store/log-store.ts";
 import { openLogInDatabase } from "../../../log/store/open-log-store.ts";
 import type { SealedRow } from "../../../notary/peers/peers-schema.ts";
-import { isRowSealed } from "../../../notary/peers/sealed-rows.ts";
+import { isRowSealed } from "../../../notary/peers/sealed-notes.ts";
 import type { Database } from "../../../platform/db/shared/shared-database.ts";
 import type { DataFolder } from "../../../platform/folder/data-folder.ts";
 import { createFileSigner } from "../../../platform/keys/file-signer.ts";

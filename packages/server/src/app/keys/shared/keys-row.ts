@@ -6,7 +6,7 @@ import { encodeBase64, encodeUtf8, type Signer } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { peersSchema, type SealedRow } from "../../../notary/peers/peers-schema.ts";
-import { sealRow } from "../../../notary/peers/sealed-rows.ts";
+import { sealRow } from "../../../notary/peers/sealed-notes.ts";
 import type { Database } from "../../../platform/db/shared/shared-database.ts";
 import { createSharedTables } from "../../../platform/db/shared/shared-tables.ts";
 import { readVersion } from "../../../platform/db/sql/migrate.ts";

@@ -16,7 +16,7 @@ import { refusalOf } from "../../../access/principal-check.ts";
 import { createAbsentPrincipal, type Principal } from "../../../access/roles.ts";
 import { generateSecret, hashSecret } from "../../../access/secrets.ts";
 import type { Issuers } from "../../../log/issuers/issuers.ts";
-import type { SealedRows } from "../../../notary/peers/sealed-rows.ts";
+import type { SealedNotes } from "../../../notary/peers/sealed-notes.ts";
 
 export interface Device {
   readonly credential: Credential;
@@ -43,7 +43,7 @@ export interface DevicesDeps {
   readonly access: Pick<AccessControl, "actions" | "credentials" | "enrollment" | "invitations" | "principals">;
   readonly issuers: Issuers;
   /** The rows that the notaries of a database share. */
-  readonly sharedNotes?: SealedRows | undefined;
+  readonly sharedNotes?: SealedNotes | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }

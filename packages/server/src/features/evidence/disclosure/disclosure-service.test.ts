@@ -32,9 +32,9 @@ function requestFor(exhibits: readonly string[], members: Partial<DisclosureRequ
 test("handing evidence over", async (t) => {
   const { deps, clock, mailsTo, store, custody, addRow } = await openDisclosureFixture(t);
   function open(members: Partial<DisclosureDeps> = {}) {
-    const disclosing = createDisclosureService({ ...deps, ...members });
-    t.after(disclosing.close);
-    return disclosing;
+    const disclosureService = createDisclosureService({ ...deps, ...members });
+    t.after(disclosureService.close);
+    return disclosureService;
   }
   const main = open();
   const { disclosures, archiveStore } = main;

@@ -19,9 +19,9 @@ const tooOften = { code: "POLICY_RATE" };
 
 test("a recipient's credentials", async (t) => {
   const { deps, clock, mailsTo, newRow, addRow } = await openDisclosureFixture(t);
-  const disclosing = createDisclosureService(deps);
-  t.after(disclosing.close);
-  const door = createRecipientAuth(disclosing);
+  const disclosureService = createDisclosureService(deps);
+  t.after(disclosureService.close);
+  const door = createRecipientAuth(disclosureService);
   const rows = createSealedStore(packageRows, deps.access.sources);
   const secretOf = (row: Disclosure): string => disclosureLinkOf(deps, row).slice(-43);
   async function askForCode(row: Disclosure): Promise<[ticket: string, code: string]> {
@@ -114,7 +114,11 @@ test("a recipient's credentials", async (t) => {
     const [ticket, code] = await askForCode(asking);
     for (let count = 0; count < 10; count++) await assert.rejects(door.checkCode(asking, ticket, "0"), wrongSignIn);
     await assert.rejects(door.checkCode(asking, ticket, code), tooOften);
-    await assert.rejects(createRecipientAuth(disclosing).checkCode(asking, ticket, code), tooOften, "after a restart");
+    await assert.rejects(
+      createRecipientAuth(disclosureService).checkCode(asking, ticket, code),
+      tooOften,
+      "after a restart",
+    );
   });
 
   await t.test("only the first passkey of a link opens it", async () => {
@@ -174,7 +178,7 @@ test("a recipient's credentials", async (t) => {
     const counts: number[] = [];
     for (const seconds of [1799, 1, 7 * 1800]) {
       clock.now += seconds;
-      await disclosing.archiveStore.removeExpired();
+      await disclosureService.archiveStore.removeExpired();
       counts.push((await storedGuesses(guessed)).length);
     }
     assert.deepEqual(counts, [8, 7, 0]);
@@ -193,7 +197,7 @@ test("a recipient's credentials", async (t) => {
     const seal = () => Promise.reject(new AttestryError("UNAVAILABLE_STORAGE"));
     const parts = { ...deps, access: { ...deps.access, sources: override(deps.access.sources, { seal }) } };
     await assert.rejects(createGuessLimiter(parts)(guessed, true), { code: "UNAVAILABLE_STORAGE" });
-    await assert.rejects(createRecipientAuth({ ...disclosing, deps: parts }).addPasskey(guessed, "key"), {
+    await assert.rejects(createRecipientAuth({ ...disclosureService, deps: parts }).addPasskey(guessed, "key"), {
       code: "UNAVAILABLE_STORAGE",
     });
   });

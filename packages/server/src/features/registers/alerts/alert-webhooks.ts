@@ -11,7 +11,7 @@ import { runEvery } from "@attestry/core/internal/every";
 import { startOutbox } from "@attestry/core/internal/outbox";
 import { partiesOf } from "@attestry/core/register";
 import type { Logger } from "pino";
-import type { ClosureWatch } from "../../../notary/closure/closure.ts";
+import type { RestrictedModeWatch } from "../../../notary/restricted-mode/restricted-mode.ts";
 import { countRows, selectRows } from "../../../platform/db/sql/simple-queries.ts";
 import type { PostResponse, PrivateNetworks } from "../../../platform/http/public-address.ts";
 import {
@@ -70,7 +70,7 @@ export interface WebhookAlertsDeps {
   /** Delivers the alerts of the same queue that go by mail. */
   readonly mailAlerts: Pick<MailAlerts, "deliver">;
   /** Alerts wait while the copy is closed: their records may have been sealed since, or their subscriptions ended. */
-  readonly closure: Pick<ClosureWatch, "check">;
+  readonly restrictedMode: Pick<RestrictedModeWatch, "check">;
   readonly logger: Logger;
 }
 
@@ -91,7 +91,7 @@ export function createWebhookAlerts({
   allowedNetworks,
   baseUrl,
   mailAlerts,
-  closure,
+  restrictedMode,
   logger,
 }: WebhookAlertsDeps): WebhookAlerts {
   const { reader, issuer, now } = context;
@@ -183,7 +183,7 @@ export function createWebhookAlerts({
 
   /** Reserves each due delivery, so that no other notary makes it. One that is due after the longest pause was edited. */
   async function* claimDueDeliveries(maxCount: number): AsyncGenerator<ReservedDelivery> {
-    if ((await closure.check()) !== undefined) return;
+    if ((await restrictedMode.check()) !== undefined) return;
     void maintenanceTask.run();
     const deliveries = await listDueDeliveries(store, now(), maxCount, maxRetryDelaySeconds + reservationSeconds);
     const reservedUntil = now() + reservationSeconds;

@@ -7,5 +7,5 @@ export interface RegisterRouteContext extends AccessRouteContext {
   readonly registers?: Registers | undefined;
   readonly vault?: Vault | undefined;
   /** Why the notary has no registers. */
-  readonly noRegisters?: string | undefined;
+  readonly registersProblem?: string | undefined;
 }

@@ -33,7 +33,7 @@ import type { RecordParams } from "./value-schemas.ts";
 
 export async function registerRoutes(app: FastifyInstance, context: RegisterRouteContext): Promise<void> {
   const { registers } = context;
-  if (registers === undefined) return addRefusingRoutes(app, context.noRegisters);
+  if (registers === undefined) return addRefusingRoutes(app, context.registersProblem);
   forbidCaching(app);
   const behindDeps = { notary: context.notary, registers };
   replaceErrors(app, behindDeps);

@@ -17,7 +17,7 @@ const statements = [
 
 export const snapshotsOffProblem =
   "The database does not use snapshots, so reads can fail during a long write, and backups can fail.";
-export const snapshotsOffCure = "Stop all notaries, and run as the database's owner:";
+export const snapshotsOffRemedy = "Stop all notaries, and run as the database's owner:";
 
 /** The statements that turn on what is off; none on PostgreSQL. @throws UNAVAILABLE_STORAGE */
 export async function listMissingSnapshotOptions(database: Database): Promise<string[]> {

@@ -23,10 +23,15 @@ const secret = /Juvenile|Kim Lawyer/;
 test("an exhibit of two cases", async (t) => {
   const { deps, store, addRow } = await openDisclosureFixture(t);
   const { notary, access, vault } = deps;
-  const disclosing = createDisclosureService(deps);
-  t.after(disclosing.close);
+  const disclosureService = createDisclosureService(deps);
+  t.after(disclosureService.close);
   let caller = ana;
-  const app = await createApp({ notary, vault, disclosing, access: { ...access, identify: async () => caller } });
+  const app = await createApp({
+    notary,
+    vault,
+    disclosureService,
+    access: { ...access, identify: async () => caller },
+  });
   t.after(() => app.close());
 
   function send(who: Principal, url: string, body?: object) {

@@ -32,12 +32,12 @@ const requests: Record<string, (recipient: Recipient) => Promise<unknown>> = {
 test("the recipient's routes", async (t) => {
   const { deps, mailsTo, store, custody, addRow } = await openDisclosureFixture(t);
   const { notary, access, vault } = deps;
-  const disclosing = createDisclosureService(deps);
-  t.after(disclosing.close);
-  const { disclosures, archiveStore } = disclosing;
+  const disclosureService = createDisclosureService(deps);
+  t.after(disclosureService.close);
+  const { disclosures, archiveStore } = disclosureService;
   const [{ logger, lines }, securityEvents] = [recordLog(), [] as unknown[]];
   const securityLog = { write: (event: unknown) => void securityEvents.push(event), failedLineCount: 0, close() {} };
-  const app = await createApp({ notary, access, disclosing, logger, securityLog });
+  const app = await createApp({ notary, access, disclosureService, logger, securityLog });
   const url = await listen(app, "127.0.0.1", 0);
   t.after(() => stopServer(app, 0));
 

@@ -20,12 +20,15 @@ const recheckIntervalMs = 1000;
 
 type RecipientRequest<Body = unknown> = FastifyRequest<{ Params: IdParams; Body: Body }>;
 
-export async function recipientRoutes(app: FastifyInstance, { disclosing }: DisclosureRouteContext): Promise<void> {
-  if (disclosing === undefined) return;
+export async function recipientRoutes(
+  app: FastifyInstance,
+  { disclosureService }: DisclosureRouteContext,
+): Promise<void> {
+  if (disclosureService === undefined) return;
   forbidCaching(app);
-  const { disclosures, archiveStore, deps } = disclosing;
+  const { disclosures, archiveStore, deps } = disclosureService;
   const { address, challenges } = deps.access;
-  const recipientAuth = createRecipientAuth(disclosing);
+  const recipientAuth = createRecipientAuth(disclosureService);
   const challengeCookie = createCookieJar("attestry-challenge", address);
   const passCookieOf = (id: string) => createCookieJar(`attestry-received-${id}`, address);
   const readPassCookie = (request: RecipientRequest): string | undefined =>
@@ -134,7 +137,7 @@ export async function recipientRoutes(app: FastifyInstance, { disclosing }: Disc
     let changeCount = disclosures.changeCount();
     let checkedAt = performance.now();
     const disclosure = await recipientAuth.findByPass(request.params.id, readPassCookie(request));
-    return sendArchive(request, reply, disclosing, await requireArchive(disclosure), async () => {
+    return sendArchive(request, reply, disclosureService, await requireArchive(disclosure), async () => {
       if (changeCount === disclosures.changeCount() && performance.now() - checkedAt < recheckIntervalMs) return;
       changeCount = disclosures.changeCount();
       checkedAt = performance.now();

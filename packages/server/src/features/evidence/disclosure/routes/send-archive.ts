@@ -7,7 +7,7 @@ import type { DisclosureService } from "../disclosure-service.ts";
 import { type Archive, readArchive } from "../package/archive.ts";
 
 export interface DisclosureRouteContext {
-  readonly disclosing?: DisclosureService | undefined;
+  readonly disclosureService?: DisclosureService | undefined;
 }
 
 export interface IdParams {

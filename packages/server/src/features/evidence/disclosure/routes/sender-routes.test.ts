@@ -30,10 +30,10 @@ const disclosureOf = (...exhibits: string[]) => ({ ...exportOf(...exhibits), rec
 test("the sender's routes", async (t) => {
   const { deps, clock, mailsTo, store, custody, addRow } = await openDisclosureFixture(t);
   const { notary, access, vault } = deps;
-  const disclosing = createDisclosureService(deps);
-  t.after(disclosing.close);
+  const disclosureService = createDisclosureService(deps);
+  t.after(disclosureService.close);
   let caller: Principal | undefined;
-  const app = await createApp({ notary, disclosing, access: { ...access, identify: async () => caller } });
+  const app = await createApp({ notary, disclosureService, access: { ...access, identify: async () => caller } });
   t.after(() => app.close());
 
   function send(who: Principal | undefined, url: string, body?: object, host = "localhost:8080") {
@@ -59,7 +59,7 @@ test("the sender's routes", async (t) => {
     addRow({ exhibits: ids.join(" "), objects: ids.join(" "), ...members });
   const listed = async (who: Principal, query: string) =>
     (await ask(who, `disclosures?${query}`)).disclosures.map(({ id }: Json) => id);
-  const stateOf = async ({ id }: Disclosure) => (await disclosing.disclosures.read(id))?.state;
+  const stateOf = async ({ id }: Disclosure) => (await disclosureService.disclosures.read(id))?.state;
   const [own, readable, secret] = [await storeIn("1"), await storeIn("2"), await storeIn("secret")];
 
   await t.test("refuse everybody but a custodian, and change nothing", async () => {
@@ -140,7 +140,11 @@ test("the sender's routes", async (t) => {
     const address = { publicUrl: "https://notary.example.gov" };
     const published = createDisclosureService({ ...deps, access: { ...access, address } });
     t.after(published.close);
-    const other = await createApp({ notary, disclosing: published, access: { ...access, identify: async () => ana } });
+    const other = await createApp({
+      notary,
+      disclosureService: published,
+      access: { ...access, identify: async () => ana },
+    });
     t.after(() => other.close());
     const body = { ...disclosureOf(await storeIn()), address: "c@defense.example" };
     await eventually("the package is made", async () => {
@@ -161,7 +165,7 @@ test("the sender's routes", async (t) => {
     const { link, disclosure } = await ask(ana, "disclosures", body);
     assert.match(link, new RegExp(`^http://localhost:8080/receive#${disclosure.id}\\.[\\w-]{43}$`));
     assert.deepEqual([disclosure.address, disclosure.receivedAt], [undefined, undefined]);
-    assert.equal((await disclosing.disclosures.read(disclosure.id))?.language, "es");
+    assert.equal((await disclosureService.disclosures.read(disclosure.id))?.language, "es");
     assert.equal((await ask(ana, `disclosures/${disclosure.id}/withdrawal`, {})).state, "withdrawn");
     const repeated = await ask(ana, "disclosures", body);
     assert.deepEqual([repeated.link, repeated.disclosure.state], [undefined, "withdrawn"]);
@@ -204,7 +208,7 @@ test("the sender's routes", async (t) => {
       assert.deepEqual([code, detail, await stateOf(row)], ["NOT_FOUND", unknown.detail, "delivered"]);
     }
     assert.equal((await ask(limited, `disclosures/${mine.id}/withdrawal`, {})).state, "withdrawn");
-    assert.equal((await disclosing.disclosures.read(mine.id))?.ended_by, "Vance");
+    assert.equal((await disclosureService.disclosures.read(mine.id))?.ended_by, "Vance");
   });
 
   await t.test("list the disclosures of all exhibits of a case, and none without a case or an exhibit", async () => {

@@ -75,10 +75,10 @@ const disclosureSchema = defineResource("Disclosure", "Exhibits that were sent t
 
 type RequestBody<Request> = Omit<Request, "page" | "language"> & Partial<Pick<ExportRequest, "language">>;
 
-export async function senderRoutes(app: FastifyInstance, { disclosing }: DisclosureRouteContext): Promise<void> {
-  if (disclosing === undefined) return;
+export async function senderRoutes(app: FastifyInstance, { disclosureService }: DisclosureRouteContext): Promise<void> {
+  if (disclosureService === undefined) return;
   forbidCaching(app);
-  const { disclosures, archiveStore, deps } = disclosing;
+  const { disclosures, archiveStore, deps } = disclosureService;
   const { vault, access, mail, now } = deps;
   const { publicUrl } = access.address;
   const guardRequestKey = createRequestKeyGuard(access, now);
@@ -132,7 +132,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
     async handler(request) {
       await requirePermitted(request, request.body.exhibits);
       const exportRequest = { language: "en", ...request.body, page: publicUrlOf(request) } as const;
-      const result = await withRequestKey(request, () => disclosing.export(principalOf(request), exportRequest));
+      const result = await withRequestKey(request, () => disclosureService.export(principalOf(request), exportRequest));
       return "read" in result
         ? { progress: result }
         : { package: { id: result.list.id, name: `${result.name}.zip`, size: result.size } };
@@ -157,7 +157,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
         const message = "A file of this package was erased after it was made. Export the other exhibits again.";
         throw new AttestryError("POLICY_ERASED", message);
       }
-      return sendArchive(request, reply, disclosing, archive);
+      return sendArchive(request, reply, disclosureService, archive);
     },
   });
 
@@ -185,7 +185,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
       await requirePermitted(request, body.exhibits);
       const page = body.address === undefined ? passkeyOriginOf(request, access.address) : publicUrlOf(request);
       const result = await withRequestKey(request, () =>
-        disclosing.disclose(principalOf(request), { language: "en", ...body, page }),
+        disclosureService.disclose(principalOf(request), { language: "en", ...body, page }),
       );
       if ("read" in result) return { progress: result };
       const isHandedOver = result.address === null && disclosures.isActive(result);

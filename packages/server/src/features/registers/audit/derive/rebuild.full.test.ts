@@ -52,7 +52,7 @@ test("missing records are derived from their steps, and a lost register is not s
 
   for (const end of ["", "-wal", "-shm"]) rmSync(`${path}${end}`, { force: true });
   const without = await startTestServer(t, { data });
-  assert.match(without.noRegisters ?? "", /had a register "land" .* Restore that from a backup/);
+  assert.match(without.registersProblem ?? "", /had a register "land" .* Restore that from a backup/);
   await assert.rejects(createRegisterClient({ url: without.url }).registers(), {
     message: /Restore that from a backup/,
   });

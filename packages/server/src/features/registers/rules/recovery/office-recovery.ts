@@ -6,7 +6,7 @@ import { AttestryError } from "@attestry/core";
 import type { RulesChange } from "@attestry/core/client";
 import { compareRules, missingForAmendment, parseRules, type RegisterParty, type Rules } from "@attestry/core/register";
 import { confirmClockHint } from "../../../../log/unconfirmed-time.ts";
-import type { ClosureWatch } from "../../../../notary/closure/closure.ts";
+import type { RestrictedModeWatch } from "../../../../notary/restricted-mode/restricted-mode.ts";
 import { toIsoTime } from "../../../../platform/system/iso-time.ts";
 import { signersOf } from "../../applications/approvals.ts";
 import {
@@ -74,7 +74,7 @@ const refusal = (fault: string, message: string): AttestryError =>
  */
 export function recoverOffices(
   context: RegisterContext,
-  closure: Pick<ClosureWatch, "current">,
+  restrictedMode: Pick<RestrictedModeWatch, "current">,
   register: string,
   id: string,
   endTimes: ReadonlyMap<RegisterParty, number>,
@@ -95,7 +95,7 @@ export function recoverOffices(
     const isAlone =
       approversOf(current).every((party) => endTimes.has(party)) && findKeyInForce(history, current) === undefined;
     // A closed copy shows no announcement, takes no objection, and may have lost one.
-    if (isAlone && closure.current() !== undefined)
+    if (isAlone && restrictedMode.current() !== undefined)
       throw refusal(
         "closed",
         "This recovery needs public notice, and the registers are closed to the public. Open them first: attestry reopen.",

@@ -14,9 +14,9 @@ import { generateSecret } from "../../access/secrets.ts";
 import { agencyNameError, type Issuers } from "../../log/issuers/issuers.ts";
 import { createDerivedStore } from "../../log/state/derived-collection.ts";
 import { createEd25519SignerFromSeed } from "../../platform/keys/derived-keys.ts";
-import { programRows } from "./program-collections.ts";
+import { apiClientRows } from "./api-client-collections.ts";
 
-export interface Program {
+export interface ApiClient {
   readonly name: string;
   readonly signer: Signer;
   /** The key's thumbprint, in base64url. */
@@ -25,38 +25,38 @@ export interface Program {
   toRequestTag(idempotencyKey: string): Uint8Array;
 }
 
-export interface ProgramKeys {
+export interface ApiClientKeys {
   /** @throws CONFLICT_EXISTS if somebody else signs under that name; POLICY_AUTHORITY for the agency's name */
   checkName(name: string): Promise<void>;
   /** Gives the program a key, unless it has one that is not revoked. @throws as `ActionLog.perform` */
   ensureKey(principal: Principal, name: string): Promise<void>;
   /** @throws POLICY_FORBIDDEN for anybody but a program; POLICY_ISSUER_REVOKED; UNAVAILABLE_MISMATCH */
-  getProgram(principal: Principal): Promise<Program>;
+  getApiClient(principal: Principal): Promise<ApiClient>;
   /** Whether this is the key that the notary holds for that name. */
   holdsKey(name: string, thumbprint: Uint8Array): Promise<boolean>;
   /** Replaces the keys that an earlier key of the notary had derived: whoever has that key can derive them too. */
   rotateStaleKeys(): Promise<void>;
 }
 
-export interface ProgramKeysDeps {
+export interface ApiClientKeysDeps {
   readonly access: Pick<AccessControl, "actions" | "sources" | "enrollment" | "notaryIssuer">;
   readonly issuers: Issuers;
   readonly agencyName: string | undefined;
 }
 
-type ProgramRow = AccessRow<"programs">;
+type ApiClientRow = AccessRow<"programs">;
 
-export function createProgramKeys({ access, issuers, agencyName }: ProgramKeysDeps): ProgramKeys {
+export function createApiClientKeys({ access, issuers, agencyName }: ApiClientKeysDeps): ApiClientKeys {
   const { actions, enrollment, notaryIssuer } = access;
-  const rows = createDerivedStore(programRows, access.sources);
-  const programCache = new Map<string, Program>();
+  const rows = createDerivedStore(apiClientRows, access.sources);
+  const apiClientCache = new Map<string, ApiClient>();
   const lock = createLock();
   const isInForce = (keyId: string): boolean => {
     const enrolled = issuers.find(keyId);
     return enrolled !== undefined && enrolled.revoked === undefined;
   };
 
-  function deriveProgram({ name, salt }: Omit<ProgramRow, "key">): Program {
+  function deriveApiClient({ name, salt }: Omit<ApiClientRow, "key">): ApiClient {
     const signer = createEd25519SignerFromSeed(notaryIssuer.deriveSecret(`program key ${salt} ${name}`));
     const secret = notaryIssuer.deriveSecret(`program requests ${salt} ${name}`);
     const toRequestTag = (key: string): Uint8Array => createHmac("sha256", secret).update(key).digest().subarray(0, 16);
@@ -66,10 +66,10 @@ export function createProgramKeys({ access, issuers, agencyName }: ProgramKeysDe
   /** The row changes last, so that a rotation that was interrupted is still found. */
   async function assignKey(
     principal: Principal,
-    keySpec: Omit<ProgramRow, "key">,
+    keySpec: Omit<ApiClientRow, "key">,
     replacedKeyId?: string,
   ): Promise<void> {
-    const { name, signer, keyId } = deriveProgram(keySpec);
+    const { name, signer, keyId } = deriveApiClient(keySpec);
     await enrollment.addKey(principal, signer.publicKey, name);
     if (replacedKeyId !== undefined && isInForce(replacedKeyId))
       await enrollment.revoke(principal, replacedKeyId, "The notary replaced the key that it holds for this program");
@@ -78,13 +78,13 @@ export function createProgramKeys({ access, issuers, agencyName }: ProgramKeysDe
   }
 
   /** A name's first key needs no stored salt, so that an enrollment that was interrupted is recognized. */
-  const firstKeySpec = (name: string): Omit<ProgramRow, "key"> => ({ name, salt: "first" });
+  const firstKeySpec = (name: string): Omit<ApiClientRow, "key"> => ({ name, salt: "first" });
 
   return {
     async checkName(name) {
       if (agencyName !== undefined && imitatesName(name, agencyName)) throw agencyNameError(name);
       if ((await rows.read({ name })) !== undefined) return;
-      const { keyId } = deriveProgram(firstKeySpec(name));
+      const { keyId } = deriveApiClient(firstKeySpec(name));
       if (!(await enrollment.list()).some(({ id, issuer }) => issuer === name && id !== keyId)) return;
       const message = `An issuer signs as "${name}" already, and this program could revoke its entries. Give the token another name.`;
       throw new AttestryError("CONFLICT_EXISTS", message);
@@ -96,22 +96,23 @@ export function createProgramKeys({ access, issuers, agencyName }: ProgramKeysDe
         const row = await rows.read({ name });
         if (row !== undefined && isInForce(row.key)) return;
         const isFirst =
-          row === undefined && issuers.find(deriveProgram(firstKeySpec(name)).keyId)?.revoked === undefined;
+          row === undefined && issuers.find(deriveApiClient(firstKeySpec(name)).keyId)?.revoked === undefined;
         await assignKey(principal, isFirst ? firstKeySpec(name) : { name, salt: generateSecret() });
       }),
 
-    async getProgram({ name, kind }) {
-      if (kind !== "token" && kind !== "certificate") throw new AttestryError("POLICY_FORBIDDEN", onlyProgramsMessage);
-      const cached = programCache.get(name);
+    async getApiClient({ name, kind }) {
+      if (kind !== "token" && kind !== "certificate")
+        throw new AttestryError("POLICY_FORBIDDEN", onlyApiClientsMessage);
+      const cached = apiClientCache.get(name);
       if (cached !== undefined && isInForce(cached.keyId)) return cached;
       await issuers.catchUp();
       const row = await rows.read({ name });
-      const program = row && deriveProgram(row);
+      const program = row && deriveApiClient(row);
       if (program === undefined || !isInForce(program.keyId)) {
         const message = `The key of "${name}" was revoked, or never made. An administrator revokes its token and adds one of the same name, which gets a new key.`;
         throw new AttestryError("POLICY_ISSUER_REVOKED", message);
       }
-      programCache.set(name, program);
+      apiClientCache.set(name, program);
       return program;
     },
 
@@ -120,7 +121,7 @@ export function createProgramKeys({ access, issuers, agencyName }: ProgramKeysDe
     rotateStaleKeys: () =>
       lock.run(async () => {
         for (const row of await rows.list()) {
-          const { keyId } = deriveProgram(row);
+          const { keyId } = deriveApiClient(row);
           if (keyId !== row.key && (isInForce(row.key) || isInForce(keyId)))
             await assignKey(startPrincipal, row, row.key);
         }
@@ -128,5 +129,5 @@ export function createProgramKeys({ access, issuers, agencyName }: ProgramKeysDe
   };
 }
 
-const onlyProgramsMessage =
+const onlyApiClientsMessage =
   'The notary signs only for programs. Give yours a token of its own: attestry token add "NAME" --role issuer';

@@ -12,7 +12,7 @@ import type { PendingRestores } from "./pending-restores.ts";
  * - `restored`: no administrator has confirmed the staff, tokens, issuers and links since a restore.
  * - `acts-to-repeat`: those are confirmed. Only the registers stay closed, and only to the public.
  */
-export type ClosureReason = "behind" | "restored" | "acts-to-repeat";
+export type RestrictedModeReason = "behind" | "restored" | "acts-to-repeat";
 
 /**
  * What a closed copy does with a route. It refuses a route that declares nothing, except to those whom it still admits.
@@ -36,29 +36,29 @@ declare module "fastify" {
   }
 }
 
-export interface Closure {
-  readonly reason: ClosureReason;
+export interface RestrictedMode {
+  readonly reason: RestrictedModeReason;
   /** When this process noticed it, in whole seconds of Unix time. Lost entries have ended no session that began later. */
   readonly since: number;
-  /** The answer to a refused request. `isClosureError` recognizes it. */
+  /** The answer to a refused request. `isRestrictedModeError` recognizes it. */
   readonly error: AttestryError;
 }
 
-export interface ClosureWatch {
+export interface RestrictedModeWatch {
   /** Undefined for a copy that is open, as far as is known without waiting. */
-  current(): Closure | undefined;
-  /** Waits for the ledgers' first answers, and looks whether a closure has ended. Never rejects. */
-  check(): Promise<Closure | undefined>;
+  current(): RestrictedMode | undefined;
+  /** Waits for the ledgers' first answers, and looks whether a restricted mode has ended. Never rejects. */
+  check(): Promise<RestrictedMode | undefined>;
   /**
    * Asked for everybody but the holder of `admin.token`.
    * @param localSessionStart only for a session from that token's one-time link: when it began
-   * @throws the closure's error
+   * @throws the restricted mode's error
    */
   checkAdmitted(localSessionStart?: number): Promise<void>;
   readonly restores: PendingRestores;
 }
 
-export interface ClosureWatchDeps {
+export interface RestrictedModeWatchDeps {
   readonly freshness: Pick<Freshness, "behindReason" | "checkBehind" | "isUnreachable">;
   readonly restores: PendingRestores;
   readonly awaitLedgersQueried: () => Promise<unknown>;
@@ -69,7 +69,7 @@ export interface ClosureWatchDeps {
   readonly logger: Pick<Logger, "warn">;
 }
 
-const messageByReason: Readonly<Record<ClosureReason, string>> = {
+const messageByReason: Readonly<Record<RestrictedModeReason, string>> = {
   behind: "Until that is fixed, it serves proofs and verdicts, and accepts only admin.token.",
   restored:
     "This notary was restored from a backup. It serves only proofs and verdicts until an administrator has confirmed who may use it: attestry reopen.",
@@ -78,25 +78,25 @@ const messageByReason: Readonly<Record<ClosureReason, string>> = {
 };
 
 /** Whether staff, tokens, issuers and links are refused. */
-export function isClosedToGrants(closure: Closure | undefined): closure is Closure {
-  return closure !== undefined && closure.reason !== "acts-to-repeat";
+export function isClosedToGrants(restrictedMode: RestrictedMode | undefined): restrictedMode is RestrictedMode {
+  return restrictedMode !== undefined && restrictedMode.reason !== "acts-to-repeat";
 }
 
-export function isClosureError(error: unknown): boolean {
+export function isRestrictedModeError(error: unknown): boolean {
   return isAttestryError(error) && error.data["closed"] !== undefined;
 }
 
-export function createClosureWatch(deps: ClosureWatchDeps): ClosureWatch {
+export function createRestrictedModeWatch(deps: RestrictedModeWatchDeps): RestrictedModeWatch {
   const { freshness, restores, awaitLedgersQueried, now, logger } = deps;
   let since = deps.closedSince;
 
-  function findReason(): ClosureReason | undefined {
+  function findReason(): RestrictedModeReason | undefined {
     if (freshness.behindReason !== undefined) return "behind";
     if (restores.list().length === 0) return undefined;
     return restores.list().every(({ isAccessConfirmed }) => isAccessConfirmed) ? "acts-to-repeat" : "restored";
   }
 
-  function current(): Closure | undefined {
+  function current(): RestrictedMode | undefined {
     const reason = findReason();
     since = reason && (since ?? now());
     if (reason === undefined || since === undefined) return undefined;
@@ -106,7 +106,7 @@ export function createClosureWatch(deps: ClosureWatchDeps): ClosureWatch {
     return { reason, since, error: new AttestryError(code, message, { data: { closed: reason } }) };
   }
 
-  async function check(): Promise<Closure | undefined> {
+  async function check(): Promise<RestrictedMode | undefined> {
     await awaitLedgersQueried();
     if (current() === undefined) return undefined;
     if ((await freshness.checkBehind()) === undefined)
@@ -120,8 +120,8 @@ export function createClosureWatch(deps: ClosureWatchDeps): ClosureWatch {
     check,
     restores,
     async checkAdmitted(localSessionStart = Number.NEGATIVE_INFINITY) {
-      const closure = await check();
-      if (isClosedToGrants(closure) && localSessionStart < closure.since) throw closure.error;
+      const restrictedMode = await check();
+      if (isClosedToGrants(restrictedMode) && localSessionStart < restrictedMode.since) throw restrictedMode.error;
     },
   };
 }

@@ -13,10 +13,11 @@ import { principalOf } from "../../../access/access-hook.ts";
 import { formatByteRate, formatCount } from "../../../platform/http/format-limits.ts";
 import { toRefusal } from "../../../platform/http/problem.ts";
 import { createTrafficLimiter } from "../../../platform/http/traffic-limiter.ts";
-import type { FileDescription, NotarizeResult, ProgramRequest } from "../program-signing.ts";
-import type { ProgramRouteContext } from "./program-route-context.ts";
+import type { ApiClientRequest, FileDescription, NotarizeResult } from "../api-client-signing.ts";
+import type { ApiClientRouteContext } from "./api-client-route-context.ts";
 import {
   acceptOnlyJson,
+  apiClientLimits,
   batchBody,
   batchResultsSchema,
   idempotencyHeader,
@@ -25,13 +26,12 @@ import {
   notarizedSchema,
   parsePdf,
   pdfLimitNote,
-  programLimits,
   type RevokeEntryBody,
   revokeBody,
   sealBody,
   sealedPdfSchema,
   supersedeBody,
-} from "./program-schemas.ts";
+} from "./api-client-schemas.ts";
 
 const config = { permission: "entry:notarize", skipsRateLimit: true, countsStatements: true } as const;
 
@@ -46,22 +46,22 @@ function createRouteSchema(
   return { operationId, summary, body, manual, response: { 200: responseSchema } };
 }
 
-export async function notarizeRoutes(app: FastifyInstance, context: ProgramRouteContext): Promise<void> {
-  const { programs, statementLimiter } = context;
-  if (programs === undefined) return;
-  const { keys, signing, webhooks, guardRequestKey } = programs;
+export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRouteContext): Promise<void> {
+  const { apiClients, statementLimiter } = context;
+  if (apiClients === undefined) return;
+  const { keys, signing, webhooks, guardRequestKey } = apiClients;
   acceptOnlyJson(app);
 
-  async function asProgram<T>(
+  async function asApiClient<T>(
     request: FastifyRequest,
-    act: (programRequest: ProgramRequest) => Promise<T>,
+    act: (apiClientRequest: ApiClientRequest) => Promise<T>,
     count = 1,
   ): Promise<T> {
     statementLimiter?.consume(request.ip, count);
     const idempotencyKey = request.headers["idempotency-key"];
     if (idempotencyKey !== undefined && (typeof idempotencyKey !== "string" || !/^.{1,255}$/.test(idempotencyKey)))
       throw new AttestryError("MALFORMED_REQUEST", "Idempotency-Key takes 1 to 255 characters, such as a UUID.");
-    const program = await keys.getProgram(principalOf(request));
+    const program = await keys.getApiClient(principalOf(request));
     const keyedRequest = {
       owner: program.keyId,
       key: idempotencyKey,
@@ -76,28 +76,30 @@ export async function notarizeRoutes(app: FastifyInstance, context: ProgramRoute
     schema: createRouteSchema("notarize", "Notarize a file by its hash", notarizeBody),
     handler: async (request) =>
       toNotarizedJson(
-        await asProgram(request, (programRequest) => signing.notarize(programRequest, toFileDescription(request.body))),
+        await asApiClient(request, (apiClientRequest) =>
+          signing.notarize(apiClientRequest, toFileDescription(request.body)),
+        ),
       ),
   });
 
   app.post<{ Body: { readonly files: readonly NotarizeBody[] } }>("/v1/notarize/batch", {
     config,
-    bodyLimit: 2048 * programLimits.maxBatchFiles,
+    bodyLimit: 2048 * apiClientLimits.maxBatchFiles,
     schema: {
       ...createRouteSchema("notarizeBatch", "Notarize many files by their hashes", batchBody, batchResultsSchema, [
-        `A batch has at most ${formatCount(programLimits.maxBatchFiles)} files. Each counts as a statement.`,
+        `A batch has at most ${formatCount(apiClientLimits.maxBatchFiles)} files. Each counts as a statement.`,
       ]),
       description: "The results are in the order of the files. A file that is refused does not affect the others.",
     },
     async handler(request) {
       const { files } = request.body;
-      const notarizeAll = (programRequest: ProgramRequest): Promise<object[]> =>
+      const notarizeAll = (apiClientRequest: ApiClientRequest): Promise<object[]> =>
         Promise.all(
           files.map((file) =>
-            signing.notarize(programRequest, toFileDescription(file)).then(toNotarizedJson, toRefusalResult),
+            signing.notarize(apiClientRequest, toFileDescription(file)).then(toNotarizedJson, toRefusalResult),
           ),
         );
-      return { results: await asProgram(request, notarizeAll, files.length) };
+      return { results: await asApiClient(request, notarizeAll, files.length) };
     },
   });
 
@@ -106,8 +108,8 @@ export async function notarizeRoutes(app: FastifyInstance, context: ProgramRoute
     replacement?: FileDescription,
   ): Promise<object> {
     const { entry, reason } = request.body;
-    const result = await asProgram(request, (programRequest) =>
-      signing.endEntry(programRequest, entry, reason, replacement),
+    const result = await asApiClient(request, (apiClientRequest) =>
+      signing.endEntry(apiClientRequest, entry, reason, replacement),
     );
     webhooks.wake();
     return toNotarizedJson(result);
@@ -125,23 +127,23 @@ export async function notarizeRoutes(app: FastifyInstance, context: ProgramRoute
     handler: (request) => endEntry(request, toFileDescription(request.body)),
   });
 
-  const maxBytesInFlight = 4 * programLimits.maxPdfBodyBytes;
+  const maxBytesInFlight = 4 * apiClientLimits.maxPdfBodyBytes;
   const byteRate = { perSecond: maxBytesInFlight, burst: maxBytesInFlight };
   const meter = createTrafficLimiter({ byteRate, maxInFlightBytes: maxBytesInFlight });
   app.post<{ Body: { readonly pdf: string; readonly subject?: string } }>("/v1/seal", {
     config,
-    bodyLimit: programLimits.maxPdfBodyBytes,
+    bodyLimit: apiClientLimits.maxPdfBodyBytes,
     preParsing: async (request, reply, body) => meter(request, reply, body),
     schema: createRouteSchema("seal", "Notarize a PDF, and put its proof inside", sealBody, sealedPdfSchema, [
       `Bodies: ${formatByteRate(byteRate)}.`,
       pdfLimitNote,
     ]),
     handler: (request) =>
-      asProgram(request, async (programRequest) => {
+      asApiClient(request, async (apiClientRequest) => {
         const pdf = parsePdf(request.body.pdf);
         await checkPdf(pdf);
         const file = { digest: sha256(pdf), subject: request.body.subject, contentType: "application/pdf" };
-        const result = await signing.notarize(programRequest, file);
+        const result = await signing.notarize(apiClientRequest, file);
         return { ...toNotarizedJson(result), pdf: toBase64(sealPdf(pdf, result.proof)) };
       }),
   });

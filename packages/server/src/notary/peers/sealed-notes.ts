@@ -9,7 +9,7 @@ import { createSeal, createSealCheck, type SealCheck, type SealedContent } from 
 import type { PeerTables, SealedRow } from "./peers-schema.ts";
 
 /** All methods throw UNAVAILABLE_STORAGE. */
-export interface SealedRows {
+export interface SealedNotes {
   read<T>(name: string): Promise<T | undefined>;
   /** The values whose names begin with the prefix, by their whole names; undefined for a row without a valid seal. */
   list<T>(prefix?: string): Promise<Map<string, T | undefined>>;
@@ -17,7 +17,7 @@ export interface SealedRows {
   remove(name: string): Promise<void>;
 }
 
-export interface SealedRowsDeps extends Sql<PeerTables> {
+export interface SealedNotesDeps extends Sql<PeerTables> {
   readonly signer: Signer;
   /** The log's replaced keys. Rows that they sealed are ignored, but are not reported as edited. */
   readonly earlierKeys?: readonly PublicKey[];
@@ -41,7 +41,7 @@ export function isRowSealed(isSealed: SealCheck, table: PeerTableName, row: Seal
   return isSealed(sealedContentOf(table, row), row.seal);
 }
 
-export function createSealedRows(table: PeerTableName, deps: SealedRowsDeps): SealedRows {
+export function createSealedNotes(table: PeerTableName, deps: SealedNotesDeps): SealedNotes {
   const { db, dialect, signer, earlierKeys = [], onInvalidSeal } = deps;
   const isSealed = createSealCheck([signer.publicKey]);
   const isSealedByEarlierKey = createSealCheck(earlierKeys);

@@ -1,8 +1,8 @@
 /** The context of the routes for programs. */
 import type { NotaryRouteContext } from "../../../notary/routes/notary-route-context.ts";
-import type { Programs } from "../programs.ts";
+import type { ApiClients } from "../api-clients.ts";
 
-export interface ProgramRouteContext extends NotaryRouteContext {
+export interface ApiClientRouteContext extends NotaryRouteContext {
   /** Without it, the notary only gives verdicts. */
-  readonly programs?: Programs | undefined;
+  readonly apiClients?: ApiClients | undefined;
 }

@@ -9,7 +9,7 @@ import { openWebhookFixture, type Subscriber, type WebhookFixture } from "../../
 import { localPrincipal } from "../../access/roles.ts";
 import { createSealedStore } from "../../log/state/sealed-collection.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
-import { webhookProgressRows } from "./program-collections.ts";
+import { webhookProgressRows } from "./api-client-collections.ts";
 
 const anchored = ["entry.anchored"] as const;
 const notFound = { code: "NOT_FOUND" };
@@ -96,7 +96,7 @@ test("a webhook", async (t) => {
   };
   for (const [name, lapse] of Object.entries(lapses))
     await it(`gets nothing while its program's token ${name}, and everything with a new token`, async (f) => {
-      const program = await f.addProgram(f.world.now + 3600);
+      const program = await f.addApiClient(f.world.now + 3600);
       await f.webhooks.subscribe(program.who, program.url, anchored);
       await lapse(f, program);
       await f.settle();
@@ -116,9 +116,9 @@ test("a webhook", async (t) => {
       const look = (): boolean => ++looks > 0 && isFit;
       const { notary } = f.deps;
       const behind = { reason: "behind", since: 0, error: new AttestryError("UNAVAILABLE_LOG") } as const;
-      const closure = { ...notary.closure, current: () => (look() ? undefined : behind) };
+      const restrictedMode = { ...notary.restrictedMode, current: () => (look() ? undefined : behind) };
       await f.restart({
-        notary: reason === "does not lead" ? withPeers(notary, look) : override(notary, { closure }),
+        notary: reason === "does not lead" ? withPeers(notary, look) : override(notary, { restrictedMode }),
       });
       const program = await f.subscribe();
       const entries = await program.register();
@@ -153,7 +153,7 @@ test("a webhook", async (t) => {
   });
 
   await it("gets only the kinds of event that it asked for, and only of its own entries", async (f) => {
-    const [program, other] = [await f.subscribe(["entry.superseded"]), await f.addProgram()];
+    const [program, other] = [await f.subscribe(["entry.superseded"]), await f.addApiClient()];
     const [[foreign = 0], [revoked = 0, superseded = 0]] = [await other.register(), await program.register(2)];
     await other.end(foreign, "supersedes");
     await program.end(revoked, "revokes");
@@ -162,7 +162,7 @@ test("a webhook", async (t) => {
   });
 
   await it("gets nothing from before its subscription, and nothing before it is anchored", async (f) => {
-    const program = await f.addProgram();
+    const program = await f.addApiClient();
     await program.register();
     f.world.anchored = 0;
     await f.webhooks.subscribe(program.who, program.url, anchored);
@@ -183,7 +183,7 @@ test("a webhook", async (t) => {
   });
 
   await it("gets no event of another kind while one fails", async (f) => {
-    const program = await f.addProgram();
+    const program = await f.addApiClient();
     const [entry = 0] = await program.register();
     await f.webhooks.subscribe(program.who, program.url, ["entry.revoked", ...anchored]);
     program.answer = () => 500;
@@ -254,7 +254,7 @@ test("a webhook", async (t) => {
   });
 
   await it("is neither served twice at once, nor ended by the 410 of an address that it has left", async (f) => {
-    const [program, moved, late] = [await f.subscribe(), await f.addProgram(), Promise.withResolvers<number>()];
+    const [program, moved, late] = [await f.subscribe(), await f.addApiClient(), Promise.withResolvers<number>()];
     program.answer = () => late.promise;
     const entries = await program.register();
     await program.received(1);
@@ -293,7 +293,7 @@ test("a webhook", async (t) => {
   });
 
   await it("is refused for an address that is malformed, silent or not public", async (f, t) => {
-    const { who, url } = await f.addProgram();
+    const { who, url } = await f.addApiClient();
     for (const malformed of ["permits", url.replace("http:", "ftp:")])
       await assert.rejects(f.webhooks.subscribe(who, malformed, anchored), { code: "MALFORMED_REQUEST" });
     const silent = await serve(t, (_request, response) => void response.destroy());
@@ -308,6 +308,6 @@ test("a webhook", async (t) => {
 
   await it("is accepted though its receiver refuses the test, whose secret it cannot know yet", async (f, t) => {
     const url = await serve(t, (_request, response) => void response.writeHead(401).end());
-    assert.equal((await f.webhooks.subscribe((await f.addProgram()).who, url, anchored)).url, url);
+    assert.equal((await f.webhooks.subscribe((await f.addApiClient()).who, url, anchored)).url, url);
   });
 });

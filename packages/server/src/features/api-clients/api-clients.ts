@@ -1,38 +1,38 @@
 /** Programs that use the notary with JSON and a token: the notary keeps their keys, signs for them, and calls them. */
 import type { AccessControl } from "../../access/access-control.ts";
 import { createRequestKeyGuard, type RequestKeyGuard } from "../../access/request-keys.ts";
-import { createProgramKeys, type ProgramKeys } from "./program-keys.ts";
-import { createProgramSigning, type ProgramSigning } from "./program-signing.ts";
-import { createProgramWebhooks, type ProgramWebhooks, type WebhooksDeps } from "./program-webhooks.ts";
+import { type ApiClientKeys, createApiClientKeys } from "./api-client-keys.ts";
+import { type ApiClientSigning, createApiClientSigning } from "./api-client-signing.ts";
+import { type ApiClientWebhooks, createApiClientWebhooks, type WebhooksDeps } from "./api-client-webhooks.ts";
 
-export interface Programs {
-  readonly keys: ProgramKeys;
-  readonly signing: ProgramSigning;
+export interface ApiClients {
+  readonly keys: ApiClientKeys;
+  readonly signing: ApiClientSigning;
   readonly guardRequestKey: RequestKeyGuard;
-  readonly webhooks: ProgramWebhooks;
+  readonly webhooks: ApiClientWebhooks;
   /** Call it once the notary may register. Never rejects; a failure is logged. */
   start(): Promise<void>;
   close(): Promise<void>;
 }
 
-export interface ProgramsDeps extends WebhooksDeps {
+export interface ApiClientsDeps extends WebhooksDeps {
   readonly access: AccessControl;
   /** The agency's name, which no program may take. */
   readonly agencyName: string | undefined;
 }
 
-export function createPrograms(deps: ProgramsDeps): Programs {
+export function createApiClients(deps: ApiClientsDeps): ApiClients {
   const { notary, access, agencyName, now, logger } = deps;
-  const keys = createProgramKeys({ access, issuers: notary.issuers, agencyName });
-  const webhooks = createProgramWebhooks(deps);
+  const keys = createApiClientKeys({ access, issuers: notary.issuers, agencyName });
+  const webhooks = createApiClientWebhooks(deps);
   notary.nameHeldKeys(keys.holdsKey);
   let starting: Promise<void> | undefined;
   return {
     keys: {
       ...keys,
-      getProgram: (principal) => starting?.then(() => keys.getProgram(principal)) ?? keys.getProgram(principal),
+      getApiClient: (principal) => starting?.then(() => keys.getApiClient(principal)) ?? keys.getApiClient(principal),
     },
-    signing: createProgramSigning(notary, now),
+    signing: createApiClientSigning(notary, now),
     guardRequestKey: createRequestKeyGuard(access, now),
     webhooks,
     start() {

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { parseProofFile } from "@attestry/core";
 import { Webhook } from "standardwebhooks";
 import { findingsOf } from "../../../test-kit/backup.ts";
-import { addProgram, type Json, randomHash, receive, send } from "../../../test-kit/http/programs.ts";
+import { addApiClient, type Json, randomHash, receive, send } from "../../../test-kit/http/programs.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { serveAnswers, testAuthority } from "../../../test-kit/tsa.ts";
@@ -24,7 +24,7 @@ test("two notaries of a database are one to a program", { skip: postgres.skip ??
   const data = temporaryFolder(t);
   await applyJoinFile({ ...joining, data });
   const both = [one, await startTestServer(t, { data, database })];
-  const program = await addProgram(one, "Permit system");
+  const program = await addApiClient(one, "Permit system");
   for (let round = 0; round < 5; round++) {
     const body = { sha256: randomHash() };
     const [first, second] = await Promise.all(both.map((to) => program.post("notarize", body, `a${round}`, to)));
@@ -48,7 +48,7 @@ test("two notaries of a database are one to a program", { skip: postgres.skip ??
 
 test("a repeated request is harmless after a restart, and a replaced key of the notary replaces the programs' keys", async (t) => {
   const first = await startTestServer(t);
-  const [program, body] = [await addProgram(first, "Permit system"), { sha256: randomHash() }];
+  const [program, body] = [await addApiClient(first, "Permit system"), { sha256: randomHash() }];
   const { entry } = await program.post("notarize", body, "a");
   await first.close();
   const second = await startTestServer(t, { data: first.data });
@@ -73,7 +73,7 @@ test("a repeated request is harmless after a restart, and a replaced key of the 
 test("a notary that may be behind gives no good verdict, and lists nothing as in force", async (t) => {
   const first = await startTestServer(t);
   const sha256 = randomHash();
-  const { entry } = await (await addProgram(first, "Permit system")).post("notarize", { sha256 });
+  const { entry } = await (await addApiClient(first, "Permit system")).post("notarize", { sha256 });
   await first.close();
   const server = await startTestServer(t, { data: first.data, serveOnly: true });
   assert.equal((await send(server, "verify", { sha256 })).code, "UNAVAILABLE_LOG");
@@ -82,7 +82,7 @@ test("a notary that may be behind gives no good verdict, and lists nothing as in
 
 test("a webhook gets its program's events, signed, and those that it missed after a restart", async (t) => {
   const first = await startTestServer(t, { alertNetworks });
-  const [permits, courts] = [await addProgram(first, "Permit system"), await addProgram(first, "Permit system 2")];
+  const [permits, courts] = [await addApiClient(first, "Permit system"), await addApiClient(first, "Permit system 2")];
   const receiver = await receive(t);
   const { secret } = await permits.post("webhook", { url: receiver.url });
   const next = async () => {
@@ -115,7 +115,7 @@ test("a webhook hears when an entry is anchored", async (t) => {
   const url = await serveAnswers(t, (asked) => authority.respond(asked));
   const anchoring = [timeStampAuthority({ url, roots: [certificates.root], everyMs: 100 })];
   const server = await startTestServer(t, { alertNetworks, anchoring });
-  const [program, receiver] = [await addProgram(server, "Permit system"), await receive(t)];
+  const [program, receiver] = [await addApiClient(server, "Permit system"), await receive(t)];
   await program.post("webhook", { url: receiver.url, events: ["entry.anchored"] });
   const { entry } = await program.post("notarize", { sha256: randomHash() });
   const { type, data } = JSON.parse((await receiver.next()).body);

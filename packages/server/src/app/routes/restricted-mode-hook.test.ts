@@ -2,14 +2,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import Fastify from "fastify";
-import type { ClosureReason, ClosureWatch } from "../../notary/closure/closure.ts";
-import { addClosureHook } from "./closure-hook.ts";
+import type { RestrictedModeReason, RestrictedModeWatch } from "../../notary/restricted-mode/restricted-mode.ts";
+import { addRestrictedModeHook } from "./restricted-mode-hook.ts";
 
 /** The pass that reaches the handler of a route that a closed copy serves. */
-async function findPassInHandler(reason: ClosureReason | undefined): Promise<string> {
-  const closure = reason && { reason, since: 0, error: new AttestryError("UNAVAILABLE_STOPPING") };
+async function findPassInHandler(reason: RestrictedModeReason | undefined): Promise<string> {
+  const restrictedMode = reason && { reason, since: 0, error: new AttestryError("UNAVAILABLE_STOPPING") };
   await using app = Fastify();
-  addClosureHook(app, { check: async () => closure } as ClosureWatch, { keepOldLog: async () => {} });
+  addRestrictedModeHook(app, { check: async () => restrictedMode } as RestrictedModeWatch, {
+    keepOldLog: async () => {},
+  });
   app.get("/", { config: { whileClosed: "served" } }, async ({ headers }) => headers["x-attestry-pass"] ?? "none");
   return (await app.inject({ url: "/", headers: { "x-attestry-pass": "a pass" } })).body;
 }

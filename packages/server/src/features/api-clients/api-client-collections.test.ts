@@ -1,7 +1,7 @@
 // What the seal of a stored row covers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { webhookProgressRows } from "./program-collections.ts";
+import { webhookProgressRows } from "./api-client-collections.ts";
 
 test("a webhook's progress is not trusted once a column of its row was edited", () => {
   const row = { id: "id", ended: 1, anchored: 1, failed_at: 1, failed_with: 1 };

@@ -8,22 +8,22 @@ import { openBareFeatures, override } from "../../../../test-kit/bare-features.t
 import { type Json, randomHash } from "../../../../test-kit/http/programs.ts";
 import { localPrincipal, type Principal, roles } from "../../../access/roles.ts";
 import { createApp } from "../../../app/app.ts";
-import { parseBase64, parsePdf, programLimits } from "./program-schemas.ts";
+import { apiClientLimits, parseBase64, parsePdf } from "./api-client-schemas.ts";
 
 const permits: Principal = { name: "Permits", kind: "token", id: "permits", roles: new Set(["issuer"]) };
 const newFiles = (length: number) => Array.from({ length }, () => ({ sha256: randomHash() }));
 const burst = 25;
 
 test("the routes for programs", async (t) => {
-  const { access, programs, ...features } = await openBareFeatures(t);
+  const { access, apiClients, ...features } = await openBareFeatures(t);
   const notary = override(features.notary, {});
-  await programs.keys.ensureKey(localPrincipal, permits.name);
+  await apiClients.keys.ensureKey(localPrincipal, permits.name);
   const callers = new Map<string, Principal | undefined>();
   const seen: [url: string, ...credentials: unknown[]][] = [];
   const limit = { perSecond: 1e-6, burst };
   const app = await createApp({
     notary,
-    programs,
+    apiClients,
     access: { ...access, identify: async ({ ip }) => callers.get(ip) },
     admit: ({ url, headers }) =>
       void seen.push([url, headers.authorization, headers["x-attestry-pass"], headers.cookie]),
@@ -101,7 +101,7 @@ test("the routes for programs", async (t) => {
       [new AttestryError("UNAVAILABLE_STORAGE"), "UNAVAILABLE_STORAGE"],
       [Object.assign(new Error("a library's fault"), { code: "POLICY_OF_A_LIBRARY" }), "FATAL_INTERNAL"],
     ] as const) {
-      t.mock.method(programs.signing, "notarize", () => Promise.reject(error), { times: 1 });
+      t.mock.method(apiClients.signing, "notarize", () => Promise.reject(error), { times: 1 });
       assert.equal((await ask("notarize/batch", { files: newFiles(1) })).code, code);
     }
   });
@@ -113,7 +113,7 @@ test("the routes for programs", async (t) => {
   });
 
   await t.test("send events without delay after a revocation", async (t) => {
-    const wake = t.mock.method(programs.webhooks, "wake");
+    const wake = t.mock.method(apiClients.webhooks, "wake");
     await ask("revoke", { entry: (await ask("notarize", { sha256: randomHash() })).entry, reason: "error" });
     assert.equal(wake.mock.callCount(), 1);
   });
@@ -124,7 +124,7 @@ test("the routes for programs", async (t) => {
       answers.map(({ code }) => code),
       [...Array(20).fill("MALFORMED_REQUEST"), "POLICY_RATE"],
     );
-    await programs.keys.ensureKey(localPrincipal, "Courts");
+    await apiClients.keys.ensureKey(localPrincipal, "Courts");
     const { code, headers } = await clientOf({ ...permits, name: "Courts" })("webhook", { url: "courts" });
     assert.deepEqual([code, headers["cache-control"]], ["MALFORMED_REQUEST", "no-store"]);
   });
@@ -183,7 +183,7 @@ test("the routes for programs", async (t) => {
 });
 
 test("a PDF may have 20 MiB, and not a byte more", () => {
-  const full = "A".repeat(Math.ceil((programLimits.maxPdfBytes * 4) / 3));
+  const full = "A".repeat(Math.ceil((apiClientLimits.maxPdfBytes * 4) / 3));
   assert.equal(parsePdf(full).length, 20 * 1024 * 1024);
   assert.throws(() => parsePdf(`${full}A`), { code: "POLICY_TOO_LARGE" });
 });

@@ -7,23 +7,23 @@ import { formatRate } from "../../../platform/http/format-limits.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { createRateLimiter } from "../../../platform/http/rate-limit.ts";
 import { type EventType, eventTypes } from "../event-feeds.ts";
-import type { ProgramRouteContext } from "./program-route-context.ts";
-import { acceptOnlyJson, webhookBody, webhookSchema } from "./program-schemas.ts";
+import type { ApiClientRouteContext } from "./api-client-route-context.ts";
+import { acceptOnlyJson, webhookBody, webhookSchema } from "./api-client-schemas.ts";
 
 const config = { permission: "entry:notarize" } as const;
 const response = { 200: webhookSchema };
 /** Each subscription calls an address that the program chose, and is an action that stays in the log. */
 const subscriptionRateLimit = { perSecond: 1 / 60, burst: 20 };
 
-export async function webhookRoutes(app: FastifyInstance, { programs }: ProgramRouteContext): Promise<void> {
-  if (programs === undefined) return;
-  const { keys, webhooks } = programs;
+export async function webhookRoutes(app: FastifyInstance, { apiClients }: ApiClientRouteContext): Promise<void> {
+  if (apiClients === undefined) return;
+  const { keys, webhooks } = apiClients;
   const subscriptionLimiter = createRateLimiter(subscriptionRateLimit);
   forbidCaching(app);
   acceptOnlyJson(app);
 
-  async function requireProgram(request: FastifyRequest): Promise<Principal> {
-    await keys.getProgram(principalOf(request));
+  async function requireApiClient(request: FastifyRequest): Promise<Principal> {
+    await keys.getApiClient(principalOf(request));
     return principalOf(request);
   }
 
@@ -38,7 +38,7 @@ export async function webhookRoutes(app: FastifyInstance, { programs }: ProgramR
       response,
     },
     async handler(request) {
-      const principal = await requireProgram(request);
+      const principal = await requireApiClient(request);
       subscriptionLimiter.consume(principal.name, 1);
       return webhooks.subscribe(principal, request.body.url, request.body.events ?? eventTypes);
     },
@@ -47,7 +47,7 @@ export async function webhookRoutes(app: FastifyInstance, { programs }: ProgramR
   app.get("/v1/webhook", {
     config,
     schema: { operationId: "getWebhook", summary: "The program's webhook, and whether it fails", response },
-    handler: async (request) => webhooks.describe((await requireProgram(request)).name),
+    handler: async (request) => webhooks.describe((await requireApiClient(request)).name),
   });
 
   app.post("/v1/webhook/end", {
@@ -58,7 +58,7 @@ export async function webhookRoutes(app: FastifyInstance, { programs }: ProgramR
       response: { 204: Type.Null() },
     },
     async handler(request, reply) {
-      await webhooks.unsubscribe(await requireProgram(request));
+      await webhooks.unsubscribe(await requireApiClient(request));
       return reply.code(204).send();
     },
   });

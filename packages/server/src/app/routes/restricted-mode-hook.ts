@@ -4,21 +4,25 @@
  */
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { can } from "../../access/roles.ts";
-import type { Closure, ClosureWatch } from "../../notary/closure/closure.ts";
-import type { LogPause } from "../../notary/closure/log-pause.ts";
+import type { LogPause } from "../../notary/restricted-mode/log-pause.ts";
+import type { RestrictedMode, RestrictedModeWatch } from "../../notary/restricted-mode/restricted-mode.ts";
 
 /** Call it after the access hook, which identifies only those whom a closed copy admits. */
-export function addClosureHook(app: FastifyInstance, watch: ClosureWatch, pause: Pick<LogPause, "keepOldLog">): void {
+export function addRestrictedModeHook(
+  app: FastifyInstance,
+  watch: RestrictedModeWatch,
+  pause: Pick<LogPause, "keepOldLog">,
+): void {
   app.addHook("onRequest", async (request) => {
     const { url, config } = request.routeOptions;
     if (url === undefined) return; // no route has this address
     const isAlwaysServed = config.whileClosed === "served";
     if (isAlwaysServed && request.headers["x-attestry-pass"] === undefined) return;
     if (config.whileClosed === "served-unless-restored" && watch.restores.list().length === 0) return;
-    const closure = await watch.check();
-    if (closure?.reason === "restored" && isScriptsAct(request)) await pause.keepOldLog();
-    if (closure === undefined || isAdmitted(request, closure)) return;
-    if (!isAlwaysServed) throw closure.error;
+    const restrictedMode = await watch.check();
+    if (restrictedMode?.reason === "restored" && isScriptsAct(request)) await pause.keepOldLog();
+    if (restrictedMode === undefined || isAdmitted(request, restrictedMode)) return;
+    if (!isAlwaysServed) throw restrictedMode.error;
     delete request.headers["x-attestry-pass"]; // the key may have lost its office or its right since
   });
 }
@@ -31,7 +35,7 @@ function isScriptsAct({ principal, method, routeOptions: { config } }: FastifyRe
   );
 }
 
-function isAdmitted({ principal, routeOptions }: FastifyRequest, { reason }: Closure): boolean {
+function isAdmitted({ principal, routeOptions }: FastifyRequest, { reason }: RestrictedMode): boolean {
   if (reason !== "acts-to-repeat") return principal !== undefined;
   const { permission, whileClosed } = routeOptions.config;
   if (permission !== undefined || (whileClosed !== undefined && whileClosed !== "served")) return true;

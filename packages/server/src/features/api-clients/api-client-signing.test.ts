@@ -8,23 +8,23 @@ import { createIssuer, now, randomDigest } from "../../../test-kit/notary.ts";
 import { type Anchor, withAnchors } from "../../../test-kit/webhook-fixture.ts";
 import { actionContentType } from "../../access/action-event.ts";
 import { localPrincipal } from "../../access/roles.ts";
-import { createEventFeeds, readProgramEntries } from "./event-feeds.ts";
-import { createProgramSigning, type NotarizeResult, type ProgramRequest } from "./program-signing.ts";
+import { type ApiClientRequest, createApiClientSigning, type NotarizeResult } from "./api-client-signing.ts";
+import { createEventFeeds, readApiClientEntries } from "./event-feeds.ts";
 
 const conflict = { code: "CONFLICT_EXISTS" };
 const newFile = () => ({ digest: randomDigest(), subject: randomUUID() });
 
 test("the entries of a program", async (t) => {
-  const { notary, programs } = await openBareFeatures(t);
-  const { keys, signing } = programs;
-  async function addProgram(name: string): Promise<ProgramRequest> {
+  const { notary, apiClients } = await openBareFeatures(t);
+  const { keys, signing } = apiClients;
+  async function addApiClient(name: string): Promise<ApiClientRequest> {
     await keys.ensureKey(localPrincipal, name);
     return {
-      program: await keys.getProgram({ name, kind: "token", id: name, roles: new Set() }),
+      program: await keys.getApiClient({ name, kind: "token", id: name, roles: new Set() }),
       idempotencyKey: undefined,
     };
   }
-  const [permits, namesake] = [await addProgram("Permits"), await addProgram("Permits 2")];
+  const [permits, namesake] = [await addApiClient("Permits"), await addApiClient("Permits 2")];
   const size = () => notary.status.head.size;
   const statusesOf = async (...made: NotarizeResult[]) =>
     notary.statusesOf(await Array.fromAsync(made, ({ index }) => notary.entry(index)));
@@ -129,7 +129,7 @@ test("the entries of a program", async (t) => {
 
   await t.test("have the same revocation at two notaries that are asked at once", async () => {
     const { index } = await signing.notarize(permits, newFile());
-    const both = [signing, createProgramSigning(notary, now)];
+    const both = [signing, createApiClientSigning(notary, now)];
     const ended = await Promise.all(both.map((notary) => notary.endEntry(permits, index, "error")));
     assert.deepEqual(
       ended.map((made) => made.index),
@@ -166,7 +166,7 @@ test("the entries of a program", async (t) => {
     const from = size();
     for (const asking of [permits, permits, namesake, permits, permits])
       await signing.notarize(asking, { ...newFile(), subject: "Permits" });
-    assert.deepEqual(await readProgramEntries(notary, "Permits", { from: from + 1, to: from + 4 }), {
+    assert.deepEqual(await readApiClientEntries(notary, "Permits", { from: from + 1, to: from + 4 }), {
       indexes: [from + 1, from + 3],
       nextIndex: from + 4,
     });

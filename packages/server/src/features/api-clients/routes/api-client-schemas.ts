@@ -9,7 +9,7 @@ import { formatSize } from "../../../platform/http/format-limits.ts";
 import { eventTypes } from "../event-feeds.ts";
 
 const MiB = 1024 * 1024;
-export const programLimits: {
+export const apiClientLimits: {
   readonly maxBatchFiles: number;
   readonly maxPdfBytes: number;
   readonly maxPdfBodyBytes: number;
@@ -20,7 +20,7 @@ export const programLimits: {
   maxPdfBodyBytes: 28 * MiB,
   maxProofBodyBytes: 2 * MiB,
 };
-export const pdfLimitNote: string = `The PDF itself has at most ${formatSize(programLimits.maxPdfBytes)}.`;
+export const pdfLimitNote: string = `The PDF itself has at most ${formatSize(apiClientLimits.maxPdfBytes)}.`;
 
 const textSchema = (description: string, example: string): TSchema =>
   Type.String({ minLength: 1, maxLength: 512, description, examples: [example] });
@@ -49,7 +49,7 @@ export const notarizeBody: TSchema = Type.Object(
   { title: "NotarizeRequest", ...noExtraProperties },
 );
 export const batchBody: TSchema = Type.Object(
-  { files: Type.Array(notarizeBody, { minItems: 1, maxItems: programLimits.maxBatchFiles }) },
+  { files: Type.Array(notarizeBody, { minItems: 1, maxItems: apiClientLimits.maxBatchFiles }) },
   { title: "NotarizeBatchRequest", ...noExtraProperties },
 );
 
@@ -225,6 +225,6 @@ export function parseBase64(text: string, member: string): Uint8Array {
 /** @throws MALFORMED_REQUEST, POLICY_TOO_LARGE */
 export function parsePdf(text: string): Uint8Array {
   const bytes = parseBase64(text, "pdf");
-  if (bytes.length <= programLimits.maxPdfBytes) return bytes;
+  if (bytes.length <= apiClientLimits.maxPdfBytes) return bytes;
   throw new AttestryError("POLICY_TOO_LARGE", "A PDF has at most 20 MiB here. For a larger one, use the command.");
 }

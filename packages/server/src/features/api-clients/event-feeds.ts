@@ -73,12 +73,12 @@ export function createEventFeeds(notary: Notary, now: () => number): EventFeed[]
 }
 
 /** The program's entries among the next ones of the log, and the index after the last entry that was read. */
-export async function readProgramEntries(
+export async function readApiClientEntries(
   { state }: Pick<Notary, "state">,
   program: string,
   range: { readonly from: number; readonly to: number },
 ): Promise<{ readonly indexes: number[]; readonly nextIndex: number }> {
-  const isByProgram = (entry: Uint8Array): boolean =>
+  const isByApiClient = (entry: Uint8Array): boolean =>
     Buffer.from(entry.buffer, entry.byteOffset, entry.length).includes(program) &&
     parseIfStatement(entry)?.issuer === program;
   for await (const { from, entries } of state.scan(range.from)) {
@@ -86,7 +86,7 @@ export async function readProgramEntries(
     const isInRange = (index: number): boolean => index >= range.from && index < nextIndex;
     return {
       indexes: entries.flatMap((entry, offset) =>
-        isInRange(from + offset) && isByProgram(entry) ? from + offset : [],
+        isInRange(from + offset) && isByApiClient(entry) ? from + offset : [],
       ),
       nextIndex,
     };

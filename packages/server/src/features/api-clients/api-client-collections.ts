@@ -4,7 +4,7 @@ import { type DerivedCollection, defineDerivedCollection } from "../../log/state
 import { defineSealedCollection, type SealedCollection } from "../../log/state/sealed-collection.ts";
 
 /** Each program's key: the salt that derives it, and its thumbprint. */
-export const programRows: DerivedCollection<AccessRow<"programs">> = defineDerivedCollection({
+export const apiClientRows: DerivedCollection<AccessRow<"programs">> = defineDerivedCollection({
   schema: accessSchema,
   table: "programs",
   key: ["name"],

@@ -18,11 +18,11 @@ import { createLock } from "@attestry/core/lock";
 import { type FoundEntry, findAllEntries } from "../../log/find-entries.ts";
 import { createGroupedRegistration } from "../../notary/group-statements.ts";
 import type { Notary } from "../../notary/notary.ts";
-import type { Program } from "./program-keys.ts";
+import type { ApiClient } from "./api-client-keys.ts";
 
 /** A program's request. Without an idempotency key, it differs from every other one. */
-export interface ProgramRequest {
-  readonly program: Program;
+export interface ApiClientRequest {
+  readonly program: ApiClient;
   readonly idempotencyKey: string | undefined;
 }
 
@@ -40,28 +40,28 @@ export interface NotarizeResult {
 }
 
 /** All methods are durable when they resolve, and throw as `Notary.register`, and MALFORMED_STATEMENT. */
-export interface ProgramSigning {
+export interface ApiClientSigning {
   /** @throws POLICY_AUTHORITY for a subject or content type that belongs to the notary or a guard */
-  notarize(programRequest: ProgramRequest, file: FileDescription): Promise<NotarizeResult>;
+  notarize(apiClientRequest: ApiClientRequest, file: FileDescription): Promise<NotarizeResult>;
   /**
    * Revokes an entry, or replaces it with a file. The program's other entries of the same content and subject end too.
    * An entry that has been revoked before gives that revocation.
    * @throws NOT_FOUND; POLICY_FORBIDDEN for another's entry; CONFLICT_EXISTS for replacing what has ended
    */
   endEntry(
-    programRequest: ProgramRequest,
+    apiClientRequest: ApiClientRequest,
     index: number,
     reason: string,
     replacement?: Omit<FileDescription, "subject">,
   ): Promise<NotarizeResult>;
 }
 
-type ProgramClaims = FileDescription & Pick<StatementClaims, "relation"> & { readonly issuedAt?: number };
+type ApiClientClaims = FileDescription & Pick<StatementClaims, "relation"> & { readonly issuedAt?: number };
 
 /** The most entries of one content and subject that end together. */
 const maxCopies = 64;
 
-export function createProgramSigning(notary: Notary, now: () => number): ProgramSigning {
+export function createApiClientSigning(notary: Notary, now: () => number): ApiClientSigning {
   const register = createGroupedRegistration(notary, { isSignedHere: true });
   const endLock = createLock();
   const readStoredProof = async (index: number): Promise<NotarizeResult> => ({
@@ -69,7 +69,10 @@ export function createProgramSigning(notary: Notary, now: () => number): Program
     proof: await notary.proofFile(index),
   });
 
-  async function submit({ program, idempotencyKey }: ProgramRequest, claims: ProgramClaims): Promise<NotarizeResult> {
+  async function submit(
+    { program, idempotencyKey }: ApiClientRequest,
+    claims: ApiClientClaims,
+  ): Promise<NotarizeResult> {
     const { digest, subject = defaultSubject(digest), contentType, relation, issuedAt } = claims;
     const requestTag = idempotencyKey === undefined ? randomBytes(16) : program.toRequestTag(idempotencyKey);
     const optionalClaims = { ...(contentType !== undefined && { contentType }), ...(relation && { relation }) };
@@ -83,7 +86,7 @@ export function createProgramSigning(notary: Notary, now: () => number): Program
     return { index, proof: encodeProofFile({ statement: parseStatement(statement), evidence, receipts: [receipt] }) };
   }
 
-  async function readProgramEntry({ name }: Program, index: number): Promise<FoundEntry> {
+  async function readApiClientEntry({ name }: ApiClient, index: number): Promise<FoundEntry> {
     const entry = await notary.entry(index);
     if (entry.statement.issuer !== name) {
       const message = `Entry ${index} is not by "${name}". Give the entry of one of your own requests.`;
@@ -100,17 +103,17 @@ export function createProgramSigning(notary: Notary, now: () => number): Program
   }
 
   async function endEntry(
-    programRequest: ProgramRequest,
+    apiClientRequest: ApiClientRequest,
     index: number,
     reason: string,
     replacement?: Omit<FileDescription, "subject">,
   ): Promise<NotarizeResult> {
     await notary.state.refresh();
-    const target = await readProgramEntry(programRequest.program, index);
+    const target = await readApiClientEntry(apiClientRequest.program, index);
     const { digest, subject, issuer } = target.statement;
     const kind: Relation["kind"] = replacement === undefined ? "revokes" : "supersedes";
     const submitEnding = ({ leafHash }: FoundEntry): Promise<NotarizeResult> =>
-      submit(programRequest, {
+      submit(apiClientRequest, {
         digest,
         ...replacement,
         subject,

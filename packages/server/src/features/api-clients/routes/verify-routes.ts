@@ -6,7 +6,7 @@ import { describeResult, reportToJson } from "@attestry/core/internal/report";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { requestOriginOf } from "../../../notary/routes/certificate-routes.ts";
 import { judgeAsCaller } from "../../../notary/routes/judge-as-caller.ts";
-import type { ProgramRouteContext } from "./program-route-context.ts";
+import type { ApiClientRouteContext } from "./api-client-route-context.ts";
 import {
   acceptOnlyJson,
   parseBase64,
@@ -15,7 +15,7 @@ import {
   verdictSchema,
   verifyBody,
   verifyPdfBody,
-} from "./program-schemas.ts";
+} from "./api-client-schemas.ts";
 import { verifyLimits } from "./verify-limits.ts";
 
 type ProofBody = { readonly proof?: string };
@@ -28,7 +28,7 @@ const commonSchema = {
   response: { 200: verdictSchema },
 };
 
-export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: ProgramRouteContext): Promise<void> {
+export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: ApiClientRouteContext): Promise<void> {
   acceptOnlyJson(app);
 
   async function verifyExhibit(request: FastifyRequest<{ Body: ProofBody }>, exhibit: Exhibit): Promise<object> {

@@ -5,8 +5,8 @@ import { AttestryError, keyThumbprint } from "@attestry/core";
 import { openBareFeatures, override, recordLog } from "../../../test-kit/bare-features.ts";
 import { createIssuer, now } from "../../../test-kit/notary.ts";
 import { localPrincipal, type Principal } from "../../access/roles.ts";
-import { createProgramKeys } from "./program-keys.ts";
-import { createPrograms } from "./programs.ts";
+import { createApiClientKeys } from "./api-client-keys.ts";
+import { createApiClients } from "./api-clients.ts";
 
 const revoked = { code: "POLICY_ISSUER_REVOKED" };
 const tokenOf = (name: string): Principal => ({ name, kind: "token", id: name, roles: new Set(["issuer"]) });
@@ -15,7 +15,7 @@ const fail = () => Promise.reject(new AttestryError("UNAVAILABLE_LOG"));
 test("a program's key", async (t) => {
   const { notary, access } = await openBareFeatures(t);
   const { issuers } = notary;
-  const keys = createProgramKeys({ access, issuers, agencyName: "Kent County" });
+  const keys = createApiClientKeys({ access, issuers, agencyName: "Kent County" });
   const provide = (name: string) => keys.ensureKey(localPrincipal, name);
   const keysOf = (name: string) => issuers.list().filter(({ issuer }) => issuer === name);
   /** Whether each of a name's keys is in force, oldest first. */
@@ -30,18 +30,18 @@ test("a program's key", async (t) => {
   });
   /** Cannot record a key's row, as in a crash after its enrollment. */
   const actions = override(access.actions, { perform: fail });
-  const interrupted = createProgramKeys({ access: { ...access, actions }, issuers, agencyName: undefined });
+  const interrupted = createApiClientKeys({ access: { ...access, actions }, issuers, agencyName: undefined });
 
   await t.test("signs for its token and its certificate, but for no person of the same name", async () => {
     await provide("Permits");
     for (const kind of ["token", "certificate"] as const)
-      assert.equal((await keys.getProgram({ ...tokenOf("Permits"), kind })).keyId, keysOf("Permits")[0]?.id);
+      assert.equal((await keys.getApiClient({ ...tokenOf("Permits"), kind })).keyId, keysOf("Permits")[0]?.id);
     for (const kind of ["person", "local"] as const)
-      await assert.rejects(keys.getProgram({ ...tokenOf("Permits"), kind }), { code: "POLICY_FORBIDDEN" });
+      await assert.rejects(keys.getApiClient({ ...tokenOf("Permits"), kind }), { code: "POLICY_FORBIDDEN" });
   });
 
   await t.test("is not made by using it", async () => {
-    await assert.rejects(keys.getProgram(tokenOf("Unknown")), revoked);
+    await assert.rejects(keys.getApiClient(tokenOf("Unknown")), revoked);
     assert.deepEqual(keysOf("Unknown"), []);
   });
 
@@ -54,12 +54,12 @@ test("a program's key", async (t) => {
 
   await t.test("signs nothing once it is revoked, and its successor is another key", async () => {
     await provide("Misused");
-    const old = await keys.getProgram(tokenOf("Misused"));
+    const old = await keys.getApiClient(tokenOf("Misused"));
     await revoke("Misused");
-    await assert.rejects(keys.getProgram(tokenOf("Misused")), revoked);
+    await assert.rejects(keys.getApiClient(tokenOf("Misused")), revoked);
     await keys.checkName("Misused");
     await provide("Misused");
-    const successor = await keys.getProgram(tokenOf("Misused"));
+    const successor = await keys.getApiClient(tokenOf("Misused"));
     const holds = (name: string, { signer } = successor) => keys.holdsKey(name, keyThumbprint(signer.publicKey));
     assert.deepEqual(inForce("Misused"), [false, true]);
     assert.deepEqual(
@@ -83,7 +83,7 @@ test("a program's key", async (t) => {
     await assert.rejects(interrupted.ensureKey(localPrincipal, "Crashed"), { code: "UNAVAILABLE_LOG" });
     await interrupted.checkName("Crashed");
     await provide("Crashed");
-    assert.deepEqual([inForce("Crashed"), (await keys.getProgram(tokenOf("Crashed"))).name], [[true], "Crashed"]);
+    assert.deepEqual([inForce("Crashed"), (await keys.getApiClient(tokenOf("Crashed"))).name], [[true], "Crashed"]);
   });
 
   await t.test("whose making was interrupted is not used if it was revoked meanwhile", async () => {
@@ -101,7 +101,7 @@ test("a program's key", async (t) => {
 
   const { logger, lines } = recordLog();
   const open = (changed: typeof access) => {
-    const programs = createPrograms({
+    const apiClients = createApiClients({
       notary,
       access: changed,
       agencyName: undefined,
@@ -109,27 +109,27 @@ test("a program's key", async (t) => {
       now,
       logger,
     });
-    t.after(programs.close);
-    return programs;
+    t.after(apiClients.close);
+    return apiClients;
   };
 
   await t.test("is replaced with the notary's key before it signs again, unless it was revoked", async () => {
     await provide("Shut out");
     await revoke("Shut out");
-    const programs = open(withOwnKey("second"));
-    const [, program] = await Promise.all([programs.start(), programs.keys.getProgram(tokenOf("Twice"))]);
+    const apiClients = open(withOwnKey("second"));
+    const [, program] = await Promise.all([apiClients.start(), apiClients.keys.getApiClient(tokenOf("Twice"))]);
     assert.equal(program.keyId, keysOf("Twice")[1]?.id);
     assert.deepEqual(["Permits", "Twice", "Shut out"].map(inForce), [[false, true], [false, true], [false]]);
-    await assert.rejects(programs.keys.getProgram(tokenOf("Shut out")), revoked);
+    await assert.rejects(apiClients.keys.getApiClient(tokenOf("Shut out")), revoked);
   });
 
   await t.test("whose replacement was interrupted is logged, and replaced at the next start", async () => {
     await open({ ...withOwnKey("third"), actions }).start();
     assert.match(lines.join(), /keys of programs could not be checked/);
-    const programs = open(withOwnKey("third"));
-    await programs.start();
-    const { signer } = await programs.keys.getProgram(tokenOf("Permits"));
+    const apiClients = open(withOwnKey("third"));
+    await apiClients.start();
+    const { signer } = await apiClients.keys.getApiClient(tokenOf("Permits"));
     assert.deepEqual(inForce("Permits"), [false, false, true]);
-    assert.ok(await programs.keys.holdsKey("Permits", keyThumbprint(signer.publicKey)));
+    assert.ok(await apiClients.keys.holdsKey("Permits", keyThumbprint(signer.publicKey)));
   });
 });

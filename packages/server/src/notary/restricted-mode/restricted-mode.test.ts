@@ -1,23 +1,28 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ClosureReason, type ClosureWatch, createClosureWatch, isClosureError } from "./closure.ts";
+import {
+  createRestrictedModeWatch,
+  isRestrictedModeError,
+  type RestrictedModeReason,
+  type RestrictedModeWatch,
+} from "./restricted-mode.ts";
 
 interface Case {
   /** For each pending restore, whether an administrator has confirmed who may use the notary. */
   readonly confirmations: readonly boolean[];
   readonly behindReason?: string;
-  readonly reason: ClosureReason | undefined;
+  readonly reason: RestrictedModeReason | undefined;
   readonly admitsStaff: boolean;
 }
 
-function createWatch({ confirmations, behindReason }: Case): ClosureWatch {
+function createWatch({ confirmations, behindReason }: Case): RestrictedModeWatch {
   const restores = confirmations.map((isAccessConfirmed, index) => ({
     id: `restore ${index}`,
     backupTime: "2030-01-01T00:00:00Z",
     erased: [],
     isAccessConfirmed,
   }));
-  return createClosureWatch({
+  return createRestrictedModeWatch({
     freshness: { behindReason, checkBehind: async () => behindReason, isUnreachable: false },
     restores: { list: () => restores, refresh: async () => {}, prepareConfirmation: () => [] },
     awaitLedgersQueried: async () => {},
@@ -48,5 +53,5 @@ for (const [title, testCase] of Object.entries(cases))
     const watch = createWatch(testCase);
     assert.equal(watch.current()?.reason, testCase.reason);
     if (testCase.admitsStaff) await watch.checkAdmitted();
-    else await assert.rejects(watch.checkAdmitted(), isClosureError);
+    else await assert.rejects(watch.checkAdmitted(), isRestrictedModeError);
   });

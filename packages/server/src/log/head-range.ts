@@ -14,8 +14,8 @@ export interface HeadRange {
   readonly count: number;
 }
 
-/** Joins two consecutive runs. If another process wrote in between, returns only the later run. */
-export function joinRuns(earlier: HeadRange | undefined, later: HeadRange | undefined): HeadRange | undefined {
+/** Joins two consecutive ranges. If another process wrote in between, returns only the later range. */
+export function joinHeadRanges(earlier: HeadRange | undefined, later: HeadRange | undefined): HeadRange | undefined {
   if (earlier === undefined || later?.from !== earlier.size) return later ?? earlier;
   return { from: earlier.from, size: later.size, count: earlier.count + later.count };
 }
@@ -23,16 +23,16 @@ export function joinRuns(earlier: HeadRange | undefined, later: HeadRange | unde
 /** Reports the runs that lack heads. The log's own audit must have passed. */
 export async function checkHeadRanges(
   store: LogStore,
-  runs: readonly HeadRange[],
+  ranges: readonly HeadRange[],
   findings: AuditFinding[],
 ): Promise<void> {
   const counts = await countHeads(
     store,
-    runs.flatMap(({ from, size }) => [from, size]),
+    ranges.flatMap(({ from, size }) => [from, size]),
     findings,
   );
   let previous = { from: -1, size: 0, missingCount: 0 };
-  for (const { from, size, count } of runs.toSorted((a, b) => a.from - b.from || a.size - b.size)) {
+  for (const { from, size, count } of ranges.toSorted((a, b) => a.from - b.from || a.size - b.size)) {
     const headsAtStart = counts.get(from);
     const headsAtEnd = counts.get(size);
     if (headsAtStart === undefined || headsAtEnd === undefined) continue; // other checks report a log that is too short
@@ -42,7 +42,14 @@ export async function checkHeadRanges(
     if (missingCount > previous.missingCount) {
       const at = { from: previous.size, to: size - 1 };
       const message = `Heads are missing (${missingCount - previous.missingCount}) among those of the entries from ${at.from} to ${at.to}, so some of these are shown with a later time. Run attestry repair --from BACKUP.`;
-      findings.push({ code: "checkpoints-missing", params: { ...at, count: missingCount - previous.missingCount }, record: "head", problem: "missing", at, message });
+      findings.push({
+        code: "checkpoints-missing",
+        params: { ...at, count: missingCount - previous.missingCount },
+        record: "head",
+        problem: "missing",
+        at,
+        message,
+      });
     }
     previous = { from, size, missingCount };
   }

@@ -12,14 +12,14 @@ import { createAbsentPrincipal, type Principal } from "../../access/roles.ts";
 import { generateSecret } from "../../access/secrets.ts";
 import { createDerivedStore } from "../../log/state/derived-collection.ts";
 import { createSealedStore } from "../../log/state/sealed-collection.ts";
-import { isClosedToGrants } from "../../notary/closure/closure.ts";
 import type { Notary } from "../../notary/notary.ts";
 import { leaderDuty } from "../../notary/peers/peers.ts";
+import { isClosedToGrants } from "../../notary/restricted-mode/restricted-mode.ts";
 import type { PrivateNetworks } from "../../platform/http/public-address.ts";
 import { encodeWebhookSecret, postWebhook, retryDelaySecondsAfter } from "../../platform/http/webhook.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
-import { createEventFeeds, type EventFeed, type EventType, readProgramEntries } from "./event-feeds.ts";
-import { webhookProgressRows, webhookRows } from "./program-collections.ts";
+import { webhookProgressRows, webhookRows } from "./api-client-collections.ts";
+import { createEventFeeds, type EventFeed, type EventType, readApiClientEntries } from "./event-feeds.ts";
 
 export interface WebhookJson {
   readonly url: string;
@@ -29,7 +29,7 @@ export interface WebhookJson {
   readonly failure?: { readonly at: string; readonly status: number };
 }
 
-export interface ProgramWebhooks {
+export interface ApiClientWebhooks {
   /**
    * Subscribes, after the address has answered a test with any status. An earlier subscription keeps its secret, and
    * its undelivered events go to the new address.
@@ -62,7 +62,13 @@ const pollIntervalMs = 5000;
 /** The progress is saved at least after this many events, which is the most that a crash makes come again. */
 const eventBatchSize = 64;
 
-export function createProgramWebhooks({ notary, access, allowedNetworks, now, logger }: WebhooksDeps): ProgramWebhooks {
+export function createApiClientWebhooks({
+  notary,
+  access,
+  allowedNetworks,
+  now,
+  logger,
+}: WebhooksDeps): ApiClientWebhooks {
   const webhookStore = createDerivedStore(webhookRows, access.sources);
   const progressStore = createSealedStore(webhookProgressRows, access.sources);
   const feeds = createEventFeeds(notary, now);
@@ -118,7 +124,7 @@ export function createProgramWebhooks({ notary, access, allowedNetworks, now, lo
     const subscribedTypes = hook.events.split(" ");
     if (to <= from || !feed.types.some((type) => subscribedTypes.includes(type)))
       return { nextIndex: Math.max(from, to) };
-    const { indexes, nextIndex } = await readProgramEntries(notary, hook.program, { from, to });
+    const { indexes, nextIndex } = await readApiClientEntries(notary, hook.program, { from, to });
     for (const index of indexes.slice(0, eventBatchSize)) {
       const event = await feed.eventOf(await notary.entry(index));
       if (event === undefined || !subscribedTypes.includes(event.type)) continue;
@@ -158,7 +164,7 @@ export function createProgramWebhooks({ notary, access, allowedNetworks, now, lo
   }
 
   async function* takeDueHooks(maxCount: number): AsyncGenerator<WebhookRow> {
-    if (!isLeader() || isClosedToGrants(notary.closure.current())) return;
+    if (!isLeader() || isClosedToGrants(notary.restrictedMode.current())) return;
     let remaining = maxCount;
     for (const hook of await webhookStore.list()) {
       if (remaining === 0 || (retries.get(hook.id)?.dueAt ?? 0) > now()) continue;

@@ -11,12 +11,12 @@ import { createApp } from "../../../app/app.ts";
 const permits: Principal = { name: "Permits", kind: "token", id: "permits", roles: new Set(["issuer"]) };
 
 test("a verdict fetches the proof once, signs no checkpoint again, and checks each checkpoint once", async (t) => {
-  const { access, programs, notary } = await openBareFeatures(t);
-  await programs.keys.ensureKey(localPrincipal, permits.name);
+  const { access, apiClients, notary } = await openBareFeatures(t);
+  await apiClients.keys.ensureKey(localPrincipal, permits.name);
   const paths: string[] = [];
   const app = await createApp({
     notary,
-    programs,
+    apiClients,
     access: { ...access, identify: async () => permits },
     admit: ({ url }) => void paths.push(url.replace(/\?.*|[0-9a-f]{64}/, "")),
   });

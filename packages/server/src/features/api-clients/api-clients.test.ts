@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeBase64Url, encodeCoseKey, encodeHex, parseProofFile, sha256, verify } from "@attestry/core";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
-import { addProgram, type Json, randomHash, send } from "../../../test-kit/http/programs.ts";
+import { addApiClient, type Json, randomHash, send } from "../../../test-kit/http/programs.ts";
 import { createIssuer, startTestServer } from "../../../test-kit/notary.ts";
 
 const bytesOf = (base64: string) => new Uint8Array(Buffer.from(base64, "base64"));
@@ -12,7 +12,7 @@ const keyOf = ({ proof }: Json) => encodeHex(parseProofFile(bytesOf(proof)).stat
 
 test("programs with the role issuer", async (t) => {
   const server = await startTestServer(t, { agency: { name: "Kent County" } });
-  const [permits, courts] = [await addProgram(server, "Permit system"), await addProgram(server, "Courts")];
+  const [permits, courts] = [await addApiClient(server, "Permit system"), await addApiClient(server, "Courts")];
   const verdictOn = async (body: object) => (await send(server, "verify", body)).verdict;
   const listed = async (hash: string) =>
     ((await (await server.fetch(`/v1/entries?hash=${hash}`)).json()) as Json).entries.map(
@@ -140,18 +140,18 @@ test("programs with the role issuer", async (t) => {
   });
 
   await t.test("a name keeps its key through a new token, unless that key was revoked", async () => {
-    const first = await addProgram(server, "Licences");
+    const first = await addApiClient(server, "Licences");
     const made = await first.post("notarize", { sha256: randomHash() });
     await send(server, `tokens/${first.id}/revoke`, {}, server.token);
     const refused = await first.post("notarize", { sha256: randomHash() });
     assert.deepEqual([refused.http, /revoked\. Ask an administrator/.test(refused.detail)], [401, true]);
-    const second = await addProgram(server, "Licences");
+    const second = await addApiClient(server, "Licences");
     assert.equal(keyOf(await second.post("notarize", { sha256: randomHash() })), keyOf(made));
     const keyId = Buffer.from(keyOf(made), "hex").toString("base64url");
     await send(server, `issuers/${keyId}/revoke`, { reason: "misused" }, server.token);
     assert.equal((await second.post("notarize", { sha256: randomHash() })).code, "POLICY_ISSUER_REVOKED");
     await send(server, `tokens/${second.id}/revoke`, {}, server.token);
-    const third = await addProgram(server, "Licences");
+    const third = await addApiClient(server, "Licences");
     assert.notEqual(keyOf(await third.post("revoke", { entry: made.entry, reason: "misused" })), keyOf(made));
   });
 

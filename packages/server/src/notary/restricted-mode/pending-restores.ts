@@ -14,7 +14,7 @@ import {
 } from "../../platform/folder/unconfirmed-restores.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { Peers } from "../peers/peers.ts";
-import type { SealedRows } from "../peers/sealed-rows.ts";
+import type { SealedNotes } from "../peers/sealed-notes.ts";
 
 /** `access`: the staff, tokens, issuers and links. `all`: also that the acts since the backup were repeated. */
 export type ConfirmationScope = "access" | "all";
@@ -64,7 +64,7 @@ export async function isGapRepeated(state: Pick<NotaryState, "factStore">, index
   return fact?.value !== undefined;
 }
 
-export function writeRestoreNote(notes: SealedRows, restore: UnconfirmedRestore): Promise<void> {
+export function writeRestoreNote(notes: SealedNotes, restore: UnconfirmedRestore): Promise<void> {
   return notes.write(notePrefix + restore.id, restore);
 }
 
