@@ -104,6 +104,22 @@ test("only members whose keys are elsewhere, and whom the administrator names, a
   ]);
 });
 
+test("whoever runs an authority's root also runs the certificates below it in the file of roots", async () => {
+  const root = await issue({ subject: "CN=Root", ca: {} });
+  const middle = await issue({ subject: "CN=Middle", by: root, ca: {} });
+  const stamps = await issue({ subject: "CN=Stamps", by: middle });
+  const customer = await issue({ subject: "CN=Customer", by: root });
+  const otherRoot = await issue({ subject: "CN=Other root", ca: {} });
+  const roots = [stamps, middle, root, customer, otherRoot].map(({ der }) => der);
+  const runBy = new Map([
+    ["CN=Root", "State Archives"],
+    ["CN=Customer", "Kent County"],
+  ]);
+  const authority = configured({ kind: "authority", roots }, []);
+  const sources = await readTrustSources([authority], { runBy, agencyName: "Kent County" });
+  assert.deepEqual(sources.runBy, [{ organization: "State Archives", signers: ["CN=Root", "CN=Middle", "CN=Stamps"] }]);
+});
+
 test("an authority's roots are listed, and each ledger that is left out has its reason", async () => {
   const root = await issue({ subject: "CN=Root", ca: {} });
   const ledgers = [

@@ -35,12 +35,34 @@ export async function readTrustSources(
   const authorities = ledgers.filter(({ config }) => config.kind === "authority");
   const authorityMembers = await Promise.all(authorities.map(({ config }) => config.readMembers?.() ?? []));
   const roots = ledgers.flatMap(({ config }) => config.roots ?? []);
+  const members = [...sources.flatMap((source) => source.members), ...authorityMembers.flat()];
+  const runBy = await withIssuedCertificates(options.runBy, roots);
   return {
     ledgers: withoutRepeats(sources.flatMap(({ entries }) => entries)),
     timeStampRoots: withoutRepeats(roots.map((root) => encodePemCertificates([root]))),
-    runBy: listOtherOrganizations([...sources.flatMap(({ members }) => members), ...authorityMembers.flat()], options),
+    runBy: listOtherOrganizations(members, { ...options, runBy }),
     omissions: sources.flatMap(({ omission }) => omission ?? []),
   };
+}
+
+/**
+ * A verifier attributes a time stamp to the first trusted certificate on the stamp's path. If a file of roots holds a
+ * whole chain, as `/tsa/certificates` does, that certificate is not the root. So a certificate that `runBy` does not name
+ * gets the organization of the nearest named certificate above it.
+ */
+async function withIssuedCertificates(
+  runBy: RunBy | undefined,
+  roots: readonly Uint8Array[],
+): Promise<RunBy | undefined> {
+  if (runBy === undefined || roots.length < 2) return runBy;
+  const { parseCertificate } = await import("@attestry/core/timestamp");
+  const certificates = roots.map(parseCertificate);
+  const organizations = new Map(runBy);
+  // The loop also visits the entries that it adds, and so reaches the end of each chain.
+  for (const [name, organization] of organizations)
+    for (const { subject, issuer } of certificates)
+      if (issuer === name && !organizations.has(subject)) organizations.set(subject, organization);
+  return organizations;
 }
 
 export type RegisterContracts = NonNullable<TrustSources["registers"]>;
