@@ -64,6 +64,20 @@ test("invalid or unsafe settings are refused with their position", async () => {
   await assert.rejects(parseSignInConfig("{", "portal.json"), /portal\.json: it is not JSON/);
 });
 
+test("an issuer that admits every tenant of Microsoft Entra ID is refused, with the cure", async () => {
+  for (const issuer of [
+    "https://login.microsoftonline.com/common/v2.0",
+    "https://login.microsoftonline.com/organizations/v2.0",
+    "https://login.microsoftonline.com/Common",
+    "https://login.microsoftonline.us/organizations/v2.0",
+  ]) {
+    const message = /"entra" admits the accounts of every organization\. .*your tenant's ID/;
+    await assert.rejects(parse({ ...entra, issuer }), { code: "USAGE", message }, issuer);
+  }
+  for (const issuer of ["https://login.microsoftonline.com/commonwealth.gov/v2.0", "https://id.example.gov/common"])
+    assert.deepEqual(await parse({ ...entra, issuer }), { providers: [{ ...entra, issuer }] });
+});
+
 test("a notary does not start if a secret is missing or readable by others", async (t) => {
   const data = temporaryFolder(t);
   writeFileSync(join(data, "portal.json"), JSON.stringify({ providers: [entra] }));

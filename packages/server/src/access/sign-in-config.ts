@@ -108,6 +108,10 @@ function checkProviders(config: SignInConfig, location: string): SignInConfig {
     ids.add(providerConfig.id);
     if (!isSecureIssuerUrl(providerConfig.issuer))
       throw usageError(`the issuer of "${providerConfig.id}" must be an https address.`);
+    if (isEveryEntraTenant(providerConfig.issuer))
+      throw usageError(
+        `the issuer of "${providerConfig.id}" admits the accounts of every organization. In place of "common" or "organizations", write your tenant's ID, which Entra shows on your application's Overview page.`,
+      );
     if (providerConfig.clientSecretFile !== undefined && providerConfig.clientKeyFile !== undefined) {
       throw usageError(`"${providerConfig.id}" has both a clientSecretFile and a clientKeyFile.`);
     }
@@ -125,6 +129,15 @@ function isSecureIssuerUrl(issuer: string): boolean {
   const url = URL.parse(issuer);
   if (url === null || url.username !== "" || url.search !== "" || url.hash !== "") return false;
   return url.protocol === "https:" || isLoopbackHttp(url);
+}
+
+/**
+ * At these addresses Entra ID signs in the users of any tenant, and openid-client accepts their tokens. Another tenant's
+ * administrator could then give themselves the claims that the settings map to roles.
+ */
+function isEveryEntraTenant(issuer: string): boolean {
+  const { hostname, pathname } = new URL(issuer);
+  return /^login\.microsoftonline\.(com|us)$/.test(hostname) && /^\/+(common|organizations)(\/|$)/i.test(pathname);
 }
 
 /** Whether the URL is plain HTTP on this machine. */
