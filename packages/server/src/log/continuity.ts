@@ -223,5 +223,5 @@ export async function hasSignedHead(
 }
 
 const restoreHint =
-  "This copy is old, or a fork, so registration has stopped. Stop the notary and restore the newest copy; if that is " +
-  "lost for good, go on with a successor log (docs/restore.md).";
+  "This copy is old, or a fork, so registration has stopped. If a newer copy exists, stop the notary and restore the " +
+  "newest copy. Otherwise run attestry reopen --decide to go on with a successor log (docs/restore.md).";

@@ -102,6 +102,7 @@ test("an older copy reports the revocations that it has, but never says that an 
   assert.deepEqual(await ask(old, proofs[1]!), ["verified", "pass", "reached"]);
   assert.deepEqual(await ask(old, withStatus), ["verified", "unknown", "behind"], "the proof shows a newer tree");
   assert.match(old.notary.behind ?? "", /A client has seen this log with 6 entries, but this copy has 4/);
+  await assert.rejects(old.notary.checkReady(), /restore the newest copy\..* attestry reopen --decide /);
   for (const reach of [reachNotary, reachNotaryForMany]) {
     assert.deepEqual(await ask(old, proofs[1]!, reach), ["verified", "unknown", "behind"]);
     assert.deepEqual(await ask(old, proofs[0]!, reach), ["revoked", "fail", "behind"]);

@@ -54,6 +54,7 @@ test("a wrong and a missing passphrase are refused", async (t) => {
   const path = join(temporaryFolder(t), "a.pem");
   await createKeyFile(path, { passphrase: "secret" });
   await assert.rejects(createFileSigner(path), refused("USAGE_PASSPHRASE"));
+  await assert.rejects(createFileSigner(path), /--passphrase-file, or set ATTESTRY_PASSPHRASE/);
   await assert.rejects(createFileSigner(path, { passphrase: "Secret" }), refused("USAGE_PASSPHRASE"));
   await assert.rejects(createFileSigner(path, { passphrase: "" }), refused("USAGE_PASSPHRASE"));
   await assert.rejects(

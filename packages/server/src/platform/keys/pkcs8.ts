@@ -77,7 +77,10 @@ export function parseKeyPem(pem: string, passphrase?: string): KeyObject {
   const isEncrypted = /^-----BEGIN ENCRYPTED PRIVATE KEY-----|^Proc-Type: 4,ENCRYPTED/m.test(text);
   if (usesScrypt(text)) checkScryptAllowed(); // otherwise it would look like a wrong passphrase
   if (isEncrypted && passphrase === undefined) {
-    throw new AttestryError("USAGE_PASSPHRASE", "The key is encrypted and no passphrase was given.");
+    throw new AttestryError(
+      "USAGE_PASSPHRASE",
+      "The key is encrypted and no passphrase was given. Name the file that has the passphrase with --passphrase-file, or set ATTESTRY_PASSPHRASE.",
+    );
   }
   for (const form of passphraseFormsOf(passphrase ?? "")) {
     try {
