@@ -88,5 +88,7 @@ const { passed, text } = await runStory(name, storyEntry.run, {
 });
 const file = join(root, `.tmp/real-${name}.txt`);
 await writeAtomically(file, text, { folderMode: 0o755 });
-console.log(`\n${text}\nThis report is in ${file}. Please send it in, whether it passed or not.`);
+console.log(
+  `\n${text}\nThis report is in ${file}. Please attach it to an issue in Attestry's repository, whether the test passed or not.`,
+);
 process.exit(passed ? 0 : 1);
