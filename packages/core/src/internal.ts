@@ -3,7 +3,14 @@
 export { beginsLikePdf, headerSearchBytes } from "./document/pdf-search.ts";
 export { listSeals } from "./document/sealed-pdf.ts";
 export { upgradeNoticeSubject } from "./document/upgrade-notice.ts";
-export { authorSubjects, type CopySource, copySubjects, sourcesOf, voidSubject } from "./statement/capacity.ts";
+export {
+  auditReportSubject,
+  authorSubjects,
+  type CopySource,
+  copySubjects,
+  sourcesOf,
+  voidSubject,
+} from "./statement/capacity.ts";
 export { checkOperatorStatement, signOperatorStatement } from "./statement/operator-statement.ts";
 export {
   type EndReason,

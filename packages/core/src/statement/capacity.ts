@@ -22,6 +22,9 @@ interface LoggedSource {
  */
 export type Capacity = "author" | "copy" | "unknown";
 
+/** The subject of the PDF in which the notary reports on its own audit. */
+export const auditReportSubject = "Audit report";
+
 const sourcePattern = /^source:(0|[1-9]\d{0,14}):([0-9a-f]{64}):([0-9a-f]{64})$/;
 
 /**

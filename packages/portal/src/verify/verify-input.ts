@@ -7,6 +7,7 @@ import {
   reachNotary,
   type NotaryWarning as Told,
 } from "@attestry/core/client/judge";
+import { auditReportSubject } from "@attestry/core/internal/proofs";
 import { checkFirstContact } from "./check-first-contact.ts";
 import { contentOf } from "./file-content.ts";
 import type { EntryLink, Pin, VerifyInput, VerifyResult, VerifyWarning } from "./verify-messages.ts";
@@ -103,6 +104,7 @@ function recordOf(link: EntryLink | undefined): number | Uint8Array | undefined 
 
 function recordNameOf({ statement, issuedBy }: Report, nameInRegister: string | undefined): string | undefined {
   if (statement === undefined || statement.subject === defaultSubject(statement.digest)) return undefined;
+  if (issuedBy?.role === "notary" && statement.subject === auditReportSubject) return undefined; // not a number
   const name = issuedBy?.instrument ?? nameInRegister ?? statement.subject;
   return name === "register:*" ? undefined : name; // the log hides which record it is
 }

@@ -8,6 +8,7 @@ import { isAttestryError } from "../../errors.ts";
 import type { Content } from "../../recording/random-access-content.ts";
 import { orderCodeSubject, parseOrderCode } from "../../register/order-code.ts";
 import { closedSubject } from "../../register/record-subject.ts";
+import { auditReportSubject } from "../../statement/capacity.ts";
 import { parseProofFile } from "../../statement/proof-file.ts";
 import type { Report } from "../../verify/verify-report.ts";
 import type { OrderStatus, PaperStep } from "../api-types.ts";
@@ -95,7 +96,7 @@ async function findAnswer(
       return withLaterInstruments(await connection.findRecordStanding?.(paper.register, paper.record), report);
     if (report.issuedBy?.capacity === "copy") return content && (await findOrderStanding(result, content, connection));
     if (scanDigest === undefined || verdict !== "verified") return undefined;
-    return await findScanStanding(scanDigest, connection);
+    return await findScanStanding(scanDigest, connection, report);
   } catch (error) {
     if (!isAttestryError(error)) throw error;
     // NOT_FOUND is no failure: a notary of an earlier version lacks this route, and no notary tells of a closed record.
@@ -121,11 +122,17 @@ function withLaterInstruments(
  * Asks whether the document itself was recorded. A document with a seal or a proof of its own may also have been
  * recorded at a counter, or be a court's order, and may have ended since.
  */
-async function findScanStanding(digest: Uint8Array, connection: Registers): Promise<RecordAnswer | undefined> {
+async function findScanStanding(
+  digest: Uint8Array,
+  connection: Registers,
+  { statement, issuedBy }: Report,
+): Promise<RecordAnswer | undefined> {
   if (connection.findPaper === undefined || (await connection.hasCounter?.()) === false) return undefined;
   const { steps, incomplete, behind } = await connection.findPaper(digest);
   const recordings = steps.filter(({ name, salt, order }) => name === "record" || (salt ?? order) !== undefined);
   if (recordings.length > 0) return recordStandingOfSteps(recordings);
+  // Any damage makes an empty answer incomplete. An audit's report gives no right, and is needed most after damage.
+  if (issuedBy?.role === "notary" && statement?.subject === auditReportSubject) return undefined;
   return incomplete || behind !== undefined ? { incomplete: true } : undefined;
 }
 

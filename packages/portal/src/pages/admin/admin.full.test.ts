@@ -357,7 +357,7 @@ test("an audit started from the page passes, and a later one reports tampering w
   await page.getByText("No audit has finished yet").waitFor();
   const first = await page.getByText("The next scheduled audit starts on").locator("time").getAttribute("datetime");
   // A busy machine is slow to tell its state while it audits. The page shows at once that the audit has begun.
-  const stateAnswer = Promise.withResolvers<void>();
+  let stateAnswer = Promise.withResolvers<void>();
   await page.route("**/v1/audit", async (route) => {
     if (route.request().method() === "GET") await stateAnswer.promise;
     await route.fallback();
@@ -381,7 +381,11 @@ test("an audit started from the page passes, and a later one reports tampering w
     "INSERT INTO issuers (id, kind, issuer, material, added_at) VALUES ('AAAA', 'root', 'https://fraud.example', x'00', 1)",
   );
   issuers.close();
+  stateAnswer = Promise.withResolvers<void>();
   await page.getByRole("button", { name: "Run an audit" }).click();
+  await page.locator(".running progress").waitFor();
+  assert.doesNotMatch(await page.locator("main").innerText(), /No inconsistencies|Save the report/);
+  stateAnswer.resolve();
   await page.getByRole("heading", { name: "3 inconsistencies" }).waitFor();
   const added = row(page, "https://fraud.example");
   await added.getByText("This access was set up outside Attestry. No administrator granted it.").waitFor();

@@ -1,11 +1,13 @@
 /** An audit's findings in an auditor's words, grouped by what they are about, with the values that differ. */
 import type { AuditFinding, AuditReport } from "@attestry/core/client";
-import { type DescribedValue, describeFinding } from "@attestry/core/internal/audit";
+import { type DescribedValue, describeFinding, listRegistersOf } from "@attestry/core/internal/audit";
+import type { Profile } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { Icon } from "../../parts/icons.tsx";
+import { loadProfiles } from "../../profiles.ts";
 import { useShell } from "../../shell.ts";
-import { useReloadable } from "../../use-remote.ts";
+import { useReloadable, useRemote } from "../../use-remote.ts";
 import { IsolatedName } from "./admin-components.tsx";
 import type { AdminContext, AdminWords } from "./admin-context.ts";
 
@@ -24,7 +26,9 @@ export function AuditFindings({
   const { value, problem } = useReloadable(() => context.access.audit({ withValues: true }));
   const findings = value?.last?.endedAt === report.endedAt ? value.last.named : report.named;
   const hasValues = findings !== report.named;
-  const groups = Map.groupBy(findings, (finding) => describeFinding(finding, language).title);
+  const registers = listRegistersOf(report.named);
+  const { value: profiles } = useRemote(() => loadProfiles(registers), registers.join());
+  const groups = Map.groupBy(findings, (finding) => describeFinding(finding, language, profiles).title);
   return (
     <>
       <h3>{words.findings}</h3>
@@ -41,6 +45,7 @@ export function AuditFindings({
                   key={`${index}-${finding.message}`}
                   words={words}
                   finding={finding}
+                  profiles={profiles}
                   hasValues={hasValues}
                 />
               ))}
@@ -55,12 +60,13 @@ export function AuditFindings({
 interface FindingDetailsProps {
   readonly words: AuditWords;
   readonly finding: AuditFinding;
+  readonly profiles: readonly Profile[] | undefined;
   /** Whether the values have been looked up. */
   readonly hasValues: boolean;
 }
 
-function FindingDetails({ words, finding, hasValues }: FindingDetailsProps): VNode {
-  const { text, differences, remark, entry } = describeFinding(finding, useShell().language);
+function FindingDetails({ words, finding, profiles, hasValues }: FindingDetailsProps): VNode {
+  const { text, differences, remark, entry } = describeFinding(finding, useShell().language, profiles);
   const { code, message, expected, found } = finding;
   return (
     <div class="finding">

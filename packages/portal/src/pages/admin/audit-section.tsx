@@ -39,6 +39,8 @@ export function AuditSection({ context }: { readonly context: AdminContext }): V
   // The next answer can take seconds while the audit runs. Until then the page shows the answer to the start.
   const value = fetchedAt === undefined ? stateAtStart : fetchedState;
   const isRunning = value?.running !== undefined;
+  // Nobody should take the previous "No inconsistencies" for the answer that they are waiting for, and save that report.
+  const showsLast = value !== undefined && (!isRunning || Boolean(value.last?.findings));
   return (
     <>
       <p>{words.intro}</p>
@@ -54,9 +56,9 @@ export function AuditSection({ context }: { readonly context: AdminContext }): V
       )}
       {value && value.running === undefined && <NextAudit words={words} next={value.next} />}
       {value?.running && <AuditProgress words={words} running={value.running} />}
-      {value && <h3>{words.last}</h3>}
-      {value && value.last === undefined && <p>{words.none}</p>}
-      {value?.last && <AuditReportView key={value.last.endedAt} context={context} report={value.last} />}
+      {showsLast && <h3>{words.last}</h3>}
+      {showsLast && value.last === undefined && <p>{words.none}</p>}
+      {showsLast && value.last && <AuditReportView key={value.last.endedAt} context={context} report={value.last} />}
     </>
   );
 }

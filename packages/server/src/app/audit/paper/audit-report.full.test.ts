@@ -140,12 +140,24 @@ test("an audit shows what was changed in records, and its report is a sealed pap
     assert.equal((await judgeAsOfficer(server, pdf)).verdict, "verified");
   });
 
-  await t.test("when the log takes no entry, an audit still runs, and its paper says what seals it", async () => {
+  await t.test("the paper names registers and fields as their profiles do", async () => {
+    const words = wordsOf(await auditor.auditReport("es"));
+    assert.match(words, /Record B1 of the register “Register of births”.* Mother’s full name According to/);
+    assert.match(words, /Inscripción B1 del registro “Registro de nacimientos”.* Nombre completo de la madre/);
+  });
+
+  await t.test("the damage that a report tells of does not put the report itself in doubt", async () => {
+    await assert.rejects(office.admin.record("land", "T0"), { code: "UNAVAILABLE_MISMATCH" });
+    const { standing } = await judgeAsOfficer(server, await auditor.auditReport());
+    assert.deepEqual(standing, { state: "in_force" });
+  });
+
+  await t.test("when the log takes no entry, an audit still runs, and its paper says what protects it", async () => {
     using log = new DatabaseSync(join(server.data, "log.db"), { timeout: 10_000 });
     log.exec("CREATE TRIGGER refuse BEFORE INSERT ON entry BEGIN SELECT RAISE(ABORT, 'no'); END");
     assert.ok((await runAudit(auditor)).named.some(({ code }) => code === "foreign-code"));
     const pdf = await auditor.auditReport();
-    assert.match(wordsOf(pdf), /does not confirm this result.*only the system’s signature seals this report/);
+    assert.match(wordsOf(pdf), /does not confirm this result.*only the system’s signature protects this report/);
     assert.equal((await judgeAsOfficer(server, pdf)).outcome, "incomplete");
     assert.equal((await judgeAsOfficer(server, withEditedByte(pdf))).verdict, "altered");
   });

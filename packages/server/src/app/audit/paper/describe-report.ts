@@ -1,6 +1,7 @@
 /** An audit's report, as a paper in the common frame. Its length is limited, however many findings there are. */
 import { describeFinding, describeLimits, toBoundedText } from "@attestry/core/internal/audit";
 import { formatNumber, formatTime } from "@attestry/core/internal/format";
+import type { Profile } from "@attestry/core/internal/register";
 import type { AuditFinding } from "../../../log/audit/finding.ts";
 import type { CertificateLanguage } from "../../../pdf/localization.ts";
 import type { Paper } from "../../../pdf/paper.ts";
@@ -12,6 +13,8 @@ import { type ReportSeal, reportMessages } from "./report-messages.ts";
 export interface ReportFacts extends Pick<Paper, "agency" | "timeZone" | "issuedAt"> {
   /** The report, as the person who saves it may see it. Each of its `named` findings is printed. */
   readonly report: AuditReport;
+  /** The profiles of the registers that its findings are about. */
+  readonly profiles: readonly Profile[];
   readonly savedBy: string;
   /** The log's name. */
   readonly origin: string;
@@ -26,7 +29,7 @@ const maxLimits = 40;
 const maxMessageLength = 400;
 
 export function describeReport(facts: ReportFacts, language: CertificateLanguage): Paper {
-  const { agency, timeZone, issuedAt, report, savedBy, seal } = facts;
+  const { agency, timeZone, issuedAt, report, profiles, savedBy, seal } = facts;
   const messages = reportMessages[language];
   const toTime = (isoTime: string): string => formatTime(Date.parse(isoTime) / 1000, { language, timeZone });
   const limits = describeLimits(report, language).map(({ text }) => text);
@@ -53,7 +56,7 @@ export function describeReport(facts: ReportFacts, language: CertificateLanguage
     sections: [
       { heading: messages.audit, rows: auditRows },
       ...describeScope(report, language, toTime),
-      ...report.named.map((finding, index) => toFindingSection(finding, index + 1, language)),
+      ...report.named.map((finding, index) => toFindingSection(finding, index + 1, language, profiles)),
       ...(limits.length > 0 ? [limitSection] : []),
     ],
     technical: describeTechnical(facts, language),
@@ -106,9 +109,14 @@ function describeScope(
   return [{ heading: messages.checked, rows: rows.filter((row) => row !== undefined) }];
 }
 
-function toFindingSection(finding: AuditFinding, number: number, language: CertificateLanguage): PaperSection {
+function toFindingSection(
+  finding: AuditFinding,
+  number: number,
+  language: CertificateLanguage,
+  profiles: readonly Profile[],
+): PaperSection {
   const messages = reportMessages[language];
-  const { title, text, differences, remark } = describeFinding(finding, language);
+  const { title, text, differences, remark } = describeFinding(finding, language, profiles);
   const differenceRows = differences.map(({ field, values }): LabeledRow => {
     const lines = values.map(({ label, text: value, isValue }) => `${label}: ${isValue ? `“${value}”` : value}`);
     return { label: field, value: lines.join("\n") };

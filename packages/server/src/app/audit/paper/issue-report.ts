@@ -4,7 +4,10 @@
  */
 import { randomBytes } from "node:crypto";
 import { AttestryError, encodeHex, encodeUtf8, isAttestryError, sealPdf, sha256 } from "@attestry/core";
+import { listRegistersOf } from "@attestry/core/internal/audit";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { auditReportSubject } from "@attestry/core/internal/proofs";
+import { type Profile, parseProfile } from "@attestry/core/internal/register";
 import type { Logger } from "pino";
 import type { ActionLog } from "../../../access/action-log.ts";
 import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
@@ -28,7 +31,7 @@ export interface ReportDeps {
   readonly logger: Pick<Logger, "warn">;
 }
 
-const claims = { contentType: "application/pdf", subject: "Audit report" };
+const claims = { contentType: "application/pdf", subject: auditReportSubject };
 /** How long the report waits for a log that neither takes its entry nor refuses it. */
 const logTimeoutMs = 20_000;
 
@@ -47,12 +50,14 @@ export async function issueReport(
       return undefined;
     });
   const shown = await showReportWithValues(report, principal, registers);
+  const named = shown.named.slice(0, maxFindingsWithValues);
   const facts: Omit<ReportFacts, "seal"> = {
     agency: notary.agency,
     timeZone: notary.timeZone,
     origin: notary.origin,
     issuedAt: Math.floor(Date.now() / 1000),
-    report: { ...shown, named: shown.named.slice(0, maxFindingsWithValues) },
+    report: { ...shown, named },
+    profiles: registers === undefined ? [] : await readProfiles(registers, listRegistersOf(named)),
     savedBy: principal.name,
     resultEntry: await unlessRefused(findResultEntry(actions, report)),
     reportNumber: randomBytes(16).toString("hex"),
@@ -63,10 +68,11 @@ export async function issueReport(
       notary.printPaper(
         withTranslation(language, (pageLanguage) => describeReport({ ...printed, seal }, pageLanguage)),
       );
+    const { report: shownReport, profiles, savedBy } = facts;
     // An intruder must not be able to prevent the report by storing a letter that no font has.
     const pdf =
       (await printFacts(facts).catch(fallbackIf(hasCode("UNAVAILABLE_FONT"), undefined))) ??
-      (await printFacts({ ...facts, ...withCodePoints({ report: facts.report, savedBy: facts.savedBy }) }));
+      (await printFacts({ ...facts, ...withCodePoints({ report: shownReport, profiles, savedBy }) }));
     return (await unlessRefused(notary.signPdf(pdf))) ?? pdf;
   }
 
@@ -79,6 +85,15 @@ export async function issueReport(
   const signedPdf = await print("signed");
   const statement = await unlessRefused(issuer.sign(signedPdf, claims));
   return statement === undefined ? print("none") : sealPdf(signedPdf, statement);
+}
+
+/** A profile that is damaged too is left out, so the paper has that register's codes in place of labels. */
+async function readProfiles(registers: Registers, names: readonly string[]): Promise<Profile[]> {
+  const readProfile = async (name: string): Promise<Profile> => parseProfile((await registers.getProfile(name)).text);
+  const profiles = await Promise.all(
+    names.map((name) => readProfile(name).catch(fallbackIf(isAttestryError, undefined))),
+  );
+  return profiles.filter((profile) => profile !== undefined);
 }
 
 /** The entry of the newest audit's end, if it has this report's hash. The report's file could have been replaced. */

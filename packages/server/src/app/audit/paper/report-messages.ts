@@ -70,8 +70,8 @@ const en: ReportMessages = {
     logged:
       "This report is signed with the system’s key and entered in its audit trail. To check it, open this PDF file under “Check a document” on the office’s website. Any change to the file will show.",
     signed:
-      "The audit trail would not take an entry, so only the system’s signature seals this report. “Check a document”, on the office’s website, shows whether the file was changed, but cannot call it genuine. Give a copy to somebody outside the office today.",
-    none: "The system could neither sign this report nor enter it in the audit trail, so nothing seals it. Give a copy to somebody outside the office today.",
+      "The audit trail would not take an entry, so only the system’s signature protects this report. “Check a document”, on the office’s website, shows whether the file was changed, but cannot call it genuine. Give a copy to somebody outside the office today.",
+    none: "The system could neither sign this report nor enter it in the audit trail, so nothing protects it. Give a copy to somebody outside the office today.",
   },
   statement: "This is the result of the system’s own audit, as the person who saved it may see it.",
   audit: "The audit",
@@ -129,8 +129,8 @@ const es: ReportMessages = {
     logged:
       "Este informe está firmado con la clave del sistema y consta en su historial de auditoría. Para comprobarlo, abra este archivo PDF en “Comprobar un documento”, en el sitio web de la oficina. Cualquier cambio en el archivo se notará.",
     signed:
-      "El historial de auditoría no aceptó una entrada, así que solo la firma del sistema sella este informe. “Comprobar un documento”, en el sitio web de la oficina, muestra si el archivo se modificó, pero no puede declararlo auténtico. Entregue hoy una copia a alguien ajeno a la oficina.",
-    none: "El sistema no pudo firmar este informe ni anotarlo en el historial de auditoría, así que nada lo sella. Entregue hoy una copia a alguien ajeno a la oficina.",
+      "El historial de auditoría no aceptó una entrada, así que solo la firma del sistema protege este informe. “Comprobar un documento”, en el sitio web de la oficina, muestra si el archivo se modificó, pero no puede declararlo auténtico. Entregue hoy una copia a alguien ajeno a la oficina.",
+    none: "El sistema no pudo firmar este informe ni anotarlo en el historial de auditoría, así que nada lo protege. Entregue hoy una copia a alguien ajeno a la oficina.",
   },
   statement: "Este es el resultado de la auditoría que hizo el propio sistema, tal como puede verlo quien lo guardó.",
   audit: "La auditoría",

@@ -1,9 +1,18 @@
 /** Puts an audit's findings and limits into an auditor's words, for the portal and for the report's paper. */
-import type { AuditFinding, AuditReport, AuditValue } from "../../client/api-types.ts";
-import { toBoundedText } from "./bounded-text.ts";
-import { type AuditWords, fillTemplate } from "./codes.ts";
-import { englishFields, englishFindings, englishItems, englishLimits, englishPhrases, englishValues } from "./en.ts";
-import { spanishWords } from "./es.ts";
+import { choiceLabel, getOwn, localize } from "../../register/profile/profile-labels.ts";
+import type { Profile } from "../../register/profile/register-profile.ts";
+import { toBoundedText } from "../../text/audit/bounded-text.ts";
+import { type AuditWords, fillTemplate } from "../../text/audit/codes.ts";
+import {
+  englishFields,
+  englishFindings,
+  englishItems,
+  englishLimits,
+  englishPhrases,
+  englishValues,
+} from "../../text/audit/en.ts";
+import { spanishWords } from "../../text/audit/es.ts";
+import type { AuditDifference, AuditFinding, AuditReport, AuditValue } from "../api-types.ts";
 
 type Language = "en" | "es";
 
@@ -46,20 +55,37 @@ const codesOfChanges = ["entry-changed", "entries-changed", "item-changed", "con
 const lookUp = (table: Readonly<Record<string, string>>, key: string | undefined): string | undefined =>
   key !== undefined && Object.hasOwn(table, key) ? table[key] : undefined;
 
-/** A finding in a report of an earlier version has no code, and gets a general sentence. */
-export function describeFinding(finding: AuditFinding, language: Language): DescribedFinding {
+const registerOf = ({ at, params }: AuditFinding): unknown => at["register"] ?? params?.["register"];
+
+/** The registers that findings are about, whose profiles `describeFinding` can use. */
+export function listRegistersOf(findings: readonly AuditFinding[]): string[] {
+  return [...new Set(findings.map(registerOf))].filter((register) => typeof register === "string");
+}
+
+/**
+ * A finding in a report of an earlier version has no code, and gets a general sentence.
+ * @param profiles give the labels of registers, fields, states and entries. A name that has no label stays as it is.
+ */
+export function describeFinding(
+  finding: AuditFinding,
+  language: Language,
+  profiles: readonly Profile[] = [],
+): DescribedFinding {
   const words = auditWords[language];
   const { code, params, record, at, differences = [], omittedDifferences } = finding;
+  const profile = profiles.find(({ register }) => register === registerOf(finding));
+  const registerTitle = localize(profile?.title, language);
+  const titleParam = registerTitle !== undefined && { register: registerTitle };
   const entry = at["entry"] ?? (["entry", "seen", "lookUp"].includes(record) ? at["index"] : undefined);
   const lacksValues = differences.length === 0 && codesOfChanges.includes(code ?? "");
   const omission = omittedDifferences && fillTemplate(words.phrases.moreDifferences, { count: omittedDifferences });
   return {
-    title: titleOf(finding, entry, words),
-    text: fillTemplate(lookUp(words.findings, code) ?? words.phrases.uncoded, params),
-    differences: differences.map(({ field, about, logged, stored }) => {
-      const label = lookUp(words.fields, field) ?? field;
+    title: titleOf({ ...finding, at: { ...at, ...("register" in at && titleParam) } }, entry, words),
+    text: fillTemplate(lookUp(words.findings, code) ?? words.phrases.uncoded, { ...params, ...titleParam }),
+    differences: differences.map((difference) => {
+      const { logged, stored } = withValueLabels(difference, profile, language);
       return {
-        field: about === undefined ? label : `${label}: ${about}`,
+        field: fieldLabelOf(difference, profile, language),
         values: [
           describeValue(words.phrases.logged, logged, words),
           describeValue(words.phrases.stored, stored, words),
@@ -69,6 +95,32 @@ export function describeFinding(finding: AuditFinding, language: Language): Desc
     remark: omission || (lacksValues ? words.phrases.noValues : undefined),
     entry: typeof entry === "number" ? entry : undefined,
   };
+}
+
+function fieldLabelOf({ field, about }: AuditDifference, profile: Profile | undefined, language: Language): string {
+  const label = lookUp(auditWords[language].fields, field) ?? field;
+  if (about === undefined) return label;
+  const ownLabel = field === "fields" ? localize(getOwn(profile?.fields, about)?.label, language) : undefined;
+  return ownLabel ?? `${label}: ${about}`;
+}
+
+/** Two values whose labels are equal keep their codes, so that an intruder cannot make a difference look like none. */
+function withValueLabels(
+  difference: AuditDifference,
+  profile: Profile | undefined,
+  language: Language,
+): AuditDifference {
+  const { field, about = "" } = difference;
+  function labelOf(text: string): string {
+    if (field === "fields") return choiceLabel(profile, about, text, language);
+    if (field !== "state" && field !== "entries") return text;
+    return localize(getOwn(field === "state" ? profile?.states : profile?.entries, text)?.label, language) ?? text;
+  }
+  const withLabel = (value: AuditValue): AuditValue =>
+    value.status === "shown" && value.text !== undefined ? { ...value, text: labelOf(value.text) } : value;
+  const logged = withLabel(difference.logged);
+  const stored = withLabel(difference.stored);
+  return logged.text === stored.text ? difference : { ...difference, logged, stored };
 }
 
 function describeValue(label: string, { status, text = "" }: AuditValue, words: AuditWords): DescribedValue {

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { AuditFinding } from "../../client/api-types.ts";
-import { toBoundedText } from "./bounded-text.ts";
+import { parseProfile } from "../../register/profile/parse-profile.ts";
+import { toBoundedText } from "../../text/audit/bounded-text.ts";
+import { createAuditLimit } from "../../text/audit/limits.ts";
+import type { AuditFinding } from "../api-types.ts";
 import { auditWords, describeFinding, describeLimits } from "./describe-finding.ts";
-import { createAuditLimit } from "./limits.ts";
 
 const namesIn = (template: string): string[] => [...new Set(template.match(/\{\w+\}/g))].sort();
 
@@ -41,6 +42,28 @@ test("a finding says whether a value cannot be known, or may not be shown", () =
   assert.match(described.differences[0]?.values[0]?.text ?? "", /^Not shown/);
   assert.match(described.differences[0]?.values[1]?.text ?? "", /^Cannot be known/);
   assert.match(describeFinding(finding, "en").remark ?? "", /cannot be known/);
+});
+
+test("a finding uses the profile's labels, unless they would hide the difference", () => {
+  const profile = parseProfile(
+    JSON.stringify({
+      register: "land",
+      title: { en: "Land register", es: "Registro de la propiedad" },
+      states: { open: { label: { en: "In force", es: "Vigente" } }, closed: { label: { en: "Closed" } } },
+      fields: { use: { label: { en: "Use", es: "Uso" }, choices: { farm: { en: "Farmland", es: "Agrícola" } } } },
+    }),
+  );
+  function describeChange(field: string, about: string | undefined, from: string, to: string): string {
+    const values = { logged: { status: "shown", text: from }, stored: { status: "shown", text: to } } as const;
+    const differences = [{ field, ...(about && { about }), ...values }];
+    const [described] = describeFinding({ ...finding, differences }, "es", [profile]).differences;
+    return `${described?.field}: ${described?.values.map(({ text }) => text).join(" -> ")}`;
+  }
+  assert.match(describeFinding(finding, "es", [profile]).title, /“Registro de la propiedad”$/);
+  assert.equal(describeChange("state", undefined, "open", "closed"), "Estado: Vigente -> Closed");
+  assert.equal(describeChange("state", undefined, "open", "Vigente"), "Estado: open -> Vigente");
+  assert.equal(describeChange("fields", "use", "farm", "mine"), "Uso: Agrícola -> mine");
+  assert.equal(describeChange("fields", "constructor", "a", "b"), "Campo: constructor: a -> b");
 });
 
 test("a report of an earlier version, and a code of a later one, are still described", () => {
