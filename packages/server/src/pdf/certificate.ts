@@ -6,6 +6,7 @@
 import { encodeHex, type LaterStatement, type QuotedCheckpoint, thumbprintUri } from "@attestry/core";
 import type { JudgedContent, UnknownCause } from "@attestry/core/client/judge";
 import { formatDay, formatTime } from "@attestry/core/internal/format";
+import { closedSubject } from "@attestry/core/register";
 import { type CertificateFacts, type EntryToCertify, readCertificateFacts } from "./certificate-facts.ts";
 import { type CertificateMessages, certificateMessages, type TimeStyle } from "./localization.ts";
 import { createPaper, type Paper, withTranslation } from "./paper.ts";
@@ -175,8 +176,9 @@ function technicalSections(facts: CertificateFacts, text: CertificateFormatters)
 
 function recordRows({ statement }: CertificateFacts, { messages: { record } }: CertificateFormatters): LabeledRow[] {
   const isUnnamed = statement.subject.startsWith("ni:///"); // RFC 6920: this subject only repeats the hash
+  const subject = statement.subject === closedSubject ? record.closedSubject : statement.subject;
   return [
-    { label: record.subject, value: isUnnamed ? record.noSubject : statement.subject },
+    { label: record.subject, value: isUnnamed ? record.noSubject : subject },
     { label: record.hash, value: encodeHex(statement.digest), mono: true },
     { label: record.mediaType, value: statement.contentType ?? record.notStated },
     ...(statement.relation ? [{ label: record.target, value: encodeHex(statement.relation.target), mono: true }] : []),

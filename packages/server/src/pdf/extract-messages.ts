@@ -189,7 +189,7 @@ const es: ExtractMessages = {
   },
   history: {
     heading: "Historial",
-    share: (share) => `Parte ${share}`,
+    share: (share) => `Participación ${share}`,
     from: (name) => `de ${name}`,
     to: (name) => `a ${name}`,
     of: (name) => `a favor de ${name}`,

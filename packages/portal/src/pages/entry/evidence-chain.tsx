@@ -2,6 +2,7 @@
  * Shows the chain of evidence for an entry, one step at a time: each with its content and the result of checking it.
  */
 import { type Check, type CheckName, encodeHex, thumbprintUri } from "@attestry/core";
+import { closedSubject } from "@attestry/core/register";
 import type { ComponentChildren, VNode } from "preact";
 import { type CheckDisplayStatus, checkIcons, reliesOnNotaryAlone } from "../../parts/check-list.tsx";
 import { HashText } from "../../parts/hash-text.tsx";
@@ -85,11 +86,14 @@ function worstStatusOf(checks: readonly Check[]): CheckDisplayStatus | undefined
 }
 
 function StatementRows({ words: { statement: labels }, result, contents: { statement } }: EvidenceChainProps): VNode {
-  const { digest, contentType, issuedAt, issuer, algorithm, relation } = statement;
+  const { subject, digest, contentType, issuedAt, issuer, algorithm, relation } = statement;
   return (
     <LabeledRows
       rows={[
-        { label: labels.record, value: result.record ?? labels.noRecord },
+        {
+          label: labels.record,
+          value: result.record ?? (subject === closedSubject ? labels.closedRecord : labels.noRecord),
+        },
         { label: labels.hash, value: <HashText hex={encodeHex(digest)} /> },
         contentType === undefined ? undefined : { label: labels.mediaType, value: contentType },
         issuedAt === undefined

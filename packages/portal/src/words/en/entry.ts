@@ -85,6 +85,7 @@ export const words = {
     description: "What the issuer signed about the file.",
     record: "Record number",
     noRecord: "None was given",
+    closedRecord: "Not shown, since the record is not public",
     hash: "Digital fingerprint of the file (SHA-256)",
     mediaType: "Media type",
     issued: "Issued",

@@ -85,6 +85,7 @@ export const words: typeof en = {
     description: "Lo que el emisor firmó sobre el archivo.",
     record: "Número del documento",
     noRecord: "No se indicó ninguno",
+    closedRecord: "No se muestra, porque la inscripción no es pública",
     hash: "Huella digital del archivo (SHA-256)",
     mediaType: "Tipo de medio",
     issued: "Emitida",

@@ -31,6 +31,7 @@ export interface CertificateMessages {
     readonly target: string;
     readonly subject: string;
     readonly noSubject: string;
+    readonly closedSubject: string;
     readonly hash: string;
     readonly mediaType: string;
     readonly notStated: string;

@@ -73,6 +73,7 @@ export const en: CertificateMessages = {
     target: "Leaf hash of the earlier registration",
     subject: "Record number",
     noSubject: "None was given",
+    closedSubject: "Not shown, since the record is not public",
     hash: "SHA-256 hash",
     mediaType: "Media type",
     notStated: "Not stated",

@@ -73,6 +73,7 @@ export const es: CertificateMessages = {
     target: "Hash de hoja de la entrada anterior",
     subject: "Número",
     noSubject: "No se indicó ninguno",
+    closedSubject: "No se muestra, porque la inscripción no es pública",
     hash: "Hash SHA-256",
     mediaType: "Tipo de medio",
     notStated: "No se indicó",
