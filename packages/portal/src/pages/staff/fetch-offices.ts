@@ -2,6 +2,7 @@
 import type { RulesProposal } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Rules } from "@attestry/core/register";
+import { loadProfiles } from "../../profiles.ts";
 import { fetchRules, registers } from "../registers/register-client.ts";
 import { registerTitleOf, type Terms, withRegisterTerms } from "../registers/terms.ts";
 
@@ -16,6 +17,7 @@ export interface RegisterOffices {
 /** Empty if the notary keeps no registers. @throws UNAVAILABLE_SERVER */
 export async function fetchOffices(terms: Terms): Promise<RegisterOffices[]> {
   const summaries = await registers.registers().catch(fallbackIf(hasCode("NOT_FOUND"), []));
+  await loadProfiles(summaries.map(({ name }) => name));
   return Promise.all(
     summaries.map(async (summary) => {
       const [rules, proposals] = await Promise.all([fetchRules(summary.name), registers.proposals(summary.name)]);
