@@ -1,10 +1,12 @@
 /** The records and pending applications that a search finds. */
 
 import type { FoundRecord } from "@attestry/core/client";
+import { hasCounter } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
+import { profileOf } from "../../profiles.ts";
 import { useRemote } from "../../use-remote.ts";
 import { LostNumbersPart } from "./counter/counter-part.tsx";
 import type { RegisterWords } from "./display-context.ts";
@@ -45,6 +47,8 @@ export function SearchResults({ words, register, text, filter, isStaff }: Search
   const records = response?.records;
   const hasNothing = records?.length === 0 && !response?.incomplete && !response?.lost && !pendingApplications?.length;
   const { search } = words;
+  const profile = profileOf(register);
+  const hasPublicIndex = profile !== undefined && hasCounter(profile);
   return (
     <section aria-labelledby="results">
       <h2 id="results">{search.results}</h2>
@@ -53,7 +57,7 @@ export function SearchResults({ words, register, text, filter, isStaff }: Search
       <p role="status">
         {!records && !problem && words.loading}
         {records && (hasNothing ? search.none : search.found(records.length))}
-        {hasNothing && !isStaff && <> {search.noNames}</>}
+        {hasNothing && !isStaff && !hasPublicIndex && <> {search.noNames}</>}
         {response?.more && <> {search.moreResults}</>}
       </p>
       {response?.incomplete && (

@@ -2,6 +2,7 @@
 export const words = {
   title: "Get a certificate or copy",
   which: "Which one do you need?",
+  loading: "Loading…",
   recordedCopy: (examples: string): string => `Copy of a recorded document (${examples}, …)`,
   copyFrom: (register: string): string => `Certified copy: ${register}`,
   incomplete: "This list could not be loaded in full. Reload the page.",

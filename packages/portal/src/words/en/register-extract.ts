@@ -22,10 +22,10 @@ export const words = {
     heading: "There is no such extract",
     text: "The register has no such version of this record. Check the address, or scan the code again.",
   },
-  anyPaper: {
-    heading: (record: string | undefined, number: string): string => `${record ?? "Record"} ${number}`,
-    current: "This document is still current",
-    unknown: "There is no such document",
+  certificate: {
+    heading: (title: string | undefined, number: string): string => `${title ?? "Certificate"}, record ${number}`,
+    current: "This certificate is still current",
+    unknown: "There is no such certificate",
   },
   changedOrder:
     "Only this extract is out of date. The order itself may still be in force: scan its certified copy, or ask the court.",
@@ -53,7 +53,8 @@ export const words = {
     none: "None is entered in this register.",
     /** As the paper says it. */
     wholeShare: "In full",
-    notKept: "Not kept",
+    /** The paper says why: the value is private, or is no longer kept. */
+    notShown: "Not shown here",
     more: (left: number, all: number): string =>
       `The paper must list ${all} here. The QR code has no room for ${left} of them: check the PDF file for the rest.`,
     shortened: "A text that ends in “…” is longer on the paper. Check the PDF file for the rest.",

@@ -4,6 +4,7 @@ import type { words as en } from "../en/paper-offers.ts";
 export const words: typeof en = {
   title: "Obtener un certificado o una copia",
   which: "¿Qué documento necesita?",
+  loading: "Cargando…",
   recordedCopy: (examples) => `Copia de un documento inscrito (${examples}, …)`,
   copyFrom: (register) => `Copia certificada: ${register}`,
   incomplete: "No se pudo cargar toda la lista. Vuelva a cargar la página.",

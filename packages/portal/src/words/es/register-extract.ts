@@ -22,10 +22,10 @@ export const words: typeof en = {
     heading: "No hay tal extracto",
     text: "El registro no tiene esa versión de la inscripción. Revise la dirección o vuelva a escanear el código.",
   },
-  anyPaper: {
-    heading: (record, number) => `${record ?? "Inscripción"} ${number}`,
-    current: "Este documento sigue vigente",
-    unknown: "No existe ese documento",
+  certificate: {
+    heading: (title, number) => `${title ?? "Certificado"}, inscripción ${number}`,
+    current: "Este certificado sigue vigente",
+    unknown: "No existe ese certificado",
   },
   changedOrder:
     "Solo este extracto está desactualizado. La orden puede seguir vigente: escanee su copia certificada o consulte al tribunal.",
@@ -52,7 +52,7 @@ export const words: typeof en = {
     fields: "Datos",
     none: "No consta ninguna en este registro.",
     wholeShare: "En su totalidad",
-    notKept: "No conservado",
+    notShown: "No se muestra aquí",
     more: (left, all) =>
       `El papel debe indicar aquí ${all}. En el código QR no hay espacio para ${left}: compruebe el resto con el archivo PDF.`,
     shortened: "Un texto que termina en “…” es más largo en el papel. Compruebe el resto con el archivo PDF.",

@@ -33,7 +33,7 @@ export function ExtractFacts({ words, facts }: { readonly words: Words; readonly
       section={fields}
       formatRow={([name = "", value]) => [
         formatTerm(terms.fields, name),
-        formatFieldValue(terms, value) || labels.notKept,
+        formatFieldValue(terms, value) || labels.notShown,
       ]}
     />
   );
@@ -59,7 +59,7 @@ export function ExtractFacts({ words, facts }: { readonly words: Words; readonly
         words={labels}
         heading={labels.holders}
         section={holders}
-        formatRow={([share = "", name]) => [share === "1/1" ? labels.wholeShare : share, name || labels.notKept]}
+        formatRow={([share = "", name]) => [share === "1/1" ? labels.wholeShare : share, name || labels.notShown]}
       />
       <FactsSection
         words={labels}

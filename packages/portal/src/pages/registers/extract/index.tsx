@@ -99,14 +99,19 @@ function useFragment(): string {
   return fragment.current;
 }
 
-/** A certificate's code has the same address as an extract's, so a register with certificates names neither. */
+/**
+ * A certificate's code has the same address as an extract's. In a register that issues certificates, the paper in
+ * somebody's hand is nearly always one of those, so the page speaks of a certificate.
+ */
 function withPaperWords(words: Words): Words {
   const { profile } = words.terms;
-  if (Object.keys(profile?.certificates ?? {}).length === 0) return words;
-  const { heading, current, unknown } = words.anyPaper;
+  const titles = new Set(Object.values(profile?.certificates ?? {}).map(({ title }) => localizeText(title)));
+  if (titles.size === 0) return words;
+  const { heading, current, unknown } = words.certificate;
+  const [title] = titles.size === 1 ? titles : [];
   return {
     ...words,
-    heading: (number) => heading(localizeText(profile?.record), number),
+    heading: (number) => heading(title, number),
     current: { ...words.current, heading: current },
     unknown: { ...words.unknown, heading: unknown },
   };

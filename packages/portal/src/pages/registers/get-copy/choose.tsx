@@ -13,6 +13,7 @@ export function Page({ words }: PageProps<typeof en>): VNode {
     <div>
       <h1>{words.title}</h1>
       <p class="intro">{words.which}</p>
+      {offers === undefined && <p role="status">{words.loading}</p>}
       <OfferList offers={offers} />
       {offers !== undefined && offers.length < officeRegisters.length && <p role="alert">{words.incomplete}</p>}
       <h2>{words.other.heading}</h2>
