@@ -21,8 +21,11 @@ export function RecordComparison({ before, after, ...displayContext }: RecordCom
   const isSuccession =
     before.length > 0 && after.some(({ number }) => !before.some((earlier) => earlier.number === number));
   const allStates = [...before, ...after];
-  const isEmpty = allStates.every(({ holders, entries }) => holders.length + entries.length === 0);
-  if (isEmpty && !isSuccession && new Set(allStates.map(({ state }) => state)).size === 1) return null;
+  // Without owners, two equal sides would say nothing, as when somebody orders a certificate.
+  const hasOwners = allStates.some(({ holders }) => holders.length > 0);
+  const hasNewEntries = before.length === 0 && after.some(({ entries }) => entries.length > 0);
+  const areSidesEqual = new Set(allStates.map(({ state, entries }) => JSON.stringify({ state, entries }))).size === 1;
+  if (areSidesEqual && !hasOwners && !hasNewEntries && !isSuccession) return null;
   const renderSide = (
     heading: string,
     states: readonly RecordState[],

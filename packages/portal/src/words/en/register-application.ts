@@ -322,7 +322,7 @@ export const words = {
     dropWill: "Drop the death certificate, and the will if there is one, here or",
     drop: "Drop the document here or",
     choose: "choose it",
-    dropHint: "The register gets its digital fingerprint, which everybody signs.",
+    dropHint: "All who approve sign this exact file, so nobody can swap it later.",
     hashing: "Reading the file…",
     unreadable: "The file could not be read.",
     remove: "Remove",

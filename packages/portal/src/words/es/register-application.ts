@@ -329,7 +329,7 @@ export const words: typeof en = {
     dropWill: "Suelte aquí el certificado de defunción y, si lo hay, el testamento o",
     drop: "Suelte aquí el documento o",
     choose: "elija el archivo",
-    dropHint: "El registro recibe su huella digital, que firman todos.",
+    dropHint: "Quienes aprueban firman este mismo archivo, así que nadie puede cambiarlo después.",
     hashing: "Leyendo el archivo…",
     unreadable: "No se pudo leer el archivo.",
     remove: "Quitar",

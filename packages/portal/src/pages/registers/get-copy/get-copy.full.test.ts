@@ -10,6 +10,7 @@ import { look, openBrowser } from "../../../../test-kit/browser.ts";
 import { follow, heading, press, save, sees } from "../../../../test-kit/office/day.ts";
 import { openDevice } from "../../../../test-kit/office/device.ts";
 import { openOffice } from "../../../../test-kit/office/office.ts";
+import { testFile } from "../../../../test-kit/records.ts";
 
 test("a citizen starts from the errand", { skip: noScanner }, async (t) => {
   if ((await openBrowser(t)) === undefined) return;
@@ -94,6 +95,10 @@ test("a citizen starts from the errand", { skip: noScanner }, async (t) => {
     await page.getByRole("link", { name: "Pedir un certificado de nacimiento" }).waitFor();
     assert.doesNotMatch(await page.locator("main").innerText(), /Lucía/);
     await look(page, "errand-order-es");
+    await follow(page, "Pedir un certificado de nacimiento");
+    await page.locator("input[type=file]").setInputFiles(testFile("id.txt", new TextEncoder().encode("ID")));
+    await heading(page, "Quién debe aprobarlo");
+    assert.equal(await page.locator(".compared-records").count(), 0);
     await page.locator(".site-header__languages [lang=en]").click();
     await county.apply({ about: ["births", "B-100", "certify"] }, mother, clerk);
     await start();
