@@ -44,6 +44,7 @@ export async function describeFeed(
   const { proposal, ledgerWait } = (proposed && (await target.readApproval(proposed))) ?? {};
   const nights = await store.listNights(name);
   const lastNight = nights.at(-1);
+  if (lastNight !== undefined) await store.checkNight(lastNight.id);
   // An export that repeats an earlier one, as an empty one does, still shows that the office's system runs.
   const times = nights.flatMap(({ state, exportedAt }) => (state === "taken" || state === "older" ? exportedAt : []));
   const since = times.sort().at(-1) ?? proposedAt;

@@ -37,6 +37,7 @@ const obstacleMessages: Readonly<Record<FeedObstacle["code"], string>> = {
 
 /** Compares an alarm's item with its record again. An item that must no longer be kept is deleted. */
 export async function reviewAlarm({ target, store }: AlarmContext, alarm: StoredAlarm): Promise<ReviewedAlarm> {
+  await store.checkAlarm(alarm.id);
   const details = await store.readAlarmDetails(alarm.id);
   if (alarm.state === "accepted" || alarm.count !== undefined) return { details };
   if (details?.number !== undefined && details.storedFiles !== undefined)

@@ -209,10 +209,15 @@ export function createFeeds(deps: FeedsDeps): Feeds {
       await waitingByFeed.replace(name, undefined, waitingTtlSeconds);
       return describe(feed);
     },
-    listNights: async (name, before) => pageOf(await store.listNights((await readFeed(name)).name), before),
+    async listNights(name, before) {
+      const nights = pageOf(await store.listNights((await readFeed(name)).name), before);
+      for (const { id } of nights) await store.checkNight(id);
+      return nights;
+    },
     async readNight(principal, name, id) {
       const target = targetOf(await readFeed(name));
       const night = findOrThrow(await store.listNights(name), (candidate) => candidate.id === id, "such night");
+      await store.checkNight(id);
       const lines = await store.readLines(id);
       if (lines === undefined) return { night };
       const numbers = [...new Set(lines.flatMap(({ number }) => number ?? []))];

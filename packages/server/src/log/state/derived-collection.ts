@@ -37,6 +37,11 @@ export interface RowChange {
 export interface DerivedStore<Row> extends CollectionStore<Row> {
   /** All rows: none can be missing. */
   list(): Promise<Proved<Row>[]>;
+  /**
+   * All rows as the log's events have written them. It reads no stored row, so it notices no edit of one. Use it to
+   * choose and count rows, and `read` those that are shown.
+   */
+  listLogged(): Promise<Row[]>;
   preparePut(row: Row): Promise<RowChange>;
   prepareRemove(key: Partial<Row>): Promise<RowChange>;
 }
@@ -107,13 +112,22 @@ export function createDerivedStore<Row extends object>(
     };
   }
 
+  async function checkNoChangeIsLost(): Promise<void> {
+    if (await hasLostChange(collection, sources))
+      throw sources.notaryState.log.mismatches.report({ part: schema.name, kind: table });
+  }
+
   return {
     ...store,
     preparePut: (row) => prepareChange(row, row),
     prepareRemove: (key) => prepareChange(key, undefined),
+    async listLogged() {
+      await checkNoChangeIsLost();
+      const writes = (await sources.readHistory()).writtenRows.get(table)?.rows.values() ?? [];
+      return [...writes].flatMap(({ row }) => (row === undefined ? [] : [row as Row]));
+    },
     async list() {
-      if (await hasLostChange(collection, sources))
-        throw sources.notaryState.log.mismatches.report({ part: schema.name, kind: table });
+      await checkNoChangeIsLost();
       const rows: (Proved<Row> | undefined)[] = [];
       for await (const key of collection.requiredRows?.(sources) ?? []) rows.push(await store.read(key));
       return rows.filter((row) => row !== undefined);

@@ -67,16 +67,23 @@ export interface AlarmDetails {
   readonly obstacle?: FeedAlarm["obstacle"];
 }
 
-/** All methods throw UNAVAILABLE_MISMATCH for a row that was edited. */
+/**
+ * Nights and alarms are listed as the log has them, so that no list reads a row for each. The other methods throw
+ * UNAVAILABLE_MISMATCH for a row that was edited.
+ */
 export interface FeedStore {
   listFeeds(): Promise<StoredFeed[]>;
   putFeed(principal: Principal, feed: StoredFeed, action?: "feed-approved"): Promise<void>;
   /** Oldest first. */
   listNights(feed: string): Promise<StoredNight[]>;
+  /** Compares the stored row with the log. Call it for each night that is shown. */
+  checkNight(id: string): Promise<void>;
   putNight(feed: string, night: StoredNight, lines?: readonly FeedLine[]): Promise<void>;
   readLines(night: string): Promise<FeedLine[] | undefined>;
   /** Oldest first. */
   listAlarms(feed: string): Promise<StoredAlarm[]>;
+  /** Compares the stored row with the log. Call it for each alarm that is shown. */
+  checkAlarm(id: string): Promise<void>;
   /** @param principal who decides it */
   putAlarm(feed: string, alarm: StoredAlarm, principal?: Principal): Promise<void>;
   readAlarmDetails(alarm: string): Promise<AlarmDetails | undefined>;
@@ -149,7 +156,8 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
         : perform(principal, action ?? "feed-proposed", { feed: name, definition }, prepare);
     },
     listNights: async (feed) =>
-      parseSummaries<StoredNight>(await nights.list(), feed).sort((a, b) => a.startSize - b.startSize),
+      parseSummaries<StoredNight>(await nights.listLogged(), feed).sort((a, b) => a.startSize - b.startSize),
+    checkNight: async (id) => void (await nights.read({ id })),
     async putNight(feed, night, lines) {
       const { id, state, counts } = night;
       if (lines !== undefined) await putDetails(id, lines);
@@ -159,7 +167,8 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
     },
     readLines: readDetails,
     listAlarms: async (feed) =>
-      parseSummaries<StoredAlarm>(await alarms.list(), feed).sort((a, b) => a.raisedSize - b.raisedSize),
+      parseSummaries<StoredAlarm>(await alarms.listLogged(), feed).sort((a, b) => a.raisedSize - b.raisedSize),
+    checkAlarm: async (id) => void (await alarms.read({ id })),
     putAlarm(feed, alarm, principal = feedPrincipal) {
       const { id, kind, state, decided } = alarm;
       const prepare = () => alarms.preparePut({ id, feed, summary: JSON.stringify(alarm) });
