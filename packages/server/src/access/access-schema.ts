@@ -248,6 +248,14 @@ async function addDisclosures({ createTable }: Migrator): Promise<void> {
   });
 }
 
+/** Signing in finds a person by their passkey or their invitation, and removes the sessions that have expired. */
+async function addSignInIndexes({ createIndex }: Migrator): Promise<void> {
+  await createIndex("people", ["party"]);
+  await createIndex("people", ["invitation"]);
+  await createIndex("sessions", ["seen_at"]);
+  await createIndex("sessions", ["started_at"]);
+}
+
 async function addRequestKeys({ createTable, createIndex }: Migrator): Promise<void> {
   await createTable("request_keys", {
     columns: { id: "id", request: "id", expires_at: "integer", "seal?": "text" },
@@ -348,5 +356,6 @@ export const accessSchema: DatabaseSchema<AccessTables> = {
     { up: addNumberGaps, isOptionalForReaders: true },
     { up: addFeeds, isOptionalForReaders: true },
     { up: addSharedValues, isOptionalForReaders: true },
+    { up: addSignInIndexes, isOptionalForReaders: true },
   ],
 };

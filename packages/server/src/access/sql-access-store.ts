@@ -23,10 +23,9 @@ export function createAccessStore(tables: Tables<AccessTables>): AccessStore {
     listSessions: async () => (await db.selectFrom("sessions").selectAll().execute()).map(toSession),
     removeSession: async (key) => void (await db.deleteFrom("sessions").where("key", "=", key).execute()),
     async removeOldSessions(seenBefore, startedBefore) {
-      await db
-        .deleteFrom("sessions")
-        .where((eb) => eb.or([eb("seen_at", "<", seenBefore), eb("started_at", "<", startedBefore)]))
-        .execute();
+      // With both conditions in one statement, SQLite would use neither index.
+      await db.deleteFrom("sessions").where("seen_at", "<", seenBefore).execute();
+      await db.deleteFrom("sessions").where("started_at", "<", startedBefore).execute();
     },
     async removeOldInvitations(now) {
       await db.deleteFrom("invitations").where("expires_at", "<=", now).execute();

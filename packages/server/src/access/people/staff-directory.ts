@@ -44,6 +44,8 @@ export interface StaffDirectory extends ProviderUsers {
   /** Everybody, including those who have left, in the order of their invitations. */
   list(): Promise<Person[]>;
   read(id: string): Promise<Person | undefined>;
+  /** The passkeys that members of the staff once had. */
+  listFormerPasskeys(): Promise<RegisterParty[]>;
   /** Whose passkey this is now. */
   findByParty(party: RegisterParty): Promise<Person | undefined>;
   /** @throws POLICY_SIGN_IN if the link does not work */
@@ -93,6 +95,7 @@ export function createStaffDirectory({
   const lock = createLock();
   const rows = createDerivedStore(personRows, sources);
   const list = async (): Promise<Person[]> => (await rows.list()).map(personFromRow);
+  const listLogged = async (): Promise<Person[]> => (await listLoggedPeople(sources)).map(personFromRow);
   const keysOf = (person: Person): Promise<ListedIssuer[]> => findPersonKeys(person, enrollment, actions);
 
   async function read(id: string): Promise<Person | undefined> {
@@ -129,9 +132,8 @@ export function createStaffDirectory({
     return lock.run(async () => {
       // The table's version is read before the decision, so the action fails if another notary changes anybody meanwhile.
       const { statedFacts } = await rows.prepareRemove({ id: "" });
-      // An invitation only needs the others' names, which the log has. The person's own row is checked before it is written.
-      const people = action === "staff-invited" ? (await listLoggedPeople(sources)).map(personFromRow) : await list();
-      const person = await computeChange(people);
+      // The log has all that is needed about the others. The person's own row is checked before it is written.
+      const person = await computeChange(await listLogged());
       const facts = { id: person.id, name: person.name, roles: [...person.roles], passkey: person.party ?? null };
       const { details } = await rows.preparePut(toPersonRow(person));
       await actions.perform(actor ?? principalOfPerson(person), { action, facts, details, statedFacts });
@@ -166,6 +168,7 @@ export function createStaffDirectory({
   return {
     ...createProviderUsers({ read, changePerson, now }),
     list,
+    listFormerPasskeys: async () => (await listLogged()).flatMap(({ formerParties }) => formerParties),
     read,
     hasValidInvitation,
     findInvited,
@@ -231,7 +234,7 @@ export function createStaffDirectory({
       const existing = await read(id);
       // Tokens and keys are ended first, so that nobody is listed as gone while their tokens or keys still work. They
       // are ended again afterwards, in case a new one was made meanwhile.
-      if (existing?.leftAt === undefined) await endTokensAndKeys(computeChange(await list()));
+      if (existing?.leftAt === undefined) await endTokensAndKeys(computeChange(await listLogged()));
       const person = existing?.leftAt === undefined ? await changePerson(actor, "staff-left", computeChange) : existing;
       await endTokensAndKeys(person);
       return person;

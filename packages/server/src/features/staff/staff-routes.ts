@@ -183,7 +183,7 @@ export async function staffRoutes(
       await givenOut.checkKept(principal, request.params.id, keep);
       const person = await people.offboard(principal, request.params.id, async (leaver) => {
         await givenOut.endAllBut(principal, leaver, { keptIds: keep, isDismissed: true });
-        await access.sessions.endProviderSessions(principal, leaver.id);
+        if (providerOf(leaver) !== undefined) await access.sessions.endProviderSessions(principal, leaver.id);
       });
       // The answer lists such an office as stale.
       for (const err of await offices.proposeHandover(principal, person))

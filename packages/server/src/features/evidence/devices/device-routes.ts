@@ -126,7 +126,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
     },
     async handler(request) {
       const { name, recordClass } = request.body;
-      const device = (await devices.list()).findLast(({ credential }) => credential.name === name);
+      const device = await devices.find(name);
       if (device === undefined) throw new AttestryError("NOT_FOUND", `No device is enrolled as "${name}".`);
       await setClass(request, name, recordClass);
       return describeDevice(device);

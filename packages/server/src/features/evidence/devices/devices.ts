@@ -32,6 +32,8 @@ export interface Devices {
   report(principal: Principal, report: DeviceReport): Promise<void>;
   /** The devices, in the order in which they were enrolled. */
   list(): Promise<readonly Device[]>;
+  /** The newest device with this name, even if it is revoked. */
+  find(name: string): Promise<Device | undefined>;
 }
 
 /** Starts every enrollment code, so that no code begins with a dash, which a command would take for an option. */
@@ -58,6 +60,17 @@ export function createDevices({ access, issuers, sharedNotes, now }: DevicesDeps
     if (lookAlikes.some((credential) => credential.name === name))
       throw new AttestryError("CONFLICT_EXISTS", `"${name}" is in use. Revoke it first, or choose another name.`);
     checkNoLookAlike(name, lookAlikes);
+  }
+
+  async function toDevices(candidates: readonly Credential[]): Promise<Device[]> {
+    const devices = candidates.filter(({ roles }) => roles.includes("device"));
+    const sharedReports = await sharedNotes?.list<Device["lastReport"]>(noteNameOf(""));
+    return devices.map((credential) => {
+      const localReport = reports.get(credential.name);
+      const sharedReport = sharedReports?.get(noteNameOf(credential.name));
+      const newestReport = (localReport?.at ?? 0) > (sharedReport?.at ?? 0) ? localReport : sharedReport;
+      return { credential, lastReport: credential.revokedAt === undefined ? newestReport : undefined };
+    });
   }
 
   return {
@@ -93,15 +106,11 @@ export function createDevices({ access, issuers, sharedNotes, now }: DevicesDeps
       reports.set(name, { report, at: now() });
       await sharedNotes?.write(noteNameOf(name), reports.get(name));
     },
-    async list() {
-      const devices = (await credentials.list()).filter(({ roles }) => roles.includes("device"));
-      const sharedReports = await sharedNotes?.list<Device["lastReport"]>(noteNameOf(""));
-      return devices.map((credential) => {
-        const localReport = reports.get(credential.name);
-        const sharedReport = sharedReports?.get(noteNameOf(credential.name));
-        const newestReport = (localReport?.at ?? 0) > (sharedReport?.at ?? 0) ? localReport : sharedReport;
-        return { credential, lastReport: credential.revokedAt === undefined ? newestReport : undefined };
-      });
+    list: async () => toDevices(await credentials.list()),
+    async find(name) {
+      const findAmong = async (candidates: readonly Credential[]): Promise<Device | undefined> =>
+        (await toDevices(candidates)).findLast(({ credential }) => credential.name === name);
+      return (await findAmong(await credentials.findLookAlikes(name))) ?? findAmong(await credentials.list());
     },
   };
 }

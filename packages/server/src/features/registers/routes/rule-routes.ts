@@ -244,7 +244,7 @@ async function checkNoFormerPasskeys(
     change.about === "office" && change.how === "joins" ? [change.party] : [],
   );
   if (joiningParties.length === 0) return;
-  const formerKeys = (await people.list()).flatMap(({ formerParties }) => formerParties);
+  const formerKeys = await people.listFormerPasskeys();
   if (joiningParties.some((party) => formerKeys.includes(party)))
     throw new AttestryError(
       "POLICY_FORBIDDEN",
