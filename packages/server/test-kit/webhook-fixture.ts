@@ -67,7 +67,9 @@ export function openWebhookFixture(
   const world = { now: now(), anchored: Number.POSITIVE_INFINITY };
   const anchoring = withAnchors(notary, () => [["ledger", world.anchored]]);
   // Each look for events takes a turn of the event loop, so that endless looking cannot starve the test's timers.
-  const credentials = override(access.credentials, { list: () => nextTurn().then(access.credentials.list) });
+  const credentials = override(access.credentials, {
+    findLookAlikes: (name: string) => nextTurn().then(() => access.credentials.findLookAlikes(name)),
+  });
   const allowedNetworks = ["127.0.0.1"];
   const deps = { notary: anchoring, access: { ...access, credentials }, allowedNetworks, now: () => world.now, logger };
   const apiClients: Principal[] = [];

@@ -177,7 +177,8 @@ export function createApiClientWebhooks({
 
   /** Events wait while a program has no token: its access may have been ended because it was misused. */
   async function hasAccess({ program }: WebhookRow): Promise<boolean> {
-    for (const { kind, id, name, roles, expiresAt = Number.POSITIVE_INFINITY } of await access.credentials.list()) {
+    const tokens = await access.credentials.findLookAlikes(program);
+    for (const { kind, id, name, roles, expiresAt = Number.POSITIVE_INFINITY } of tokens) {
       if (name !== program || !roles.includes("issuer") || expiresAt <= now()) continue;
       const mayIssue = access.principals
         .checkMayAct({ kind, id })
@@ -219,7 +220,7 @@ export function createApiClientWebhooks({
         ...(await webhookStore.preparePut(hook)),
       });
       if (retries.get(id)?.dueAt !== Number.POSITIVE_INFINITY) retries.delete(id);
-      sender.wake();
+      sender.wake(0);
       return describe(principal.name);
     },
     describe,
