@@ -16,13 +16,30 @@ type Method = (this: Statement, ...parameters: unknown[]) => unknown;
 /** The file of the map of current state is hashed and saved on a timer, whatever is requested meanwhile. */
 const usesMapFile = /\b(FROM|INTO) (bucket|hashes|saved)\b/;
 
+let isCounting = false;
+let isPaused = false;
+
+/** Runs what only prepares a task, without counting its reads. */
+export async function uncounted<T>(prepare: () => Promise<T>): Promise<T> {
+  if (!isCounting || isPaused) return prepare();
+  isPaused = true;
+  try {
+    return await prepare();
+  } finally {
+    isPaused = false;
+  }
+}
+
+/** Whether a read would be counted now. */
+export const isCounted = (): boolean => isCounting && !isPaused;
+
 export async function countReads(run: () => Promise<unknown>): Promise<ReadCounts> {
   const counts = { rows: 0, entries: 0, steps: 0, stepsByQuery: new Map<string, number>() };
   const prototype = StatementSync.prototype as unknown as Record<"all" | "get" | "iterate" | "run", Method>;
   const { all, get, iterate, run: execute } = prototype;
 
   function count<T>(statement: Statement, call: () => T, rowCountOf: (result: T) => number): T {
-    if (usesMapFile.test(statement.sourceSQL)) return call();
+    if (isPaused || usesMapFile.test(statement.sourceSQL)) return call();
     const stepsBefore = statement.stat("vmStep");
     const result = call();
     const steps = statement.stat("vmStep") - stepsBefore;
@@ -65,9 +82,11 @@ export async function countReads(run: () => Promise<unknown>): Promise<ReadCount
       return: () => rows.return?.() ?? { done: true, value: undefined },
     });
   };
+  isCounting = true;
   try {
     await run();
   } finally {
+    isCounting = false;
     Object.assign(prototype, { all, get, iterate, run: execute });
   }
   return counts;

@@ -1,12 +1,15 @@
-/** The exceptions of `growth.full.test.ts`. A name may end with the query parameter that it concerns. */
+/** The exceptions of `growth.full.test.ts`. A name is that of a task, or a route with the query parameter that it concerns. */
 
 /** Their purpose is to list, count or check a whole collection. */
 export const listsEverything: readonly string[] = [
   "GET /v1/tokens",
   "GET /v1/devices",
   "GET /v1/staff",
+  "GET /v1/sessions",
   "GET /v1/checks",
   "GET /v1/checklist",
+  // It answers with the checklist.
+  "mark the trust file as published",
   "GET /v1/vault/keys",
   "POST /v1/vault/sweep",
   "POST /v1/export",
@@ -19,6 +22,8 @@ export const listsEverything: readonly string[] = [
 export const boundedReads: readonly string[] = [
   // One page.
   "GET /v1/cases",
+  "GET /v1/feeds/{feed}/alarms",
+  "GET /v1/feeds/{feed}/nights",
   "GET /v1/registers/{register}/applications",
   // One page; `news-queries.test.ts` counts its query.
   "GET /v1/registers/{register}/news",
@@ -31,141 +36,47 @@ export const boundedReads: readonly string[] = [
   "POST /v1/registers/{register}/records/{number}/shielding",
 ];
 
-/** The test must not call them. */
-export const notCalled: readonly string[] = [
-  // They work through all data, also in the background.
-  "POST /v1/audit",
-  "POST /v1/vault/keys/rotate",
-  // It needs an audit that has finished.
-  "POST /v1/audit/report",
+/** These tasks read more in a larger office, and should not. The test prints them, and docs/performance.md names them. */
+export const knownFaults: readonly string[] = [
+  // No index leads from a person's key to the pending applications that name it.
+  "list one's applications",
+  // It evaluates every pending application of the register again.
+  "withdraw a court's order",
+  // It loads the fingerprints of all records that the feed follows, even for an export of changes.
+  "take a night",
+];
+
+/** No request may be made from their schemas. Tasks measure them. */
+export const onlyByTasks: readonly string[] = [
   // They would destroy what other requests aim at.
+  "DELETE /v1/feeds/{feed}",
   "POST /v1/objects/{ref}/disposal",
   "POST /v1/objects/{ref}/erase",
   "POST /v1/registers/{register}/records/{number}/erasures",
-  // They would make the notary call another server.
-  "POST /v1/checklist/time-stamps",
+  "PUT /v1/feeds/{feed}",
+  // They make the notary call another server, which must be one that the test has started.
   "POST /v1/pairings",
   "POST /v1/registers/{register}/follows",
   "POST /v1/webhook",
   "POST /v1/witness-keys",
 ];
 
-/** The notary refuses the requests that the test can make, so their work is not measured. */
-export const notReached: readonly string[] = [
-  // The office has no feed, backup, restore, guard, partner, witness or single sign-on.
-  "DELETE /v1/feeds/{feed}",
-  "GET /auth/{provider}/callback",
-  "GET /auth/{provider}/login",
-  "GET /v1/feeds/{feed}",
-  "GET /v1/feeds/{feed}/alarms",
-  "GET /v1/feeds/{feed}/nights",
-  "GET /v1/feeds/{feed}/nights/{id}",
-  "GET /v1/feeds/{feed}/settings",
-  "GET /witness",
-  "GET /witness/",
-  "GET /witness/{hash}/checkpoint",
+/** The test does not call them. */
+export const notMeasured: readonly string[] = [
+  // Their purpose is to work through all data, which they do in the background.
+  "POST /v1/audit",
   "POST /v1/backups",
   "POST /v1/backups/trial",
-  "POST /v1/feeds/{feed}/alarms/{id}/decision",
-  "POST /v1/feeds/{feed}/approval",
-  "POST /v1/feeds/{feed}/exports",
-  "POST /v1/feeds/{feed}/nights",
-  "POST /v1/guards/acknowledgements",
-  "POST /v1/guards/reports",
-  "POST /v1/pairings/{id}/confirm",
-  "POST /v1/pairings/{id}/end",
-  "POST /v1/pairings/{id}/withdraw",
+  "POST /v1/vault/keys/rotate",
+  // It would make the notary call the public time stamp authorities.
+  "POST /v1/checklist/time-stamps",
+  // It is served only after a restore.
   "POST /v1/restore/numbers",
-  "POST /witness/add-checkpoint",
+  // A partner calls it only after it has replaced the keys of its log.
   "POST /witness/key-changes",
-  "POST /witness/pairings/{id}/end",
-  "POST /witness/pairings/{id}/offer",
-  "PUT /v1/feeds/{feed}",
-  // They need a passkey's signature, a pass, or the secret of a link.
-  "GET /auth/local",
-  "GET /receive/{id}/contents",
-  "GET /receive/{id}/package.zip",
-  "GET /v1/registers/{register}/applications/{application}/documents/{sha256}",
-  "GET /v1/registers/{register}/mail-alerts",
-  "GET /v1/registers/{register}/orders/{number}",
-  "GET /wallet/status/{list}",
-  "POST /auth/acceptance",
-  "POST /auth/invitation",
-  "POST /auth/passkey",
-  "POST /receive/{id}/challenge",
-  "POST /receive/{id}/code",
-  "POST /receive/{id}/link",
-  "POST /receive/{id}/passkey",
-  "POST /receive/{id}/receipt",
-  "POST /receive/{id}/session",
-  "POST /v1/mail-alerts/end",
-  "POST /v1/recoveries/statements",
-  "POST /v1/registers/{register}/applications/{application}/documents",
-  "POST /v1/registers/{register}/applications/{application}/objections",
-  "POST /v1/registers/{register}/applications/{application}/objections/{party}/dismissal",
-  "POST /v1/registers/{register}/applications/{application}/refusal",
-  "POST /v1/registers/{register}/applications/{application}/requests",
-  "POST /v1/registers/{register}/applications/{application}/withdrawal",
-  "POST /v1/registers/{register}/follows/{follow}/end",
-  "POST /v1/registers/{register}/orders",
-  "POST /v1/registers/{register}/orders/{number}/withdrawal",
-  "POST /v1/registers/{register}/records/{number}/own-extract",
-  "POST /v1/registers/{register}/records/{number}/wallet-offer",
-  "POST /v1/registers/{register}/rules/proposals/{proposal}/approvals",
-  "POST /v1/staff/appointments",
-  "POST /wallet/credential",
-  "POST /wallet/token",
-  // They need a program's token, and a webhook.
-  "GET /v1/webhook",
-  "POST /v1/webhook/end",
-  // They need an exhibit or a record of another kind.
-  "GET /v1/objects/{ref}/instrument",
-  "GET /v1/objects/{ref}/pages/{page}",
-  "GET /v1/objects/{ref}/paper",
-  "GET /v1/objects/{ref}/paper/{page}",
+  // They need ffmpeg.
   "GET /v1/objects/{ref}/working-copy/content",
   "GET /v1/objects/{ref}/working-copy/index",
-  "POST /v1/objects/{ref}/redaction-job",
-  "POST /v1/objects/{ref}/redactions",
-  "POST /v1/registers/{register}/records/{number}/order-copy",
-  // They name an item that the test does not aim at.
-  "DELETE /v1/uploads/{id}",
-  "GET /.well-known/scitt-keys/{kid}",
-  "GET /assets/*",
-  "GET /log/tile/{*}",
-  "GET /log/tile/{level}/{index}",
-  "GET /v1/extracts/{sha256}",
-  "GET /v1/packages/{id}",
-  "GET /v1/registers/{register}/scans/{scan}/pages/{page}",
-  "GET /v1/uploads/{id}",
-  "HEAD /v1/uploads/{id}",
-  "POST /v1/devices/class",
-  "POST /v1/disclosures/{id}/withdrawal",
-  "POST /v1/issuers/{id}/revoke",
-  "POST /v1/registers/{register}/offices/{office}",
-  "POST /v1/sessions/{id}/end",
-  "POST /v1/staff/{id}/leave",
-  "POST /v1/staff/{id}/readmit",
-  "POST /v1/staff/{id}/reset",
-  "POST /v1/staff/{id}/roles",
-  "POST /v1/tokens/{id}/take-over",
-  "POST /v1/uploads/{id}/label",
-  // They cannot be repeated.
-  "POST /v1/objects/{ref}/redaction-draft",
-  "POST /v1/objects/{ref}/release",
-  // They need a document, a version or a key that their schema does not give.
-  "POST /entries",
-  "POST /log/checkpoint",
-  "POST /v1/checklist/trust-file",
-  "POST /v1/packages",
-  "POST /v1/record-classes",
-  "POST /v1/register-previews",
-  "POST /v1/registers/{register}/counter-terms",
-  "POST /v1/registers/{register}/offices",
-  "POST /v1/registers/{register}/profile",
-  "POST /v1/registers/{register}/records/{number}/fee-corrections",
-  "POST /v1/registers/{register}/records/{number}/rescans",
-  "POST /v1/registers/{register}/rules/proposals",
+  // It needs a template that is newer than the register's rules.
   "POST /v1/registers/{register}/rules/update",
-  "PUT /v1/objects/{hash}",
 ];

@@ -1,0 +1,70 @@
+/** Feeds, with their nights and alarms. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { createAccessClient, createFeedClient } from "@attestry/core/client";
+import type { FeedMapping } from "@attestry/intake/feed";
+import { browardExport, browardMapping, writeExport } from "../../feeds.ts";
+import { uncounted } from "../count-reads.ts";
+import { type GrowingOffice, readSuccess, type Work } from "../growing-office.ts";
+
+/** The register that gets a night again and again. Its feed has the same name. */
+export const fedRegister = "archive";
+
+const mapping: FeedMapping = { ...browardMapping, scope: "changes", isFileOptional: true };
+const caseMapping: FeedMapping = {
+  scope: "changes",
+  tables: [{ file: "files.csv", number: "{Name}", fields: { case: "{Case}" }, files: ["videos/{Name}.*"] }],
+};
+
+export async function prepareFeedWork(office: GrowingOffice): Promise<Work> {
+  const { server, contact, feedsFolder, get, newNumber } = office;
+  const admin = createFeedClient({ ...contact, token: await server.tokenFor("feeds", "administrator") });
+  const registrar = createFeedClient({ ...contact, token: await server.tokenFor("alarms", "registrar") });
+  await office.addCounterRegister(fedRegister);
+  const custodian = createFeedClient({ ...contact, token: await server.tokenFor("cases", "custodian") });
+  await admin.propose(fedRegister, { target: "register", folder: fedRegister, mapping });
+
+  let lastDocument = 100;
+  /** Each night has a new document, and alters that of the night before, which raises an alarm. */
+  async function takeNight(): Promise<string> {
+    const documents = [{ number: String(lastDocument), grantor: "FORGER,FRED" }, { number: String(++lastDocument) }];
+    const files = browardExport(documents.map((document) => ({ ...document, image: "" })));
+    writeExport(join(feedsFolder, fedRegister, `night-${lastDocument}`), files);
+    let feed = await admin.takeNow(fedRegister);
+    while (feed.lastNight?.state === "running") feed = await admin.takeNow(fedRegister);
+    assert.equal(feed.lastNight?.counts.added, lastDocument === 101 ? 2 : 1, JSON.stringify(feed.lastNight));
+    return feed.lastNight?.id ?? "";
+  }
+  const oldNight = await takeNight();
+
+  const sentRegister = "sent";
+  await office.addCounterRegister(sentRegister);
+  const sender = await createAccessClient(contact).addToken({ name: "Exporter", roles: ["creator"] });
+  const { token = "" } = sender;
+  await admin.propose(sentRegister, { target: "register", sender: sender.id, mapping });
+
+  return {
+    filling: { "take a night": takeNight },
+    others: {
+      "read a night": () => registrar.getNight(fedRegister, oldNight),
+      async "decide an alarm"() {
+        const [alarm] = await uncounted(async () => {
+          await takeNight();
+          return registrar.listAlarms(fedRegister, { state: "open" });
+        });
+        await registrar.decide(fedRegister, alarm?.id ?? assert.fail("No alarm"), "accepted", "The office confirms it");
+      },
+      async "send an export"() {
+        await get(`/v1/feeds/${sentRegister}/settings`, token);
+        const headers = { "content-type": "application/vnd.attestry.feed-export" };
+        const path = `/v1/feeds/${sentRegister}/exports?name=night-${newNumber()}`;
+        await readSuccess(await server.ask("POST", path, { token, headers, body: '{"isEnd":true}\n' }));
+      },
+      async "set up a feed of cases, and stop it"() {
+        const { proposed } = await admin.propose("cases", { target: "cases", folder: "cases", mapping: caseMapping });
+        await custodian.approve("cases", proposed?.proposal ?? "");
+        await admin.stop("cases");
+      },
+    },
+  };
+}

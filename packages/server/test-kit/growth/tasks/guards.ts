@@ -1,0 +1,26 @@
+/** A guard's reports, and its alarms. */
+import assert from "node:assert/strict";
+import { createGuardClient } from "@attestry/core/client";
+import { changedOwner, inventGuard } from "../../guard.ts";
+import { uncounted } from "../count-reads.ts";
+import type { GrowingOffice, Work } from "../growing-office.ts";
+
+export function prepareGuardWork({ server, contact, post }: GrowingOffice): Work {
+  const guards = createGuardClient(contact);
+  const scan = inventGuard("county", server.issuer);
+  const reportAlarm = async () =>
+    post("/v1/guards/reports", { reports: [await scan(server, { alarms: [changedOwner] })] });
+  return {
+    filling: { "report a guard's alarm": reportAlarm },
+    others: {
+      async "acknowledge a guard's alarm"() {
+        const [guard] = await uncounted(async () => {
+          await reportAlarm();
+          return guards.list();
+        });
+        const alarm = guard?.alarms.find(({ acknowledged }) => acknowledged === undefined) ?? assert.fail("No alarm");
+        await guards.acknowledge([alarm.id], "Order 88");
+      },
+    },
+  };
+}
