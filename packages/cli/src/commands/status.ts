@@ -181,7 +181,7 @@ function formatStatusLines(status: NotaryStatus, output: Output): [string, strin
     ...(notaries === undefined ? [] : [notariesLine]),
     ...witnesses.map((witness): [string, string] => [
       "witness",
-      `${statusSymbol(witness.healthy)} ${sanitize(witness.name)}: cosigned ${formatNumber(witness.lastSize)} of them${describeWitnessProblem(witness)}`,
+      `${statusSymbol(witness.healthy)} ${sanitize(witness.name)}${witness.organization === undefined ? "" : `, run by ${sanitize(witness.organization)}`}: cosigned ${formatNumber(witness.lastSize)} of them${describeWitnessProblem(witness)}`,
     ]),
     ...(anchoring?.places ?? []).map((target): [string, string] => [
       target.kind === "ledger" ? "ledger" : "stamps",

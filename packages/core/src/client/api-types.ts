@@ -2419,6 +2419,8 @@ export interface WithheldEvent {
 /** A witness that the notary asks to cosign */
 export interface WitnessSummary {
   readonly name: string;
+  /** Who runs it, according to this office */
+  readonly organization?: string;
   readonly url: string;
   readonly verifierKeys: readonly string[];
   /** Size of the last tree that it cosigned; 0 for none */

@@ -215,7 +215,7 @@ async function assembleNotary(
     head: sequencer.head,
     queued: sequencer.queueSize,
     blockingError: sequencer.blockingError,
-    witnesses: witnesses.status,
+    witnesses: witnesses.status.map((witness) => ({ ...witness, organization: runBy.get(witness.name) })),
     formerWitnessKeys: witnesses.formerKeys,
     anchoring: anchoring.status(),
   });

@@ -136,7 +136,8 @@ export interface NotaryStatus {
   readonly queued: { readonly entries: number; readonly bytes: number };
   /** Why nothing can be registered, as of the last attempt. */
   readonly blockingError: AttestryError | undefined;
-  readonly witnesses: readonly WitnessStatus[];
+  /** `organization` runs the witness, as a pairing or the setting `runBy` says. */
+  readonly witnesses: readonly (WitnessStatus & { readonly organization?: string | undefined })[];
   /** As `PartnerWitnesses.formerKeys`. */
   readonly formerWitnessKeys: readonly string[];
   readonly anchoring: AnchoringStatus;

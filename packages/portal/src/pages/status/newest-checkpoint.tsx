@@ -87,11 +87,11 @@ async function fetchCheckedCheckpoint(status: NotaryStatus): Promise<CheckedChec
   const keys = status.verifierKeys.map(parseVerifierKey);
   const validSignatures = await findValidSignatures(note, keys);
   const isSigned = checkpoint.origin === status.origin && keys.length > 0 && validSignatures.length === keys.length;
-  const witnesses = (status.witnesses ?? []).map(async ({ name, verifierKeys }) => {
+  const witnesses = (status.witnesses ?? []).map(async ({ name, organization, verifierKeys }) => {
     const times = (await findValidSignatures(note, verifierKeys.map(parseVerifierKey))).map(
       (signature) => signature.time,
     );
-    return { name, time: times.length === 0 ? undefined : Math.min(...times) };
+    return { name: organization ?? name, time: times.length === 0 ? undefined : Math.min(...times) };
   });
   return { text, checkpoint, isSigned, witnesses: await Promise.all(witnesses) };
 }

@@ -24,6 +24,7 @@ test("two offices pair, confirm each other's proofs, and those proofs outlast th
     (await verify({ proof, digest, trust: await readTrust(alder) })).notAfter?.independent;
   assert.equal((await readTrust(alder)).quorum, 1);
   assert.equal((await readTrust(alder)).runBy?.[0]?.organization, "Birch County");
+  assert.equal((await (await alder.fetch("/v1/status")).json()).witnesses[0].organization, "Birch County");
   assert.equal(await isConfirmed(), true);
   assert.deepEqual(await birch.findings(), ["witness-cosigns", "partner-working"]);
   const { origin } = alder.notary;

@@ -135,6 +135,7 @@ export const statusSchema: TSchema = defineResource("StatusAnswer", "The log's k
   witnesses: Type.Array(
     defineResource("WitnessSummary", "A witness that the notary asks to cosign", {
       name: Type.String(),
+      organization: Type.Optional(Type.String({ description: "Who runs it, according to this office" })),
       url: Type.String(),
       verifierKeys: Type.Array(Type.String({ description: "C2SP verifier key" })),
       lastSize: { ...uintSchema, description: "Size of the last tree that it cosigned; 0 for none" },
