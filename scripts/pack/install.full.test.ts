@@ -141,7 +141,7 @@ async function openDemoDoors(folder: string): Promise<void> {
   await using running = new AsyncDisposableStack();
   const args = ["demo", "--data", join(folder, "county"), "--port", "0"];
   const origin = await startServer(running, folder, args, environment(folder), /(http:\S+)\/tour/);
-  for (const door of ["citizen", "clerk", "custodian", "auditor"]) {
+  for (const door of ["citizen", "clerk", "deputy", "custodian", "auditor"]) {
     const request = { method: "POST", headers: { "content-type": "application/json" } };
     const response = await fetch(`${origin}/tour/api/doors/${door}`, request); // waits until the county is filled
     assert.equal(response.status, 200, await response.text());

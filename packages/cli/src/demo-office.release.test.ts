@@ -3,7 +3,13 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { test } from "node:test";
-import { createAccessClient, createRegisterClient, createVaultClient, type HttpOptions } from "@attestry/core/client";
+import {
+  createAccessClient,
+  createPairingClient,
+  createRegisterClient,
+  createVaultClient,
+  type HttpOptions,
+} from "@attestry/core/client";
 import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure";
 import { parseRules } from "@attestry/core/register";
 import { builtPortal } from "../../portal/test-kit/browser.ts";
@@ -96,9 +102,13 @@ test("the county's office", async (t) => {
 
   await t.test("a second start keeps the county and its mail, and work waits again", async (t) => {
     const { county } = await demo.ask("demo");
+    const listPairingIds = async (running: TestDemo): Promise<string[]> =>
+      (await createPairingClient(connect(running)).list()).pairings.map(({ id }) => id);
+    const pairingIds = await listPairingIds(demo);
     assert.equal(await demo.end("SIGINT"), 0);
     const again = await startDemo(t, options);
     assert.equal((await again.ask("demo")).county, county);
+    assert.deepEqual(await listPairingIds(again), pairingIds);
     assert.deepEqual((await again.ask("mail")).slice(0, mails.length), mails);
     for (const door of ["clerk", "citizen"]) await readWaitingSale(again, door);
     await again.ask("doors/auditor", "POST");

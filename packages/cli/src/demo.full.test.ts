@@ -4,8 +4,10 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { createFeedClient } from "@attestry/core/client";
 import { hasGeth } from "@attestry/network/internal/geth";
 import type { FrameLocator, Locator, Page } from "playwright-core";
 import { skipUnlessRelease } from "../../core/test-kit/runs.ts";
@@ -35,6 +37,8 @@ test("the demo", async (t) => {
 
   await t.test("lets a visitor take every chapter", (t) => takeTour(t, first));
 
+  await t.test("raises an alarm for a swapped image, and none for a correction", () => checkNightlyExport(first));
+
   await t.test("lets a visitor finish the task behind each door", { skip: skipUnlessRelease() }, (t) =>
     takeDoors(t, first),
   );
@@ -43,10 +47,16 @@ test("the demo", async (t) => {
 
   await t.test("continues after SIGKILL, and its commands work in a shell", async (t) => {
     const { view } = await first.ask("chapters/sale");
+    const neighborUrl = await findNeighborUrl(first);
     await first.end("SIGKILL");
+    // Another program has taken the neighbor's port, so the offices must pair again.
+    const otherProgram = createServer((_, response) => response.writeHead(404).end());
+    await once(otherProgram.listen(Number(neighborUrl.port), neighborUrl.hostname), "listening");
+    t.after(() => otherProgram.close().closeAllConnections());
     // The demo needs its own process, since its shell scripts start the same program that runs the demo.
     const demo = await startDemo(t, { ...options, ownProcess: true });
     assert.deepEqual((await demo.ask("chapters/sale")).view, view);
+    assert.notEqual((await findNeighborUrl(demo)).port, neighborUrl.port);
     async function paste(chapter: string, step: string): Promise<string> {
       const lines = [(await demo.ask("demo")).enter, ...(await demo.ask(`chapters/${chapter}`)).commands[step]];
       const env = { ...environment(options), ATTESTRY_TOKEN: "of-a-real-notary" };
@@ -59,10 +69,39 @@ test("the demo", async (t) => {
     assert.match(await paste("sale", "apply"), /waiting/);
     assert.match(await paste("insider", "edit"), /Rows changed: 1/);
     assert.equal((await demo.ask("chapters/insider")).view.isEdited, true);
+    assert.match(await paste("insider", "ask"), /Stored now: Victor Crane/);
     assert.match(await paste("video", "cut"), /Missing: 0:08 to 0:12/);
     assert.match(await paste("offline", "stop"), /are stopped.*deed\.txt: verified.*notary is stopped/s);
   });
 });
+
+/** Asserts that the county has one witness, and that it cosigns. */
+async function findNeighborUrl({ url }: TestDemo): Promise<URL> {
+  const { witnesses } = await (await fetch(`${url}/v1/status`)).json();
+  assert.equal(witnesses.length, 1);
+  assert.equal(witnesses[0].healthy, true);
+  return new URL(witnesses[0].url);
+}
+
+async function checkNightlyExport(demo: TestDemo): Promise<void> {
+  const token = readFileSync(join(demo.data, "admin.token"), "utf8").trim();
+  const feeds = createFeedClient({ url: demo.url, token });
+  const openDoor = async (): Promise<string> => (await demo.ask("doors/deputy", "POST")).subject;
+  assert.deepEqual((await feeds.list()).feeds, [], "nothing is done before the door is opened");
+  const swapped = await openDoor();
+  assert.equal(await openDoor(), swapped, "an open alarm waits");
+  const [alarm, ...otherAlarms] = await feeds.listAlarms("instruments");
+  assert.equal(alarm?.number, swapped);
+  assert.equal(alarm.kind, "file");
+  assert.deepEqual(otherAlarms, []);
+  const counts = (await feeds.listNights("instruments")).map((night) =>
+    Object.fromEntries(Object.entries(night.counts).filter(([, count]) => count > 0)),
+  );
+  assert.deepEqual(counts, [{ alarming: 1, corrected: 1, unchanged: 1 }, { added: 3 }]);
+  await feeds.decide("instruments", alarm.id, "rejected", "It names another buyer.");
+  await feeds.stop("instruments");
+  assert.notEqual(await openDoor(), swapped, "new work arrives, even if the visitor has stopped the feed");
+}
 
 async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> {
   const page = await openPage(t, tour);
@@ -75,6 +114,7 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
 
   await take("deed/verify", /^Verified/);
   await seeOnScreen(page, "deed", /^Verified$/);
+  await seeOnScreen(page, "deed", /Juniper County \(invented\)/);
   await page.getByLabel("New price").fill("1");
   await take("deed/change", /^Altered/);
   await seeOnScreen(page, "deed", /^Altered$/);
@@ -112,7 +152,8 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.evaluate(() => document.body.style.setProperty("overflow-anchor", "none")); // as in browsers that lack it
   await takeStepInPlace(page, "insider/edit", /The database took it/);
   assert.deepEqual(await foldedChapters(page), ["deed", "sale"]);
-  await take("insider/ask", /^Refused.*record \d+ of the register "land"/);
+  await take("insider/ask", /^Refused.*Record \d+ of the register “land”.*Eleanor Whitfield.*Victor Crane/);
+  await page.locator("#insider").getByText("Why are backups not enough?").waitFor();
   await seeOnScreen(page, "insider", /differs from the audit trail/);
   await take("insider/repair", /^Repaired.*Eleanor Whitfield/);
   await seeOnScreen(page, "insider", /Eleanor Whitfield/);
@@ -174,6 +215,9 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.getByRole("button", { name: "Un nacimiento" }).click();
   await page.getByText("Larkspur County Hospital").waitFor(); // only staff can see this
   assert.match(await page.locator(".demo-banner").innerText(), /^DEMO Un condado inventado[^\n]*$/);
+  await page.goto(new URL("/status", tour).href);
+  await page.getByText("Juniper County (invented)").waitFor();
+  await screenshot(page, "tour-status");
 }
 
 async function readMail(t: TestContext, { tour }: TestDemo): Promise<void> {

@@ -28,6 +28,13 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
     assert.match(table.stderr, new RegExp(`Wrote ${marks.length} records`));
   });
 
+  await t.test("the neighbor confirms the county's records, and is called invented", async () => {
+    const neighbor = "Juniper County (invented)";
+    assert.deepEqual((await last("deed/verify")).confirmedBy[0].organizations, [neighbor]);
+    const { stdout } = await run(["status", "--server", demo.url, "--data", demo.data], { home });
+    assert.ok(stdout.includes(`run by ${neighbor}: cosigned`), stdout);
+  });
+
   await t.test("verdicts follow from what the visitor did", async () => {
     assert.equal((await last("deed/change?price=285001")).verdict, "altered");
     assert.equal((await last("deed/change?price=285000")).verdict, "verified");
@@ -44,7 +51,9 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
     assert.equal(sale.map(({ state }) => state).join(), "waiting,waiting,registered");
     assert.equal((await take("insider/ask"))[0].code, 0);
     await take("insider/edit");
-    assert.equal((await take("insider/ask"))[0].value.error.code, "UNAVAILABLE_MISMATCH");
+    const [lookUp, audit] = await take("insider/ask");
+    assert.equal(lookUp.value.error.code, "UNAVAILABLE_MISMATCH");
+    assert.match(audit.printed, /audit trail: Eleanor Whitfield\n +Stored now: Victor Crane/);
     const { view } = await demo.ask("chapters/insider");
     assert.equal((await demo.ask("map")).marks[view.record], "refused");
   });

@@ -10,6 +10,7 @@ export async function takeDoors(t: TestContext, demo: TestDemo): Promise<void> {
   if (page === undefined) return;
   await beClerk(page, "desktop");
   await beCitizen(page, "desktop");
+  await beDeputy(page, "desktop");
   await beCustodian(page, "desktop");
   await beAuditor(page, "desktop", /^No inconsistencies$/);
 
@@ -19,6 +20,7 @@ export async function takeDoors(t: TestContext, demo: TestDemo): Promise<void> {
   await demo.ask("notary/stop", "POST");
   await beCitizen(page, "phone");
   await beClerk(page, "phone");
+  await beDeputy(page, "phone");
   await beCustodian(page, "phone");
   await beAuditor(page, "phone", /^\d+ inconsistenc/);
   await demo.ask("chapters/insider/repair", "POST");
@@ -39,6 +41,22 @@ async function beClerk(page: Page, width: string): Promise<void> {
   await screenshot(page, `door-counter-${width}`, { fullPage: false });
   await page.locator('.counter__work button[type="submit"]').click();
   await page.getByRole("heading", { name: /^Recorded as/ }).waitFor();
+  await leave(page);
+}
+
+async function beDeputy(page: Page, width: string): Promise<void> {
+  await enter(page, "deputy", "Nora Kessler", ["in births", "in instruments", "in land"]);
+  await page.getByRole("heading", { name: /Another image or file$/ }).waitFor();
+  await page.getByText("Corrected (1)").waitFor();
+  await page.waitForFunction(
+    () =>
+      [...document.querySelectorAll<HTMLImageElement>(".feeds__scans img")].filter((image) => image.naturalWidth > 0)
+        .length === 2,
+  );
+  await look(page, `door-deputy-${width}`);
+  await page.locator(".feeds__alarm").getByRole("textbox").fill("The image names another buyer.");
+  await page.getByRole("button", { name: "Reject" }).click();
+  await page.getByText("No alarm is open.").waitFor();
   await leave(page);
 }
 

@@ -1,4 +1,4 @@
-/** Puts the demo together: its folder, the notary with a witness and a chain, the county, and the tour's server. */
+/** Puts the demo together: its folder, the notary with its neighbor and a chain, the county, and the tour's server. */
 import { join } from "node:path";
 import { chapters } from "./chapters/chapters.ts";
 import { fillCounty } from "./county/fill-county.ts";
@@ -45,7 +45,8 @@ export interface RunningDemo {
  */
 export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   await using resources = new AsyncDisposableStack();
-  const names = [...chapters.map(({ name }) => name), "office"]; // the office has data, but no chapter
+  // The office and the neighbor have data, but no chapter.
+  const names = [...chapters.map(({ name }) => name), "office", "neighbor"];
   const folder = resources.use(lockDemoFolder(options.data, names));
   const frontServer = resources.use(await startFrontServer(options.port));
   const shell = { folder: folder.path, serverUrl: `http://127.0.0.1:${frontServer.port}`, program: options.program };

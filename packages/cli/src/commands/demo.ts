@@ -35,8 +35,8 @@ export function createDemoCommand(commands: CommandList): CommandModule {
     configure(command: Command): void {
       command
         .description(
-          "Starts a notary with a witness and a local chain, fills it with an invented county, and prints the address of a " +
-            "tour. It answers on this machine alone. Ctrl-C stops it; starting it again continues.",
+          "Starts a notary with a local chain, fills it with an invented county, pairs it with an invented neighboring " +
+            "office, and prints the address of a tour. It answers on this machine alone. Ctrl-C stops it; starting it again continues.",
         )
         .option("--data <dir>", "a new or empty folder, or an earlier demo's (default: ~/.attestry-demo)")
         .option("--port <n>", "port; 0 picks a free one (default: 8090, or a free one if that is taken)")

@@ -23,7 +23,7 @@ export interface ChapterContent<View> {
   readonly steps: Readonly<Record<string, readonly CommandLine[] | false>>;
 }
 
-/** The options for trusting the keys that the county publishes: those of its log, its witness and its offices. */
+/** The options for trusting the keys that the county publishes: those of its log, its neighbor and its offices. */
 export const trustArgs: readonly string[] = ["--trust", "trust.json"];
 
 /** @throws USAGE */

@@ -4,6 +4,7 @@
 import { DatabaseSync } from "node:sqlite";
 import { loadCharacter } from "../county/county-people.ts";
 import { eleanorsHouse } from "../county/fill-land.ts";
+import { createAuditCommand } from "../county/run-audit.ts";
 import { toolCommand } from "../stage/demo-context.ts";
 import type { Chapter } from "./chapter.ts";
 
@@ -38,9 +39,11 @@ export const insiderChapter: Chapter<InsiderView> = {
     );
     const stored = { party, name: [owner, thief].find((person) => person.party === party)?.name };
     const showCommand = attestryCommand("register", "show", "land", number);
+    // An audit takes seconds, so it is run only if the row was changed.
+    const checkCommand = party === owner.party ? attestryCommand("status") : createAuditCommand(context);
     const steps = {
       edit: [editCommand],
-      ask: context.notary.getRunningServer() !== undefined && [showCommand, attestryCommand("status")],
+      ask: context.notary.getRunningServer() !== undefined && [showCommand, checkCommand],
       repair: [context.stopCommand, attestryCommand("repair"), context.startCommand, showCommand],
     };
     const isEdited = party === thief.party;

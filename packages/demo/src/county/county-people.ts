@@ -63,6 +63,7 @@ export const staffRoles: Readonly<Partial<Record<CharacterRole, readonly string[
 export const doorCharacters: Readonly<Record<DoorName, CharacterRole>> = {
   citizen: "maria",
   clerk: "registrar",
+  deputy: "deputy",
   custodian: "custodian",
   auditor: "auditor",
 };

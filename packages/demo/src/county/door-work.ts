@@ -5,6 +5,7 @@ import { reportDevices } from "./county-devices.ts";
 import { crashCase } from "./fill-cases.ts";
 import { recordMorningIfMissing } from "./fill-recorder.ts";
 import { findWaitingSale } from "./lot-sales.ts";
+import { feedName, findSwappedImage } from "./nightly-export.ts";
 
 /**
  * Waits until the office is filled. If the door's last work is finished, new work arrives. Calls must not overlap.
@@ -18,6 +19,8 @@ export async function findDoorWork(context: DemoContext, door: DoorName): Promis
     case "clerk":
       await recordMorningIfMissing(context);
       return findSale(context, "registrar");
+    case "deputy":
+      return { path: `/staff/feeds/${feedName}`, subject: await findSwappedImage(context) };
     case "custodian":
       return { path: `/vault/cases?number=${crashCase.number}`, subject: crashCase.number };
     case "auditor":

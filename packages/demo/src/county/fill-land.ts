@@ -15,6 +15,8 @@ import { importOrThrow } from "./import-or-throw.ts";
 /** The parcel that Maria Alvarez bought; its deed is `files/deed.txt`. */
 export const mariasHouse: Parcel = parcelAt("303 River Street");
 export const eleanorsHouse: Parcel = parcelAt("204 Mill Lane");
+/** The audit can name a forged owner only if the register knows that person, so the insider owns a house. */
+const insidersHouse = parcelAt("202 Mill Lane");
 export const frozenParcels: readonly Parcel[] = [parcelAt("502 Orchard Street"), parcelAt("104 Maple Street")];
 const awaitingRegistrar = [parcelAt("404 Hill Road"), parcelAt("405 Maple Street"), parcelAt("106 Orchard Street")];
 /** The new houses, which are for sale. */
@@ -41,6 +43,7 @@ interface Title {
 /** The owner at the time of the import. */
 export function firstOwnerNameOf(parcel: Parcel): string {
   if (buildersLots.includes(parcel)) return characterNames.builder;
+  if (parcel === insidersHouse) return characterNames.insider;
   return parcel === eleanorsHouse ? characterNames.eleanor : residentNameOf(parcels.indexOf(parcel));
 }
 
@@ -53,6 +56,7 @@ export async function fillLand(context: DemoContext): Promise<void> {
   const builder = await loadCharacter(context, "builder");
   const ownersWithKeys = new Map(buildersLots.map((lot) => [lot, builder]));
   ownersWithKeys.set(eleanorsHouse, await loadCharacter(context, "eleanor"));
+  ownersWithKeys.set(insidersHouse, await loadCharacter(context, "insider"));
   const titles = parcels.map(
     (parcel, index): Title => ({ parcel, owner: ownersWithKeys.get(parcel) ?? createResident(index), version: 1 }),
   );

@@ -2,7 +2,6 @@
 import { DatabaseSync } from "node:sqlite";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createAccessClient } from "@attestry/core/client";
-import { poll } from "@attestry/core/internal/every";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import type { DemoContext } from "../stage/demo-context.ts";
 import type { OfficeTask } from "../stage/office-filling.ts";
@@ -16,6 +15,7 @@ import { fillCourt } from "./fill-court.ts";
 import { recordMorning, sendFraudAlert, setUpRecorder, storeOldScans } from "./fill-recorder.ts";
 import { findWaitingSale } from "./lot-sales.ts";
 import { signIn } from "./passkeys.ts";
+import { runAudit } from "./run-audit.ts";
 
 export function listOfficeTasks(context: DemoContext): OfficeTask[] {
   const tasks = [
@@ -77,8 +77,5 @@ async function completeChecklist(context: DemoContext): Promise<void> {
 
 /** It may have findings, if a visitor has played the insider already. Its page then shows them. */
 async function runFirstAudit(context: DemoContext): Promise<void> {
-  const access = createAccessClient(await signIn(context, "auditor"));
-  await access.startAudit();
-  const { last } = await poll(access.audit, ({ running }) => running === undefined, 200);
-  if (last?.problem !== undefined) throw new Error(`The first audit has stopped: ${last.problem.message}`);
+  await runAudit(context);
 }

@@ -107,7 +107,7 @@ export async function recordMorningIfMissing(context: DemoContext): Promise<void
   if (counts.length === 0) await recordMorning(context);
 }
 
-function createSale(): Instrument {
+export function createSale(): Instrument {
   const parcel = parcels.filter(({ address }) => address.endsWith("Hill Road"))[randomInt(25)] as Parcel;
   const grantee = toIndexName(residentNameOf(parcels.length + randomInt(400)));
   return { kind: "deed", grantor: toIndexName(firstOwnerNameOf(parcel)), grantee, parcel };

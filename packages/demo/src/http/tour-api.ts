@@ -2,7 +2,7 @@
  * The routes that the tour's page calls, below `/tour/api/`. Only the demo's server has them, not a real notary.
  *
  *     GET  demo, map, mail, missing-tools, office, parcels/NUMBER, chapters/NAME?INPUT, files/NAME
- *     POST chapters/NAME/STEP?INPUT, notary/stop, notary/start, sign-in,
+ *     POST chapters/NAME/STEP?INPUT, notary/stop, notary/start, notary/audit, sign-in,
  *          doors/DOOR, sign-in/DOOR?challenge, passkey/DOOR?challenge, sample-scan
  */
 import { readFile } from "node:fs/promises";
@@ -12,6 +12,7 @@ import { createLock } from "@attestry/core/lock";
 import type { Chapter, ChapterContent } from "../chapters/chapter.ts";
 import { readCountyMap } from "../county/county-map.ts";
 import { characterNames, doorCharacters } from "../county/county-people.ts";
+import { createAuditCommand } from "../county/run-audit.ts";
 import { countyTimeZone } from "../stage/county-agency.ts";
 import { type DemoContext, notaryStoppedError } from "../stage/demo-context.ts";
 import { formatEnterCommand } from "../stage/shell-scripts.ts";
@@ -57,6 +58,7 @@ export function createTourApi(context: DemoContext, chapters: readonly Chapter[]
   addRoute("GET parcels/*", (_, number) => createRegisterClient(context.getAdminConnection()).record("land", number));
   addRoute("POST notary/stop", context.stopCommand.run);
   addRoute("POST notary/start", context.startCommand.run);
+  addRoute("POST notary/audit", createAuditCommand(context).run);
   addRoute("POST sign-in", () => {
     const link = context.notary.getRunningServer()?.makePortalLink();
     if (link === undefined) throw notaryStoppedError();

@@ -29,7 +29,7 @@ const en = {
   language: "Language",
   title: "Try to cheat Larkspur County",
   intro:
-    "Attestry keeps public records so that nobody can change them unnoticed. The county is invented, but its system is real, and runs on your computer.",
+    "Attestry keeps public records so that nobody can change them unnoticed. The county and the neighboring office that confirms its records are invented. Their systems are real, and run on your computer.",
   chapters: "Take the five-minute tour",
   stopped: "The county’s server is stopped.",
   start: "Start it",
@@ -45,7 +45,7 @@ const es: typeof en = {
   language: "Idioma",
   title: "Intente engañar al condado de Larkspur",
   intro:
-    "Attestry guarda los documentos públicos de modo que nadie pueda cambiarlos sin que se note. El condado es inventado, pero su sistema es real y funciona en su computadora.",
+    "Attestry guarda los documentos públicos de modo que nadie pueda cambiarlos sin que se note. El condado y la oficina vecina que los confirma son inventados. Sus sistemas son reales y funcionan en su computadora.",
   chapters: "Haga el recorrido de cinco minutos",
   stopped: "El servidor del condado está detenido.",
   start: "Iniciarlo",

@@ -85,7 +85,7 @@ export function createDemoContext({ folder: { path: folder, origin }, run, ...pa
     stopCommand: createCommandLine(formatScriptCall("notary", "stop"), async () => {
       await office.waitUntilIdle();
       await notary.stop();
-      return "Notary, witness and chain are stopped.";
+      return "The county's notary and chain are stopped.";
     }),
     startCommand: createCommandLine(formatScriptCall("notary", "start"), () =>
       notary.start().then(notary.getChainUrl).then(describeStart),
@@ -95,8 +95,8 @@ export function createDemoContext({ folder: { path: folder, origin }, run, ...pa
 
 function describeStart(chainUrl: string | undefined): string {
   return chainUrl === undefined
-    ? "Notary and witness are running, without a chain."
-    : "Notary, witness and chain are running.";
+    ? "The county's notary is running, without a chain."
+    : "The county's notary and chain are running.";
 }
 
 export function notaryStoppedError(): AttestryError {

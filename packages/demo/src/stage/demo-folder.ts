@@ -26,6 +26,8 @@ interface DemoMarker {
   readonly chapters: readonly string[];
 }
 
+/** The folder within it into which the county's older system writes its nightly exports. */
+export const feedsFolderName = "exports";
 const lockName = "attestry-demo.lock";
 
 /**

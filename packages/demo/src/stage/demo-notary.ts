@@ -1,24 +1,17 @@
-/** The county's notary, with a witness and the local chain. The tour stops and starts it. */
+/** The county's notary, with the local chain. The tour stops and starts it, while the neighboring office keeps running. */
 import { join } from "node:path";
 import { writeAtomicallySync } from "@attestry/files";
-import {
-  createNotary,
-  dataFolder,
-  type LedgerConfig,
-  localLedger,
-  type RunningServer,
-  startServer,
-  startWitness,
-} from "@attestry/server";
+import { dataFolder, type LedgerConfig, localLedger, type RunningServer, startServer } from "@attestry/server";
 import { countyAgency, countyTimeZone } from "./county-agency.ts";
-import type { DemoFolder } from "./demo-folder.ts";
+import { type DemoFolder, feedsFolderName } from "./demo-folder.ts";
+import { neighborHost, startNeighborOffice } from "./neighbor-office.ts";
 
 export interface DemoNotary extends AsyncDisposable {
   /** Undefined while the notary is stopped. */
   getRunningServer(): RunningServer | undefined;
   /** The address of the chain's node, once it has started. Undefined if it cannot start, or is stopped. */
   getChainUrl(): Promise<string | undefined>;
-  /** Starts the witness, the notary and the chain, unless they are running. `start` and `stop` must not overlap. */
+  /** Starts the notary and the chain, unless they are running. `start` and `stop` must not overlap. */
   start(): Promise<void>;
   stop(): Promise<void>;
 }
@@ -40,6 +33,9 @@ const anchorIntervalMs = 3000;
  */
 const checkTimes = { firstDelayMs: 2 ** 31 - 1, intervalMs: 2 ** 31 - 1 };
 
+/** For both offices. Each thread for signatures would take 30 MB, and save only milliseconds. */
+const commonOptions = { checkTimes, signatureThreads: 0, stopTimeout: 1000 };
+
 export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: DemoNotaryOptions): Promise<DemoNotary> {
   const mail = {
     server: mailUrl,
@@ -49,11 +45,8 @@ export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: De
     alerts: true,
   };
   writeAtomicallySync(dataFolder(folder.path).notices, JSON.stringify({ mail }));
-  const logOptions = { data: folder.path, origin: folder.origin };
-  // The witness and the notary each need the other's keys to start, so the notary is first opened just to get its keys.
-  const temporaryNotary = await createNotary(logOptions);
-  const logKeys = temporaryNotary.verifierKeys;
-  await temporaryNotary.close();
+  await using offices = new AsyncDisposableStack();
+  const neighbor = offices.use(await startNeighborOffice(folder, commonOptions));
   let server: RunningServer | undefined;
   let chainUrl: Promise<string | undefined> | undefined;
   let services: AsyncDisposableStack | undefined;
@@ -61,17 +54,11 @@ export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: De
   async function start(): Promise<void> {
     if (server !== undefined) return;
     await using resources = new AsyncDisposableStack();
-    const name = "state-archive.example/witness";
-    const { url, witness, close } = await startWitness({
-      data: join(folder.path, "witness"),
-      logs: logKeys,
-      name,
-      port: 0,
-    });
-    resources.defer(close);
     const { ledger, nodeUrl } = createLocalChain(folder);
     server = await startServer({
-      ...logOptions,
+      ...commonOptions,
+      data: folder.path,
+      origin: folder.origin,
       isDemo: true,
       port: 0,
       publicUrl,
@@ -79,14 +66,12 @@ export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: De
       agency: countyAgency,
       timeZone: countyTimeZone,
       auditEvery: 86_400,
-      checkTimes,
-      witnesses: [{ url, verifierKeys: witness.verifierKeys.map(({ text }) => text) }],
+      alertNetworks: [neighborHost],
+      feedsFolder: join(folder.path, feedsFolderName),
       anchoring: [ledger],
       // Allows a restart on another port, although a new address ends pending applications.
       endPendingApplications: true,
       acceptLockOut: true,
-      signatureThreads: 0, // each thread would take 30 MB, and save only milliseconds
-      stopTimeout: 1000,
     });
     resources.defer(server.close);
     chainUrl = server.notary.status.anchoring.problem === undefined ? nodeUrl : undefined;
@@ -100,12 +85,15 @@ export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: De
   }
 
   await start();
+  offices.defer(stop);
+  if (server !== undefined) await neighbor.pairWith(server);
+  const ownedOffices = offices.move();
   return {
     getRunningServer: () => server,
     getChainUrl: async () => chainUrl,
     start,
     stop,
-    [Symbol.asyncDispose]: stop,
+    [Symbol.asyncDispose]: () => ownedOffices.disposeAsync(),
   };
 }
 

@@ -1,11 +1,11 @@
 /** What the county tells the tour about its office. Types only, so that the page can import this file. */
 
-export type DoorName = "citizen" | "clerk" | "custodian" | "auditor";
+export type DoorName = "citizen" | "clerk" | "deputy" | "custodian" | "auditor";
 
 export interface DoorWork {
   /** The portal's page at which it waits. */
   readonly path: string;
-  /** What it is about: a house's address for the citizen and the clerk, a case's number for the custodian. */
+  /** What it is about: a house's address for the citizen and the clerk, or the number of a deed or a case. */
   readonly subject: string;
 }
 

@@ -2,23 +2,24 @@
 import { type ToolName, tools } from "./tour-tools.ts";
 
 const [folder = "", server = "", name = "", ...args] = process.argv.slice(2);
+const notaryVerbs = ["stop", "start", "audit"];
 
 function printUsage(argumentNames: string): number {
   console.error(`Usage: ${name} ${argumentNames}`);
   return 2;
 }
 
-/** Stops or starts the demo's notary. A real one is stopped with Ctrl-C. */
+/** Stops, starts or audits the demo's notary. A real one is stopped with Ctrl-C, and audited in the portal. */
 async function controlNotary(): Promise<number> {
-  const [verb] = args;
-  if (verb !== "stop" && verb !== "start") return printUsage("stop|start");
+  const [verb = ""] = args;
+  if (!notaryVerbs.includes(verb)) return printUsage(notaryVerbs.join("|"));
   const request = { method: "POST", headers: { "content-type": "application/json" } };
   const response = await fetch(`${server}/tour/api/notary/${verb}`, request).catch((cause: unknown) => {
     throw new Error("The demo is not running.", { cause });
   });
-  const { printed, detail } = (await response.json()) as { printed?: string; detail?: string };
+  const { code, printed, detail } = (await response.json()) as { code: unknown; printed?: string; detail?: string };
   console.log(printed ?? detail);
-  return response.ok ? 0 : 3;
+  return response.ok ? Number(code) : 3;
 }
 
 function runTool(): number {

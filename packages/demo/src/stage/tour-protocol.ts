@@ -35,7 +35,7 @@ export interface DemoState {
   readonly people: Readonly<Record<DoorName, string>>;
 }
 
-export const doorNames: readonly DoorName[] = ["citizen", "clerk", "custodian", "auditor"];
+export const doorNames: readonly DoorName[] = ["citizen", "clerk", "deputy", "custodian", "auditor"];
 
 /** A door's person, and the work that waits for them. */
 export interface DoorEntry extends DoorWork {

@@ -1,11 +1,13 @@
 /**
  * The chapter in which the visitor edits an owner in the notary's database. The edit is refused, reported and repaired.
  */
-import type { NotaryStatus, RegisterRecord } from "@attestry/core/client";
+import type { AuditFinding, RegisterRecord } from "@attestry/core/client";
+import { describeFinding } from "@attestry/core/internal/audit";
 import type { VNode } from "preact";
+import { useContext } from "preact/hooks";
 import type { InsiderView } from "../../chapters/insider-chapter.ts";
 import type { CommandLineResult } from "../../stage/tour-protocol.ts";
-import { useTexts } from "../parts/language.ts";
+import { LanguageContext, useTexts } from "../parts/language.ts";
 import { PortalScreen } from "../parts/portal-screen.tsx";
 import { Outcome, UnexpectedOutcome } from "../parts/step-outcome.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/tour-step.tsx";
@@ -15,16 +17,19 @@ const en = {
   shortTitle: "Be the insider",
   title: "Be the insider",
   intro:
-    "You run the county’s database, and you want a house. But every row is checked against the county’s signed audit trail.",
+    "You run the county’s database, and you want a second house. But every row is checked against the county’s signed audit trail.",
   finishedSummary: "Your edit was found and repaired.",
   edit: { title: "Make yourself the owner", button: "Edit the database" },
-  ask: { title: "Look the house up", button: "Ask the register" },
+  ask: { title: "Look the house up, and audit it", button: "Ask the register" },
   repair: { title: "Now be the county’s IT staff", button: "Repair the database" },
   slowRepairHint: "It checks the whole audit trail, which takes some seconds.",
+  backupsQuestion: "Why are backups not enough?",
+  backupsAnswer:
+    "A backup copies a quiet change as faithfully as an honest one, and when two copies differ, nothing says which is true. The signed audit trail does say it. Nobody here can rewrite that trail unnoticed, because the neighboring office has signed it too.",
   edited: "The database took it",
   editedDetail: (name: string) => `One SQL statement, on the county’s real database. The row now says ${name}.`,
   refused: "Refused, and named",
-  refusedDetail: "The row differs from the audit trail, so it is neither shown nor acted on. The alarm names:",
+  refusedDetail: "The row differs from the audit trail, so it is neither shown nor acted on. The audit finds:",
   shownTitle: "Shown as usual",
   owner: (name: string) => `The owner is ${name}.`,
   repaired: "Repaired",
@@ -38,17 +43,20 @@ const es: typeof en = {
   shortTitle: "Actúe desde dentro",
   title: "Actúe desde dentro",
   intro:
-    "Usted administra la base de datos del condado y quiere una casa. Pero cada fila se coteja con el historial de auditoría firmado.",
+    "Usted administra la base de datos del condado y quiere otra casa. Pero cada fila se coteja con el historial de auditoría firmado.",
   finishedSummary: "Su cambio se detectó y se reparó.",
   edit: { title: "Póngase como titular", button: "Editar la base de datos" },
-  ask: { title: "Consulte la casa", button: "Preguntar al registro" },
+  ask: { title: "Consulte la casa y audítela", button: "Preguntar al registro" },
   repair: { title: "Ahora sea quien opera el sistema", button: "Reparar la base de datos" },
   slowRepairHint: "Comprueba todo el historial de auditoría, lo que lleva unos segundos.",
+  backupsQuestion: "¿Por qué no bastan las copias de seguridad?",
+  backupsAnswer:
+    "Una copia de seguridad guarda un cambio oculto tan fielmente como uno legítimo y, si dos copias difieren, nada dice cuál es la verdadera. El historial de auditoría firmado sí lo dice. Nadie aquí puede reescribirlo sin que se note, porque la oficina vecina también lo firmó.",
   edited: "La base de datos lo aceptó",
   editedDetail: (name) => `Una sentencia SQL, sobre la base de datos real del condado. La fila dice ahora ${name}.`,
   refused: "Rechazado y señalado",
   refusedDetail:
-    "La fila no concuerda con el historial de auditoría, así que no se muestra ni se tramita. La alarma señala:",
+    "La fila no concuerda con el historial de auditoría, así que no se muestra ni se tramita. La auditoría encuentra:",
   shownTitle: "Se muestra con normalidad",
   owner: (name) => `La titularidad es de ${name}.`,
   repaired: "Reparado",
@@ -60,7 +68,8 @@ const es: typeof en = {
 };
 
 /** What the commands of this chapter print with `--json`. */
-type CommandOutput = Partial<RegisterRecord & Pick<NotaryStatus, "alarms">> & {
+type CommandOutput = Partial<RegisterRecord> & {
+  readonly findings?: readonly AuditFinding[];
   readonly error?: { readonly code: string };
   readonly ok?: boolean;
   readonly evidence?: string;
@@ -81,15 +90,16 @@ function Body(): VNode {
 
   function renderLookupOutcome(lines: readonly CommandLineResult[]): VNode {
     const { holders, error } = outputOf(lines[0]);
-    const { alarms = [] } = outputOf(lines[1]);
+    const { findings = [] } = outputOf(lines[1]);
     if (holders !== undefined)
       return <Outcome tone="open" title={texts.shownTitle} text={texts.owner(holders[0]?.name ?? "")} />;
     if (error?.code !== "UNAVAILABLE_MISMATCH") return <UnexpectedOutcome commandResults={lines} />;
     return (
       <Outcome tone="bad" title={texts.refused}>
-        <p>
-          {texts.refusedDetail} <strong lang="en">{alarms.map(({ what }) => what).join("; ")}</strong>
-        </p>
+        <p>{texts.refusedDetail}</p>
+        {findings.map((finding) => (
+          <Finding key={finding.message} finding={finding} />
+        ))}
       </Outcome>
     );
   }
@@ -112,7 +122,7 @@ function Body(): VNode {
     );
   }
 
-  const picture = view && (
+  const row = view && (
     <div class="card database" data-edited={view.isEdited}>
       <p class="database__head">
         <code>registers.db</code> {texts.tableCaption}
@@ -138,6 +148,14 @@ function Body(): VNode {
       </dl>
     </div>
   );
+  const picture = (
+    <>
+      {row}
+      <p class="backups">
+        <strong>{texts.backupsQuestion}</strong> {texts.backupsAnswer}
+      </p>
+    </>
+  );
   const lookup = resultsByStep["repair"] ?? resultsByStep["ask"];
   const screen = view && <PortalScreen path={`/registers/land/records/${view.record}`} isForStaff revision={lookup} />;
   return (
@@ -160,6 +178,28 @@ function Body(): VNode {
         <p class="step__hint step__hint--above">{texts.slowRepairHint}</p>
       </Step>
     </Scene>
+  );
+}
+
+/** A finding in the audit's own words: each changed field, with both of its values. */
+function Finding({ finding }: { readonly finding: AuditFinding }): VNode {
+  const { title, text, differences } = describeFinding(finding, useContext(LanguageContext));
+  return (
+    <div class="finding">
+      <p>
+        <strong>{title}</strong>: {differences.map(({ field }) => field).join(", ") || text}
+      </p>
+      <dl>
+        {differences
+          .flatMap(({ values }) => values)
+          .map((value, index) => (
+            <div key={index}>
+              <dt>{value.label}</dt>
+              <dd>{value.isValue ? <strong>{value.text}</strong> : value.text}</dd>
+            </div>
+          ))}
+      </dl>
+    </div>
   );
 }
 

@@ -1,4 +1,4 @@
-/** The four doors: each opens the real portal as one of the county's people, at work that waits for them. */
+/** The doors: each opens the real portal as one of the county's people, at work that waits for them. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { DoorName } from "../../stage/office-protocol.ts";

@@ -21,6 +21,11 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
       role: "clerk",
       task: "Approve the sale that waits for you, then record a scanned deed.",
     },
+    deputy: {
+      title: "Be the deputy",
+      role: "deputy",
+      task: "The nightly export has an honest correction and a swapped image. Reject the swap.",
+    },
     custodian: {
       title: "Be the evidence custodian",
       role: "evidence custodian",
@@ -42,6 +47,11 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
       title: "Atienda la ventanilla",
       role: "ventanilla",
       task: "Apruebe la venta que le espera y luego inscriba una escritura escaneada.",
+    },
+    deputy: {
+      title: "Revise la exportación",
+      role: "registradora adjunta",
+      task: "La exportación nocturna trae una corrección legítima y una imagen cambiada. Rechace la imagen.",
     },
     custodian: {
       title: "Custodie la evidencia",
