@@ -35,9 +35,9 @@ test("the demo", async (t) => {
 
   assert.deepEqual(await first.ask("office"), { state: "filled" });
 
-  await t.test("lets a visitor take every chapter", (t) => takeTour(t, first));
-
   await t.test("raises an alarm for a swapped image, and none for a correction", () => checkNightlyExport(first));
+
+  await t.test("lets a visitor take every chapter", (t) => takeTour(t, first));
 
   await t.test("lets a visitor finish the task behind each door", { skip: skipUnlessRelease() }, (t) =>
     takeDoors(t, first),
@@ -137,9 +137,9 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await page.locator("#sale").getByRole("link", { name: "Open this page" }).click();
   await page.waitForURL(/\/records\//);
   await page.getByText("Sam Okafor").first().waitFor(); // only staff can see names
-  await page.context().clearCookies();
   await page.getByRole("link", { name: "Back to the tour" }).click();
   await page.locator(".title__owner").waitFor();
+  await page.context().clearCookies(); // not earlier, since the portal would cover its page with the end of the session
   assert.deepEqual(await foldedChapters(page), ["deed"], "the folds outlast the page");
   await page.getByRole("link", { name: "Forge a deed" }).click();
   await page.locator("del").getByText("$285,000").waitFor();

@@ -46,7 +46,8 @@ const en = {
   noBlock: "The proof has no block yet. Follow it while the chain runs.",
   status: { pass: "Passed", fail: "Failed", unknown: "Not checked" },
   portalLink: "See this registration in the portal",
-  caveat: "Juniper County is invented. It and the chain run on your computer; in real use, others run them.",
+  caveat:
+    "Juniper County is invented. Here its system and the chain run on your computer. In real use, others run them.",
 };
 const es: typeof en = {
   shortTitle: "Detenga el servidor",
@@ -78,8 +79,7 @@ const es: typeof en = {
   noBlock: "La prueba aún no tiene bloque. Sígala con la cadena en marcha.",
   status: { pass: "Superada", fail: "Fallida", unknown: "Sin comprobar" },
   portalLink: "Ver esta entrada en el portal",
-  caveat:
-    "El condado de Juniper es inventado. Su sistema y la cadena funcionan en su computadora; en un uso real los operan otros.",
+  caveat: "Juniper es un condado inventado. Su sistema y la cadena funcionan aquí. En un uso real los operan otros.",
 };
 
 function Body(): VNode {

@@ -24,7 +24,7 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
     deputy: {
       title: "Be the deputy",
       role: "deputy",
-      task: "The nightly export has an honest correction and a swapped image. Reject the swap.",
+      task: "Reject the swapped image in the nightly export. The honest correction raised no alarm.",
     },
     custodian: {
       title: "Be the evidence custodian",
@@ -51,7 +51,7 @@ export const doorTexts: Dictionary<Readonly<Record<DoorName, DoorTexts>>> = {
     deputy: {
       title: "Revise la exportación",
       role: "registradora adjunta",
-      task: "La exportación nocturna trae una corrección legítima y una imagen cambiada. Rechace la imagen.",
+      task: "Rechace la imagen cambiada en la exportación nocturna. La corrección legítima no generó ninguna alarma.",
     },
     custodian: {
       title: "Custodie la evidencia",
