@@ -19,7 +19,10 @@ test("the architecture's counts of lines are within a tenth of today's", () => {
   const current = countsIn(updateLineCounts(page.replace(/\d+,\d00/g, "999,000")));
   assert.equal(current.length, 8);
   for (const [position, count] of current.entries())
-    assert.ok(Math.abs(count - (stated[position] ?? 0)) < count / 10, `${stated[position]} is now ${count}: run npm run docs`);
+    assert.ok(
+      Math.abs(count - (stated[position] ?? 0)) < count / 10,
+      `${stated[position]} is now ${count}: run npm run docs`,
+    );
 });
 
 test("the library's reference misses no export and no option", () => {

@@ -7,8 +7,8 @@ import type { Relation } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { localPrincipal, type Principal } from "../src/access/roles.ts";
 import {
-  createApiClientWebhooks,
   type ApiClientWebhooks,
+  createApiClientWebhooks,
   type WebhooksDeps,
 } from "../src/features/api-clients/api-client-webhooks.ts";
 import type { EventType } from "../src/features/api-clients/event-feeds.ts";

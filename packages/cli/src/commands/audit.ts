@@ -180,7 +180,8 @@ function createTextReporter(output: Output, data: string, clearProgress: () => v
         unknown.length === 0 ? "✓ No inconsistencies" : "✓ No inconsistencies in what could be compared";
       if (findingCount === 0) output.line(`${output.style(["green", "bold"], successText)}: ${scope}.`);
       else output.line(`${output.style(["red", "bold"], `✗ ${failureText}`)}, named above: ${scope}.`);
-      if (findingCount > 0 && witness === undefined) output.line("  Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair.");
+      if (findingCount > 0 && witness === undefined)
+        output.line("  Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair.");
       for (const { origin, treeSize } of witness?.logs ?? []) output.line(`  ${sanitize(origin)}: size ${treeSize}`);
       for (const entry of unentitled) output.line(`${output.style("yellow", "!")} ${sanitize(entry)}`);
       for (const limit of limits) {

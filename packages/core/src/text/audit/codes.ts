@@ -1,5 +1,12 @@
 /** The codes of an audit's findings and limits, each with the parameters that its words name. */
-import type { englishFields, englishFindings, englishItems, englishLimits, englishPhrases, englishValues } from "./en.ts";
+import type {
+  englishFields,
+  englishFindings,
+  englishItems,
+  englishLimits,
+  englishPhrases,
+  englishValues,
+} from "./en.ts";
 
 type NamesIn<Template> = Template extends `${string}{${infer Name}}${infer Rest}` ? Name | NamesIn<Rest> : never;
 type ParamsOf<Template> = { readonly [Name in NamesIn<Template>]: string | number };

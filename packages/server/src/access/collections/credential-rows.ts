@@ -53,7 +53,11 @@ export const credentialRows: Collection<Row, HistorySources> = {
     const token = expectedSettings.tokens.get(id);
     if (token === undefined) {
       const description = `(${stored?.roles}) has a row, but no administrator created it`;
-      return { status: "absent", isTolerated: !isHistoryComplete, finding: { code: "access-not-granted", problem: "extra", description } };
+      return {
+        status: "absent",
+        isTolerated: !isHistoryComplete,
+        finding: { code: "access-not-granted", problem: "extra", description },
+      };
     }
     const row = await readLoggedCredential(sources.notaryState, id, token, stored?.key);
     const isRevoked = row.revoked_at !== null;

@@ -78,7 +78,11 @@ export const issuerRows: Collection<IssuerRow, AccessSources> = {
       return { status: "present", row: toIssuerRow({ ...provedIssuer, seal }), at: location, isTolerated: needsSeal };
     }
     if (!(await readEnrolledIssuers(sources)).has(id)) {
-      const finding = { code: "access-not-granted", problem: "extra", description: "has a row, but no administrator enrolled it" } as const;
+      const finding = {
+        code: "access-not-granted",
+        problem: "extra",
+        description: "has a row, but no administrator enrolled it",
+      } as const;
       const isTolerated = !stored?.seal && (await sources.mayBeUnrecorded?.(sources)) === true;
       return { status: "absent", finding, isTolerated };
     }

@@ -85,4 +85,5 @@ export function hintOfAlarm({ kind }: Alarm): string {
 const ledgerHint =
   "Restore a backup that has the ledger's newest steps; the server's log says why they cannot be read back (docs/restore.md).";
 
-const repairHint = "Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair (docs/repair.md).";
+const repairHint =
+  "Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair (docs/repair.md).";

@@ -76,11 +76,16 @@ async function compareWithActions(options: SettingsAuditOptions, count: number):
     const name = storage.isShared ? "The access store" : "access.db";
     const expected = `${count} acts`;
     reportMissing(`${name} is missing, and the log has ${count} administrative actions that belong in it.`, {
-code: "actions-missing", params: { count }, expected,
+      code: "actions-missing",
+      params: { count },
+      expected,
     });
   }
   if (hasEntries && lacksIssuers(storage))
-    reportMissing("issuers.db, the list of enrolled and revoked issuers, is missing.", { code: "file-missing", params: { file: "issuers.db" }, });
+    reportMissing("issuers.db, the list of enrolled and revoked issuers, is missing.", {
+      code: "file-missing",
+      params: { file: "issuers.db" },
+    });
 
   const unrecordedIssuers: string[] = [];
   for await (const finding of auditCollections(

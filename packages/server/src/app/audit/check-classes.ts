@@ -28,7 +28,8 @@ export function checkClasses(
     } else {
       const message = `The record class "${name}" was changed in vault.json to keep records ${formatRetention(storedRetention)}; entry ${setAtEntry} set ${expectedText}. ${hint}`;
       findings.push({
-        ...coded, record: "class",
+        ...coded,
+        record: "class",
         problem: "changed",
         at,
         expected: expectedText,

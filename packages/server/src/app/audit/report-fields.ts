@@ -17,4 +17,3 @@ export function toReportFields(
   };
   return { scope, limits: [...unentitled, ...limits], notChecked, unknown };
 }
-

@@ -8,6 +8,13 @@ export async function* auditKeyChanges(store: LogStore, changes: readonly KeyCha
   for (const change of changes) {
     if (await hasKeyChange(store, change).catch(() => false)) continue; // harmless: reported
     const message = `The log's keys were replaced in entry ${change.size}, but this copy of the log does not have that change.`;
-    yield { code: "key-change-missing", params: { entry: change.size }, record: "entry", problem: "missing", at: { index: change.size }, message };
+    yield {
+      code: "key-change-missing",
+      params: { entry: change.size },
+      record: "entry",
+      problem: "missing",
+      at: { index: change.size },
+      message,
+    };
   }
 }

@@ -36,7 +36,12 @@ export async function* auditLog(options: AuditOptions): AsyncGenerator<AuditFind
     findingCount += context.findings.length;
     yield* context.findings.splice(0);
   }
-  return { head: context.newestHead, findings: findingCount, limits: notChecked.map(({ message }) => message), notChecked };
+  return {
+    head: context.newestHead,
+    findings: findingCount,
+    limits: notChecked.map(({ message }) => message),
+    notChecked,
+  };
 }
 
 /** Yields after each step, so that findings do not accumulate in memory. */

@@ -30,7 +30,16 @@ export async function* auditMapRoots(
         const message = `Entry ${index} states a root of the map of current state that does not follow from the entries before it. The log's key signed that: the program is faulty, or the key is stolen.`;
         const expected = encodeHex(derivedRoot);
         const found = encodeHex(stated.root);
-        yield { code: "summary-false", params: { entry: index }, record: "entry", problem: "changed", at: { index }, expected, found, message };
+        yield {
+          code: "summary-false",
+          params: { entry: index },
+          record: "entry",
+          problem: "changed",
+          at: { index },
+          expected,
+          found,
+          message,
+        };
       }
       if (file.isFull) await file.save(head); // only to free the memory
     }

@@ -39,7 +39,14 @@ export async function* auditPredecessors(options: PredecessorsOptions): AsyncGen
       const problem = existsSync(join(dataFolder, file)) ? "changed" : "missing";
       const description =
         problem === "missing" ? "is missing" : `is not the file that entry ${index} of the log vouches for`;
-      return { code: `file-${problem}`, params: { file }, record: "storage", problem, at: { file }, message: `${file} ${description}. Restore it from a backup.` };
+      return {
+        code: `file-${problem}`,
+        params: { file },
+        record: "storage",
+        problem,
+        at: { file },
+        message: `${file} ${description}. Restore it from a backup.`,
+      };
     };
     const content = await readFile(join(dataFolder, successionFile)).catch(() => undefined); // harmless: reported
     if (content === undefined || !equalBytes(sha256(content), digest)) {

@@ -52,7 +52,7 @@ export function createAuthorityAudit(ownKeys: readonly Uint8Array[], maxListed =
       const reason = findProblem(statement);
       if (reason === undefined || ++count > maxListed) return;
       const { subject, issuer } = statement;
-listed.push(createAuditLimit("unentitled-entry", { entry: index, subject, issuer, reason }));
+      listed.push(createAuditLimit("unentitled-entry", { entry: index, subject, issuer, reason }));
     },
     listUnentitled: () =>
       count > maxListed ? [...listed, createAuditLimit("unentitled-more", { count: count - maxListed })] : listed,

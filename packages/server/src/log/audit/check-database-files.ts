@@ -40,7 +40,14 @@ export async function checkDatabaseFiles(
       ? "Put the table back, or restore a backup."
       : "Run attestry repair.";
     const message = `The database has ${describeForeignCode(foreignObject)}, which the notary did not create. ${hint}`;
-    return { code: "foreign-code", params: { name }, record: "storage", problem: "extra", at: { type, name, table }, message };
+    return {
+      code: "foreign-code",
+      params: { name },
+      record: "storage",
+      problem: "extra",
+      at: { type, name, table },
+      message,
+    };
   });
   for (const schema of schemas) {
     const file = schema.file?.name;
@@ -81,7 +88,14 @@ async function checkDatabase(
     if (triggers?.[file]?.includes(createHash("sha256").update(String(sql)).digest("hex"))) continue;
     const hint = file.includes("/") || file === "witness.db" ? "Restore it from a backup." : "Run attestry repair.";
     const message = `${file} has the ${type} "${name}", which the notary did not create. ${hint}`;
-    findings.push({ code: "foreign-code", params: { name: String(name) }, record: "storage", problem: "extra", at: { file, type, name: String(name) }, message });
+    findings.push({
+      code: "foreign-code",
+      params: { name: String(name) },
+      record: "storage",
+      problem: "extra",
+      at: { file, type, name: String(name) },
+      message,
+    });
   }
   if (hasOwnCheck) return findings;
   const [damage] = checkPages(database);
@@ -106,5 +120,12 @@ async function listExpectedTables(database: DatabaseSync, schema: DatabaseSchema
 }
 
 function fileFinding(file: string, problem: AuditFinding["problem"], description: string): AuditFinding {
-  return { code: "file-damaged", params: { file }, record: "storage", problem, at: { file }, message: `${file} ${description}. Restore it from a backup.` };
+  return {
+    code: "file-damaged",
+    params: { file },
+    record: "storage",
+    problem,
+    at: { file },
+    message: `${file} ${description}. Restore it from a backup.`,
+  };
 }

@@ -9,7 +9,14 @@ export async function* checkUnexpectedEntries(context: AuditContext, size: numbe
     for (const { index } of page) {
       if (await context.hasGrownTo(index + 1)) return; // this entry and later ones were added during the audit
       const message = `Entry ${index} is beyond the log's size of ${size}.`;
-      context.findings.push({ code: "entry-inserted", params: { entry: index }, record: "entry", problem: "extra", at: { index }, message });
+      context.findings.push({
+        code: "entry-inserted",
+        params: { entry: index },
+        record: "entry",
+        problem: "extra",
+        at: { index },
+        message,
+      });
     }
     yield;
   }
@@ -26,7 +33,13 @@ export async function* checkTileRows(context: AuditContext, size: number, after?
       if (await context.hasGrownTo(neededSize))
         return yield* checkTileRows(context, size, { ...tile, level: level + 1, index: -1 });
       const message = `The tile at level ${level}, index ${index} has more hashes than a log of ${size} entries needs.`;
-      context.findings.push({ code: "proof-data-differs", record: "tile", problem: "extra", at: { level, index }, message });
+      context.findings.push({
+        code: "proof-data-differs",
+        record: "tile",
+        problem: "extra",
+        at: { level, index },
+        message,
+      });
     }
     yield;
   }

@@ -40,7 +40,14 @@ export async function* checkHeads(context: AuditContext): AsyncGenerator<UsableH
 
 function reportSignature({ findings }: AuditContext, { size }: Head, reason: string): void {
   const message = `A signature of the head of size ${size} is not valid: ${reason}`;
-  findings.push({ code: "checkpoint-signature", params: { size }, record: "head", problem: "signature", at: { size }, message });
+  findings.push({
+    code: "checkpoint-signature",
+    params: { size },
+    record: "head",
+    problem: "signature",
+    at: { size },
+    message,
+  });
 }
 
 async function checkChain(
@@ -53,16 +60,39 @@ async function checkChain(
   const sizeBefore = previous?.size ?? 0;
   if (previousSize > sizeBefore) {
     const message = `The head of size ${previousSize}, which precedes the head of size ${size}, is missing.`;
-    findings.push({ code: "checkpoint-missing", params: { size: previousSize }, record: "head", problem: "missing", at: { size: previousSize }, message });
+    findings.push({
+      code: "checkpoint-missing",
+      params: { size: previousSize },
+      record: "head",
+      problem: "missing",
+      at: { size: previousSize },
+      message,
+    });
   } else if (previousSize < sizeBefore) {
     const message = `The head of size ${size} does not follow the one before it.`;
     const sizes = { expected: String(sizeBefore), found: String(previousSize) };
-    findings.push({ code: "checkpoint-order", params: { size }, record: "head", problem: "changed", at: { size }, ...sizes, message });
+    findings.push({
+      code: "checkpoint-order",
+      params: { size },
+      record: "head",
+      problem: "changed",
+      at: { size },
+      ...sizes,
+      message,
+    });
   }
   if (previous !== undefined && time < previous.time && !(await isCorrected(context, head, previous))) {
     const message = `The head of size ${size} has an earlier time than the one before it.`;
     const times = { expected: `at least ${previous.time}`, found: String(time) };
-    findings.push({ code: "checkpoint-order", params: { size }, record: "head", problem: "changed", at: { size }, ...times, message });
+    findings.push({
+      code: "checkpoint-order",
+      params: { size },
+      record: "head",
+      problem: "changed",
+      at: { size },
+      ...times,
+      message,
+    });
   }
 }
 
@@ -109,13 +139,29 @@ function reportChangedEntries(
 ): void {
   const message = `The entries from ${from} to ${size - 1} do not lead to the root hash that the log signed; at least one was changed.`;
   const hashes = { expected: encodeHex(rootHash), found: encodeHex(derivedRoot) };
-  findings.push({ code: "entries-changed", params: { from, to: size - 1 }, record: "entry", problem: "changed", at: { from, to: size - 1 }, ...hashes, message });
+  findings.push({
+    code: "entries-changed",
+    params: { from, to: size - 1 },
+    record: "entry",
+    problem: "changed",
+    at: { from, to: size - 1 },
+    ...hashes,
+    message,
+  });
 }
 
 function reportWrongRoot({ findings }: AuditContext, { size, rootHash }: Head, derivedRoot: Uint8Array): void {
   const message = `The head of size ${size} has another root hash than the entries up to ${size - 1} derive.`;
   const hashes = { expected: encodeHex(derivedRoot), found: encodeHex(rootHash) };
-  findings.push({ code: "checkpoint-differs", params: { size }, record: "head", problem: "changed", at: { size }, ...hashes, message });
+  findings.push({
+    code: "checkpoint-differs",
+    params: { size },
+    record: "head",
+    problem: "changed",
+    at: { size },
+    ...hashes,
+    message,
+  });
 }
 
 async function checkCheckpoint(
@@ -138,7 +184,14 @@ function createCosignedChecker(context: AuditContext): CosignedChecker {
   const cursor = createCursor(context, "cosigned");
   const reportExtra = (size: number) => {
     const message = `There is a cosigned checkpoint of size ${size}, but no head of that size.`;
-    context.findings.push({ code: "witness-confirmation-extra", params: { size }, record: "cosigned", problem: "extra", at: { size }, message });
+    context.findings.push({
+      code: "witness-confirmation-extra",
+      params: { size },
+      record: "cosigned",
+      problem: "extra",
+      at: { size },
+      message,
+    });
   };
   return {
     async checkAt(size: number, rootHash: Uint8Array): Promise<void> {
@@ -179,14 +232,24 @@ async function checkNoteAgainst(
     if (formatHead(checkpoint) === formatHead(expected)) return;
     const message = `${displayName} does not match the log.`;
     findings.push({
-code: "checkpoint-differs", params: at, record, problem: "changed",
+      code: "checkpoint-differs",
+      params: at,
+      record,
+      problem: "changed",
       at,
       expected: formatHead(expected),
       found: formatHead(checkpoint),
       message,
     });
   } catch (error) {
-    findings.push({ code: "checkpoint-signature", params: at, record, problem: "signature", at, message: `${displayName} is not valid: ${reasonOf(error)}` });
+    findings.push({
+      code: "checkpoint-signature",
+      params: at,
+      record,
+      problem: "signature",
+      at,
+      message: `${displayName} is not valid: ${reasonOf(error)}`,
+    });
   }
 }
 

@@ -212,7 +212,14 @@ function checkRowsOf(
   if (!isCorrect) seenChecker.addWrongEntry(index, correctHash);
   if (isCorrect && rows !== undefined && "reason" in rows) {
     const message = `Entry ${index} is not a statement: ${rows.reason}`;
-    context.findings.push({ code: "entry-unreadable", params: { entry: index }, record: "entry", problem: "changed", at: { index }, message });
+    context.findings.push({
+      code: "entry-unreadable",
+      params: { entry: index },
+      record: "entry",
+      problem: "changed",
+      at: { index },
+      message,
+    });
   }
 }
 
@@ -221,11 +228,23 @@ function reportLeaf({ findings }: AuditContext, leaf: AuditedLeaf, correctHash: 
   const expected = encodeHex(correctHash);
   if (entryHash === undefined) {
     const message = `Entry ${index} is missing.`;
-    if (!isUnreadable) findings.push({ code: "entry-missing", params: { entry: index }, record: "entry", problem: "missing", at: { index }, expected, message });
+    if (!isUnreadable)
+      findings.push({
+        code: "entry-missing",
+        params: { entry: index },
+        record: "entry",
+        problem: "missing",
+        at: { index },
+        expected,
+        message,
+      });
   } else if (!equalBytes(entryHash, correctHash)) {
     const message = `Entry ${index} is not the one that was registered${seenIndex === undefined ? "" : `; it is entry ${seenIndex}`}.`;
     findings.push({
-      code: "entry-changed", params: { entry: index }, record: "entry", problem: "changed",
+      code: "entry-changed",
+      params: { entry: index },
+      record: "entry",
+      problem: "changed",
       at: { index },
       expected,
       found: encodeHex(entryHash),
@@ -235,6 +254,14 @@ function reportLeaf({ findings }: AuditContext, leaf: AuditedLeaf, correctHash: 
   if (tileHash !== undefined && !equalBytes(tileHash, correctHash)) {
     const at = { level: 0, index: Math.floor(index / fullWidth), position: index % fullWidth };
     const message = `The leaf hash of entry ${index} in its tile is not that of the entry that was registered.`;
-    findings.push({ code: "proof-data-differs", record: "tile", problem: "changed", at, expected, found: encodeHex(tileHash), message });
+    findings.push({
+      code: "proof-data-differs",
+      record: "tile",
+      problem: "changed",
+      at,
+      expected,
+      found: encodeHex(tileHash),
+      message,
+    });
   }
 }

@@ -32,7 +32,8 @@ export async function* scanPages<T extends keyof LogRows>(
       if (limit > 1) return yield* scanPages({ store, findings }, table, 1, lastRow); // row by row, to read as many as possible
       const message = `The table of ${table} cannot be read from here on: ${reasonOf(error)}`;
       findings.push({
-        code: "trail-unreadable", record: recordByTable[table],
+        code: "trail-unreadable",
+        record: recordByTable[table],
         problem: "unreadable",
         at: lastRow === undefined ? {} : locationOf(lastRow),
         message,
@@ -108,7 +109,14 @@ export async function readPresentEntries(context: AuditContext, from: number, to
     } catch (error) {
       presentEntries.unreadableIndexes.add(index);
       const message = `Entry ${index} cannot be read: ${reasonOf(error)}`;
-      context.findings.push({ code: "entry-unreadable", params: { entry: index }, record: "entry", problem: "unreadable", at: { index }, message });
+      context.findings.push({
+        code: "entry-unreadable",
+        params: { entry: index },
+        record: "entry",
+        problem: "unreadable",
+        at: { index },
+        message,
+      });
     }
   }
   return presentEntries;
@@ -122,7 +130,13 @@ export interface PresentEntries {
 /** What a storage's own check finds. */
 export async function checkStorage(storage: { check(): Promise<string[]> }): Promise<AuditFinding[]> {
   const messages = await storage.check().catch((error: unknown) => [reasonOf(error)]);
-  return messages.map((message) => ({ code: "storage-damaged", record: "storage", problem: "unreadable", at: {}, message }));
+  return messages.map((message) => ({
+    code: "storage-damaged",
+    record: "storage",
+    problem: "unreadable",
+    at: {},
+    message,
+  }));
 }
 
 /** The reason of a failed step, without the details of unexpected errors. */

@@ -41,7 +41,13 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
       return (await store.findDuplicates([statement]))[0];
     } catch (error) {
       const at = { issuedAt: statement.issuedAt, leafHash: encodeHex(statement.leafHash) };
-      findings.push({ code: "trail-unreadable", record: "seen", problem: "unreadable", at, message: `A row cannot be read: ${reasonOf(error)}` });
+      findings.push({
+        code: "trail-unreadable",
+        record: "seen",
+        problem: "unreadable",
+        at,
+        message: `A row cannot be read: ${reasonOf(error)}`,
+      });
       return undefined;
     }
   }
@@ -95,12 +101,27 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
       const at = { index, issuedAt: statement.issuedAt, leafHash: encodeHex(statement.leafHash) };
       if (foundIndex === undefined) {
         const message = `The row that detects a duplicate of entry ${index} is missing.`;
-        findings.push({ code: "index-missing", params: { entry: index }, record: "seen", problem: "missing", at, message });
+        findings.push({
+          code: "index-missing",
+          params: { entry: index },
+          record: "seen",
+          problem: "missing",
+          at,
+          message,
+        });
       } else {
         reportedRows.add(rowKey(statement));
         const message = `The row that detects a duplicate of entry ${index} names entry ${foundIndex}.`;
         const indexes = { expected: String(index), found: String(foundIndex) };
-        findings.push({ code: "index-wrong", params: { entry: foundIndex }, record: "seen", problem: "changed", at, ...indexes, message });
+        findings.push({
+          code: "index-wrong",
+          params: { entry: foundIndex },
+          record: "seen",
+          problem: "changed",
+          at,
+          ...indexes,
+          message,
+        });
       }
     },
     addWrongEntry(index: number, leafHash: Uint8Array): void {

@@ -88,8 +88,10 @@ function toFindings(
   });
   if (expected.finding !== undefined) return [toFinding(expected.finding)];
   if (stored === undefined) return [toFinding({ problem: "missing", description: `is missing from ${storageName}` })];
-  if (expected.status === "absent") return [toFinding({ problem: "extra", description: `was inserted into ${storageName}, or changed there` })];
-  if (expected.row === undefined) return [toFinding({ problem: "changed", description: `differs from the one in ${storageName}` })];
+  if (expected.status === "absent")
+    return [toFinding({ problem: "extra", description: `was inserted into ${storageName}, or changed there` })];
+  if (expected.row === undefined)
+    return [toFinding({ problem: "changed", description: `differs from the one in ${storageName}` })];
 
   const storedRow = withoutSecrets(collection, stored);
   const expectedRow = withoutSecrets(collection, expected.row);
@@ -108,7 +110,9 @@ function toFindings(
       stored: toAuditValue(column, storedRow[column]),
     };
     const isSecret = secretColumns.includes(column);
-    const differences = [{ field: "fields", about: field, ...(isSecret ? { logged: withheld, stored: withheld } : values) }];
+    const differences = [
+      { field: "fields", about: field, ...(isSecret ? { logged: withheld, stored: withheld } : values) },
+    ];
     return { ...toFinding({ problem: "changed", description }), ...texts, differences, at: { ...location, field } };
   });
 }

@@ -31,7 +31,9 @@ export async function* auditRenewals(dataDir: string, store: LogStore): AsyncGen
     if ((renewalNumbers[index - 1] ?? 0) !== renewalNumber - 1) {
       const missingFile = `renewals/${renewalNumber - 1}.db`;
       yield {
-        code: "file-missing", params: { file: missingFile }, record: "storage",
+        code: "file-missing",
+        params: { file: missingFile },
+        record: "storage",
         problem: "missing",
         at: { file: missingFile },
         message: `${missingFile} is missing. ${repairHint}`,
@@ -49,7 +51,14 @@ export async function* auditRenewals(dataDir: string, store: LogStore): AsyncGen
       uncheckedNotes.push(createAuditLimit("renewal-sealers", { file, names: sealers.join(" and ") }));
     } catch (error) {
       if (!isAttestryError(error)) throw error;
-      yield { code: "file-changed", params: { file }, record: "storage", problem: "changed", at: { file }, message: error.message };
+      yield {
+        code: "file-changed",
+        params: { file },
+        record: "storage",
+        problem: "changed",
+        at: { file },
+        message: error.message,
+      };
     }
   }
   return uncheckedNotes;

@@ -3,8 +3,8 @@
 import type { CounterClient } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Button } from "../../../parts/button.tsx";
-import { saveFile } from "../../../parts/save-file.ts";
 import { usePaperLanguage } from "../../../parts/paper-language.tsx";
+import { saveFile } from "../../../parts/save-file.ts";
 import { useAction } from "../../../use-action.ts";
 import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { CounterError } from "./counter-error.tsx";

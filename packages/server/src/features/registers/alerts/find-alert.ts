@@ -1,7 +1,7 @@
 /** Decides whether an application's event is worth a mail to a subscriber, and which one. */
 
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { choiceLabel, certificateKindsOf, feedStepKindOf, profileLabelOf } from "@attestry/core/internal/register";
+import { certificateKindsOf, choiceLabel, feedStepKindOf, profileLabelOf } from "@attestry/core/internal/register";
 import { isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { signersOf } from "../applications/approvals.ts";

@@ -131,7 +131,14 @@ async function* auditStore(
   const wrappedKey = await readWrappedKey(store);
   if (wrappedKey !== undefined && readKeyringStatus(folder, wrappedKey) === "other") {
     const message = `${registersKeyMissingMessage} It is from before a replacement of that key, or one of the two was changed.`;
-    yield { code: "file-changed", params: { file: "keys/registers.keyring" }, record: "storage", problem: "changed", at: { file: "keys/registers.keyring" }, message };
+    yield {
+      code: "file-changed",
+      params: { file: "keys/registers.keyring" },
+      record: "storage",
+      problem: "changed",
+      at: { file: "keys/registers.keyring" },
+      message,
+    };
   }
   const tableHasRows = (["rules", "steps", "applications", "orders", "proposals"] as const).map((table) =>
     hasRows(store, table),
@@ -186,7 +193,7 @@ async function* auditItems(inspector: RegisterInspector): FindingStream<void> {
       const message = `What is stored of ${describeItem(item)} differs from the log. ${repairHint}`;
       const location = { register: item.register, [item.kind]: item.id };
       const code = item.kind === "record" ? "record-changed" : "item-changed";
-yield { code, record: item.kind === "record" ? "record" : "casework", problem: "changed", at: location, message };
+      yield { code, record: item.kind === "record" ? "record" : "casework", problem: "changed", at: location, message };
     }
   }
   await itemTables.scanItems(inspector);

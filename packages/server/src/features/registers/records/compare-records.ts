@@ -1,6 +1,7 @@
 /** Compares a record as the log has it with its stored row, value by value. It decrypts nothing, and knows no viewer. */
-import type { AuditField } from "@attestry/core/internal/audit";
+
 import { formatAmount } from "@attestry/core/internal/amount";
+import type { AuditField } from "@attestry/core/internal/audit";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { isNameField, type RecordState } from "@attestry/core/register";
 

@@ -178,7 +178,14 @@ async function* checkStatement({ notaryState }: ContentAudit, facts: ObjectFacts
   const { statement } = (await notaryState.log.readEntry(entry).catch(fallbackIf(isRefusal, undefined))) ?? {};
   if (statement?.subject === subject && equalBytes(statement.digest, facts.contentHash)) return;
   const message = `Entry ${entry} of the log is not the statement about object ${id} (${subject}).`;
-  yield { code: "content-unproved", params: { entry }, record: "object", problem: "changed", at: { object: id, subject, entry }, message };
+  yield {
+    code: "content-unproved",
+    params: { entry },
+    record: "object",
+    problem: "changed",
+    at: { object: id, subject, entry },
+    message,
+  };
 }
 
 /** Whether the object was erased since the audit read its events. */
@@ -214,7 +221,15 @@ async function* loadStream(
     const expected = encodeHex(workingStream.header);
     const found = encodeHex(header);
     const message = `The stored record ${id} (${subject}) was edited: its header is not that of its content.`;
-    yield { code: "item-changed", record: "row", problem: "changed", at: { object: id, subject, field: "header" }, expected, found, message };
+    yield {
+      code: "item-changed",
+      record: "row",
+      problem: "changed",
+      at: { object: id, subject, field: "header" },
+      expected,
+      found,
+      message,
+    };
   }
   return workingStream ?? streams[0];
 }

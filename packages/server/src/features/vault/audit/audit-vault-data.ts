@@ -57,7 +57,15 @@ async function* auditMissingCatalogue(
   }
   if (eventCount === 0) return undefined;
   const message = `The vault's catalogue is missing, and the log has ${eventCount} of its events. Run attestry repair --from BACKUP.`;
-  yield { code: "catalog-missing", params: { count: eventCount }, record: "storage", problem: "missing", at: { entry: firstIndex }, expected: `${eventCount} events`, message };
+  yield {
+    code: "catalog-missing",
+    params: { count: eventCount },
+    record: "storage",
+    problem: "missing",
+    at: { entry: firstIndex },
+    expected: `${eventCount} events`,
+    message,
+  };
   return { objects: 0, events: 0, bytes: 0, findings: 1, limits: [], notChecked: [] };
 }
 

@@ -55,7 +55,11 @@ export const labelCollection: Collection<LabelRow, VaultSources> = {
     const { facts, statedFacts } =
       (upload ? undefined : await (await deriveVaultState(sources)).readObjectHistory(id))?.history ?? {};
     if (facts?.erasedAt !== undefined) {
-      const finding = { code: "erased-data-stored", problem: "extra", description: "is there, although its object was erased" } as const;
+      const finding = {
+        code: "erased-data-stored",
+        problem: "extra",
+        description: "is there, although its object was erased",
+      } as const;
       return { status: "absent", finding, isTolerated: Date.now() / 1000 - facts.erasedAt <= maxLabelDelaySeconds };
     }
     if (key === undefined)

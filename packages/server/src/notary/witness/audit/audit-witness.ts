@@ -61,14 +61,23 @@ export async function auditWitness(
   const findings: AuditFinding[] = [];
   // The watermark is read before the database, which is never behind it.
   const watermarks = await readWitnessWatermark(folder, ownKeys[0], legacyFormat).catch((error: unknown) => {
-    findings.push({ code: "file-changed", params: { file: watermarkFileName }, record: "mark", problem: "signature", at: { file: watermarkFileName }, message: reasonOf(error) });
+    findings.push({
+      code: "file-changed",
+      params: { file: watermarkFileName },
+      record: "mark",
+      problem: "signature",
+      at: { file: watermarkFileName },
+      message: reasonOf(error),
+    });
     return undefined;
   });
   const unchecked = existsSync(join(folder, watermarkFileName)) ? [] : [noWatermarkLimit];
   const result = { findings, unknown: unchecked, limits: [...unchecked, olderCopyLimit], logs: [] };
   if (!existsSync(witness)) {
     findings.push({
-      code: "file-missing", params: { file: databaseFileName }, record: "storage",
+      code: "file-missing",
+      params: { file: databaseFileName },
+      record: "storage",
       problem: "missing",
       at: { file: databaseFileName },
       message: `${databaseFileName} is missing. ${restoreHint}`,
@@ -95,7 +104,14 @@ export async function auditWitness(
   } catch (error) {
     if (!isAttestryError(error)) throw error;
     const message = `${databaseFileName} is damaged: its tables are not those that a witness creates. ${restoreHint}`;
-    findings.push({ code: "file-damaged", params: { file: databaseFileName }, record: "storage", problem: "unreadable", at: { file: databaseFileName }, message });
+    findings.push({
+      code: "file-damaged",
+      params: { file: databaseFileName },
+      record: "storage",
+      problem: "unreadable",
+      at: { file: databaseFileName },
+      message,
+    });
     return result;
   }
 }
@@ -113,7 +129,14 @@ async function checkLog(
   const problem = head && (await findHeadProblem(origin, head, ownKeys).catch(reasonOf));
   if (problem !== undefined) {
     const message = `The checkpoint of ${origin} in ${databaseFileName} is not one that the witness cosigned: ${problem} ${restoreHint}`;
-    findings.push({ code: "witness-data-changed", params: { origin }, record: "cosigned", problem: "changed", at: location, message });
+    findings.push({
+      code: "witness-data-changed",
+      params: { origin },
+      record: "cosigned",
+      problem: "changed",
+      at: location,
+      message,
+    });
   }
   const logWatermarks = watermarks.flatMap((watermarkMap) =>
     watermarkMap === undefined ? [] : [watermarkMap.get(origin) ?? emptyWatermark],
@@ -122,7 +145,9 @@ async function checkLog(
   const size = head?.size ?? 0;
   if (size < logWatermarks[0].size)
     findings.push({
-      code: "witness-data-older", params: { origin }, record: "cosigned",
+      code: "witness-data-older",
+      params: { origin },
+      record: "cosigned",
       problem: "older",
       at: location,
       message: describeRollback(origin, logWatermarks[0].size, size),
@@ -130,7 +155,14 @@ async function checkLog(
   const storedFingerprint = readKeysFingerprint(origin, state);
   if (!logWatermarks.some(({ keys }) => keys.some((fingerprint) => fingerprint === storedFingerprint))) {
     const message = `The keys of ${origin} in ${databaseFileName} are not those that the witness took from its key changes. ${restoreHint}`;
-    findings.push({ code: "witness-data-changed", params: { origin }, record: "storage", problem: "changed", at: { file: databaseFileName, origin }, message });
+    findings.push({
+      code: "witness-data-changed",
+      params: { origin },
+      record: "storage",
+      problem: "changed",
+      at: { file: databaseFileName, origin },
+      message,
+    });
   }
   return findings;
 }

@@ -37,7 +37,8 @@ type SecretOwner = ItemId<"record" | "application">;
 type OwnedSecretRow = SecretRow & { register?: string; number?: number; owner?: SecretOwner };
 
 const erasedValueFinding = {
-  code: "erased-data-stored", problem: "extra",
+  code: "erased-data-stored",
+  problem: "extra",
   description: "has a value that an order erased, which is stored again",
 } as const;
 
