@@ -102,7 +102,7 @@ export function App(): VNode | null {
       <a class="usa-skipnav" href="#main">
         {commonWords.skip}
       </a>
-      <Header />
+      <Header loadSessionParts={loadInnerFrame} />
       <main id="main" class="sheet page" tabIndex={-1} ref={mainRef}>
         {hasFailed && <LoadError />}
         <Fragment key={openingCount}>{content}</Fragment>

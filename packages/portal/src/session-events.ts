@@ -1,7 +1,7 @@
 /** How the frame, the pages and the session's watcher (`sessions/`, which is loaded on demand) tell each other news. */
 import { isAttestryError } from "@attestry/core";
 import { useLayoutEffect, useState } from "preact/hooks";
-import type { Session } from "./session.ts";
+import type { Session } from "./session-type.ts";
 
 /** `answered`: the notary said who is signed in. `refused`: it refused a request, perhaps as the session is over. */
 export type SessionEvent = "answered" | "refused" | "ended" | "resumed";

@@ -72,9 +72,11 @@ function keepValues(draft: OpenDraft, name: string): void {
   const { seen = values } = draft;
   draft.seen = values;
   if (draft.quietSince === userActCount || fields.every(([field, { value }]) => seen[field] === value)) return;
-  if (fields.some(([, field]) => isChanged(field))) return writeDraft(name, values);
-  deleteDraft(name);
-  setRestored(draft, false);
+  if (fields.some(([, field]) => isChanged(field))) writeDraft(name, values);
+  else {
+    deleteDraft(name);
+    setRestored(draft, false);
+  }
 }
 
 /**

@@ -6,6 +6,7 @@ import { agency, siteName } from "../agency.ts";
 import { languages } from "../language.ts";
 import { findCurrentItem, listMenuItems, type MenuItem } from "../menu.ts";
 import { isMirror } from "../mirror.ts";
+import type { Session } from "../session.ts";
 import { useHasSessionEnded } from "../session-events.ts";
 import { useShell } from "../shell.ts";
 import { useRemote } from "../use-remote.ts";
@@ -29,16 +30,19 @@ function listItems({ value: viewer, problem }: ReturnType<typeof useViewer>): Me
   return listMenuItems(viewer?.session, viewer?.registers ?? publicRegisters);
 }
 
-export function Header(): VNode {
+/** The code for sessions, which a visitor of the front page does not need. */
+interface SessionParts {
+  SessionNotices(): VNode;
+  signOut(session: Session): Promise<void>;
+}
+
+export function Header({ loadSessionParts }: { readonly loadSessionParts: () => Promise<SessionParts> }): VNode {
   const { words, pageName, language, setLanguage } = useShell();
   const viewer = useViewer(); // errors are left for the page to report
   const session = viewer.value?.session;
   const hasEnded = useHasSessionEnded();
-  const needsInnerFrame = session?.signedIn === true || pageName !== "verify";
-  const innerFrame = useRemote(
-    async () => needsInnerFrame && import("../inner-frame.ts"),
-    String(needsInnerFrame),
-  ).value;
+  const needsSessionParts = session?.signedIn === true || pageName !== "verify";
+  const sessionParts = useRemote(async () => needsSessionParts && loadSessionParts(), String(needsSessionParts)).value;
   const items = listItems(viewer);
   const currentItem = findCurrentItem(items, location.pathname);
   const [isOpen, setOpen] = useState(false); // whether the menu for small screens is open
@@ -93,7 +97,13 @@ export function Header(): VNode {
               </a>
             ))}
           </nav>
-          {session?.signedIn === true && <UserMenu session={session} hasEnded={hasEnded} />}
+          {session?.signedIn === true && (
+            <UserMenu
+              session={session}
+              hasEnded={hasEnded}
+              onSignOut={async () => (await loadSessionParts()).signOut(session)}
+            />
+          )}
           {session?.signedIn === false && (
             <div class="site-header__staff">
               <a href="/staff">{words.forStaff}</a>
@@ -106,7 +116,7 @@ export function Header(): VNode {
         )}
         {(session?.signedIn === true || closablePages.includes(pageName)) && <ClosedNotice session={session} />}
       </header>
-      {innerFrame && <innerFrame.SessionNotices />}
+      {sessionParts && <sessionParts.SessionNotices />}
     </>
   );
 }

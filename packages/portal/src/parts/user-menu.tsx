@@ -4,14 +4,20 @@ import { useState } from "preact/hooks";
 import type { Session } from "../session.ts";
 import { useShell } from "../shell.ts";
 
-export function UserMenu({ session, hasEnded }: { readonly session: Session; readonly hasEnded: boolean }): VNode {
+interface UserMenuProps {
+  readonly session: Session;
+  readonly hasEnded: boolean;
+  readonly onSignOut: () => Promise<void>;
+}
+
+export function UserMenu({ session, hasEnded, onSignOut }: UserMenuProps): VNode {
   const { words } = useShell();
   const [failed, setFailed] = useState(false);
   if (hasEnded) return <div class="site-header__person">{words.sessionEnded}</div>;
   const signOut = async (): Promise<void> => {
     setFailed(false);
     try {
-      await (await import("../inner-frame.ts")).signOut(session);
+      await onSignOut();
     } catch {
       setFailed(true); // harmless: reported
     }

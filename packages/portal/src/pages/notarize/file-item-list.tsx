@@ -7,7 +7,6 @@ import { Icon, type IconName } from "../../parts/icons.tsx";
 import { saveFile } from "../../parts/save-file.ts";
 import { Time } from "../../parts/time.tsx";
 import { hasPermission, type Session } from "../../session.ts";
-import { useShell } from "../../shell.ts";
 import { createZip } from "../../zip.ts";
 import { type ItemStatus, itemStatus } from "./item-status.ts";
 import type { NotarizeItem } from "./notarize-item.ts";

@@ -5,7 +5,7 @@ import type { VNode } from "preact";
 import { profileOf } from "../../profiles.ts";
 
 /** The fields that people know a register's records by. */
-export function summaryFieldsOf(register: string): string[] {
+function summaryFieldsOf(register: string): string[] {
   const profile = profileOf(register);
   return profile === undefined ? [] : searchableFieldsOf(profile).slice(0, 2);
 }

@@ -38,7 +38,7 @@ interface PackageContext {
  * export
  */
 export async function preparePackage(packageContext: PackageContext): Promise<(clip: ExportedClip) => Promise<Blob>> {
-  const { context, object, shell, signal } = packageContext;
+  const { context, object, signal } = packageContext;
   const [certificate, custodyDeps, verifyResult] = await Promise.all([
     fetchCertificate(object.entryIndex),
     loadCustodyContext(),

@@ -18,7 +18,7 @@ import type { DataFolder } from "../../platform/folder/data-folder.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { createJsonSaver } from "../../platform/system/saved-file.ts";
 import { type AuditReport, readAuditReport } from "../audit/audit-report.ts";
-import { type IsRegisterVisible, redactMismatch, redactReport } from "./redact-items.ts";
+import { type IsRegisterVisible, redactMismatch, redactReport } from "../audit/redact-items.ts";
 import {
   describeAlarm,
   hintOfAlarm,

@@ -8,8 +8,8 @@ import { showRecordDifferences } from "../../features/registers/views/record-dif
 import { createRegisterView } from "../../features/registers/views/register-view.ts";
 import type { AuditFinding } from "../../log/audit/finding.ts";
 import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
-import { redactReport } from "../alarms/redact-items.ts";
 import type { AuditReport } from "./audit-report.ts";
+import { redactReport } from "./redact-items.ts";
 
 /** The most findings whose values are looked up. The report's paper lists the same number of findings. */
 export const maxFindingsWithValues = 100;

@@ -4,7 +4,7 @@
  * faster.
  */
 import type { AttestryError } from "@attestry/core";
-import type { VersionWatch } from "./version-watch.ts";
+import type { DatabaseSchema } from "../sql/schema-types.ts";
 
 export type PositionalRow = readonly unknown[];
 
@@ -61,6 +61,20 @@ export interface DatabaseOptions {
   readonly silenceLimitMs?: number | undefined;
   /** For a notary: no connection is handed out once a newer version has migrated the database. */
   readonly versionWatch?: VersionWatch | undefined;
+}
+
+/** All pools of a notary share one watch. */
+export interface VersionWatch {
+  /** Watches a schema whose tables exist. */
+  add(schema: DatabaseSchema): void;
+  /** The newest version that this program knows of each watched schema, by its name. */
+  listKnownVersions(): Record<string, number>;
+  /** Whether a check within the last `maxAgeMs` milliseconds found only versions that this program knows. */
+  isConfirmed(maxAgeMs: number): boolean;
+  /** Looks at the versions. @throws FATAL_VERSION, now and from then on; the querier's errors */
+  check(querier: Querier, kind: Database["kind"]): Promise<void>;
+  /** Aborts when a newer version is found, with the error of `check`. */
+  readonly outdated: AbortSignal;
 }
 
 export const defaultSilenceLimitMs = 10_000;

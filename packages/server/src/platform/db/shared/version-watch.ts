@@ -6,25 +6,11 @@
 import { AttestryError } from "@attestry/core";
 import { versionsTable } from "../sql/create-kysely.ts";
 import type { DatabaseSchema } from "../sql/schema-types.ts";
-import type { Database, Querier } from "./shared-database.ts";
+import type { Database, VersionWatch } from "./shared-database.ts";
 import type { LockName } from "./transaction-lock.ts";
 
 /** A migration holds this lock. */
 export const migrationLock: LockName = { postgres: 0x4174_7374, sqlserver: "attestry.schema" };
-
-/** All pools of a notary share one watch. */
-export interface VersionWatch {
-  /** Watches a schema whose tables exist. */
-  add(schema: DatabaseSchema): void;
-  /** The newest version that this program knows of each watched schema, by its name. */
-  listKnownVersions(): Record<string, number>;
-  /** Whether a check within the last `maxAgeMs` milliseconds found only versions that this program knows. */
-  isConfirmed(maxAgeMs: number): boolean;
-  /** Looks at the versions. @throws FATAL_VERSION, now and from then on; the querier's errors */
-  check(querier: Querier, kind: Database["kind"]): Promise<void>;
-  /** Aborts when a newer version is found, with the error of `check`. */
-  readonly outdated: AbortSignal;
-}
 
 /** Each returns a true value unless a migration is running. Neither keeps a lock. */
 export const isUnlockedSql: Readonly<Record<Database["kind"], string>> = {

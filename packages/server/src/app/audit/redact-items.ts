@@ -4,7 +4,7 @@
  */
 import type { AuditFinding } from "../../log/audit/finding.ts";
 import type { Mismatch } from "../../log/map/mismatches.ts";
-import type { AuditReport } from "../audit/audit-report.ts";
+import type { AuditReport } from "./audit-report.ts";
 
 /** Whether the reader may know of every record of that register. */
 export type IsRegisterVisible = (register: string) => boolean;

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { itemWordings } from "../../log/map/stored-item.ts";
+import { toAlarm } from "../alarms/saved-alarms.ts";
 import { redactMismatch } from "./redact-items.ts";
-import { toAlarm } from "./saved-alarms.ts";
 
 test("no kind of mismatch shows an id of a closed register, whatever the id looks like", () => {
   for (const kind of [...itemWordings.keys(), "a later kind"])
