@@ -40,8 +40,6 @@ export const boundedReads: readonly string[] = [
 export const knownFaults: readonly string[] = [
   // No index leads from a person's key to the pending applications that name it.
   "list one's applications",
-  // It evaluates every pending application of the register again.
-  "withdraw a court's order",
   // It loads the fingerprints of all records that the feed follows, even for an export of changes.
   "take a night",
 ];

@@ -124,7 +124,7 @@ export function endOrder(
     );
     const endedOrder: StoredOrder = { ...storedOrder, ended: storedOrder.ended ?? reason };
     await tx.putOrder(endedOrder);
-    await reevaluatePending(tx, register);
+    await reevaluatePending(tx, register, parseOrder(storedOrder.body).records);
     return describeOrder(tx, endedOrder);
   });
 }
