@@ -6,7 +6,7 @@ import { get, type IncomingMessage } from "node:http";
 import { join } from "node:path";
 import { test } from "node:test";
 import { startDemo } from "../test-kit/demo.ts";
-import { type Json, run, temporaryHome } from "../test-kit/program.ts";
+import { type Json, run, runJson, temporaryHome } from "../test-kit/program.ts";
 
 test("the demo makes a county, computes each chapter's verdict, and is isolated from real notaries", async (t) => {
   const home = temporaryHome(t);
@@ -51,10 +51,10 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
     assert.equal(sale.map(({ state }) => state).join(), "waiting,waiting,registered");
     assert.equal((await take("insider/ask"))[0].code, 0);
     await take("insider/edit");
-    const [lookUp, audit] = await take("insider/ask");
-    assert.equal(lookUp.value.error.code, "UNAVAILABLE_MISMATCH");
-    assert.match(audit.printed, /audit trail: Eleanor Whitfield\n +Stored now: Victor Crane/);
     const { view } = await demo.ask("chapters/insider");
+    // The chapter's audit needs the whole office, and so the built portal. `demo.full.test.ts` runs it.
+    const show = ["register", "show", "land", view.record, "--server", demo.url, "--data", demo.data];
+    assert.equal((await runJson(show, { home })).values[0].error.code, "UNAVAILABLE_MISMATCH");
     assert.equal((await demo.ask("map")).marks[view.record], "refused");
   });
 

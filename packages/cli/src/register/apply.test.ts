@@ -16,7 +16,8 @@ test("if the signature meets a full disk, the error names the application and ho
     {
       code: "UNAVAILABLE_STORAGE",
       data: { application: 1 },
-      message: /Try again once .* Instead of applying again.* approve births 1 .* documents births 1 --add/,
+      message:
+        /Nothing was lost\. Try again.* Instead of applying again.* approve births 1 .* documents births 1 --add/,
     },
   );
 });

@@ -13,7 +13,7 @@ import { statusChecks } from "./status-checks.ts";
 
 test("each warning and failure has advice", () => {
   for (const [code, { result, describe }] of Object.entries(definitionByCode))
-    if (result === "warn" || result === "fail") assert.ok(describe({ names: ["a"] })[1], code);
+    if (result === "warn" || result === "fail") assert.ok(describe({ names: ["a"], remedy: "b" })[1], code);
 });
 
 test("the certificates that are served and the client secrets are on the list, with their ends", async (t) => {

@@ -136,8 +136,12 @@ test("recording", async (t) => {
     await record({ lines: [line("BIRCH, EVA", true)] });
     const number = await record({ lines: [line("OAK, BEN"), line("BIRCH, EVA")], publicNames: ["BIRCH, EVA"] });
     const alerts = () =>
-      letters.filter(({ unsubscribeUrl }) => unsubscribeUrl !== undefined).map(({ paragraphs }) => paragraphs[1]);
-    assert.deepEqual(await eventually(alerts, ({ length }) => length > 0, 30_000), [`${number}:`]);
+      letters
+        .filter(({ unsubscribeUrl }) => unsubscribeUrl !== undefined)
+        .map(({ paragraphs }) => paragraphs.slice(1, 3));
+    const [alert, ...others] = await eventually(alerts, ({ length }) => length > 0, 30_000);
+    assert.match(alert?.join("\n") ?? "", new RegExp(`^Grantee: BIRCH, EVA\n.*${number}:$`));
+    assert.deepEqual(others, []);
   });
 
   await t.test("an office whose profile asks for no kind records without one", async () => {

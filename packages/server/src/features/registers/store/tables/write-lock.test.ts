@@ -9,7 +9,7 @@ interface Notary {
   readonly writeLock: SharedWriteLock;
   /** Sessions that were closed because they failed. */
   closed: number;
-  canEnd: boolean;
+  failingRollbacks: number;
 }
 
 function startNotaries(): readonly [Notary, Notary] {
@@ -29,20 +29,19 @@ function startNotaries(): readonly [Notary, Notary] {
     }),
   } as unknown as RegisterSql["db"];
   const start = (): Notary => {
-    const session: Database["session"] = async (use) => {
-      try {
-        return await use({ query });
-      } catch (error) {
-        notary.closed += 1;
-        throw error;
-      }
+    const connection = {
+      runBatch: async () => {},
+      query: async () => [],
+      async rollBack() {
+        if (notary.failingRollbacks-- > 0) throw new Error("no answer");
+      },
+      release(isReusable: boolean) {
+        if (!isReusable) notary.closed += 1;
+      },
     };
-    const query = async (text: string): Promise<never[]> => {
-      if (text.includes("unlock") && !notary.canEnd) throw new Error("no answer");
-      return [];
-    };
-    const writeLock = createSharedWriteLock({ kind: "postgres", session } as Database, db);
-    const notary: Notary = { writeLock, closed: 0, canEnd: true };
+    const database = { kind: "postgres", silenceLimitMs: 10_000, acquire: async () => connection };
+    const writeLock = createSharedWriteLock(database as unknown as Database, db);
+    const notary: Notary = { writeLock, closed: 0, failingRollbacks: 0 };
     return notary;
   };
   return [start(), start()];
@@ -64,9 +63,8 @@ test("a notary that could not catch up with another one does so before its next 
 
 test("a session whose lock could not be released is closed, so that others can get the lock", async () => {
   const [one] = startNotaries();
-  one.canEnd = false;
+  one.failingRollbacks = 1;
   await one.writeLock.withWriteLock(nothing, nothing);
-  one.canEnd = true;
   await one.writeLock.withWriteLock(nothing, nothing); // begins once the previous lease has ended
   assert.equal(one.closed, 1);
 });
