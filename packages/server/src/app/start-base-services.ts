@@ -90,7 +90,9 @@ export async function startBaseServices(
   });
   cleanup.defer(notices.close);
   const { mismatches } = notary.state;
+  let sharedKeys: SharedKeys | undefined;
   const alarms = loadAlarms({
+    hasOutdatedKeys: startSharingKeys && (async () => (await sharedKeys?.hasOutdatedKeys()) === true),
     folder,
     mismatches,
     notices,
@@ -115,7 +117,7 @@ export async function startBaseServices(
   const { origin } = notary;
   await upgradeAuthorityRoot({ folder: folder.keys, passphrase, logger });
   const authorityOptions = { folder: folder.keys, origin, publicUrl, passphrase, now, logger };
-  const sharedKeys = await startSharingKeys?.(notary, {
+  sharedKeys = await startSharingKeys?.(notary, {
     serveOnly: options.serveOnly === true,
     createTimeStampKeys: async () =>
       existsSync(join(folder.keys, "tsa-certificates.pem")) || createNotaryAuthority(authorityOptions).certificates(),

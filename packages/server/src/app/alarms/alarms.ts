@@ -27,6 +27,7 @@ import {
   saveAuditResult,
   toAlarm,
 } from "./saved-alarms.ts";
+import { confirmMismatches } from "./confirm-mismatches.ts";
 import { shareMismatches } from "./share-mismatches.ts";
 
 export interface Alarms {
@@ -49,6 +50,8 @@ export interface AlarmDeps {
   readonly notices: Notices;
   /** The other notaries of a database, which all show the same alarms. */
   readonly peers?: Peers | undefined;
+  /** Only on a shared database: see `confirmMismatches`. */
+  readonly hasOutdatedKeys?: (() => Promise<boolean>) | undefined;
   readonly isPublicRegister: IsRegisterVisible;
   readonly registry: Registry;
   readonly logger: Pick<Logger, "error" | "warn">;
@@ -69,7 +72,8 @@ const pollIntervalMs = 10_000;
  * has been repaired.
  */
 export function loadAlarms(deps: AlarmDeps): Alarms {
-  const { folder, mismatches, notices, peers, isPublicRegister, registry, logger } = deps;
+  const { folder, notices, peers, hasOutdatedKeys, isPublicRegister, registry, logger } = deps;
+  const mismatches = hasOutdatedKeys ? confirmMismatches(deps.mismatches, hasOutdatedKeys) : deps.mismatches;
   const saved = readSavedAlarms(folder);
   let { toldAudits: notifiedAudits } = saved;
   let lastReport = readAuditReport(folder.lastAudit);

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { encodeHex } from "@attestry/core";
 import { confirmRestore, findingsOf, type RunningCopy, startCopy } from "../../../../test-kit/backup.ts";
+import { eventually } from "../../../../test-kit/bare-features.ts";
 import { temporaryFolder } from "../../../../test-kit/notary.ts";
 import {
   type KeyOffice,
@@ -114,6 +115,9 @@ test("the log's, the registers', the notary's own and the time stamp keys outlas
   });
   assert.notEqual(ownKey, await readOwnKey(office.data));
   assert.match(await readinessOf(running), /Restart this notary/);
+  // It cannot check what the new key has signed, such as that key's own enrollment. That is no reason for an alarm.
+  await running.notary.issuers.reload();
+  await eventually("the outdated notary drops its mismatch", () => running.notary.state.mismatches.list().length === 0);
   await running.close();
 
   const data = folders[3] ?? "";

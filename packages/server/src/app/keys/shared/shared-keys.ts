@@ -39,6 +39,8 @@ export async function pullSharedKeys(
 export interface SharedKeys extends SharedKeyrings {
   /** Changes when the time stamp authority gets other keys. */
   readonly timeStampDigest: string | undefined;
+  /** Whether another notary has replaced a key that this one signs with. It asks the database. */
+  hasOutdatedKeys(): Promise<boolean>;
 }
 
 export interface StartSharingOptions {
@@ -78,11 +80,15 @@ export async function prepareSharedKeys(
       await refresh();
       timeStampDigest = await readTimeStampDigest(folder);
     });
-    notary.addReadinessCheck(async () => {
+    async function hasOutdatedKeys(): Promise<boolean> {
       await refresh();
-      if (signingKeysId !== (await readSigningKeysId(folder))) throw keysUnavailableError(restartMessage);
+      return signingKeysId !== (await readSigningKeysId(folder));
+    }
+    notary.addReadinessCheck(async () => {
+      if (await hasOutdatedKeys()) throw keysUnavailableError(restartMessage);
     });
     return {
+      hasOutdatedKeys,
       ...createSharedKeyrings(exchange, database, refresh),
       get timeStampDigest() {
         return timeStampDigest;
