@@ -71,7 +71,7 @@ test("steps are named in words, with who acted for whom; a step of an office's o
     "Constructor: application 7",
   ])
     assert.ok(land.includes(text), text);
-  assert.match(await printed("land", "es"), /Acto mediante poder: .*El gestor actuó por .* con un poder\./);
+  assert.match(await printed("land", "es"), /Acto mediante poder: .*El agente de cierre actuó por .* con un poder\./);
   assert.match(await printed("births", "en"), /Registration of the birth: /);
 });
 

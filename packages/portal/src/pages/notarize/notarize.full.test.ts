@@ -72,7 +72,7 @@ test("a clerk's first day: the key is created and enrolled, files are dropped, a
   await screenshot(page, "notarize-desktop");
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    state(page, "Deed 2026-1.pdf").getByRole("button", { name: "Proof" }).click(),
+    state(page, "Deed 2026-1.pdf").getByRole("button", { name: "Proof of" }).click(),
   ]);
   assert.equal(download.suggestedFilename(), "Deed 2026-1.pdf.proof");
   const proof = new Uint8Array(readFileSync(await download.path()));
