@@ -98,6 +98,7 @@ export function createWebhookAlerts({
   const abortController = new AbortController();
   const queueCheck = createQueueCheck(context, store, abortController.signal);
   let lastCleanupAt = now();
+  let hasLoadedNames = false;
 
   function checkLimits(readContext: ReadContext, request: SubscriptionRequest): Promise<void> {
     const listFollowerUrls = async (register: string, record: string): Promise<string[]> =>
@@ -202,8 +203,17 @@ export function createWebhookAlerts({
     return 0; // the delivery stays reserved
   }
 
+  /** In a large county, reading all followed names takes up to a minute. */
+  async function loadFollowedNames(): Promise<void> {
+    if (hasLoadedNames) return;
+    hasLoadedNames = true; // after a failure, the first recording reads them
+    for (const register of context.ruleBook.registers)
+      await context.followedNames.load(context, register, abortController.signal);
+  }
+
   async function maintainQueue(): Promise<void> {
     await queueCheck.run();
+    await loadFollowedNames();
     if (now() < lastCleanupAt + maxRetryDelaySeconds) return;
     lastCleanupAt = now();
     await deleteSentDeliveries(store, lastCleanupAt - 2 * alertCheckWindowSeconds);

@@ -1,6 +1,7 @@
 // Followed and protected names are held in memory. Each notary must still see every change, and no edited row may hide one.
 import assert from "node:assert/strict";
-import { randomUUID } from "node:crypto";
+import crypto, { randomUUID } from "node:crypto";
+import { syncBuiltinESMExports } from "node:module";
 import { test } from "node:test";
 import { testPdf } from "../../../../../core/test-kit/pdf.ts";
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
@@ -62,4 +63,19 @@ test("two notaries with one index of names", { skip: postgres.skip ?? false }, a
     await sql(`DELETE FROM attestry.register_record WHERE record = '${number}'`);
     await assert.rejects(record(second, "Z. Dobbs"), warning);
   });
+});
+
+test("after a start, the followed names are read before anything is recorded", async (t) => {
+  const data = temporaryFolder(t);
+  await t.test("somebody follows a name", async (t) => follow(await openCounter(t, { data }), "Jane Alexandra Doe"));
+  const decryptions = t.mock.method(crypto, "hkdfSync");
+  syncBuiltinESMExports();
+  t.after(() => {
+    decryptions.mock.restore();
+    syncBuiltinESMExports();
+  });
+  await openCounter(t, { data });
+  const hasOpenedMailbox = () => decryptions.mock.calls.some((call) => call.arguments[3] === "attestry mailbox");
+  await eventually(hasOpenedMailbox, Boolean, 20_000);
+  assert.ok(hasOpenedMailbox());
 });

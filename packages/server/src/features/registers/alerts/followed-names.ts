@@ -47,18 +47,21 @@ export function createFollowedNames(store: RegisterStore): FollowedNames {
     return { index: createTypedNameIndex(), namesByTarget: new Map(), staleTargets, changeCount: 0 };
   }
 
-  async function catchUp(context: ReadContext, register: string): Promise<RegisterNames> {
+  async function catchUp(context: ReadContext, register: string, signal?: AbortSignal): Promise<RegisterNames> {
     const known = registers.get(register) ?? (await beginWithStoredTargets(register));
     registers.set(register, known);
     const changedTargets = await context.reader.listChangedNameTargets(register, known.changeCount);
     for (const target of changedTargets) known.staleTargets.add(target);
     known.changeCount += changedTargets.length;
-    for await (const targets of inChunks([...known.staleTargets], pageSize, alwaysAwaited))
+    for await (const targets of inChunks([...known.staleTargets], pageSize, alwaysAwaited)) {
+      if (signal?.aborted) break;
       await readTargets(context, register, known, targets);
+    }
     return known;
   }
 
   return {
+    load: async (context, register, signal) => void (await lock.run(() => catchUp(context, register, signal))),
     async findTargets(context, register, names) {
       if (names.length === 0) return [];
       const { index } = await lock.run(() => catchUp(context, register));

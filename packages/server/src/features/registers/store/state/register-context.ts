@@ -109,4 +109,6 @@ export function applicationNotFoundError(register: string, number: number): Atte
 export interface FollowedNames {
   /** What the subscriptions follow whose name matches one of these recorded names. */
   findTargets(context: ReadContext, register: string, names: readonly string[]): Promise<string[]>;
+  /** Reads the names ahead of time, so that no clerk waits for that. It returns early once the signal aborts. */
+  load(context: ReadContext, register: string, signal: AbortSignal): Promise<void>;
 }
