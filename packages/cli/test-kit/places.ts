@@ -188,7 +188,10 @@ export const contentPlaces: Readonly<Record<string, (file: Presented, reader: Re
       }
       await page.goto(`${server.url}/registers/land/extracts/${paper.record}?version=1#${paper.fragment}`);
       const verdict = await page.locator(".registers[data-verdict]").getAttribute("data-verdict");
-      assert.equal(await page.getByText("This extract is still current").count(), verdict === "verified" ? 1 : 0);
+      assert.equal(
+        await page.getByText(/This (extract|certificate) is still current/).count(),
+        verdict === "verified" ? 1 : 0,
+      );
       return { verdicts: { "": verdict ?? "" } };
     },
   };

@@ -23,6 +23,7 @@ const withoutNotary = [
   ...["demo", "init", "service", "up", "witness"], // these commands are servers, or set one up
   ...["audit", "backup", "join", "repair", "restore", "key new", "key import", "key list", "key replace"], // these commands open a data folder
   "grant", // opens only a database
+  "completion",
   ...["inspect", "proof check", "proof export", "register disclose", "renew files", "renew key"], // these commands only read files
   ...["trust export", "trust show", "install", "network"],
   ...["account", "approve", "chaincode", "cordapp", "resign", "rotate-log-key", "status", "trust"].map(

@@ -50,7 +50,7 @@ test("the verdict and an extract's page show the time at which the log proves th
       await page.setViewportSize({ width: 390, height: 800 });
       await page.goto(address);
       const facts = page.getByRole("region", { name: "Compare with the paper" });
-      await page.getByRole("heading", { name: "This extract is still current" }).waitFor();
+      await page.getByRole("heading", { name: "This certificate is still current" }).waitFor();
       assert.deepEqual(await facts.locator("dd").allTextContents(), ["Registered", ...Object.values(fields)]);
       assert.ok(sent.length > 0 && !sent.join().includes(fragment.slice(-40)));
       await screenshot(page, "extract-paper-phone");
