@@ -51,7 +51,12 @@ test("the verdict and an extract's page show the time at which the log proves th
       await page.goto(address);
       const facts = page.getByRole("region", { name: "Compare with the paper" });
       await page.getByRole("heading", { name: "This certificate is still current" }).waitFor();
-      assert.deepEqual(await facts.locator("dd").allTextContents(), ["Registered", ...Object.values(fields)]);
+      assert.deepEqual(await facts.locator("dd").allTextContents(), [
+        "Registered",
+        fields.name,
+        "March 4, 2020",
+        fields.mother,
+      ]);
       assert.ok(sent.length > 0 && !sent.join().includes(fragment.slice(-40)));
       await screenshot(page, "extract-paper-phone");
 
