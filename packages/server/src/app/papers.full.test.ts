@@ -172,12 +172,11 @@ test("papers", { skip: noScanner || noTagReader }, async (t) => {
     );
   });
 
-  await t.test("a stamped copy is tagged, and keeps its size if its margin is blank", () => {
+  await t.test("a stamped copy is tagged", () => {
     assert.match(
       checkTags(stamped),
       /^Document P .*Kent County Instrument .* P \(block\) "DEED" P \(block\) "DEED, continued"/,
     );
-    assert.deepEqual(sizesOf(stamped), ["612 x 792", "612 x 792"]);
   });
 
   await t.test("a certified copy is read in its order: certificate, stamp, pages", async () => {

@@ -1,4 +1,4 @@
-/** Prints an office's stamp on every page of a PDF, where it covers nothing: in a blank margin, or else on an added strip. */
+/** Prints an office's stamp on every page of a PDF, on strips that cover nothing. Every copy of a document must look alike. */
 import { randomBytes } from "node:crypto";
 import { checkSealable } from "@attestry/core";
 import { addressKey, pagesOf } from "@attestry/core/internal/pdf";
@@ -24,9 +24,6 @@ export interface Endorsement {
   readonly recording?: Uint8Array | undefined;
 }
 
-/** For each of a page's columns, from left to right as it is shown: the share of its height that is blank from the top. */
-export type TopMargin = readonly number[];
-
 /** A key in the dictionary of a stamp's stream. Such a dictionary is never compressed, so it can be searched for. */
 export const recordingKey = "/AttestryRecording";
 
@@ -41,21 +38,13 @@ const leading = 12;
  * Returns the PDF, followed by a revision with the stamps. That has a random salt, so that the hash of the stamped file
  * confirms no guess at its content. A seal stays in the file, so that every verifier follows it. Undefined if a stamp
  * would break a signature.
- * @param topMargins by page; a page without one gets a strip
  * @throws USAGE_FILE
  */
-export function stampEndorsement(
-  pdf: Uint8Array,
-  endorsement: Endorsement,
-  topMargins: readonly (TopMargin | undefined)[],
-): Uint8Array | undefined {
+export function stampEndorsement(pdf: Uint8Array, endorsement: Endorsement): Uint8Array | undefined {
   const editor = openForStamping(pdf);
   if (editor === undefined) return undefined;
   const tree = openStructureTree(editor);
-  // A margin that looks blank may have content in a hidden layer, and another reader may have found other pages.
-  const areMarginsKnown =
-    !editor.catalog.entries.has("/OCProperties") && topMargins.length === [...pagesOf(editor)].length;
-  addStamps(editor, tree, endorsement, areMarginsKnown ? topMargins : []);
+  addStamps(editor, tree, endorsement);
   tree.finish();
   if (endorsement.title !== undefined && !editor.catalog.entries.has("/Metadata")) setTitle(editor, endorsement.title);
   editor.save();
@@ -74,12 +63,7 @@ export function openForStamping(pdf: Uint8Array): PdfEditor | undefined {
  * skip. The caller finishes the tree, and saves the revision.
  * @throws USAGE_FILE
  */
-export function addStamps(
-  editor: PdfEditor,
-  tree: StructureTree,
-  endorsement: Endorsement,
-  topMargins: readonly (TopMargin | undefined)[] = [],
-): void {
+export function addStamps(editor: PdfEditor, tree: StructureTree, endorsement: Endorsement): void {
   const pages = [...pagesOf(editor)];
   tagPages(editor, tree, pages);
   addSearchableFont(editor, pages);
@@ -95,19 +79,9 @@ export function addStamps(
     const minSize = pageIndex === 0 ? endorsement : { width: 0, height: 0 };
     const height = Math.max(minSize.height, lines.length * leading + 2 * padding);
     const maxLineLength = Math.max(...lines.map(({ length }) => length));
-    const placeFrame = (pageWidth: number): { x: number; width: number } => {
-      const width = Math.min(pageWidth - 2 * margin, Math.max(minSize.width, maxLineLength * textSize + 2 * padding));
-      return { x: endorsement.corner === "top-left" ? margin : pageWidth - margin - width, width };
-    };
-    const findBlankSpan = (pageWidth: number, depth: number): [number, number] | undefined => {
-      const { x, width } = placeFrame(pageWidth);
-      const [left, right] = [x - clearance, x + width + clearance];
-      return isBlank(topMargins[pageIndex] ?? [], left / pageWidth, right / pageWidth, depth)
-        ? [left, right]
-        : undefined;
-    };
     const draw = (pageWidth: number): string => {
-      const { x, width } = placeFrame(pageWidth);
+      const width = Math.min(pageWidth - 2 * margin, Math.max(minSize.width, maxLineLength * textSize + 2 * padding));
+      const x = endorsement.corner === "top-left" ? margin : pageWidth - margin - width;
       const size = Math.min(textSize, (width - 2 * padding) / maxLineLength);
       const y = clearance;
       const text = lines.map(({ operators }, lineIndex) => {
@@ -119,12 +93,6 @@ export function addStamps(
     const paragraph = { S: "/P", ...inOfficeLanguage };
     const contentId = pageIndex === 0 ? tree.addContent(tree.addElement(paragraph, "first"), page) : undefined;
     const stripHeight = height + margin + clearance;
-    addStrip(editor, page, { height: stripHeight, isOnTop: true, draw, findBlankSpan, contentId, streamEntries });
+    addStrip(editor, page, { height: stripHeight, isOnTop: true, draw, contentId, streamEntries });
   }
-}
-
-/** All three numbers are shares of the page. */
-function isBlank(topMargin: TopMargin, left: number, right: number, depth: number): boolean {
-  const columns = topMargin.slice(Math.floor(left * topMargin.length), Math.ceil(right * topMargin.length));
-  return columns.length > 0 && columns.every((blankShare) => blankShare >= depth);
 }

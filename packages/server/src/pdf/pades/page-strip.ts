@@ -21,12 +21,6 @@ export interface Strip {
   readonly isOnTop?: boolean;
   /** The operators, in black, from the strip's lower left corner. */
   draw(width: number): string;
-  /**
-   * For a strip on top: the stretch of its width that it draws on, if the page is blank there. The strip then lies on
-   * the page, which keeps its size.
-   * @param depth the strip's share of the page's height
-   */
-  findBlankSpan?(width: number, depth: number): readonly [left: number, right: number] | undefined;
   /** The id of its marked content, if it is a paragraph among the page's tags. */
   readonly contentId?: number | undefined;
   /** For the dictionary of its stream. */
@@ -46,23 +40,16 @@ export function addStrip(pdf: PdfEditor, page: PdfPage, strip: Strip): PdfRefere
   const scale = Math.max(1 / unit, Math.min(right - left, top - bottom) / 612);
   const height = strip.height * scale;
   const annotatedAreas = findAnnotatedAreas(pdf, page, unit);
-  const pageHeight = quarterTurns % 2 === 0 ? top - bottom : right - left;
-  const span = strip.findBlankSpan?.(width / scale, height / pageHeight)?.map((x) => x * scale);
-  const inMargin = span && placeInMargin(visibleBox, quarterTurns, height, span, annotatedAreas);
-  const { box, matrix } =
-    inMargin ?? placeStrip(visibleBox, quarterTurns, strip.isOnTop === true, height, annotatedAreas);
+  const { box, matrix } = placeStrip(visibleBox, quarterTurns, strip.isOnTop === true, height, annotatedAreas);
   // Screen readers skip an artifact, but a tagged file may have no other content outside its tags.
   const tag = pdf.catalog.entries.has("/StructTreeRoot") ? "/Artifact" : "/Span";
   const mark = strip.contentId === undefined ? `${tag} BMC` : `/P <</MCID ${strip.contentId}>> BDC`;
-  const clip = inMargin
-    ? `${rectangleOf(visibleBox)} ${rectangleOf(inMargin.area)} W*`
-    : `${rectangleOf(visibleBox)} W`;
   const content = [
     `${mark} q ${formatNumbers(matrix)} cm 1 g ${formatNumbers([0, 0, width, height])} re f`,
     `${formatNumbers([scale, 0, 0, scale, 0, 0])} cm 0 g`,
     strip.draw(width / scale),
-    // Clips the page's own content, which is drawn next, so that it cannot spill into the strip or hide it.
-    `Q EMC ${clip} n\n`,
+    // Clips the page's own content, which is drawn next, so that it cannot spill into the strip.
+    `Q EMC ${rectangleOf(visibleBox)} W n\n`,
   ];
   const stream = prependContent(pdf, page, content.join("\n"), strip.streamEntries);
   pdf.set(page, "/MediaBox", formatNumbers(unionOf(mediaBox, box)).split(" "));
@@ -145,32 +132,6 @@ function placeStrip(
     [0, -1, 1, 0, x1, y2],
   ];
   return { box: unionOf(visibleBox, strip), matrix: matrices[quarterTurns] ?? [] };
-}
-
-/** As `placeStrip`, but inside the page's top edge. `area` is what the span takes. Undefined if an annotation is there. */
-function placeInMargin(
-  visibleBox: Box,
-  quarterTurns: number,
-  height: number,
-  [from = 0, to = 0]: readonly number[],
-  occupiedAreas: readonly Box[],
-): { box: Box; matrix: number[]; area: Box } | undefined {
-  const [left, bottom, right, top] = visibleBox;
-  /** For each number of quarter turns, the page without the margin that appears on top. */
-  const rests: readonly Box[] = [
-    [left, bottom, right, top - height],
-    [left + height, bottom, right, top],
-    [left, bottom + height, right, top],
-    [left, bottom, right - height, top],
-  ];
-  const { matrix } = placeStrip(rests[quarterTurns] as Box, quarterTurns, true, height, []);
-  const [a = 1, b = 0, c = 0, d = 1, e = 0, f = 0] = matrix;
-  const pointAt = (x: number, y: number): Box => {
-    const [pageX, pageY] = [a * x + c * y + e, b * x + d * y + f];
-    return [pageX, pageY, pageX, pageY];
-  };
-  const area = unionOf(pointAt(from, 0), pointAt(to, height));
-  return occupiedAreas.some((occupied) => intersects(area, occupied)) ? undefined : { box: visibleBox, matrix, area };
 }
 
 function rectangleOf([left, bottom, right, top]: Box): string {

@@ -54,30 +54,6 @@ async function renderPage(document: PDFiumDocument, index: number, dpi: number):
   return { width, height, columns, rows, grey };
 }
 
-/** Drawing takes time, so the later pages of a long document are not measured. */
-const maxMeasuredPages = 50;
-/** A pixel that is darker than this may be writing. */
-const minBlankGrey = 248;
-
-/**
- * For each page, and each of its columns from left to right: the share of the page's height that is blank from the top.
- * @throws MALFORMED_REQUEST
- */
-export function measureTopMargins(pdf: Uint8Array): Promise<(number[] | undefined)[]> {
-  return withDocument(pdf, async (document) => {
-    const margins = Array.from({ length: document.getPageCount() }, (): number[] | undefined => undefined);
-    for (let index = 0; index < Math.min(margins.length, maxMeasuredPages); index++) {
-      const { columns, rows, grey } = await renderPage(document, index, 72);
-      margins[index] = Array.from({ length: columns }, (_, column) => {
-        let row = 0;
-        while (row < rows && (grey[row * columns + column] as number) >= minBlankGrey) row++;
-        return row / rows;
-      });
-    }
-    return margins;
-  });
-}
-
 function turnClockwise({ width, height, columns, rows, grey }: RenderedPage): RenderedPage {
   const turned = new Uint8Array(grey.length);
   for (let row = 0; row < rows; row++)

@@ -6,7 +6,7 @@ import { type Endorsement, stampEndorsement } from "../../../pdf/pades/endorseme
 import { createPaper } from "../../../pdf/paper.ts";
 import { arrangePages } from "../../../pdf/scan/arrange-pages.ts";
 import { isPageBundle, unbundlePages } from "../../../pdf/scan/page-bundle.ts";
-import { countPages, measureTopMargins, redrawPage, renderPagePng } from "../../../pdf/scan/render-pages.ts";
+import { countPages, redrawPage, renderPagePng } from "../../../pdf/scan/render-pages.ts";
 import { replacePages } from "../../../pdf/scan/replace-pages.ts";
 import { createScanError } from "../../../pdf/scan/scan-error.ts";
 import {
@@ -25,7 +25,7 @@ export interface PdfJobs {
   redrawPage: typeof redrawPage;
   replacePages: typeof replacePages;
   /** Undefined for a file that can be shown but not added to, such as a signed one. It must be redrawn first. */
-  stamp(pdf: Uint8Array, endorsement: Endorsement, certificate?: CopyCertificate): Promise<Uint8Array | undefined>;
+  stamp(pdf: Uint8Array, endorsement: Endorsement, certificate?: CopyCertificate): Uint8Array | undefined;
   paper: typeof createPaper;
 }
 
@@ -40,11 +40,11 @@ const jobs: PdfJobs = {
   arrangePages,
   redrawPage,
   replacePages,
-  async stamp(pdf, endorsement, certificate) {
+  stamp(pdf, endorsement, certificate) {
     try {
-      if (certificate !== undefined) return certifyCopy(pdf, endorsement, certificate);
-      const topMargins = await measureTopMargins(pdf).catch(() => []); // harmless: optional; the pages then get strips
-      return stampEndorsement(pdf, endorsement, topMargins);
+      return certificate === undefined
+        ? stampEndorsement(pdf, endorsement)
+        : certifyCopy(pdf, endorsement, certificate);
     } catch (error) {
       if (isAttestryError(error) && error.code === "USAGE_FILE") return undefined;
       throw error;
