@@ -57,7 +57,7 @@ test("an administrator's choice starts and ends the stamps at once, is logged, a
   const restarted = await startOffice(t, { data, publicAuthorities });
   assert.ok(await waitFor(async () => restarted.countAsked() === 2, 20_000, 20));
   await restarted.admin.choosePublicTimeStamps(false);
-  assert.equal(restarted.countAsked(), 0);
+  assert.ok(await waitFor(async () => restarted.countAsked() === 0, 20_000, 20)); // another notary may have got the request
   assert.ok((await restarted.notary.anchors(10)).length >= 2, "earlier stamps stay");
   await restarted.close();
 

@@ -45,6 +45,12 @@ test("the next request to a register", async (t) => {
     assert.deepEqual(await askThrice(() => anybody.lostNumbers("instruments")), []);
   });
 
+  await t.test("somebody who was appointed to one office is in its rules", async () => {
+    const { party } = createPerson();
+    await admin.appoint("births", "officer", [party]);
+    assert.ok(JSON.stringify(await askThrice(() => anybody.rules("births"))).includes(party));
+  });
+
   await t.test("an imported title is counted, found and followed", async () => {
     const holders = [{ name: "Ida Owner", share: [1, 1] as const }];
     await admin.importRecords("land", { records: [{ number: "1", holders, parcels: [{ number: "P-1" }] }] });
