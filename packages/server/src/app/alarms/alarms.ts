@@ -19,6 +19,7 @@ import { toIsoTime } from "../../platform/system/iso-time.ts";
 import { createJsonSaver } from "../../platform/system/saved-file.ts";
 import { type AuditReport, readAuditReport } from "../audit/audit-report.ts";
 import { type IsRegisterVisible, redactMismatch, redactReport } from "../audit/redact-items.ts";
+import { confirmMismatches } from "./confirm-mismatches.ts";
 import {
   describeAlarm,
   hintOfAlarm,
@@ -27,7 +28,6 @@ import {
   saveAuditResult,
   toAlarm,
 } from "./saved-alarms.ts";
-import { confirmMismatches } from "./confirm-mismatches.ts";
 import { shareMismatches } from "./share-mismatches.ts";
 
 export interface Alarms {
