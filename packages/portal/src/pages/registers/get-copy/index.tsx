@@ -69,7 +69,8 @@ function FindForm({ words, register }: { readonly words: Words["search"]; readon
     else navigate(searchHref(register, text.trim()));
   };
   return (
-    <form onSubmit={submit}>
+    // biome-ignore lint/a11y/useSemanticElements: no browser reads out <search> yet
+    <form role="search" onSubmit={submit}>
       <TextField
         id="find-paper"
         label={words.label}

@@ -88,7 +88,8 @@ function PartySearch(props: PartySearchProps): VNode {
       <Breadcrumb parents={[{ href: workHref(register), label: words.workList }]} />
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
-      <form class="begin" onSubmit={search}>
+      {/* biome-ignore lint/a11y/useSemanticElements: no browser reads out <search> yet */}
+      <form class="begin" role="search" onSubmit={search}>
         <TextField id="name" label={words.name} hint={words.nameHint} value={nameInput} onInput={setNameInput} />
         <div class="choices">
           <Checkbox isChecked={isLostChecked} onChange={setLostChecked}>
