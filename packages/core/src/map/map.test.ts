@@ -98,3 +98,14 @@ test("hashing ahead in many calls looks at each bucket only a few times", () => 
   assert.equal(hashes.size, buckets.size);
   assert.ok(looks <= 4 * buckets.size, `${looks} looks at ${buckets.size} buckets`);
 });
+
+test("a snapshot keeps one earlier value of a key, however often the key changes", (t) => {
+  const map = mapOf([1]);
+  const snapshot = map.snapshot();
+  const valueLength = 100_000;
+  const value = new Uint8Array(valueLength);
+  const slice = t.mock.method(Object.getPrototypeOf(Uint8Array.prototype) as Uint8Array, "slice");
+  for (let count = 0; count < 50; count++) map.set(keyOf(1), value);
+  assert.equal(slice.mock.calls.filter(({ result }) => result?.length === valueLength).length, 0);
+  assert.deepEqual(snapshot.get(keyOf(1)), valueFor(1));
+});

@@ -2,6 +2,7 @@
  * The map of current state, over a store of buckets. A change rewrites one bucket and hashes nothing; the tree is
  * hashed when a root is wanted, and only where it changed.
  */
+import { equalBytes } from "../bytes.ts";
 import { bucketBits, bucketCount, bucketOf, findValue, hashBucket, pathInBucket, withValue } from "./map-bucket.ts";
 import { type Branch, bitAt, emptyMapRoot, hashMapNode, keyLength, type MapPath } from "./map-tree.ts";
 
@@ -39,7 +40,7 @@ export interface StateMap extends MapReader {
   snapshot(): MapSnapshot;
 }
 
-/** For each bucket that changed after a snapshot: its keys' earlier values, oldest change first. */
+/** For each bucket that changed after a snapshot: the values that its changed keys had at the snapshot. */
 type UndoLog = Map<number, { readonly key: Uint8Array; readonly value: Uint8Array | undefined }[]>;
 
 export function createStateMap(store: BucketStore = createMemoryBuckets()): StateMap {
@@ -77,7 +78,8 @@ export function createStateMap(store: BucketStore = createMemoryBuckets()): Stat
       for (const undo of undoLogs) {
         const changes = undo.get(bucketIndex) ?? [];
         undo.set(bucketIndex, changes);
-        changes.push({ key: key.slice(), value: findValue(bucket, key)?.slice() });
+        if (!changes.some((change) => equalBytes(change.key, key)))
+          changes.push({ key: key.slice(), value: findValue(bucket, key)?.slice() });
       }
       store.write(bucketIndex, withValue(bucket, key, value));
       changedBuckets.add(bucketIndex);
@@ -97,10 +99,7 @@ export function createStateMap(store: BucketStore = createMemoryBuckets()): Stat
       const undo: UndoLog = new Map();
       undoLogs.add(undo);
       const readBucket = (bucket: number): Uint8Array =>
-        (undo.get(bucket) ?? []).reduceRight(
-          (bytes, { key, value }) => withValue(bytes, key, value),
-          store.read(bucket),
-        );
+        (undo.get(bucket) ?? []).reduce((bytes, { key, value }) => withValue(bytes, key, value), store.read(bucket));
       return {
         root: rootOf(frozenLevels),
         get: (key) => findValue(readBucket(bucketOf(key)), key),
