@@ -92,6 +92,11 @@ export const benchCases: Bench = async ({ folder, quick }) => {
     let turn = 0;
     const next = () => exhibits[turn++ % exhibits.length] as (typeof exhibits)[number];
     return {
+      makeCase: () => vault.setCase(`New ${turn++}`, undefined, actor),
+      async listCases() {
+        let count = 0;
+        for await (const _ of vault.iterateCases()) if (++count === 20) break;
+      },
       openExhibit: () => vault.readExhibit(next().id),
       async openCase() {
         const { number } = next();
@@ -109,6 +114,8 @@ export const benchCases: Bench = async ({ folder, quick }) => {
   return [
     await compare(`an exhibit, ${size}`, large.openExhibit, smallName, small.openExhibit, 100),
     await compare(`a case's page, ${size}`, large.openCase, smallName, small.openCase, 100),
+    await compare(`the 20 newest cases, ${size}`, large.listCases, smallName, small.listCases, 10),
+    await compare(`making a case, ${size}`, large.makeCase, smallName, small.makeCase, 10),
   ];
 };
 

@@ -6,7 +6,7 @@ import { AttestryError, encodeHex, parseStatement } from "@attestry/core";
 import type { GuardReport } from "@attestry/core/client";
 import { eventsKey } from "@attestry/core/map";
 import { Registry } from "prom-client";
-import { appendEntry } from "../../core/src/map/map-keys.ts";
+import { appendEntries } from "../../core/src/map/map-keys.ts";
 import type { RecordedAction } from "../src/access/action-event.ts";
 import type { ActionLog } from "../src/access/action-log.ts";
 import type { NotaryIssuer } from "../src/access/notary-issuer.ts";
@@ -65,7 +65,7 @@ export function createGuardWorld(t: TestContext): GuardWorld {
     const index = world.entries.length;
     world.entries.push({ index, statement, leafHash: new Uint8Array(), registeredAt: world.now });
     const key = encodeHex(eventsKey(statement.key.thumbprint, statement.contentType ?? "", statement.subject));
-    lists.set(key, appendEntry(lists.get(key), index, statement.toBeSigned) as Uint8Array);
+    lists.set(key, appendEntries(lists.get(key), [{ index, toBeSigned: statement.toBeSigned }]) as Uint8Array);
     return { outcomes: [{ index }] };
   }
 

@@ -2,10 +2,11 @@
 
 export type { Loss } from "../statement/map-root.ts";
 export type { StatedFact } from "../statement/stated-facts.ts";
-export { addEntry, parseIfStatement } from "./derive-map.ts";
+export { addEntries, addEntry, parseIfStatement } from "./derive-map.ts";
 export { bucketCount } from "./map-bucket.ts";
 export {
   alsoKind,
+  countEntriesBefore,
   eventsKey,
   extractKind,
   factKey,

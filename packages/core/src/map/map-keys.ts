@@ -54,22 +54,33 @@ const tagLength = 10;
 const listItemLength = indexLength + tagLength;
 const idLength = 32;
 
+export interface ListedEntry {
+  readonly index: number;
+  readonly toBeSigned: Uint8Array;
+}
+
 /**
- * Returns the list with one more entry, stored as its index and a short hash of the signed bytes. Returns undefined if
- * the list has that statement already: anybody can derive a second valid ECDSA signature (see `statement/entry-hashes.ts`) and
- * register an old statement again, which must not make it the newest.
+ * Returns the list with these entries, each stored as its index and a short hash of the signed bytes, or undefined if
+ * none is new. A statement is listed only once: anybody can derive a second valid ECDSA signature (see
+ * `statement/entry-hashes.ts`) and register an old statement again, which must not make it the newest.
  */
-export function appendEntry(
-  list: Uint8Array | undefined,
-  index: number,
-  toBeSigned: Uint8Array,
-): Uint8Array | undefined {
-  const tag = sha256(toBeSigned).slice(0, tagLength);
-  const existingList = list ?? noBytes;
-  for (let offset = indexLength; offset < existingList.length; offset += listItemLength)
-    if (existingList[offset] === tag[0] && equalBytes(existingList.subarray(offset, offset + tagLength), tag))
-      return undefined;
-  return concatBytes(existingList, encodeUint48(index), tag);
+export function appendEntries(list: Uint8Array | undefined, entries: readonly ListedEntry[]): Uint8Array | undefined {
+  const oldItems = list ?? noBytes;
+  let newItems: Uint8Array = noBytes;
+  for (const { index, toBeSigned } of entries) {
+    const tag = sha256(toBeSigned).slice(0, tagLength);
+    if (!hasTag(oldItems, tag) && !hasTag(newItems, tag)) newItems = concatBytes(newItems, encodeUint48(index), tag);
+  }
+  return newItems.length === 0 ? undefined : concatBytes(oldItems, newItems);
+}
+
+function hasTag(list: Uint8Array, tag: Uint8Array): boolean {
+  const [firstByte, secondByte] = tag;
+  for (let offset = indexLength; offset < list.length; offset += listItemLength) {
+    if (list[offset] !== firstByte || list[offset + 1] !== secondByte) continue;
+    if (equalBytes(list.subarray(offset, offset + tagLength), tag)) return true;
+  }
+  return false;
 }
 
 /** The indexes in a list of entries, oldest first. @throws MALFORMED_PROOF_FILE */
@@ -81,13 +92,19 @@ export function parseEntryList(list: Uint8Array | undefined): number[] {
  * As `parseEntryList`, but returns only the indexes above `afterIndex`. It does not read the earlier part of the list.
  */
 export function parseEntriesAfter(list: Uint8Array | undefined, afterIndex: number): number[] {
-  let start = list?.length ?? 0;
-  while (list !== undefined && start > 0) {
-    const item = list.subarray(Math.max(0, start - listItemLength), start);
-    if (item.length === listItemLength && parseUint48(item) <= afterIndex) break;
-    start -= item.length;
+  return parseEntryList(list?.subarray(countEntriesBefore(list, afterIndex + 1) * listItemLength));
+}
+
+/** How many of a list's entries have a smaller index. It reads only a few of them. */
+export function countEntriesBefore(list: Uint8Array | undefined, index: number): number {
+  const items = list ?? noBytes;
+  let low = 0;
+  for (let high = Math.floor(items.length / listItemLength); low < high; ) {
+    const middle = Math.floor((low + high) / 2);
+    if (parseUint48(items.subarray(middle * listItemLength)) < index) low = middle + 1;
+    else high = middle;
   }
-  return parseEntryList(list?.subarray(start));
+  return low;
 }
 
 /** The ids under a `laterIssuersKey`. @throws MALFORMED_PROOF_FILE */

@@ -1,6 +1,6 @@
 /** Builds a log's map again from its entries, and compares it with each root that the log has stated. */
 import { equalBytes } from "../bytes.ts";
-import { addEntry, createMatcher, parseIfStatement } from "./derive-map.ts";
+import { addEntries, createMatcher, parseIfStatement } from "./derive-map.ts";
 import { mapRootKind, readStatedRoot, type StatedRoot } from "./root-statement.ts";
 import type { StateMap } from "./state-map.ts";
 
@@ -25,11 +25,14 @@ export function addAndCompare(
   logKeys: readonly Uint8Array[],
 ): ComparedRoot[] {
   const comparisons: ComparedRoot[] = [];
+  let addedCount = 0;
   for (const [offset, entry] of entries.entries()) {
     const index = from + offset;
     const statement = mayStateRoot(entry) ? parseIfStatement(entry) : undefined;
     const statedRoot = statement && readStatedRoot(statement, index, logKeys);
     if (statedRoot !== undefined) {
+      addEntries(map, from + addedCount, entries.slice(addedCount, offset));
+      addedCount = offset;
       const derivedRoot = map.root();
       comparisons.push({
         index,
@@ -38,7 +41,7 @@ export function addAndCompare(
         isSame: equalBytes(derivedRoot, statedRoot.root),
       });
     }
-    addEntry(map, index, entry);
   }
+  addEntries(map, from + addedCount, entries.slice(addedCount));
   return comparisons;
 }

@@ -99,7 +99,7 @@ export async function guardIssuers({
   if (!sources.storage.isShared) return recheckAfterChanges(issuers, logger);
   let lastActionCount: number | undefined;
   const reloadIfChanged = async (): Promise<void> => {
-    const { length } = await sources.notaryState.listEventIndexes(actionContentType, actionSubject);
+    const { length } = await sources.notaryState.readEventList(actionContentType, actionSubject);
     if (length !== lastActionCount) await issuers.reload();
     lastActionCount = length;
   };

@@ -60,7 +60,7 @@ export async function readActionHistory(
     ...(await store.listPendingActions()),
     ...(await Array.fromAsync(iterateActions(store))),
   ]);
-  let readCount = indexes.length;
+  let lastReadIndex = indexes.at(-1);
   const actions: Proved<RecordedAction>[] = [];
   const expectedSettings = createExpectedSettings();
   const writtenRows: WritesByTable = new Map();
@@ -78,7 +78,7 @@ export async function readActionHistory(
   }
 
   async function catchUp(): Promise<boolean> {
-    const newIndexes = (await notaryState.listEventIndexes(actionContentType, actionSubject)).slice(readCount);
+    const newIndexes = await notaryState.listEventIndexes(actionContentType, actionSubject, lastReadIndex);
     if (newIndexes.length === 0) return true;
     const pending = await store.listPendingActions();
     const recentRows = indexByDigest([
@@ -90,7 +90,7 @@ export async function readActionHistory(
       // Actions that have just come from a data folder belong earlier in the history.
       if (row === undefined || parseAction({ ...row, entryIndex }).action === "actions-shared") return false;
       add({ ...row, entryIndex });
-      readCount += 1;
+      lastReadIndex = entryIndex;
     }
     return true;
   }

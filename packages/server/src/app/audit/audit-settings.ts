@@ -40,7 +40,7 @@ export async function auditSettings(options: SettingsAuditOptions): Promise<Sett
   const { notaryState } = options;
   const countActions = async (): Promise<number> => {
     await notaryState.log.refresh();
-    return (await notaryState.listEventIndexes(actionContentType, actionSubject)).length;
+    return (await notaryState.readEventList(actionContentType, actionSubject)).length;
   };
   for (let retriesLeft = maxRetries; ; retriesLeft--) {
     const count = await countActions();

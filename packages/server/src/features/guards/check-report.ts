@@ -4,7 +4,7 @@
  */
 import { AttestryError, decodeBase64Url, encodeHex } from "@attestry/core";
 import type { GuardReport } from "@attestry/core/client";
-import { eventsKey, parseEntryList } from "@attestry/core/map";
+import { eventsKey, parseEntriesAfter } from "@attestry/core/map";
 import { guardSubject, hashDocument, parseScan, parseScanReport, scanContentType } from "@attestry/core/row";
 import type { Notary } from "../../notary/notary.ts";
 import type { CheckedReport } from "./guard-summaries.ts";
@@ -36,6 +36,6 @@ export async function listScanIndexesAfter(
   afterIndex = -1,
 ): Promise<number[]> {
   const mapKeys = keyThumbprints.map((key) => eventsKey(decodeBase64Url(key), scanContentType, guardSubject(name)));
-  const indexes = await state.read((map) => mapKeys.flatMap((key) => parseEntryList(map.get(key))));
-  return indexes.filter((index) => index > afterIndex).sort((a, b) => a - b);
+  const indexes = await state.read((map) => mapKeys.flatMap((key) => parseEntriesAfter(map.get(key), afterIndex)));
+  return indexes.sort((a, b) => a - b);
 }

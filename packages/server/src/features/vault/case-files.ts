@@ -83,12 +83,12 @@ export function createCaseFiles(deps: CaseFileDeps): CaseFiles {
 
   async function* iterate({ after, isOldestFirst = false }: CaseOrder = {}): AsyncGenerator<ListedCase> {
     await issuer.notaryState.log.refresh();
-    const indexes = await issuer.notaryState.listEventIndexes(custodyContentType, caseEventKind.subject);
+    const events = await issuer.notaryState.readEventList(custodyContentType, caseEventKind.subject);
     const step = isOldestFirst ? 1 : -1;
-    const start = isOldestFirst ? (after ?? 0) + 1 : Math.min((after ?? Number.POSITIVE_INFINITY) - 1, indexes.length);
-    for (let position = start; position >= 1 && position <= indexes.length; position += step) {
+    const start = isOldestFirst ? (after ?? 0) + 1 : Math.min((after ?? Number.POSITIVE_INFINITY) - 1, events.length);
+    for (let position = start; position >= 1 && position <= events.length; position += step) {
       await yieldToRequests(alwaysAwaited);
-      const index = indexes[position - 1] as number;
+      const index = events.indexAt(position - 1) as number;
       const event = await reader.histories.readFirstEvent(index);
       if (event === undefined || event === "lost" || !isCaseFile(event)) continue;
       const caseFile = await getById(event.objectId).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));

@@ -6,7 +6,7 @@
 import { AttestryError, emptyRoot, handOverKind, leafHash, type PublicKey, parseStatement } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
-import { addEntry, createStateMap } from "@attestry/core/map";
+import { addEntries, createStateMap } from "@attestry/core/map";
 import type { EventLog } from "../map/log-state.ts";
 import { resetMapFile } from "../map/map-file.ts";
 import { createMismatchTracker } from "../map/mismatches.ts";
@@ -47,12 +47,15 @@ export async function loadNotaryEvents(
     }
   }
 
+  /** An empty entry keeps its place, and adds nothing to the map. */
+  function emptyUnlessMarked(entry: Uint8Array): Uint8Array {
+    const bytes = Buffer.from(entry.buffer, entry.byteOffset, entry.length);
+    return markers.some((marker) => bytes.includes(marker)) ? entry : new Uint8Array();
+  }
+
   async function catchUp(): Promise<void> {
     for await (const { from, entries, covered } of scan(size, (await store.readHead())?.size ?? 0)) {
-      for (const [offset, entry] of entries.entries()) {
-        const bytes = Buffer.from(entry.buffer, entry.byteOffset, entry.length);
-        if (markers.some((marker) => bytes.includes(marker))) addEntry(map, from + offset, entry);
-      }
+      addEntries(map, from, entries.map(emptyUnlessMarked));
       size = covered.size;
       if (file.isFull) await file.save(covered);
     }

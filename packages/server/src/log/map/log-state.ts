@@ -4,7 +4,7 @@
  */
 import { AttestryError, emptyRoot, leafHash, parseStatement, type Signer, type Statement } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
-import { addEntry, bucketCount, createStateMap, type MapReader, type MapSnapshot } from "@attestry/core/map";
+import { addEntries, bucketCount, createStateMap, type MapReader, type MapSnapshot } from "@attestry/core/map";
 import type { Logger } from "pino";
 import { alwaysAwaited, inChunks, yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import { type CoveredTree, DamagedMapError, openMapFile, resetMapFile } from "./map-file.ts";
@@ -117,8 +117,10 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
   async function add({ from, entries, covered: coveredAfter }: EntryRun): Promise<void> {
     if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
     let index = from;
-    for await (const batch of inChunks(entries, addBatchSize, alwaysAwaited))
-      for (const entry of batch) addEntry(map, index++, entry);
+    for await (const batch of inChunks(entries, addBatchSize, alwaysAwaited)) {
+      addEntries(map, index, batch);
+      index += batch.length;
+    }
     coveredTree = coveredAfter;
     isSaved = false;
     scheduleSave();

@@ -15,6 +15,7 @@ import { randomBytes } from "node:crypto";
 import { equalBytes, handOverKind, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import { eventsKey, type MapReader, parseEntriesAfter, type StatedFact } from "@attestry/core/map";
+import { createEventList, type EventList } from "./event-list.ts";
 import {
   createFactReader,
   type Fact,
@@ -59,6 +60,8 @@ export interface NotaryState {
    * @param afterIndex leaves out the events up to that entry, without reading them
    */
   listEventIndexes(kind: string, subject: string, afterIndex?: number): Promise<number[]>;
+  /** The same events, for a caller that needs only their number, or a few of them. */
+  readEventList(kind: string, subject: string): Promise<EventList>;
   listEvents(kind: string, subject: string): Promise<ProvedEntry[]>;
   /** The entries of the notary's own events of one content type, about any subject. It reads the whole log. */
   scanEvents(contentType: string): AsyncIterable<number>;
@@ -154,6 +157,15 @@ export function createNotaryState(
     log,
     keys,
     listEventIndexes,
+    readEventList: (kind, subject) =>
+      read((map, notaryKeys) =>
+        createEventList(
+          notaryKeys.map(({ thumbprint, replacedAt }) => ({
+            list: map.get(eventsKey(thumbprint, kind, subject)),
+            replacedAt,
+          })),
+        ),
+      ),
     async listEvents(kind, subject) {
       const events: ProvedEntry[] = [];
       for (const index of await listEventIndexes(kind, subject)) events.push(await log.readEntry(index));

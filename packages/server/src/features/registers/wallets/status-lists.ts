@@ -46,7 +46,7 @@ export function createStatusLists(issuer: Pick<NotaryIssuer, "notaryState" | "re
   >();
   let currentList = 0;
   const countEvents = async (list: number): Promise<number> =>
-    (await issuer.notaryState.listEventIndexes(contentType, subjectOf(list))).length;
+    (await issuer.notaryState.readEventList(contentType, subjectOf(list))).length;
 
   async function readAssignedPositions(list: number): Promise<Map<number, Uint8Array>> {
     const leafHashesByIndex = new Map<number, Uint8Array>();

@@ -157,7 +157,7 @@ export function createCustodyHistories(
   async function scopeOf(subject: string, id: string): Promise<Scope> {
     if (subject !== caseEventKind.subject) return { subject };
     if (areCaseEventsStated === undefined) {
-      const [index] = await issuer.notaryState.listEventIndexes(custodyContentType, subject);
+      const index = (await issuer.notaryState.readEventList(custodyContentType, subject)).indexAt(0);
       if (index !== undefined)
         areCaseEventsStated = (await issuer.notaryState.log.readEntry(index)).statement.facts !== undefined;
     }

@@ -1,0 +1,43 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { encodeUtf8 } from "@attestry/core";
+import { parseEntriesAfter } from "@attestry/core/map";
+import fc from "fast-check";
+import { appendEntries } from "../../../../core/src/map/map-keys.ts";
+import { runs } from "../../../../core/test-kit/runs.ts";
+import { createEventList } from "./event-list.ts";
+
+const anyIndex = fc.oneof(fc.nat(12), fc.integer({ min: 0, max: 2 ** 48 - 1 }));
+const anyIndexes = fc.uniqueArray(anyIndex).map((indexes) => indexes.sort((a, b) => a - b));
+const encodeList = (indexes: number[]) =>
+  appendEntries(
+    undefined,
+    indexes.map((index) => ({ index, toBeSigned: encodeUtf8(String(index)) })),
+  );
+
+test("the events of several keys are in the log's order, without those that a replaced key has signed", () => {
+  const property = fc.property(anyIndexes, anyIndex, (indexes, replacedAt) => {
+    const isOfOldKey = (index: number) => index % 3 > 0;
+    const events = createEventList([
+      { list: encodeList(indexes.filter(isOfOldKey)), replacedAt },
+      { list: encodeList(indexes.filter((index) => !isOfOldKey(index))), replacedAt: Number.POSITIVE_INFINITY },
+    ]);
+    assert.deepEqual(
+      Array.from({ length: events.length }, (_, position) => events.indexAt(position)),
+      indexes.filter((index) => !isOfOldKey(index) || index < replacedAt),
+    );
+    assert.equal(events.indexAt(-1), undefined);
+    assert.equal(events.indexAt(events.length), undefined);
+  });
+  fc.assert(property, { numRuns: runs(4000) });
+});
+
+test("the end of a list has exactly the entries after the given index", () => {
+  const property = fc.property(anyIndexes, anyIndex, (indexes, afterIndex) =>
+    assert.deepEqual(
+      parseEntriesAfter(encodeList(indexes), afterIndex),
+      indexes.filter((index) => index > afterIndex),
+    ),
+  );
+  fc.assert(property, { numRuns: runs(4000) });
+});
