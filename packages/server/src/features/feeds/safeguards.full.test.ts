@@ -156,6 +156,21 @@ test("a damaged export raises one alarm for each kind of damage, and a lost cach
   assert.equal((await registrar.listAlarms(register)).filter(({ number }) => number !== undefined).length, 25);
 });
 
+test("a feed of changes notices an edit of an old record, and a later full export notices what has vanished", async (t) => {
+  const { send, setUp } = await startRecorder(t, { ...browardMapping, scope: "changes" });
+  await send([{ number: "101" }, { number: "102" }, { number: "103" }]);
+  await send([{ number: "104" }]);
+  assert.deepEqual(countsOf(await send([{ number: "101" }, { number: "102", price: "2" }])), {
+    unchanged: 1,
+    alarming: 1,
+  });
+  await setUp(register, browardMapping);
+  assert.deepEqual(countsOf(await send([{ number: "101" }, { number: "102" }, { number: "104" }])), {
+    unchanged: 3,
+    alarming: 1,
+  });
+});
+
 test("a correction reaches subscribers, and its mark cannot bring an earlier version back", async (t) => {
   const { anybody, send } = await startRecorder(t);
   await send([{ number: "101" }]);

@@ -1,6 +1,9 @@
 /**
  * The records that a feed follows, each with the fingerprint of its last row, so that an unchanged row needs no look at
  * its record. The file counts only if the last night has logged its hash. Otherwise every row is compared again.
+ *
+ * A feed of changes keeps only the rows of its last export, so that a small night costs little in a large register. The
+ * hash covers the scope, since a full export cannot tell from such a cache which records have vanished.
  */
 import { createHash } from "node:crypto";
 import { createReadStream, createWriteStream, existsSync } from "node:fs";
@@ -8,14 +11,18 @@ import { dirname } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { makeFolder } from "@attestry/files";
 import { streamRows } from "@attestry/intake/feed";
-import type { NightScratch } from "./night-scratch.ts";
+import type { NightContext } from "./night-context.ts";
 
 const linesPerWrite = 1000;
 
 /** Loads the cache into the scratch. Returns whether the cache counts, that is, whether it has the logged hash. */
-export async function loadCache(path: string, loggedHash: string | undefined, scratch: NightScratch): Promise<boolean> {
+export async function loadCache(
+  path: string,
+  loggedHash: string | undefined,
+  { definition, scratch }: NightContext,
+): Promise<boolean> {
   if (loggedHash === undefined || !existsSync(path)) return false;
-  const hasher = createHash("sha256");
+  const hasher = createHash("sha256").update(definition.mapping.scope);
   const chunks = createReadStream(path)
     .on("data", (chunk) => hasher.update(chunk))
     .pause();
@@ -30,8 +37,10 @@ export async function loadCache(path: string, loggedHash: string | undefined, sc
  * Writes the cache, and returns its hash. A crash needs no special care: a file that was cut short has another hash,
  * and so does not count.
  */
-export async function saveCache(path: string, scratch: NightScratch): Promise<string> {
-  const hasher = createHash("sha256");
+export async function saveCache(path: string, { definition, scratch }: NightContext): Promise<string> {
+  const { scope } = definition.mapping;
+  if (scope === "changes") scratch.unfollowUnseen();
+  const hasher = createHash("sha256").update(scope);
   function* encode(): Generator<string> {
     const followed = scratch.listFollowed()[Symbol.iterator]();
     for (let isDone = false; !isDone; ) {

@@ -17,6 +17,7 @@ export interface NightScratch extends Disposable {
   follow(number: string, fingerprint: string): void;
   unfollow(number: string): void;
   unfollowAll(): void;
+  unfollowUnseen(): void;
   /** Undefined unless the record is followed. */
   readFingerprint(number: string): string | undefined;
   /** By number. */
@@ -94,6 +95,7 @@ export function openNightScratch(): NightScratch {
     follow: (number, fingerprint) => void follow.run(number, fingerprint),
     unfollow: (number) => void unfollow.run(number),
     unfollowAll: () => database.exec("delete from followed"),
+    unfollowUnseen: () => database.exec("delete from followed where number not in seen"),
     readFingerprint: readFingerprint.get,
     listFollowed: listFollowed.list,
     markSeen(number) {

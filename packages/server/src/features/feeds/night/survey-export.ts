@@ -16,7 +16,7 @@ export interface Survey {
   readonly exportedAtMs: number;
   /** When any of its files last changed, in the same unit. */
   readonly changedAtMs: number;
-  /** How many of its records the feed does not follow yet. */
+  /** How many of its records the scratch does not list as followed. At most that many are new. */
   readonly unknownCount: number;
   /** Set if a table does not fit the mapping. Nothing was set aside then. */
   readonly missingColumn?: { readonly file: string; readonly column: string };

@@ -11,7 +11,7 @@ import { loadCache, saveCache } from "./fingerprint-cache.ts";
 import type { Candidate, NightContext } from "./night-context.ts";
 import { openNightScratch } from "./night-scratch.ts";
 import { createNightTally } from "./night-tally.ts";
-import { createAlarmRaiser, isTooMany } from "./raise-alarms.ts";
+import { countFollowed, createAlarmRaiser, isTooMany } from "./raise-alarms.ts";
 import { type Survey, surveyExport } from "./survey-export.ts";
 
 export interface NightDeps extends Omit<NightContext, "scratch" | "tally" | "hashText"> {
@@ -33,30 +33,29 @@ interface FeedPast {
   readonly alarms: readonly StoredAlarm[];
 }
 
-/** Notes the records that the feed follows. Returns how many there are. */
-async function loadFollowed(
-  { target, store, scratch }: NightContext,
-  cachePath: string,
-  past: FeedPast,
-): Promise<number> {
+/** Notes the records that the feed follows, or for a feed of changes only those in the cache. Returns how many. */
+async function loadFollowed(context: NightContext, cachePath: string, past: FeedPast): Promise<number> {
+  const { definition, target, store, scratch } = context;
   const last = past.nights.findLast(({ state }) => state !== "unreadable");
   // A night that was cut off has no cache, and may have written records that the cache before it lacks.
-  let isCached = await loadCache(cachePath, last?.cache, scratch);
+  let isCached = await loadCache(cachePath, last?.cache, context);
   for (const { id, state, count, decidedSize = 0 } of isCached ? past.alarms : []) {
     if (state !== "accepted" || count !== undefined || decidedSize <= (last?.startSize ?? 0)) continue;
     const number = (await store.readAlarmDetails(id))?.number;
     if (number === undefined) isCached = false;
     else scratch.follow(number, "");
   }
-  if (!isCached) for await (const number of target.listNumbers()) scratch.follow(number, "");
+  if (!isCached) scratch.unfollowAll();
+  if (!isCached && definition.mapping.scope === "full")
+    for await (const number of target.listNumbers()) scratch.follow(number, "");
   return Iterator.from(scratch.listFollowed()).reduce((count) => count + 1, 0);
 }
 
 async function startSurvey(deps: NightDeps, context: NightContext) {
   const { store, definition } = deps;
   const past = { nights: await store.listNights(definition.name), alarms: await store.listAlarms(definition.name) };
-  const followedCount = await loadFollowed(context, deps.cachePath, past);
-  return { past, followedCount, survey: await surveyExport(context) };
+  const cachedCount = await loadFollowed(context, deps.cachePath, past);
+  return { past, cachedCount, survey: await surveyExport(context) };
 }
 
 /** The paths of the files whose content a night may need. It changes nothing. */
@@ -76,6 +75,17 @@ export async function planNight(deps: NightDeps): Promise<string[] | Waiting> {
       if (kind === "absent" || kind === "different") paths.push(...(items[index]?.files ?? []).map(({ path }) => path));
   }
   return paths;
+}
+
+export async function hasManyNewRecords({ target, scratch }: NightContext, { unknownCount }: Survey): Promise<boolean> {
+  if (unknownCount < minBacklog) return false;
+  let newCount = 0;
+  for (const page of scratch.readPages<Candidate>("candidates", pageSize)) {
+    const comparisons = await target.compare(page.flatMap(({ item }) => (item.isRemoved ? [] : item)));
+    newCount += comparisons.filter(({ kind }) => kind === "absent").length;
+    if (newCount >= minBacklog) return true;
+  }
+  return false;
 }
 
 /** An export is older if it was written before the last one, or if it repeats one that came before the last. */
@@ -115,7 +125,7 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   using scratch = openNightScratch();
   const tally = createNightTally();
   const context: NightContext = { ...deps, scratch, tally, hashText: await store.loadHasher() };
-  const { past, followedCount, survey } = await startSurvey(deps, context);
+  const { past, cachedCount, survey } = await startSurvey(deps, context);
   if ("code" in survey) return survey;
   if (survey.changedAtMs > (deps.quietSinceMs ?? Number.POSITIVE_INFINITY))
     return { name: deps.source.name, code: "changing" };
@@ -132,23 +142,24 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   if (!past.nights.includes(night)) await store.putNight(definition.name, night);
   const lastTaken = past.nights.findLast(({ state }) => state === "taken");
   const isOlder = isOlderExport(night.exportedAt, survey.digest, past.nights);
-  const isBacklog = lastTaken === undefined || survey.unknownCount >= minBacklog;
+  const isBacklog = lastTaken === undefined || (await hasManyNewRecords(context, survey));
   const knownAlarms = new Map(
     past.alarms.flatMap((alarm) => (alarm.state === "accepted" ? [] : [[alarm.difference, alarm]])),
   );
   const previousStartSize = lastTaken?.startSize ?? 0;
-  const raiser = createAlarmRaiser(context, { ...deps, night, alarms: past.alarms, previousStartSize, followedCount });
+  const raiser = createAlarmRaiser(context, { ...deps, night, alarms: past.alarms, previousStartSize });
   await applyExport(context, { night, isOlder, isBacklog, knownAlarms, onKnownAlarm: raiser.repeat });
+  const followedCount = await countFollowed(context, cachedCount);
   // If a table of names is cut short, rows that are marked as corrections change too. So when there are too many
   // changes, marked rows are treated like all other changes.
   if (isTooMany(scratch.countOf("changed"), followedCount))
     for (const page of scratch.readPages("corrections", pageSize))
       for (const candidate of page) scratch.push("changed", candidate);
   else await applyCorrections(context);
-  for (const kind of ["file", "changed", "vanished"] as const) await raiser.raiseAll(kind);
+  for (const kind of ["file", "changed", "vanished"] as const) await raiser.raiseAll(kind, followedCount);
   return end({
     state: isOlder ? "older" : "taken",
     counts: tally.counts,
-    cache: await saveCache(deps.cachePath, scratch),
+    cache: await saveCache(deps.cachePath, context),
   });
 }
