@@ -10,13 +10,7 @@ import { countReads, type ReadCounts } from "../../test-kit/growth/count-reads.t
 import { startGrowingOffice, type Tasks } from "../../test-kit/growth/growing-office.ts";
 import { noteMeasuredRoutes } from "../../test-kit/growth/measured-routes.ts";
 import { describeGrowth, measure, type Probe, probesOf } from "../../test-kit/growth/probes.ts";
-import {
-  boundedReads,
-  knownFaults,
-  listsEverything,
-  notMeasured,
-  onlyByTasks,
-} from "../../test-kit/growth/route-lists.ts";
+import { boundedReads, listsEverything, notMeasured, onlyByTasks } from "../../test-kit/growth/route-lists.ts";
 import { addTargets, type Targets } from "../../test-kit/growth/targets.ts";
 import { withHiddenRoutes } from "../../test-kit/http/routes.ts";
 import { listRoutes } from "../../test-kit/simulation/withdrawals/routes.ts";
@@ -101,9 +95,8 @@ test("no route reads more when the office is ten times as large", async (t) => {
     assert.deepEqual(Object.fromEntries(failures), {});
   });
 
-  await t.test("only the listed routes grow", (t) => {
-    for (const [name, growth] of growthByName) if (knownFaults.includes(name)) t.diagnostic(`${name}: ${growth}`);
-    const listed = [...listsEverything, ...boundedReads, ...knownFaults];
+  await t.test("only the listed routes grow", () => {
+    const listed = [...listsEverything, ...boundedReads];
     const unexpected = [...growthByName].filter(([name]) => !listed.includes(name));
     assert.deepEqual(Object.fromEntries(unexpected), {});
   });
@@ -111,7 +104,7 @@ test("no route reads more when the office is ten times as large", async (t) => {
   await t.test("each route that is listed as growing does grow", () => {
     const isLeftOut = (name: string): boolean => name in others && !sampledTasks.some((task) => task.name === name);
     assert.deepEqual(
-      [...listsEverything, ...knownFaults].filter((name) => !growthByName.has(name) && !isLeftOut(name)),
+      listsEverything.filter((name) => !growthByName.has(name) && !isLeftOut(name)),
       [],
     );
   });

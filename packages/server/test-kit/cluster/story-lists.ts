@@ -63,4 +63,9 @@ export const leftOutCases: Readonly<Record<string, Readonly<Record<string, strin
   "features/registers/routes/counter-routes.test.ts": {
     "the public's copy is made on a thread": "It compares the threads of one notary.",
   },
+  "features/registers/store/state/pending-index.test.ts": {
+    "an edited application": opensSqlite,
+    "news that was planted": opensSqlite,
+    "an application whose news was deleted": opensSqlite,
+  },
 };

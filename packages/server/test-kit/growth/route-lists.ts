@@ -14,6 +14,8 @@ export const listsEverything: readonly string[] = [
   "POST /v1/vault/sweep",
   "POST /v1/export",
   "GET /v1/registers/{register}/export",
+  // It compares all pending applications, since each viewer sees other texts of them. Decided applications are not read.
+  "search the pending applications",
   // It lists one day, and the test records everything on one day.
   "GET /v1/registers/{register}/day-book",
 ];
@@ -34,14 +36,6 @@ export const boundedReads: readonly string[] = [
   "GET /v1/objects?text",
   // It looks whether the register has enough steps to store its search index.
   "POST /v1/registers/{register}/records/{number}/shielding",
-];
-
-/** These tasks read more in a larger office, and should not. The test prints them, and docs/performance.md names them. */
-export const knownFaults: readonly string[] = [
-  // No index leads from a person's key to the pending applications that name it.
-  "list one's applications",
-  // It loads the fingerprints of all records that the feed follows, even for an export of changes.
-  "take a night",
 ];
 
 /** No request may be made from their schemas. Tasks measure them. */

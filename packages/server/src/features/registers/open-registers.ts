@@ -35,6 +35,7 @@ import { createSecretsKey, type RegistersLocation } from "./store/secrets/secret
 import { isDecided, isPending } from "./store/state/application-state.ts";
 import { createDuplicateIndex } from "./store/state/duplicate-index.ts";
 import { createGapStore } from "./store/state/gap-store.ts";
+import { createPendingIndex } from "./store/state/pending-index.ts";
 import { createProfileStore } from "./store/state/profile-store.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "./store/state/register-context.ts";
 import { loadRegisterState, type StateAccess } from "./store/state/register-state.ts";
@@ -170,6 +171,7 @@ export async function openRegisters({
     reader,
     searchIndex,
     duplicateIndex,
+    pendingIndex: createPendingIndex(store, reader, now),
     followedNames: createFollowedNames(store),
     ledgers,
     ruleBook,

@@ -30,7 +30,7 @@ export async function prepareApplicationWork(office: GrowingOffice): Promise<Wor
     const deedHash = encodeHex(sha256(deed));
     const sale = await land.apply({ record, name: "transfer", change, instruments: [deedHash], version: 1 }, owner);
     assert.equal(sale.state, "waiting", sale.message);
-    return { owner, record, deed, deedHash, number: sale.application, hash: hashOf(sale) };
+    return { owner, buyer: to.party, record, deed, deedHash, number: sale.application, hash: hashOf(sale) };
   }
   async function lodgeDisputedSale() {
     const sale = await lodgeSale();
@@ -56,7 +56,10 @@ export async function prepareApplicationWork(office: GrowingOffice): Promise<Wor
         assert.equal((await land.apply(step, owner, officer, senior)).state, "registered");
       },
       "list one's records": () => oldOwner.ownRecords("land"),
-      "list one's applications": () => oldOwner.applications("land"),
+      "list one's applications": () => oldOwner.applications("land", { own: true }),
+      "list what awaits one's approval": () => anybody.applications("land", { party: oldSale.buyer }),
+      "list an application's set": () => anybody.applications("land", { with: oldSale.number }),
+      "search the pending applications": () => anybody.applications("land", { q: "Nobody" }),
       "list one's mail alerts": () => oldOwner.mailSubscriptions("land"),
       async "read one's application and its document"() {
         await oldOwner.application("land", oldSale.number);

@@ -10,9 +10,10 @@ import { canApprove } from "../applications/describe-application.ts";
 import { isInSameIdentification } from "../applications/identification.ts";
 import { isOfficial, namesAnyParty, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
 import { createTextMatcher } from "../records/match-texts.ts";
-import type { RegisterApplication } from "../store/state/application-state.ts";
+import { isPending, type RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
+import type { ApplicationFilter } from "../store/tables/application-queries.ts";
 import type { RegisterView, Shown } from "./register-view.ts";
 
 export interface ApplicationQuery {
@@ -48,7 +49,6 @@ export async function listApplications(
   view: RegisterView,
   { record, party, state, before, with: relatedNumber, own: isOwnOnly = false, q }: ApplicationQuery,
 ): Promise<ApplicationPage> {
-  const { reader } = context;
   const { rules, viewer, grants } = view;
   const results: Shown<ApplicationSummary>[] = [];
   if (state === "received" && !isOfficial(rules, viewer) && !viewer.roles.includes("officers"))
@@ -75,9 +75,18 @@ export async function listApplications(
       return undefined;
     return view.showApplicationSummary(application, true);
   };
-  for (let cursor = before; ; ) {
-    const filter = { record, state: isPendingOnly ? "waiting" : state, before: cursor } as const;
-    const { knownItems: page } = await reader.listApplications(rules.register, filter, pageSize);
+  /** Each result concerns one of these parties. Undefined if any application can be a result. */
+  function findConcernedParties(): readonly RegisterParty[] | undefined {
+    if (party !== undefined && !isOfficial(rules, { parties: [party] })) return [party];
+    if (relatedApplication !== undefined) return [relatedApplication.step.applicant];
+    return isOwnOnly || (!seesOthers && !isOfficial(rules, viewer)) ? viewer.parties : undefined;
+  }
+  const parties = isPendingOnly && record === undefined ? findConcernedParties() : undefined;
+  const pages =
+    parties === undefined
+      ? readPages(context, rules.register, { record, state: isPendingOnly ? "waiting" : state, before })
+      : readPendingPages(context, rules.register, parties, before);
+  for await (const page of pages) {
     const summaries = await mapSkippingDamaged(page, summarize, record);
     for (const [index, { approvals }] of page.entries()) {
       const summary = summaries[index];
@@ -91,8 +100,36 @@ export async function listApplications(
         return { applications: results, next: (results.at(-1) as ApplicationSummary).application };
       results.push(summary);
     }
-    cursor = page.at(-1)?.number;
-    if (page.length < pageSize) return { applications: results };
+  }
+  return { applications: results };
+}
+
+async function* readPages(
+  { reader }: ReadContext,
+  register: string,
+  filter: ApplicationFilter,
+): AsyncGenerator<readonly RegisterApplication[]> {
+  for (let { before } = filter; ; ) {
+    const { knownItems: page } = await reader.listApplications(register, { ...filter, before }, pageSize);
+    yield page;
+    if (page.length < pageSize) return;
+    before = page.at(-1)?.number;
+  }
+}
+
+/** The pending applications that concern one of these parties, newest first. */
+async function* readPendingPages(
+  { reader, pendingIndex }: ReadContext,
+  register: string,
+  parties: readonly RegisterParty[],
+  before: number = Number.POSITIVE_INFINITY,
+): AsyncGenerator<readonly RegisterApplication[]> {
+  const numbers = (await pendingIndex.find(register, parties)).knownItems.filter((number) => number < before);
+  while (numbers.length > 0) {
+    const page = await mapSkippingDamaged(numbers.splice(0, pageSize), (number) =>
+      reader.readApplication(register, number),
+    );
+    yield page.filter((application) => application !== undefined).filter(isPending);
   }
 }
 

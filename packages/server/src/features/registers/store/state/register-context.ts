@@ -12,6 +12,7 @@ import type { LegacySearchKeys } from "../secrets/value-cipher.ts";
 import type { CheckedSecrets } from "./checked-secrets.ts";
 import type { DuplicateIndex } from "./duplicate-index.ts";
 import type { GapStore } from "./gap-store.ts";
+import type { PendingIndex } from "./pending-index.ts";
 import type { ProfileStore } from "./profile-store.ts";
 import type { RegisterReader } from "./register-reader.ts";
 import type { RegisterWriter } from "./register-writer.ts";
@@ -24,6 +25,7 @@ export interface ReadContext {
   readonly reader: RegisterReader;
   readonly searchIndex: SearchIndex;
   readonly duplicateIndex: DuplicateIndex;
+  readonly pendingIndex: PendingIndex;
   readonly followedNames: FollowedNames;
   readonly ruleBook: RuleBook;
   readonly profiles: ProfileStore;

@@ -72,6 +72,18 @@ export async function listWaiting(
   return [...new Map(rows.map((row) => [row.number, row])).values()].sort((a, b) => a.number - b.number).map(fromRow);
 }
 
+/** The pending applications, and those that have been pending and may become so again. */
+export async function listUndecidedNumbers({ db }: RegisterSql, register: string): Promise<number[]> {
+  const rows = await db
+    .selectFrom("applications")
+    .select("number")
+    .where("state", "in", ["received", ...pendingStates])
+    .where("register", "=", register)
+    .where("seal", "=", "")
+    .execute();
+  return rows.map(({ number }) => number);
+}
+
 const selectWaiting = ({ db }: RegisterSql, register: string) =>
   db.selectFrom("applications").selectAll().where("state", "in", pendingStates).where("register", "=", register);
 
