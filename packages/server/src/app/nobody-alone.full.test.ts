@@ -97,9 +97,11 @@ test("a restore from before the first appointments passes the audit, and only a 
   await tryEverything(person);
   assert.deepEqual(await listChangedRegisters(scene), countyRegisters);
   assert.deepEqual(await findingsOf(operator.folder), []);
+  const readLostEntries = async () => (await (await fetch(`${county.server.url}/v1/status`)).json()).lostEntries;
+  assert.equal(await readLostEntries(), undefined);
   const headers = { "content-type": "application/octet-stream" };
   assert.equal((await fetch(checkpointUrl, { method: "POST", headers, body: checkpoint })).status, 503);
-  assert.equal((await fetch(`${county.server.url}/v1/recoveries`)).status, 503);
+  assert.ok(await readLostEntries());
 });
 
 async function simulate(t: TestContext, testCase: Case): Promise<void> {
