@@ -34,6 +34,12 @@ test("every link between documents leads to an existing file and heading", () =>
   }
 });
 
+test("no row of a table stands apart from its table", () => {
+  for (const page of pages)
+    for (const [rows] of withoutCode(read(page)).matchAll(/(^ *\|.*\n)+/gm))
+      assert.match(rows, /^.*\n *\| *:?-/, `${page} has rows without a header: ${rows}`);
+});
+
 test("every page of the manual can be reached from the README", () => {
   const seen = new Set(["README.md"]);
   for (const page of seen)
