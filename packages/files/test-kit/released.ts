@@ -9,11 +9,12 @@
  *    and the guard `county`.
  * 4. 0.3.0, at http://localhost:18738: land, and a recorder's counter with two imported and two recorded instruments, a
  *    protected name, and an alert by mail for Jane Alexandra Doe.
+ * 5. 0.4.0, at http://localhost:18738: land, and the open case 2026-1187 with one exhibit.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 
-export const releasedFormats = [1, 2, 3, 4] as const;
+export const releasedFormats = [1, 2, 3, 4, 5] as const;
 export type ReleasedFormat = (typeof releasedFormats)[number];
 
 /** @returns the data folder, `notary` in the given folder */

@@ -37,6 +37,11 @@ const contents: Readonly<Record<ReleasedFormat, Content>> = {
     held: "held.txt",
     publicUrl: "http://localhost:18738",
   },
+  5: {
+    verdicts: { "deed-1.txt": "verified", "deed-2.txt": "revoked" },
+    held: "held.txt",
+    publicUrl: "http://localhost:18738",
+  },
 };
 
 for (const format of releasedFormats)
@@ -100,4 +105,16 @@ test("the counter of 0.3.0 compares names as today, withholds a military dischar
   await smtp.mailTo("jane@example.org", new RegExp(number));
   await server.close();
   assert.deepEqual(await findingsOf({ data }), []);
+});
+
+test("a case of 0.4.0 is listed, and is found by its number with its exhibit", async (t) => {
+  const data = unpackReleased(5, temporaryFolder(t));
+  const { url, token } = await startTestServer(t, { data, publicUrl: "http://localhost:18738" });
+  const get = async (path: string) =>
+    (await fetch(url + path, { headers: { authorization: `Bearer ${token}` } })).json();
+  for (const path of ["/v1/cases", "/v1/cases?number=2026-1187"])
+    assert.partialDeepStrictEqual(await get(path), {
+      cases: [{ number: "2026-1187", notes: { title: "Open matter" } }],
+    });
+  assert.equal((await get("/v1/objects?case=2026-1187")).objects.length, 1);
 });
