@@ -12,6 +12,7 @@ import {
   dropUnlogged,
   dropUnsignedBefore,
   listApplications,
+  listUndecidedNumbers,
   listWaiting,
   readUnsignedApplication,
 } from "../../src/features/registers/store/tables/application-queries.ts";
@@ -247,6 +248,7 @@ export async function callAll(store: RegisterStore, isFound: boolean): Promise<v
       await listApplications(store, register, {}, 5);
       await listApplications(store, register, { record, state: "waiting", before: 9 }, 5);
     },
+    listUndecidedNumbers: () => listUndecidedNumbers(store, register),
     async listWaiting() {
       await listWaiting(store, register);
       await listWaiting(store, register, [record, "2"]);
