@@ -16,6 +16,7 @@ import {
 } from "../../../test-kit/feeds.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { openCounter } from "../../../test-kit/registers/open-counter.ts";
+import { edit } from "../../../test-kit/tampering.ts";
 import { localPrincipal } from "../../access/roles.ts";
 import { feedChecks } from "../../app/checks/feed-checks.ts";
 import { runChecks } from "../../app/checks/finding.ts";
@@ -169,6 +170,19 @@ test("a feed of changes notices an edit of an old record, and a later full expor
     unchanged: 3,
     alarming: 1,
   });
+});
+
+test("a feed of changes weighs its differences against all its records, without reading the others", async (t) => {
+  const mapping: FeedMapping = { ...browardMapping, scope: "changes", isFileOptional: true };
+  const { server, registrar, send } = await startRecorder(t, mapping);
+  const documents = Array.from({ length: 209 }, (_, index) => ({ number: String(100 + index), image: "" }));
+  await send(documents);
+  await send([{ number: "999", image: "" }]);
+  edit(join(server.data, "registers.db"), "DELETE FROM touched WHERE record = '200'");
+  await send(documents.slice(0, 21).map((document) => ({ ...document, price: "2" })));
+  assert.equal((await registrar.listAlarms(register)).length, 21);
+  await send(documents.slice(21, 43).map((document) => ({ ...document, price: "2" })));
+  assert.equal((await registrar.listAlarms(register))[0]?.count, 22);
 });
 
 test("a correction reaches subscribers, and its mark cannot bring an earlier version back", async (t) => {

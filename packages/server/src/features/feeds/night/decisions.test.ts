@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
 import { alarmKindOf, type ComparedCandidate, type Different, mayPassAsCorrection } from "./apply-export.ts";
-import { countFollowed, isTooMany } from "./raise-alarms.ts";
+import { isTooMany } from "./raise-alarms.ts";
 import { hasManyNewRecords, isOlderExport } from "./take-night.ts";
 
 const item = { record: { number: "1", holders: [] }, files: [], isRemoved: false, fingerprint: "a" };
@@ -50,20 +50,6 @@ test("too many differences are more than 200, or more than 20 and a tenth of the
   assert.equal(isTooMany(21, 200), true);
   assert.equal(isTooMany(200, 100_000), false);
   assert.equal(isTooMany(201, 100_000), true);
-});
-
-test("the records that a cache lacks are counted only as far as the number of alarms depends on them", async () => {
-  async function count(changedCount: number, recordCount: number) {
-    async function* listNumbers() {
-      for (let number = 0; number < recordCount; number++) yield String(number);
-    }
-    const scratch = { countOf: (list: string) => (list === "changed" ? changedCount : 0) };
-    return countFollowed({ target: { listNumbers }, scratch, tally: { counts: { added: 5 } } } as never, 3);
-  }
-  assert.equal(await count(20, 9000), 3);
-  assert.equal(await count(21, 9000), 210);
-  assert.equal(await count(21, 100), 95, "the night's new records do not count");
-  assert.equal(await count(201, 9000), 3);
 });
 
 test("a large export is no backlog if only the cache lacks its records", async () => {

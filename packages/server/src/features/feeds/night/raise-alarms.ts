@@ -8,37 +8,19 @@ import { type Candidate, listChangedParts, type NightContext, storeFiles, withou
 
 type AlarmKind = FeedAlarm["kind"];
 
-const fewDifferences = 20;
-const manyDifferences = 200;
-/** Between those two numbers, one difference in this many records is the limit. */
-const recordsPerDifference = 10;
-
 /**
  * Whether there are too many differences of one kind. So many point to a damaged export, and their alarms would hide
  * the one that matters.
  */
 export function isTooMany(count: number, followedCount: number): boolean {
-  return count > manyDifferences || (count > fewDifferences && count * recordsPerDifference > followedCount);
-}
-
-/**
- * How many records the feed followed before this night. The cache of a feed of changes lacks most of them, so they are
- * counted in the target, but only as far as `isTooMany` needs to know.
- */
-export async function countFollowed({ target, scratch, tally }: NightContext, cachedCount: number): Promise<number> {
-  const counts = (["file", "changed", "vanished"] as const).map(scratch.countOf);
-  const doubtfulCounts = counts.filter((count) => count <= manyDifferences && isTooMany(count, cachedCount));
-  if (doubtfulCounts.length === 0) return cachedCount;
-  let followedCount = -tally.counts.added;
-  for await (const _ of target.listNumbers()) if (!isTooMany(Math.max(...doubtfulCounts), ++followedCount)) break;
-  return followedCount;
+  return count > 200 || (count > 20 && count > followedCount / 10);
 }
 
 export interface AlarmRaiser {
   /** Notes that a difference has returned. */
   repeat(alarm: StoredAlarm, candidate: ComparedCandidate): Promise<void>;
   /** Raises the alarms for the scratch's list of that kind. */
-  raiseAll(kind: AlarmKind, followedCount: number): Promise<void>;
+  raiseAll(kind: AlarmKind): Promise<void>;
 }
 
 export interface AlarmDeps {
@@ -47,6 +29,7 @@ export interface AlarmDeps {
   readonly alarms: readonly StoredAlarm[];
   /** The size of the log when the last night before this one began. */
   readonly previousStartSize: number;
+  readonly followedCount: number;
   /** Tells the people on duty. It is called first, so that a crash repeats a notice instead of losing it. */
   notify(kind: AlarmKind, count: number): Promise<void>;
 }
@@ -142,12 +125,12 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
       );
       addLine(alarm, candidate);
     },
-    async raiseAll(kind, followedCount) {
+    async raiseAll(kind) {
       const isAskedFor = alarms.some(
         ({ count, state, decidedSize = 0, ...alarm }) =>
           count !== undefined && alarm.kind === kind && state === "accepted" && decidedSize > deps.previousStartSize,
       );
-      if (isTooMany(scratch.countOf(kind), followedCount) && !isAskedFor) return raiseOneForAll(kind, 0);
+      if (isTooMany(scratch.countOf(kind), deps.followedCount) && !isAskedFor) return raiseOneForAll(kind, 0);
       await raiseEach(kind);
       // Alarms can never be deleted, so at most one page of them is raised, even at a person's request.
       if (scratch.countOf(kind) > pageSize) await raiseOneForAll(kind, 1);

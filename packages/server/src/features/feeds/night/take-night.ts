@@ -11,7 +11,7 @@ import { loadCache, saveCache } from "./fingerprint-cache.ts";
 import type { Candidate, NightContext } from "./night-context.ts";
 import { openNightScratch } from "./night-scratch.ts";
 import { createNightTally } from "./night-tally.ts";
-import { countFollowed, createAlarmRaiser, isTooMany } from "./raise-alarms.ts";
+import { createAlarmRaiser, isTooMany } from "./raise-alarms.ts";
 import { type Survey, surveyExport } from "./survey-export.ts";
 
 export interface NightDeps extends Omit<NightContext, "scratch" | "tally" | "hashText"> {
@@ -33,7 +33,7 @@ interface FeedPast {
   readonly alarms: readonly StoredAlarm[];
 }
 
-/** Notes the records that the feed follows, or for a feed of changes only those in the cache. Returns how many. */
+/** Notes the records that the feed follows. Returns how many there are. */
 async function loadFollowed(context: NightContext, cachePath: string, past: FeedPast): Promise<number> {
   const { definition, target, store, scratch } = context;
   const last = past.nights.findLast(({ state }) => state !== "unreadable");
@@ -46,16 +46,17 @@ async function loadFollowed(context: NightContext, cachePath: string, past: Feed
     else scratch.follow(number, "");
   }
   if (!isCached) scratch.unfollowAll();
-  if (!isCached && definition.mapping.scope === "full")
-    for await (const number of target.listNumbers()) scratch.follow(number, "");
+  // No record vanishes from an export of changes, so such a feed needs only the number of the records that it has made.
+  if (definition.mapping.scope === "changes") return past.nights.reduce((sum, { counts }) => sum + counts.added, 0);
+  if (!isCached) for await (const number of target.listNumbers()) scratch.follow(number, "");
   return Iterator.from(scratch.listFollowed()).reduce((count) => count + 1, 0);
 }
 
 async function startSurvey(deps: NightDeps, context: NightContext) {
   const { store, definition } = deps;
   const past = { nights: await store.listNights(definition.name), alarms: await store.listAlarms(definition.name) };
-  const cachedCount = await loadFollowed(context, deps.cachePath, past);
-  return { past, cachedCount, survey: await surveyExport(context) };
+  const followedCount = await loadFollowed(context, deps.cachePath, past);
+  return { past, followedCount, survey: await surveyExport(context) };
 }
 
 /** The paths of the files whose content a night may need. It changes nothing. */
@@ -125,7 +126,7 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   using scratch = openNightScratch();
   const tally = createNightTally();
   const context: NightContext = { ...deps, scratch, tally, hashText: await store.loadHasher() };
-  const { past, cachedCount, survey } = await startSurvey(deps, context);
+  const { past, followedCount, survey } = await startSurvey(deps, context);
   if ("code" in survey) return survey;
   if (survey.changedAtMs > (deps.quietSinceMs ?? Number.POSITIVE_INFINITY))
     return { name: deps.source.name, code: "changing" };
@@ -147,16 +148,15 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
     past.alarms.flatMap((alarm) => (alarm.state === "accepted" ? [] : [[alarm.difference, alarm]])),
   );
   const previousStartSize = lastTaken?.startSize ?? 0;
-  const raiser = createAlarmRaiser(context, { ...deps, night, alarms: past.alarms, previousStartSize });
+  const raiser = createAlarmRaiser(context, { ...deps, night, alarms: past.alarms, previousStartSize, followedCount });
   await applyExport(context, { night, isOlder, isBacklog, knownAlarms, onKnownAlarm: raiser.repeat });
-  const followedCount = await countFollowed(context, cachedCount);
   // If a table of names is cut short, rows that are marked as corrections change too. So when there are too many
   // changes, marked rows are treated like all other changes.
   if (isTooMany(scratch.countOf("changed"), followedCount))
     for (const page of scratch.readPages("corrections", pageSize))
       for (const candidate of page) scratch.push("changed", candidate);
   else await applyCorrections(context);
-  for (const kind of ["file", "changed", "vanished"] as const) await raiser.raiseAll(kind, followedCount);
+  for (const kind of ["file", "changed", "vanished"] as const) await raiser.raiseAll(kind);
   return end({
     state: isOlder ? "older" : "taken",
     counts: tally.counts,

@@ -75,7 +75,7 @@ export async function listApplications(
       return undefined;
     return view.showApplicationSummary(application, true);
   };
-  /** Each result concerns one of these parties. Undefined if any application can be a result. */
+  /** The parties whose applications can match the query. Undefined if anybody's application can match. */
   function findConcernedParties(): readonly RegisterParty[] | undefined {
     if (party !== undefined && !isOfficial(rules, { parties: [party] })) return [party];
     if (relatedApplication !== undefined) return [relatedApplication.step.applicant];

@@ -34,9 +34,12 @@ interface RegisterIndex {
   readonly staleNumbers: Set<number>;
 }
 
-/** An index is built again after this time. Otherwise a row that was hidden only for a moment would stay hidden. */
+/**
+ * An index is built again after this time. Otherwise the database's administrator could hide an application until the
+ * next start, by removing its rows for a moment.
+ */
 const maxAgeSeconds = 24 * 3600;
-/** With more news than this, and than there are pending applications, it is quicker to build the index again. */
+/** Building the index again is quicker once the news outnumbers both this limit and the pending applications. */
 const maxNewsCount = 100;
 
 const partyKeyOf = (party: RegisterParty): string => `party:${party}`;
