@@ -84,7 +84,9 @@ async function beCustodian(page: Page, width: string): Promise<void> {
 async function beAuditor(page: Page, width: string, verdict: RegExp): Promise<void> {
   await enter(page, "auditor", "Priya Raman", ["auditor"]);
   const endOfLastAudit = page.locator("h3 ~ * time").first();
-  const earlierEnd = await endOfLastAudit.getAttribute("datetime");
+  // A repair, as in the insider's chapter, removes the report that led to it.
+  await endOfLastAudit.or(page.getByText(/^No audit has finished/)).waitFor();
+  const earlierEnd = (await endOfLastAudit.count()) === 0 ? "" : await endOfLastAudit.getAttribute("datetime");
   await page.getByRole("button", { name: "Run an audit" }).click();
   await endOfLastAudit.and(page.locator(`:not([datetime="${earlierEnd}"])`)).waitFor();
   await page.getByRole("heading", { name: verdict }).waitFor();

@@ -306,7 +306,7 @@ export const words = {
     recordsSoFar: (done: string): string => `Records so far: ${done}`,
     sofar: (count: number): string => (count === 1 ? "1 inconsistency so far" : `${count} inconsistencies so far`),
     last: "The last audit",
-    none: "No audit has finished yet, so nothing is known about the data.",
+    none: "No audit has finished yet, or none since the last repair. Run an audit to check the data.",
     holds: "No inconsistencies",
     fails: (count: string): string => (count === "1" ? "1 inconsistency" : `${count} inconsistencies`),
     stopped: "The audit did not finish",

@@ -307,7 +307,7 @@ export const words: typeof en = {
     recordsSoFar: (done: string): string => `Documentos hasta ahora: ${done}`,
     sofar: (count) => (count === 1 ? "1 discrepancia hasta ahora" : `${count} discrepancias hasta ahora`),
     last: "La última auditoría",
-    none: "Todavía no ha terminado ninguna auditoría. Eso no dice nada de los datos.",
+    none: "Todavía no ha terminado ninguna auditoría, o ninguna desde la última reparación. Eso no dice nada de los datos.",
     holds: "No hay discrepancias",
     fails: (count) => (count === "1" ? "1 discrepancia" : `${count} discrepancias`),
     stopped: "La auditoría no llegó a su fin",
