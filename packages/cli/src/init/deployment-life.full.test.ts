@@ -359,10 +359,12 @@ async function deployReleased(t: TestContext): Promise<[AzureOperator, (version:
   const drivers = ["packages/azure/sdk/node_modules", "node_modules"].map((folder) => join(repository, folder));
   const released = `env NODE_PATH=${drivers.join(":")} ${join(azure.root, "released/package/dist/attestry")}`;
   assertOk(await azure.run(["sh", "-c", `cd released && exec ${released} init --for azure "$@"`, "init", ...office]));
-  const { databaseName: _, ...parameters } = operator.parameters;
   const tlsCertificate = await issueAgencyCertificate(host);
   const packageUrl = azure.publish("released.tgz", programOf("released", "", released));
   const template = JSON.parse(azure.read("released/files/mainTemplate.json"));
+  const parameters = Object.fromEntries(
+    Object.entries(operator.parameters).filter(([name]) => name in template.parameters),
+  );
   assertOk(await azure.deploy(template, { ...parameters, ...(await enterSecrets()), tlsCertificate, packageUrl }));
   // That version's own command does not accept this certificate.
   const env = {
