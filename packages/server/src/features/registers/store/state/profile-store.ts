@@ -12,7 +12,7 @@ import {
 } from "../../../../log/state/derived-collection.ts";
 import { batchCalls } from "../../../../platform/system/batch-calls.ts";
 import type { RuleBook } from "./rule-book.ts";
-import { findTemplateOrigin, withTemplateWords } from "./template-update.ts";
+import { findTemplateOrigin, type TemplateOrigin, withTemplateWords } from "./template-update.ts";
 import { loadTemplatesWithFormerNames } from "./templates.ts";
 
 export const profileRows: DerivedCollection<AccessRow<"profiles">> = defineDerivedCollection({
@@ -26,7 +26,8 @@ export const profileRows: DerivedCollection<AccessRow<"profiles">> = defineDeriv
 export interface ProfileStore {
   /**
    * Until one is set, a register has version 0: that of the template with its name, or an empty one. A register from an
-   * earlier version of Attestry gets the template's new words once it has the template's new rules.
+   * earlier version of Attestry gets the template's new words once it has the template's new rules. A profile that
+   * is saved after that update is returned unchanged.
    */
   read(register: string): Promise<RegisterProfile>;
   readParsed(register: string): Promise<Profile>;
@@ -48,21 +49,43 @@ export function createProfileStore(
   const cache = new Map<string, { readonly text: string; readonly profile: Profile }>();
   const textCache = new Map<
     string,
-    Readonly<Record<"storedText" | "rulesHash", string | undefined>> & { readonly text: string }
+    { readonly key: string; readonly storedText: string | undefined; readonly text: string }
   >();
+  const findOrigin = (register: string): TemplateOrigin | undefined =>
+    ruleBook.registers.includes(register) ? findTemplateOrigin(ruleBook, register) : undefined;
 
   async function read(register: string): Promise<{ readonly version: number; readonly text: string }> {
-    const row = await rows?.read({ register });
+    const { version = 0, content: storedText } = (await rows?.read({ register })) ?? {};
     const rulesHash = ruleBook.registers.includes(register) ? ruleBook.current(register).rules.hash : undefined;
+    const key = `${version} ${rulesHash}`;
     const cached = textCache.get(register);
-    const isCached = cached !== undefined && cached.storedText === row?.content && cached.rulesHash === rulesHash;
-    const text = isCached ? cached.text : buildText(register, row?.content);
-    textCache.set(register, { storedText: row?.content, rulesHash, text });
-    return { version: row?.version ?? 0, text };
+    if (cached?.key === key && cached.storedText === storedText) return { version, text: cached.text };
+    const isFinal = storedText !== undefined && (await wasSavedAfterUpdate(register, storedText));
+    const text = isFinal ? storedText : buildText(register, storedText);
+    textCache.set(register, { key, storedText, text });
+    return { version, text };
+  }
+
+  /** The hash of the template's profile, if the register has no update pending, and so shows that profile's words. */
+  function findTemplateHash(register: string): string | undefined {
+    const origin = findOrigin(register);
+    return origin && origin.pendingRules === undefined ? hashText(origin.template.shipped.profile) : undefined;
+  }
+
+  /** Whether the office had the template's present words when it saved that text. Each difference is then its choice. */
+  async function wasSavedAfterUpdate(register: string, text: string): Promise<boolean> {
+    const template = findTemplateHash(register);
+    if (access === undefined || template === undefined) return false;
+    const actions = await access.actions.listAll();
+    const textHash = hashText(text);
+    return ("knownItems" in actions ? actions.knownItems : actions).some(
+      ({ action, facts, details }) =>
+        action === "profile-changed" && facts["sha256"] === textHash && details["template"] === template,
+    );
   }
 
   function buildText(register: string, storedText: string | undefined): string {
-    const origin = ruleBook.registers.includes(register) ? findTemplateOrigin(ruleBook, register) : undefined;
+    const origin = findOrigin(register);
     const namedTemplate = loadTemplatesWithFormerNames().get(register);
     const releasedText =
       namedTemplate && origin?.isFromEarlierVersion ? origin.template.releasedProfiles[0] : undefined;
@@ -104,7 +127,9 @@ export function createProfileStore(
       const version = current.version + 1;
       const facts = { register, version, sha256: hashText(text) };
       const change = await rows.preparePut({ register, version, content: text });
-      await access.actions.perform(principal, { action: "profile-changed", facts, ...change });
+      const template = findTemplateHash(register);
+      const details = { ...change.details, ...(template && { template }) };
+      await access.actions.perform(principal, { action: "profile-changed", facts, ...change, details });
     },
   };
 }

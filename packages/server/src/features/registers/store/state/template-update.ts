@@ -110,7 +110,9 @@ export function findTemplateOrigin(
   register: string,
 ): TemplateOrigin | undefined {
   const currentFile = ruleBook.current(register);
-  if (!originsByRules.has(currentFile)) originsByRules.set(currentFile, findOrigin(ruleBook.history(register)));
+  const loggedFiles = ruleBook.history(register); // empty until the register is first used
+  if (!originsByRules.has(currentFile))
+    originsByRules.set(currentFile, findOrigin(loggedFiles.length > 0 ? loggedFiles : [currentFile]));
   return originsByRules.get(currentFile);
 }
 
