@@ -18,6 +18,7 @@ import { describeSigner, isKeyName, VerificationFacts } from "../../parts/verifi
 import { useShell } from "../../shell.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
+import { Attachments } from "./attachments.tsx";
 import { FileRecipe, FileRecording, SameNameRecordings } from "./file-recording.tsx";
 import { headlineOf } from "./headline.ts";
 import { hasLeads, LazyLeads } from "./lazy-leads.tsx";
@@ -79,7 +80,7 @@ export function VerificationResult({
       {file !== undefined && hasLeads(result, file.content) && (
         <LazyLeads key={file.hash} file={file.content} result={result} />
       )}
-      {result.attachments && <LazyAttachments words={words} result={result} />}
+      {result.attachments && <Attachments words={words} attachments={result.attachments} />}
       {result.row && <LazyDisclosedValues words={words} result={result} />}
       <VerdictSummary
         words={verdictWords}
@@ -151,11 +152,6 @@ function LazyGapNote(props: { readonly gap: LogGap }): VNode | undefined {
 function LazyDisclosedValues({ words, result }: Pick<VerificationResultProps, "words" | "result">): VNode | null {
   const { value: code } = useRemote(() => import("./disclosed-values.tsx"), "values");
   return code === undefined ? null : <code.DisclosedValues words={words} result={result} />;
-}
-
-function LazyAttachments({ words, result }: Pick<VerificationResultProps, "words" | "result">): VNode | undefined {
-  const { value: code } = useRemote(() => import("./attachments.tsx"), "attachments");
-  return code && result.attachments && <code.Attachments words={words} attachments={result.attachments} />;
 }
 
 function LazyCopyOfRecord(props: CopyOfRecordProps): VNode | undefined {
