@@ -125,6 +125,7 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
       await bank.goto(ana.url());
       for (const reason of ["It is number 4", undefined]) {
         await bank.locator("summary", { hasText: reason ? "I object" : "Withdraw your objection" }).click();
+        assert.equal(await bank.getByLabel("Reason").inputValue(), "");
         await bank.getByLabel("Reason").fill(reason ?? "I had the wrong house");
         await bank
           .getByRole("button", { name: reason ? "Object with your passkey" : "Take it back with your passkey" })

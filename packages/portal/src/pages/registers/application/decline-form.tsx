@@ -71,7 +71,7 @@ export function DeclineForm({
         <p>{labels.text}</p>
         {error && <FailureAlert words={words} error={error} />}
         <ReasonForm
-          id="no"
+          id={`reason-for-${partyAction}`}
           words={words.reason}
           submitLabel={labels.submit}
           busy={busy}

@@ -8,7 +8,7 @@ import { useDraft, useDraftState } from "../../../use-draft.ts";
 import type { ApplicationWords } from "../display-context.ts";
 
 export interface ReasonFormProps {
-  /** Unique in the page. */
+  /** Unique in the page. It also names the draft, so a form for another purpose needs another id. */
   readonly id: string;
   readonly words: ApplicationWords["reason"];
   /** The button's label. */
