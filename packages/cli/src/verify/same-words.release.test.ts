@@ -145,7 +145,7 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       "forged-seal",
       await sealed(stage, stamped(forged.bytes)),
       {
-        en: /Verified .* an earlier seal that is damaged or forged/,
+        en: /Verified .* an earlier proof that is damaged or forged/,
         es: /Verificado .* una prueba anterior dañada o falsificada/,
         command: /verified.* an earlier seal that is damaged or forged/,
       },
