@@ -129,6 +129,11 @@ const env = {
   ...buildTestEnvironment(tier),
   ...((isLongRun || options.bundle) && (await bundlePrograms())),
 };
+// On a slow machine, the stories against three notaries take a quarter of an hour in full depth.
+const fileOptions =
+  tier === "release"
+    ? { nodeOptions: [...patterns, `--test-timeout=${28 * 60_000}`], timeoutMs: 30 * 60_000 }
+    : { nodeOptions: patterns };
 const showsCases = requestedFiles.length === 1;
 const results: FileResult[] = [];
 
@@ -140,7 +145,7 @@ function onResult(result: FileResult, output: string): void {
 async function runPendingBatches(): Promise<void> {
   const onOutput = (text: string): void => void (showsCases && process.stdout.write(text));
   for (let batch = pendingBatches.shift(); batch !== undefined; batch = pendingBatches.shift())
-    await runFiles(batch, { nodeOptions: patterns, env, onOutput, onResult });
+    await runFiles(batch, { ...fileOptions, env, onOutput, onResult });
 }
 
 await bundleLibraries();
