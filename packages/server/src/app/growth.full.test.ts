@@ -10,7 +10,13 @@ import { countReads, type ReadCounts } from "../../test-kit/growth/count-reads.t
 import { startGrowingOffice, type Tasks } from "../../test-kit/growth/growing-office.ts";
 import { noteMeasuredRoutes } from "../../test-kit/growth/measured-routes.ts";
 import { describeGrowth, measure, type Probe, probesOf } from "../../test-kit/growth/probes.ts";
-import { boundedReads, listsEverything, notMeasured, onlyByTasks } from "../../test-kit/growth/route-lists.ts";
+import {
+  boundedReads,
+  decidesAllPending,
+  listsEverything,
+  notMeasured,
+  onlyByTasks,
+} from "../../test-kit/growth/route-lists.ts";
 import { addTargets, type Targets } from "../../test-kit/growth/targets.ts";
 import { withHiddenRoutes } from "../../test-kit/http/routes.ts";
 import { listRoutes } from "../../test-kit/simulation/withdrawals/routes.ts";
@@ -96,7 +102,7 @@ test("no route reads more when the office is ten times as large", async (t) => {
   });
 
   await t.test("only the listed routes grow", () => {
-    const listed = [...listsEverything, ...boundedReads];
+    const listed = [...listsEverything, ...boundedReads, ...decidesAllPending];
     const unexpected = [...growthByName].filter(([name]) => !listed.includes(name));
     assert.deepEqual(Object.fromEntries(unexpected), {});
   });

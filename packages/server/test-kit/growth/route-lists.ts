@@ -38,6 +38,16 @@ export const boundedReads: readonly string[] = [
   "POST /v1/registers/{register}/records/{number}/shielding",
 ];
 
+/**
+ * New rules or officials can change the outcome of any pending application, so these tasks decide each one again. How
+ * many are still pending depends on the tasks that ran before.
+ */
+export const decidesAllPending: readonly string[] = [
+  "change the rules",
+  "propose officials",
+  "appoint a member of the staff",
+];
+
 /** No request may be made from their schemas. Tasks measure them. */
 export const onlyByTasks: readonly string[] = [
   // They would destroy what other requests aim at.
