@@ -21,8 +21,8 @@ import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { readProof } from "../files/read-proof.ts";
 import { addExamplesHelp } from "../help.ts";
+import { formatUtcTime } from "../terminal/format-time.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
-import { formatUtcTime } from "../verify/report-text.ts";
 
 export function configure(command: Command): void {
   command

@@ -12,10 +12,10 @@ import { copyPage } from "../mirror/mirror-page.ts";
 import { openMirrorStore } from "../mirror/mirror-store.ts";
 import { addOptions, type OptionsOf } from "../option-table.ts";
 import { parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
+import { formatUtcTime } from "../terminal/format-time.ts";
 import { type Output, printError, sanitize } from "../terminal/output.ts";
 import { createProgressLogger, formatNumber } from "../terminal/progress.ts";
 import { readTrust } from "../trust/read-trust.ts";
-import { formatUtcTime } from "../verify/report-text.ts";
 
 const flags = {
   "--server <url>": "the same as <url> (default: $ATTESTRY_SERVER)",

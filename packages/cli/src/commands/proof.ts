@@ -14,6 +14,7 @@ import {
   verify,
 } from "@attestry/core";
 import {
+  checkNotary,
   createNotaryClient,
   entryIndexesOf,
   findInherited,
@@ -24,7 +25,7 @@ import {
   withinRate,
 } from "@attestry/core/client";
 import { hasNewEvidence, hasNewerKeys, mergeProofs } from "@attestry/core/internal/merge-proofs";
-import { describeMirrorAge, formatIsoTime } from "@attestry/core/internal/report";
+import { describeMirrorAge, describeWarning, formatIsoTime } from "@attestry/core/internal/report";
 import { type Command, Option } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { asAttestryError } from "../file-errors.ts";
@@ -37,11 +38,11 @@ import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { dataFolder, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
 import { loadPinStore } from "../settings/pin-store.ts";
+import { formatUtcTime } from "../terminal/format-time.ts";
 import { printError, sanitize } from "../terminal/output.ts";
 import { formatCount } from "../terminal/progress.ts";
 import { type AddStatusResult, addStatus } from "../verify/add-status.ts";
 import { type AbsenceOptions, proveAbsence } from "../verify/prove-absence.ts";
-import { formatUtcTime } from "../verify/report-text.ts";
 import {
   checkProof,
   encodeAsTlogProof,
@@ -162,6 +163,9 @@ async function findProofsAt(path: string, onProblem: (path: string, error: Attes
 async function refreshAll({ output }: CommandContext, options: Options, paths: readonly string[]): Promise<ExitCode> {
   const url = serverUrl(options.server);
   const contact = await reachNotary({ url });
+  // This pins the notary's keys, without which the status proofs would not count offline.
+  const { warnings } = checkNotary(contact, loadPinStore(dataFolder(options.data)), undefined);
+  for (const warning of warnings) output.note(sanitize(describeWarning(warning, {})));
   // If the notary cannot be reached, each proof gets its own error.
   const { notary, mirror } = "error" in contact ? { notary: createNotaryClient({ url }), mirror: undefined } : contact;
   const maxAgeSeconds = options.status ? parseWholeNumber(options.maxAge, "--max-age", 10, 31_536_000) : undefined;

@@ -21,10 +21,10 @@ import { writeFileAtomic } from "../files/write-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { dataFolder, parseOptionValue, parseWholeNumber, readBytes, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
+import { formatUtcTime } from "../terminal/format-time.ts";
 import { type Output, quotePath, sanitize, writeStdout } from "../terminal/output.ts";
 import { type DraftOptions, draftWithOptions } from "../trust/draft-trust-file.ts";
 import { readTrust } from "../trust/read-trust.ts";
-import { formatUtcTime } from "../verify/report-text.ts";
 
 interface NewOptions extends DraftOptions {
   readonly out: string;

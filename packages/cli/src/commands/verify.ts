@@ -30,12 +30,7 @@ import { createFailFastFetch } from "../verify/fail-fast-fetch.ts";
 import { exitCodeOf, type FileReport, type VerifyContext } from "../verify/judge-exhibit.ts";
 import { createManifestTracker } from "../verify/manifest-tracker.ts";
 import { createMissingFileTracker } from "../verify/missing-files.ts";
-import {
-  type DetailLevel,
-  formatDetailLines,
-  formatDifferenceLines,
-  formatVerdictLine,
-} from "../verify/report-text.ts";
+import { type DetailLevel, formatDifferenceLines, formatVerdictLines } from "../verify/report-text.ts";
 import { saveRevision } from "../verify/save-revision.ts";
 import { readStandardInput } from "../verify/standard-input.ts";
 import { createVerifySummary } from "../verify/verify-summary.ts";
@@ -60,7 +55,7 @@ const flags = {
   "--key <file>": "for a paper of a closed record: ask as the party or official with this private key",
   "--token-file <file>": "for a paper of a closed record: ask with this registrar's or auditor's token",
   "--data <dir>": "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)",
-  "--verbose": "for a verified file, also print its hash, its entry and the checks that passed",
+  "--verbose": "for a verified file, also print its hash, its entry and every check",
   "--json": "print one JSON object per file, each on its own line",
 };
 
@@ -94,7 +89,8 @@ export function configure(command: Command): void {
         "notary has for this content. A mail (.eml) or ZIP archive without a proof is looked into. In a folder, proofs without their files are reported too, and so is each difference from its manifest. Unless --offline is given, " +
         "the notary is also asked whether the record was superseded or revoked; if it cannot be reached, the verdict " +
         "is given without that and says so.\n\n" +
-        "Without a trust file, a log's keys are pinned at first contact, and every verdict says that it rests on that.",
+        "Without a trust file, a notary's keys are pinned at first contact, and a notary that you name vouches only for " +
+        "its own papers. A proof of a notary that you have never reached can be verified, but is never in force.",
     )
     .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input');
   addOptions(command, flags);
@@ -349,8 +345,7 @@ function printReport(file: string, report: FileReport, output: Output, level: De
   const attachmentLines = describeAttachments(report);
   output.line(
     [
-      formatVerdictLine(file, report, output),
-      ...formatDetailLines(report, output, level),
+      ...formatVerdictLines(file, report, output, level),
       ...formatDifferenceLines(report),
       ...attachmentLines.map((line) => `  ${sanitize(line)}`),
     ].join("\n"),

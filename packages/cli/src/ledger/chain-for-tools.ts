@@ -10,10 +10,13 @@ export function describeForTools({ url, chainId, evmVersion, anchors }: Reachabl
   return `address ${url}, chain id ${chainId}, EVM version ${evmVersion}${contract}`;
 }
 
+/** The notary's status gives this name to the built-in chain alone. */
+export const isBuiltInChain = ({ name }: Pick<AnchorTargetSummary, "name">): boolean => name === "local";
+
 /** Undefined for any other ledger, and until the built-in chain has started. */
 export function findBuiltInChain({ name, about }: AnchorTargetSummary): ReachableChain | undefined {
   const { url, chainId, evmVersion, contract } = about ?? {};
-  if (name !== "local" || typeof url !== "string" || !URL.canParse(url) || !isLoopback(url)) return undefined;
+  if (!isBuiltInChain({ name }) || typeof url !== "string" || !URL.canParse(url) || !isLoopback(url)) return undefined;
   if (typeof chainId !== "number" || typeof evmVersion !== "string" || typeof contract !== "string") return undefined;
   return { url, chainId, evmVersion, anchors: contract };
 }

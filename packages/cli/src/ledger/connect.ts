@@ -11,7 +11,7 @@ import { loadNetworkModule } from "../network/network-command.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
 import { isLoopback, serverUrl } from "../settings/cli-settings.ts";
 import { sanitize } from "../terminal/output.ts";
-import { describeForTools, findBuiltInChain } from "./chain-for-tools.ts";
+import { describeForTools, findBuiltInChain, isBuiltInChain } from "./chain-for-tools.ts";
 
 const flags = {
   "--network <dir>": "the folder of a network from attestry network (default: the notary's built-in chain)",
@@ -72,7 +72,7 @@ async function connectToBuiltInChain(server: string, folder: string): Promise<Pr
     throw new AttestryError("USAGE", `A built-in chain answers only on its notary's own machine. ${advice}`);
   const notary = createNotaryClient({ url: server });
   const readChain = async () => {
-    const place = (await notary.status()).anchoring?.places.find(({ name }) => name === "local");
+    const place = (await notary.status()).anchoring?.places.find(isBuiltInChain);
     if (place === undefined)
       throw new AttestryError("USAGE", `The notary at ${server} has no built-in chain. ${advice}`);
     return findBuiltInChain(place);

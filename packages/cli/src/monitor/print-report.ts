@@ -1,8 +1,8 @@
 /** A monitor's report for a terminal. */
 import type { WatchedEntry } from "@attestry/core/monitor";
+import { formatUtcTime } from "../terminal/format-time.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { formatNumber } from "../terminal/progress.ts";
-import { formatUtcTime } from "../verify/report-text.ts";
 import type { MonitorReport } from "./monitor-report.ts";
 
 const verdictStyles = {

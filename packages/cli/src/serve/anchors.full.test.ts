@@ -78,7 +78,11 @@ describe("anchors on the command line", () => {
     assert.match(without.stderr, /^An anchor is in block \d+, which the node at .* does not have\.\n$/);
     for (const { code, stdout } of [gone, elsewhere, without]) {
       assert.equal(code, 0);
-      assert.match(stdout, /\? anchors /, "it is open, and no reason to doubt the rest");
+      assert.match(
+        stdout,
+        /^ {2}ledger +block \d+ .*\n {2}who else +No outsider/m,
+        "it is open, and no reason to doubt the rest",
+      );
     }
     await ask(empty.url, "anvil_mine", "0x9");
     const forked = await verify(empty.url);

@@ -1,6 +1,7 @@
 /** First contact with a notary: is it reachable, and does its log have the pinned keys? */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { createNotaryClient, type NotaryClient, type NotaryStatus } from "@attestry/core/client";
+import { notarySource } from "@attestry/core/internal/judge";
 import { changedKeysWarning, loadPinStore, type PinStore } from "./pin-store.ts";
 
 export interface NotaryConnection {
@@ -18,7 +19,7 @@ export interface NotaryConnection {
 export async function contactNotary(url: string, dataFolder: string): Promise<NotaryConnection> {
   const checkAndPinKeys = (status: NotaryStatus): PinStore => {
     const pins = loadPinStore(dataFolder);
-    pins.add(status, `the notary at ${url}`);
+    pins.add(status, notarySource(url));
     const pin = pins.find(status.origin);
     if (pin !== undefined && pins.matches(status) === false) {
       const message = changedKeysWarning(pin, pins.path, " and start again");

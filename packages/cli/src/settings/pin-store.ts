@@ -11,10 +11,10 @@ import {
   type LogKeys,
   type Pin,
   type Pins,
-  proofItself,
   showsPin,
   trustedLog,
 } from "@attestry/core/client/judge";
+import { withoutPinsFromProofs } from "@attestry/core/internal/judge";
 import {
   formatProblem,
   looseObject,
@@ -35,8 +35,7 @@ export interface PinStore extends Pins {
   /** Whether these are the keys pinned for their origin; undefined when there are none. */
   matches(keys: LogKeys): boolean | undefined;
   /**
-   * Pins the keys, durably. An existing pin changes only through signed key changes. If that pin was taken from a proof
-   * file and matches these keys, its source becomes `source`.
+   * Pins the keys, durably. An existing pin changes only through signed key changes.
    * @throws UNAVAILABLE_STORAGE, USAGE_FILE, MALFORMED_KEY
    */
   add(keys: LogKeys, source: string): void;
@@ -69,8 +68,7 @@ export function loadPinStore(dataFolder: string): PinStore {
       const existingPin = find(keys.origin);
       if (existingPin === undefined) return saveNewPin(keys, source);
       const updatedPin = followPin(existingPin, keys);
-      if (existingPin.source === proofItself && showsPin(updatedPin, keys)) save({ ...updatedPin, source });
-      else if (updatedPin !== existingPin) save(updatedPin);
+      if (updatedPin !== existingPin) save(updatedPin);
     },
     replace(keys, source) {
       pins = readPins(path);
@@ -128,5 +126,5 @@ function readPins(path: string): readonly Pin[] {
       "USAGE_FILE",
       `${path}, which has the pinned keys of known logs, is damaged: ${formatProblem(place, problem)} Repair or remove the damaged part. A log whose pin is removed is trusted anew at the next contact.`,
     );
-  return parseSettings(text, looseObject({ logs: v.array(validPinSchema) }), createError).logs;
+  return withoutPinsFromProofs(parseSettings(text, looseObject({ logs: v.array(validPinSchema) }), createError).logs);
 }

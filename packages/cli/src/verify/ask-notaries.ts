@@ -21,7 +21,7 @@ export async function askNotaries(
   const ownNotary = notaries.find(({ origins }) => origin !== undefined && origins.includes(origin));
   const answers = await Promise.all(
     (ownNotary === undefined ? notaries : [ownNotary]).map(async (notary) => {
-      const report = await verify({ ...context, reach: notary.reach });
+      const report = await verify({ ...context, reach: notary.reach, isNotaryNamed: notary.source === "named" });
       return { notary, report: noteAsked(report, notary, await findAdvice(notary, context)) };
     }),
   );

@@ -95,7 +95,7 @@ describe("asking the notary", () => {
     assert.match(laterOf(ran).detail, /other keys than the ones trusted for this log\.$/);
   });
 
-  test("the keys of an invalid proof are not pinned", async () => {
+  test("the keys of a proof are not pinned, whether it is valid or not", async () => {
     const { home, file } = await entered("not noted", clerk);
     const proof = parseProofFile(readFileSync(`${file}.proof`));
     // The log's receipt is valid, but the issuer's signature does not match the attached key.
@@ -108,7 +108,7 @@ describe("asking the notary", () => {
     assert.deepEqual([values[0].verdict, existsSync(pins)], ["invalid", false]);
     writeFileSync(`${file}.proof`, encodeProofFile({ ...proof, receipts }));
     assert.equal((await runJson(["verify", file, "--offline"], { home })).code, 0);
-    assert.ok(existsSync(pins));
+    assert.equal(existsSync(pins), false);
   });
 
   test("a trusted revoker's statement is queried by name, so that a flood of others cannot hide it", async (t) => {

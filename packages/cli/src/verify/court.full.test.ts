@@ -146,7 +146,10 @@ test("a record is proven offline, and each changed byte is refused for the right
   const { home, proof, blockTime } = await dossier(t);
   const court = ["--offline", "--trust", "trust.json"];
   const brief = await run(["verify", "deed.pdf", ...court], { home });
-  assert.match(brief.stdout, /^✓ deed\.pdf: verified.*\n {2}signed by .*\n {2}existed by .*\n {2}\? later .*\n$/);
+  assert.match(
+    brief.stdout,
+    /^✓ deed\.pdf: verified\. Nobody was asked.*\n {2}signed by .*\n {2}existed by .*\n {2}ledger +block \d+ .*\n {2}who else +The time is confirmed by .*\n$/,
+  );
   const shown = await run(["verify", "deed.pdf", ...court, "--verbose"], { home });
   assert.equal(shown.code, 0, shown.stdout);
   assert.match(shown.stdout, /✓ anchors {5}Anchored on chain 31337, contract 0x[0-9a-f]{40}, block \d+ of /);

@@ -11,6 +11,7 @@ import { describeResult, type FileReport, type ReportContext } from "@attestry/c
 import type { ExitCode } from "../command.ts";
 import { changedKeysWarning, type PinStore } from "../settings/pin-store.ts";
 import type { ChosenNotary } from "./choose-notary.ts";
+import { listLedgers } from "./describe-ledger.ts";
 
 export type { FileReport };
 
@@ -51,9 +52,17 @@ export function judgeExhibit(exhibit: Exhibit, context: VerifyContext): Promise<
 
 export async function buildReport(
   judgement: JudgedContent,
-  { reach, pins }: VerifyContext,
+  { reach, pins, trust, isNotaryNamed }: VerifyContext,
   location: Pick<ReportContext, "proofSource" | "expectedProofPath">,
 ): Promise<FileReport> {
   const describeChangedKeys: ReportContext["describeChangedKeys"] = (pin) => changedKeysWarning(pin, pins.path);
-  return describeResult(judgement, { ...location, connection: await reach?.(), describeChangedKeys });
+  const connection = await reach?.();
+  const report = describeResult(judgement, { ...location, connection, describeChangedKeys });
+  if (connection === undefined || "error" in connection) return report;
+  if (report.verdict === "untrusted" && judgement.contact === "another_log" && isNotaryNamed && trust === undefined) {
+    const remedy = "If the paper is another agency's, use that agency's trust file (--trust).";
+    return { ...report, summary: [report.summary, judgement.why, remedy].join(" ") };
+  }
+  const isOwnNotary = judgement.contact === "reached" && connection.mirror === undefined;
+  return isOwnNotary ? { ...report, notaryLedgers: listLedgers(connection.status) } : report;
 }

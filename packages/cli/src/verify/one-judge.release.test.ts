@@ -231,17 +231,20 @@ testBoth("keys that differ from the pinned ones cause a warning, and no verdict 
   assert.match(words, /Somebody may be impersonating it/);
 });
 
-test("the verdict's line says in short what it is based on", async (t) => {
+test("the verdict says in short what it is based on", async (t) => {
   const server = await startTestServer(t);
   const home = temporaryHome(t);
   const { file, proof } = await register(server);
   writeFileSync(join(home, "deed.pdf"), file.buffer);
   writeFileSync(join(home, "deed.pdf.proof"), proof.buffer);
   const alone = await run(["verify", "deed.pdf", "--offline"], { home });
-  assert.match(alone.stdout, /^✓ deed\.pdf: verified\. .* Nobody vouches for the signer .* nobody for the time\.$/m);
+  assert.match(
+    alone.stdout,
+    /^\? deed\.pdf: verified, but NOBODY.*clock of an unknown notary.*Nobody vouches for the signer/s,
+  );
   const asked = await run(["verify", "deed.pdf", "--server", server.url], { home });
   const word =
-    /^✓ deed\.pdf: verified\. .* The notary alone vouches for the signer, the log's own clock for the time\.$/m;
+    /^✓ deed\.pdf: verified\. It is in force\.\n.*the notary's own clock.*The notary alone vouches for the signer\.\n$/s;
   assert.match(asked.stdout, word);
   const { origin, verifierKeys, receiptKeyUri } = server.notary;
   const logs = [{ origin, verifierKeys, receiptKeys: [receiptKeyUri] }];

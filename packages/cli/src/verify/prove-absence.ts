@@ -35,7 +35,10 @@ export async function proveAbsence(name: RecordName, options: AbsenceOptions, ou
   const trustFile = options.trust === undefined ? undefined : readTrust(options.trust);
   const connection = options.proof === undefined ? await reachNotary({ url: serverUrl(options.server) }) : undefined;
   if (connection !== undefined && "error" in connection) throw connection.error;
-  const { trust } = checkNotary(connection, loadPinStore(dataFolder(options.data)), trustFile);
+  const { trust: known } = checkNotary(connection, loadPinStore(dataFolder(options.data)), trustFile);
+  // Another pinned log can truly prove that it lacks the record, which says nothing of the notary that was asked.
+  const logs = known.logs.filter(({ origin }) => connection === undefined || origin === connection.status.origin);
+  const trust = trustFile === undefined ? { ...known, logs } : known;
   const proof = (await connection?.notary.recordStatusProof(name)) ?? readBytes(options.proof as string);
   const { verdict, summary, checks, currentAsOf } = await verifyRecordStatus({ ...name, proof, trust });
   if (options.out !== undefined && verdict === "verified") writeFileAtomic(options.out, proof, { durable: true });

@@ -1,8 +1,11 @@
 /** Formats a verdict as text for a terminal. */
-import { defaultSubject, encodeHex, type Verdict, type VouchedBy } from "@attestry/core";
+import { defaultSubject, encodeHex, type Verdict } from "@attestry/core";
 import type { UnknownCause } from "@attestry/core/client/judge";
-import { formatIsoTime } from "@attestry/core/internal/report";
+import { describeParticulars } from "@attestry/core/internal/report";
+import { formatUtcTime } from "../terminal/format-time.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { describeBasis, describeOtherParties } from "./describe-basis.ts";
+import { describeLedger } from "./describe-ledger.ts";
 import type { FileReport } from "./judge-exhibit.ts";
 import { listDifferences } from "./manifest-tracker.ts";
 
@@ -18,72 +21,45 @@ const verdictLabels: Readonly<Record<Verdict, string>> = {
   invalid: "INVALID PROOF",
 };
 
-const signerBasisTexts: Readonly<Record<VouchedBy["signer"], string>> = {
-  trust_file: "your trust file vouches for the signer",
-  authority: "an authority that the notary accepts certifies the signer",
-  log: "the notary alone vouches for the signer",
-  nobody: "nobody vouches for the signer (the proof itself names its log's keys)",
-};
-const timeBasisTexts: Readonly<Record<VouchedBy["time"], string>> = {
-  witnesses: "witnesses for the time",
-  ledger: "a ledger for the time",
-  authority: "a time stamp authority for the time",
-  log: "the log's own clock for the time",
-  nobody: "nobody for the time",
-};
-
-/** The basis of a positive verdict: who vouches for the signer, who for the time, and who else confirms the record. */
-function describeBasis(
-  { signer, time }: VouchedBy,
-  { notAfter, confirmedBy = [], lateConfirmation }: FileReport,
-): string {
-  const basis = `${signerBasisTexts[signer]}, ${timeBasisTexts[time]}.`.replace(/^./, (first) => first.toUpperCase());
-  if (notAfter?.independent === false && notAfter.source !== "log" && confirmedBy.length === 0)
-    return `${basis} Nothing shows that anybody but the agency confirms it.`;
-  const confirmations = confirmedBy.map(({ organizations, since, isTimeOnly, isOfRecord }) => {
-    const names = new Intl.ListFormat("en").format(organizations);
-    if (isOfRecord)
-      return `Also confirmed by ${names}, since ${formatUtcTime(since)}: that the register's ledger has this version of the record.`;
-    return isTimeOnly
-      ? `The time stamp of ${names} confirms only a time: it existed by ${formatUtcTime(since)}.`
-      : `Also confirmed by ${names}, since ${formatUtcTime(since)}: the time, and that the log has one history.`;
-  });
-  if (lateConfirmation !== undefined)
-    confirmations.push(
-      `It is dated ${formatUtcTime(lateConfirmation.claimedAt)}, but the first outside time is ${formatUtcTime(lateConfirmation.confirmedAt)}.`,
-    );
-  return sanitize([basis, ...confirmations].join(" "));
-}
-
 export const notCheckedLabel = "REVOCATION NOT CHECKED";
 
 /** Somebody who passes `--offline` knows that nobody was asked, and an old status proof is shown with its time. */
 const caveatLabels: { readonly [cause in UnknownCause]?: string } = {
   unanswered: notCheckedLabel,
+  unvouched: "but NOBODY VOUCHES FOR IT",
+  other_notary: "NOT KNOWN TO BE IN FORCE",
   register: "NOT KNOWN TO BE IN FORCE",
   source: "NOT KNOWN TO BE IN FORCE",
   pending: "but NOT IN FORCE YET",
   attachment: "but A DOCUMENT INSIDE IS NOT IN FORCE",
 };
 
+/** Whether a notary was asked about revocations in vain, and no status proof that counts makes up for that. */
+export function isRevocationUnchecked({ standing, unanswered }: FileReport): boolean {
+  if (standing.state !== "unknown") return false;
+  return standing.cause === "unanswered" || (standing.cause === "unvouched" && unanswered === true);
+}
+
 /** A paper that has ended is named by the reason alone, whatever its verdict. */
-function verdictLabelOf({ verdict, standing, ownEntry, ownProof, segments }: FileReport): string {
+function verdictLabelOf(report: FileReport): string {
+  const { verdict, standing, ownEntry, ownProof, segments } = report;
   if (verdict === "altered" && segments?.isRemux) return "ANOTHER CONTAINER";
   if ((ownEntry ?? ownProof) !== undefined) return "HAS ANOTHER PROOF";
   if (standing.state === "ended" || standing.state === "disputed") {
     const word = (standing.state === "ended" ? standing.reason : standing.state).toUpperCase();
     return verdict === "verified" ? `genuine, but ${word}` : word;
   }
+  if (verdict === "verified" && isRevocationUnchecked(report)) return `${verdictLabels[verdict]}, ${notCheckedLabel}`;
   const caveat = verdict === "verified" && standing.state === "unknown" ? caveatLabels[standing.cause] : undefined;
   return caveat === undefined ? verdictLabels[verdict] : `${verdictLabels[verdict]}, ${caveat}`;
 }
 
 /** Only what is in force is green. */
-function appearanceOf({ verdict, standing, vouchedBy }: FileReport): {
+function appearanceOf({ verdict, standing }: FileReport): {
   color: "green" | "yellow" | "red";
   symbol: string;
 } {
-  if (standing.state === "in_force") return { color: vouchedBy?.signer === "nobody" ? "yellow" : "green", symbol: "✓" };
+  if (standing.state === "in_force") return { color: "green", symbol: "✓" };
   if (standing.state === "disputed") return { color: "yellow", symbol: "!" };
   if (standing.state === "unknown" && verdict === "verified")
     return { color: "yellow", symbol: caveatLabels[standing.cause] === undefined ? "✓" : "?" };
@@ -96,38 +72,78 @@ function unreadLabelOf({ container, isCutShort }: FileReport): string | undefine
   return container?.refusal === undefined ? undefined : "not opened";
 }
 
-/** The verdict, its sentence and its basis, in one line. */
-export function formatVerdictLine(file: string, report: FileReport, output: Output): string {
-  const { verdict, vouchedBy, currentAsOf } = report;
-  const { color, symbol } = appearanceOf(report);
-  const basis = verdict === "verified" && vouchedBy !== undefined ? ` ${describeBasis(vouchedBy, report)}` : "";
-  const asOf =
-    verdict === "verified" && currentAsOf !== undefined ? `, current as of ${formatUtcTime(currentAsOf)}` : "";
-  const label = unreadLabelOf(report) ?? verdictLabelOf(report);
-  return `${output.style([color, "bold"], `${symbol} ${sanitize(file)}: ${label}`)}${asOf}. ${sanitize(report.summary)}${basis}`;
+/** The standing, if the label does not say it. */
+function standingSentenceOf({ verdict, standing, unanswered, behindSteps, issuedBy, record }: FileReport): string[] {
+  if (verdict !== "verified") return [];
+  if (standing.state === "unknown" && standing.cause === "not_asked")
+    return ["Nobody was asked whether it still holds."];
+  if (standing.state === "unknown" && standing.cause === "stale") return ["It may have ended since."];
+  if (standing.state === "unknown" && standing.cause === "unvouched" && unanswered) return ["NOBODY VOUCHES FOR IT."];
+  if (standing.state !== "in_force") return [];
+  const isFiled = behindSteps !== undefined || issuedBy?.capacity === "copy" || record?.isInstrument === true;
+  return [isFiled ? "It is in force, as far as its register shows." : "It is in force."];
 }
 
-/** `hash` is for one of many files. `brief` is `all` for a file that is not verified, whose reader looks for the cause. */
+/** Scripts read the words up to the first period, so the standing is a sentence of its own. */
+function formatHeadline(file: string, report: FileReport, output: Output): string {
+  const { verdict, currentAsOf, vouchedBy } = report;
+  const { color, symbol } = appearanceOf(report);
+  const isCurrent = verdict === "verified" && currentAsOf !== undefined && vouchedBy?.signer !== "nobody";
+  const asOf = isCurrent ? `, current as of ${formatUtcTime(currentAsOf)}` : "";
+  const label = unreadLabelOf(report) ?? verdictLabelOf(report);
+  const start = `${output.style([color, "bold"], `${symbol} ${sanitize(file)}: ${label}`)}${asOf}.`;
+  return [start, ...standingSentenceOf(report)].join(" ");
+}
+
+/** `hash` is for one of many files, `brief` for a single file, and `all` for `--verbose`. */
 export type DetailLevel = "hash" | "brief" | "all";
 
-/** The rows that say who signed what, and when. The last asks the reader to act. */
-const briefRowNames = ["signed by", "record", "existed by", "original from", "camera's own", "asked", "anchor from"];
+export function formatVerdictLines(file: string, report: FileReport, output: Output, level: DetailLevel): string[] {
+  const { verdict, summary, vouchedBy } = report;
+  const headline = formatHeadline(file, report, output);
+  if (level === "brief" && verdict === "verified") return formatBriefLines(headline, report, output);
+  const basis = verdict === "verified" && vouchedBy !== undefined ? ` ${describeBasis(vouchedBy, report)}` : "";
+  const details = level === "hash" ? formatHashLines(report) : formatDetailLines(report, output, level);
+  return [`${headline} ${sanitize(summary + basis)}`, ...details];
+}
 
-/** The lines below the verdict: the entry's details, and checks with what each relies on. */
-export function formatDetailLines(report: FileReport, output: Output, level: DetailLevel): string[] {
-  if (level === "hash") return formatHashLines(report);
-  if (level === "brief" && report.verdict === "verified") {
-    const briefRows = detailRowsOf(report).filter(([name]) => briefRowNames.includes(name));
-    const openChecks = report.checks.filter(({ status }) => status !== "pass");
-    return [...briefRows.map(formatDetailRow), ...formatCheckLines(openChecks, output)];
-  }
+/** The rows that say who signed what, and when. */
+const briefRowNames = ["signed by", "record", "existed by", "ledger", "original from", "camera's own", "asked"];
+
+/** The headline and the rows "ledger" and "who else" say what these checks have left open. */
+const summarizedCheckNames = ["later", "anchors", "time_stamps"];
+
+function formatBriefLines(headline: string, report: FileReport, output: Output): string[] {
+  const particulars = sanitize(describeParticulars(report));
+  // Why a paper has ended stays in its first line, as for a negative verdict.
+  const separator = ["ended", "disputed"].includes(report.standing.state) ? " " : "\n  ";
+  const rows = detailRowsOf(report).filter(([name]) => briefRowNames.includes(name));
+  if (report.vouchedBy !== undefined) rows.push(["who else", describeOtherParties(report.vouchedBy, report)]);
+  // An anchor that gave the verdict its time is worth keeping in the proof.
+  if (report.hasNewAnchor && report.notAfter?.source !== "log") rows.push(newAnchorRow);
+  const openChecks = report.checks.filter(
+    ({ name, status }) => status !== "pass" && !summarizedCheckNames.includes(name),
+  );
+  return [
+    particulars === "" ? headline : headline + separator + particulars,
+    ...rows.map(formatDetailRow),
+    ...formatCheckLines(openChecks, output),
+  ];
+}
+
+/** The entry's details, and the checks with what each relies on. The reader of a negative verdict looks for its cause. */
+function formatDetailLines(report: FileReport, output: Output, level: DetailLevel): string[] {
   const commonLines = [
     ...formatHashLines(report),
     formatDetailRow(["checked at", formatUtcTime(Math.floor(Date.now() / 1000))]),
   ];
   if (report.checks.length <= 1) return commonLines;
   const rows = [...detailRowsOf(report).map(formatDetailRow), ...commonLines];
-  return [...rows, "", ...formatCheckLines(report.checks, output)];
+  const showsOpenAnchors = level === "all" || report.verdict === "incomplete" || report.verdict === "untrusted";
+  const checks = report.checks.filter(
+    ({ name, status }) => showsOpenAnchors || name !== "anchors" || status !== "unknown",
+  );
+  return [...rows, "", ...formatCheckLines(checks, output)];
 }
 
 function formatCheckLines(checks: FileReport["checks"], output: Output): string[] {
@@ -155,6 +171,11 @@ function formatDetailRow([name, text]: readonly [string, string]): string {
   return `  ${name.padEnd(14)}${sanitize(text)}`;
 }
 
+const newAnchorRow: [string, string] = [
+  "anchor from",
+  "the notary. To keep it in the proof, run: attestry proof refresh FILE",
+];
+
 function detailRowsOf(report: FileReport): [string, string][] {
   const { statement, issuedBy, entry, notAfter, notBefore, source, proof, camera } = report;
   const rows: [string, string][] = [];
@@ -167,8 +188,11 @@ function detailRowsOf(report: FileReport): [string, string][] {
   }
   if (notAfter !== undefined) {
     const caution = notAfter.independent ? "" : " (no independent witness of the time)";
-    rows.push(["existed by", `${formatUtcTime(notAfter.time)}, by ${notAfter.basis}${caution}`]);
+    const ownClock = report.vouchedBy?.time === "nobody" ? "the clock of an unknown notary" : "the notary's own clock";
+    const clock = notAfter.source === "log" ? ownClock : `${notAfter.basis}${caution}`;
+    rows.push(["existed by", `${formatUtcTime(notAfter.time)}, by ${clock}`]);
   }
+  if (report.verdict === "verified" && entry !== undefined) rows.push(["ledger", describeLedger(report)]);
   if (notBefore !== undefined && statement?.after !== undefined) {
     const { size, origin } = statement.after;
     const reason = `because it quotes tree size ${size} of the log ${origin} (by that log's clock)`;
@@ -183,12 +207,6 @@ function detailRowsOf(report: FileReport): [string, string][] {
   if (camera !== undefined) rows.push(["camera's own", `${camera.standard}: ${camera.detail}`]);
   if (proof !== undefined) rows.push(["proof from", proof]);
   if (report.asked?.source === "trust_file") rows.push(["asked", `${report.asked.url}, which the trust file names`]);
-  if (report.hasNewAnchor)
-    rows.push(["anchor from", "the notary. To keep it in the proof, run: attestry proof refresh FILE"]);
+  if (report.hasNewAnchor) rows.push(newAnchorRow);
   return rows;
-}
-
-/** Formats a time like "2026-11-22 10:41:03 UTC". */
-export function formatUtcTime(seconds: number): string {
-  return formatIsoTime(seconds).replace("T", " ").replace(".000Z", " UTC");
 }

@@ -4,9 +4,10 @@
 
 import { describeMirrorAge } from "@attestry/core/internal/report";
 import type { ExitCode } from "../command.ts";
+import { formatUtcTime } from "../terminal/format-time.ts";
 import { formatNumber } from "../terminal/progress.ts";
 import type { FileReport } from "./judge-exhibit.ts";
-import { formatUtcTime, notCheckedLabel } from "./report-text.ts";
+import { isRevocationUnchecked, notCheckedLabel } from "./report-text.ts";
 
 export interface VerifySummary {
   /** @param report undefined for a file that could not be read */
@@ -40,7 +41,7 @@ export function createVerifySummary(hasTrustFile: boolean, mustBeInForce: boolea
       mirrorAsOf ??= report?.mirrorAsOf;
       if (report?.asked?.source === "trust_file") trustFileUrls.add(report.asked.url);
       if (report?.verdict !== "verified") return;
-      if (report.standing.state === "unknown" && report.standing.cause === "unanswered") unansweredCount++;
+      if (isRevocationUnchecked(report)) unansweredCount++;
       for (const caveat of caveatsOf(report, hasTrustFile)) caveats.set(caveat, (caveats.get(caveat) ?? 0) + 1);
     },
     fileCount,
@@ -69,10 +70,13 @@ function* caveatsOf(
 ): Generator<string> {
   if (standing.state === "ended") yield `the paper is NOT IN FORCE: it is ${standing.reason}.`;
   if (standing.state === "disputed") yield "the paper is DISPUTED.";
-  if (standing.state === "unknown" && ["register", "source", "pending", "attachment"].includes(standing.cause))
+  if (
+    standing.state === "unknown" &&
+    ["other_notary", "register", "source", "pending", "attachment"].includes(standing.cause)
+  )
     yield "nothing shows that the paper is in force.";
   if (vouchedBy?.signer === "nobody")
-    yield "the log's keys came from the proofs themselves, and anybody can make both. Use the agency's trust file (--trust).";
+    yield "the log's keys came from the proofs themselves, and anybody can make both. So they do not count as in force. Use the agency's trust file (--trust).";
   else if (!hasTrustFile) yield "the log's keys are those pinned at first contact; no trust file confirms them.";
   if (!checks.some(({ name, status }) => name === "later" && status === "unknown")) return;
   const since = currentAsOf === undefined ? "since" : "since their status proofs";

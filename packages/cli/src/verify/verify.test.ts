@@ -26,7 +26,7 @@ async function notarized(name: string): Promise<{ home: string; file: string; pr
 }
 
 describe("verify", { concurrency: 2 }, () => {
-  test("a file verifies by its proof alone, and the verdict says the keys were pinned at first contact", async () => {
+  test("a file verifies by its proof alone, and its log's keys are pinned only at a contact with the notary", async () => {
     const { home, file, proof } = await notarized("alone");
     const { code, values } = await runJson(["verify", file, "--offline"], { home });
     assert.equal(code, 0);
@@ -43,7 +43,8 @@ describe("verify", { concurrency: 2 }, () => {
       assert.ok(detail.length > 0 && trust.length > 0, name);
     }
     const log = report.checks.find(({ name }: { name: string }) => name === "log");
-    assert.match(log.trust, /^first contact: .* the proof file itself/);
+    assert.match(log.trust, /^nobody: .* the proof file itself$/);
+    await run(["verify", file, "--server", notary.url], { home });
     const again = await runJson(["verify", file, "--offline"], { home });
     const pinned = again.values[0].checks.find(({ name }: { name: string }) => name === "log");
     assert.match(pinned.trust, /pinned at first contact on \d{4}-\d\d-\d\d/);
@@ -189,7 +190,7 @@ describe("verify", { concurrency: 2 }, () => {
 
   test("a log with changed keys fails with a warning, and its pin stays", async () => {
     const { home, file } = await notarized("pins");
-    await run(["verify", file, "--offline"], { home });
+    await run(["verify", file, "--server", notary.url], { home });
     const path = join(home, ".attestry", "known-logs.json");
     const pins = JSON.parse(readFileSync(path, "utf8"));
     mkdirSync(join(home, "other"));
@@ -493,8 +494,8 @@ describe("verify", { concurrency: 2 }, () => {
     const ofSecond = await runJson(["inspect", second], { home });
     assert.deepEqual(ofSecond.values[0].statement.signedAfter, signedAfter);
 
-    const brief = await run(["verify", file, "--offline"], { home });
-    assert.match(brief.stdout, /^ {2}\? \w+ /m, "a check that is open stays visible");
+    const brief = await run(["verify", file, "--offline", "--data", notary.data], { home });
+    assert.match(brief.stdout, /: verified\. Nobody was asked whether it still holds\.$/m);
     assert.doesNotMatch(brief.stdout, /^ {2}(✓|SHA-256)/m);
     const words = await run(["verify", file, "--offline", "--verbose"], { home });
     assert.match(words.stdout, /^ {2}existed by {4}\d{4}-.* UTC, by /m);

@@ -8,6 +8,7 @@ import { type AttestryError, isAttestryError } from "../errors.ts";
 import { v } from "../json/json-schema.ts";
 import { followKeys, namesKeys } from "../log-keys/follow-keys.ts";
 import { isInUse } from "../log-keys/pins.ts";
+import { logsShareKeys } from "../log-keys/successor.ts";
 import type { SignedOperator } from "../statement/operator-statement.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { emptyTrust, type Trust } from "../trust/trust-file.ts";
@@ -19,13 +20,14 @@ import {
   keysOfReceipt,
   keysToPin,
   type LogKeys,
+  listPinsFrom,
+  notarySource,
   type Pin,
   type Pins,
-  proofItself,
-  sameKeys,
   showsPin,
   trustEntriesForNewKeys,
   trustEntriesForPin,
+  withoutPinsFromProofs,
 } from "./known-logs.ts";
 import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 import type { MirrorCopy, NotaryStatus } from "./notary-status.ts";
@@ -156,6 +158,8 @@ export async function connectIfMirror(
 export type NotaryWarning =
   /** The notary, or a proof, shows other keys for a log than the pinned ones: somebody may be impersonating it. */
   | { readonly kind: "keys_changed"; readonly pin: Pin; readonly shownBy: "notary" | "proof" }
+  /** An address at which `pin` was made now shows another log, which has none of its keys. */
+  | { readonly kind: "log_changed"; readonly pin: Pin; readonly url: string; readonly origin: string }
   /** The entry is proven, and the notary has none or another at that index: its log was rewritten. */
   | { readonly kind: "entry_lost"; readonly index: number; readonly url: string }
   /** The log's keys could not be pinned. */
@@ -201,29 +205,33 @@ function checkKeys(connection: ConnectResult | undefined, pins: Pins, trust: Tru
       warnings: [],
     };
   }
-  const savedPins = pins.list();
+  const savedPins = withoutPinsFromProofs(pins.list());
   const currentPins = savedPins.map((savedPin) => (notaryStatus ? followPin(savedPin, notaryStatus) : savedPin));
-  const pin = currentPins.find(({ origin }) => origin === notaryStatus?.origin);
-  const matchesPin = pin !== undefined && notaryStatus !== undefined && showsPin(pin, notaryStatus);
-  // If the pinned keys came only from a proof, record the notary that now shows them as their source.
-  const logs = currentPins.flatMap((currentPin) =>
-    trustEntriesForPin(currentPin === pin && matchesPin ? { ...currentPin, source: undefined } : currentPin),
-  );
-  const warnings: NotaryWarning[] = [];
-  const source = `the notary at ${connection?.url}`;
-  if (notaryStatus !== undefined && pin === undefined) logs.push(...trustEntriesForNewKeys(notaryStatus, source));
-  if (
-    notaryStatus !== undefined &&
-    (pin === undefined || !savedPins.includes(pin) || (matchesPin && pin.source === proofItself))
-  )
-    warnings.push(...pinKeys(pins, notaryStatus, source));
-  if (pin !== undefined && !matchesPin) warnings.push({ kind: "keys_changed", pin, shownBy: "notary" });
-  const isTrusted = notaryStatus !== undefined && (pin === undefined || matchesPin);
-  return { reached: connection, isTrusted, trust: { ...emptyTrust, logs }, warnings };
+  const pinned = { ...emptyTrust, logs: currentPins.flatMap(trustEntriesForPin) };
+  if (connection === undefined || "error" in connection)
+    return { reached: connection, isTrusted: false, trust: pinned, warnings: [] };
+  const { url, status } = connection;
+  const pin = currentPins.find(({ origin }) => origin === status.origin);
+  if (pin === undefined) return trustFirstContact(connection, pins, pinned);
+  const isTrusted = showsPin(pin, status);
+  const warnings = savedPins.includes(pin) ? [] : pinKeys(pins, status, notarySource(url));
+  if (!isTrusted) warnings.push({ kind: "keys_changed", pin, shownBy: "notary" });
+  return { reached: connection, isTrusted, trust: pinned, warnings };
+}
+
+/** A known address with a new log is not refused, since one trial after another uses the same port. */
+function trustFirstContact(connection: ConnectedNotary, pins: Pins, pinned: Trust): CheckedNotary {
+  const { url, status } = connection;
+  const trust = { ...pinned, logs: [...pinned.logs, ...trustEntriesForNewKeys(status, notarySource(url))] };
+  const pin = listPinsFrom(pins, url).at(-1);
+  const warnings = pinKeys(pins, status, notarySource(url));
+  if (pin !== undefined && !logsShareKeys(trust, pin.origin, status.origin))
+    warnings.push({ kind: "log_changed", pin, url, origin: status.origin });
+  return { reached: connection, isTrusted: true, trust, warnings };
 }
 
 /** Pins the keys, or returns a warning if they cannot be stored. */
-export function pinKeys(pins: Pins, keys: LogKeys, source: string): NotaryWarning[] {
+function pinKeys(pins: Pins, keys: LogKeys, source: string): NotaryWarning[] {
   try {
     pins.add(keysToPin(keys), source);
     return [];
@@ -248,32 +256,9 @@ export function findChangedKeys(
     reportedWarnings.some((warning) => warning.kind === "keys_changed" && warning.pin.origin === origin);
   const changedPins = proof.receipts.flatMap((receipt) => {
     const receiptKeys = keysOfReceipt(receipt);
-    const pin = pins.list().find(({ origin }) => origin === receiptKeys?.origin);
+    const pin = withoutPinsFromProofs(pins.list()).find(({ origin }) => origin === receiptKeys?.origin);
     if (pin === undefined || receiptKeys === undefined || isReported(pin)) return [];
     return trust.logs.some((log) => log.origin === receiptKeys.origin && namesKeys(log, receiptKeys)) ? [] : [pin];
   });
   return [...new Set(changedPins)].map((pin) => ({ kind: "keys_changed", pin, shownBy: "proof" }));
-}
-
-/**
- * Adds to the trust the log keys that the proof itself carries, for logs that are otherwise unknown. Adds none if the
- * proof has a receipt of a known log, since a forger could add a receipt of their own log beside that one.
- */
-export function addProofKeysToTrust(
-  proof: ProofFile,
-  trust: Trust,
-  histories: readonly LogKeys[],
-): { readonly trust: Trust; readonly keys: readonly LogKeys[] } {
-  if (proof.receipts.some(({ claims }) => trust.logs.some(({ origin }) => origin === claims.iss)))
-    return { trust, keys: [] };
-  const keys = proof.receipts
-    .flatMap((receipt) => keysOfReceipt(receipt) ?? [])
-    .map((receiptKeys) => histories.find((history) => sameKeys(history, receiptKeys)) ?? receiptKeys);
-  return {
-    trust: {
-      ...trust,
-      logs: [...trust.logs, ...keys.flatMap((logKeys) => trustEntriesForNewKeys(logKeys, proofItself))],
-    },
-    keys,
-  };
 }

@@ -24,7 +24,8 @@ export async function judgePaper(
   context: Pick<JudgeContext, "pins" | "trust">,
 ): Promise<PaperAnswer> {
   let connection: Promise<ConnectResult> | undefined;
-  const result = await judgeContent({ paper }, { ...context, reach: () => (connection ??= reachNotary({ url })) });
+  const reach = (): Promise<ConnectResult> => (connection ??= reachNotary({ url }));
+  const result = await judgeContent({ paper }, { ...context, reach, isNotaryNamed: true });
   if (result.paper !== undefined && result.verdict !== "issuer_revoked")
     return { outcome: "issued", facts: result.paper };
   return { outcome: ["invalid", "altered", "not_found"].includes(result.verdict) ? "not_issued" : "unknown" };

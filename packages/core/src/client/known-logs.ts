@@ -17,7 +17,7 @@ export interface LogKeys extends KeyHistory {}
 export interface Pin extends LogKeys {
   /** ISO 8601. */
   readonly firstSeen: string;
-  /** Where the keys came from: "the notary at http://127.0.0.1:8080", or `proofItself`. */
+  /** Where the keys came from: "the notary at http://127.0.0.1:8080". */
   readonly source?: string | undefined;
 }
 
@@ -25,15 +25,28 @@ export interface Pins {
   /** All pinned keys. */
   list(): readonly Pin[];
   /**
-   * Pins the keys if their origin has no pin yet. An existing pin is updated with `followPin`; if the keys are the same
-   * and its source is `proofItself`, the new source may replace that.
+   * Pins the keys if their origin has no pin yet. An existing pin is updated with `followPin`. A pin whose source is
+   * `proofItself` counts as none.
    * @throws an AttestryError when they cannot be stored
    */
   add(keys: LogKeys, source: string): void;
 }
 
-/** `Pin.source` of keys that are known only from a proof. */
+/** The source of keys that are known only from a proof. Such keys are never pinned. */
 export const proofItself = "the proof file itself";
+
+/** `Pin.source` of the keys that the notary at this address showed. */
+export const notarySource = (url: string): string => `the notary at ${url}`;
+
+/** Leaves out the pins that versions before 0.6.0 took from proofs, since anybody can make a proof. */
+export function withoutPinsFromProofs(pins: readonly Pin[]): Pin[] {
+  return pins.filter(({ source }) => source !== proofItself);
+}
+
+/** The pins that were made at this address. */
+export function listPinsFrom(pins: Pins, url: string): Pin[] {
+  return pins.list().filter(({ source }) => source === notarySource(url));
+}
 
 export { followPin, keysToPin, sameKeys, showsPin } from "../log-keys/pins.ts";
 export { trustedLog };
@@ -45,6 +58,7 @@ export function trustEntriesForPin(pin: Pin): readonly TrustedLog[] {
 
 /** Trust entries for keys that are seen for the first time; empty if the keys cannot be parsed. */
 export function trustEntriesForNewKeys(keys: LogKeys, source: string): readonly TrustedLog[] {
+  if (source === proofItself) return toTrustEntries(keys, `nobody: the log's keys came from ${source}`, source);
   return toTrustEntries(keys, `first contact: the log's keys came from ${source} and are pinned from now on`, source);
 }
 

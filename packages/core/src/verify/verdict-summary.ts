@@ -6,7 +6,7 @@ import type { ProofFile } from "../statement/proof-file.ts";
 import type { SourceResult } from "./check-source.ts";
 import { describeAttestation } from "./describe-attestation.ts";
 import { describeIssuer } from "./issued-by.ts";
-import type { Check, IssuedBy, LaterStatement, Verdict } from "./verify-report.ts";
+import type { Check, IssuedBy, LaterStatement, Report, Verdict } from "./verify-report.ts";
 
 interface SummaryInput {
   readonly checks: readonly Check[];
@@ -23,6 +23,22 @@ export function summarizeVerdict(verdict: Verdict, problem: Check | undefined, i
   const finding = describeVerdict(verdict, problem, input);
   if (verdict !== "verified" || input.issuedBy === undefined) return finding;
   return `${describeIssuer(input.issuedBy)}. ${finding}`;
+}
+
+const unchangedText = "This is the content that was signed and registered.";
+
+/** What a verified file's summary says beyond who has signed it. Empty for a plain file. */
+export function describeParticulars({
+  summary,
+  issuedBy,
+  vouchedBy,
+}: Pick<Report, "summary" | "issuedBy" | "vouchedBy">): string {
+  const issuerText = issuedBy === undefined ? "" : `${describeIssuer(issuedBy)}. `;
+  // That a trusted log does not vouch for a signer's name is worth its sentence: the name may imitate the agency's.
+  const isPlainSigner = issuedBy?.role === "issuer" && (issuedBy.name !== undefined || vouchedBy?.signer === "nobody");
+  const opening = issuerText + unchangedText;
+  if (!summary.startsWith(opening)) return summary;
+  return `${isPlainSigner ? "" : issuerText}${summary.slice(opening.length).trimStart()}`.trimEnd();
 }
 
 function describeVerdict(
@@ -54,8 +70,8 @@ function describeVerdict(
       if (redaction !== undefined)
         return `This is a file that ${issuer} signed and registered as a redaction of ${redaction.subject}. Only the proof that came with it shows what is original.`;
       if (proof.statement.recording !== undefined && recording === undefined)
-        return `This is the content that was signed and registered. It is a recording, and only the proof that came with it shows whether more followed.${attestationText}`;
-      return `This is the content that was signed and registered.${attestationText}`;
+        return `${unchangedText} It is a recording, and only the proof that came with it shows whether more followed.${attestationText}`;
+      return `${unchangedText}${attestationText}`;
     }
     case "altered":
       return "This is not the content that was signed: the file was changed, or the proof belongs to another file.";

@@ -51,7 +51,9 @@ export function standingHeadlineOf({ standing: words }: typeof verdicts, standin
   const { cause } = standing;
   if (cause === "pending" || cause === "attachment") return words[cause];
   if (cause === "unproven" || cause === "signer" || cause === "not_asked") return undefined;
-  return { title: words.unknown.title, sentence: words.unknown.sentences[cause] };
+  // Only the command and the library take a proof's own keys, or ask a notary of the user's choice.
+  const pageCause = cause === "unvouched" || cause === "other_notary" ? "unanswered" : cause;
+  return { title: words.unknown.title, sentence: words.unknown.sentences[pageCause] };
 }
 
 const caution: Appearance = { tone: "caution", icon: "warning" };

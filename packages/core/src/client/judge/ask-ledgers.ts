@@ -36,7 +36,7 @@ interface RecordFindings {
 export async function askLedgers(
   bytes: Uint8Array,
   proof: ProofFile,
-  { trust, newKeys, warnings: earlierWarnings }: GatheredTrust,
+  { trust, namedOrigins, warnings: earlierWarnings }: GatheredTrust,
   { ledgers: nodes = [], cache }: JudgeContext,
 ): Promise<GatheredTrust> {
   const checks = proof.evidence.history === undefined ? [] : (await verify({ proof: bytes, trust, cache })).checks;
@@ -51,7 +51,7 @@ export async function askLedgers(
       ledgers: [...trust.ledgers, ...anchors.ledgers],
       ...(record?.ledger && { registers: [...(trust.registers ?? []), record.ledger] }),
     },
-    newKeys,
+    namedOrigins,
     warnings: [...earlierWarnings, ...warnings.map((detail) => ({ kind: "ledger", detail }) as const)],
     addLedgerAnswer: (result) => (record?.answer && isGenuine(result) ? withAnswer(result, record.answer) : result),
   };

@@ -36,7 +36,9 @@ export async function gatherPdf(query: StatementQuery, context: JudgeContext, re
   const claims: Claim[] = [];
   for (const { kind, result } of gathered.claims) claims.push({ kind, result: await resolveCapacity(result, readPdf) });
   const ownSeal = claims.find(({ kind }) => kind === "seal")?.result;
-  return mergeGathered({ ...gathered, claims }, await gatherSeals(ownSeal, context, readPdf));
+  // A source can only speak against the file. So another agency's seal inside it counts, whichever notary was named.
+  const sources = await gatherSeals(ownSeal, { ...context, isNotaryNamed: false }, readPdf);
+  return mergeGathered({ ...gathered, claims }, sources);
 }
 
 /** The user's proof may be of the whole file, of what the file's seal covers, or of an earlier revision. */

@@ -4,8 +4,7 @@
  */
 
 import { isAttestryError } from "../../errors.ts";
-import { fallbackIf, ifValid } from "../../fallback.ts";
-import { followKeys, readProofKeys } from "../../log-keys/follow-keys.ts";
+import { ifValid } from "../../fallback.ts";
 import { isWhole } from "../../recording/recording.ts";
 import type { ProofFile } from "../../statement/proof-file.ts";
 import type { Trust } from "../../trust/trust-file.ts";
@@ -14,24 +13,16 @@ import { verify } from "../../verify/verify.ts";
 import { noCache } from "../../verify/verify-cache.ts";
 import type { VerifyOptions } from "../../verify/verify-options.ts";
 import type { Report } from "../../verify/verify-report.ts";
-import {
-  addProofKeysToTrust,
-  type CheckedNotary,
-  type ConnectedNotary,
-  checkNotary,
-  findChangedKeys,
-  type NotaryWarning,
-  pinKeys,
-} from "../check-notary.ts";
+import { type CheckedNotary, type ConnectedNotary, checkNotary, type NotaryWarning } from "../check-notary.ts";
 import type { VerifiedProof } from "../fetch-later-statements.ts";
-import { keysOfReceipt, proofItself } from "../known-logs.ts";
+import { keysOfReceipt } from "../known-logs.ts";
 import { type Judgement, lookUp } from "../look-up.ts";
 import { type NotaryContact, type NotaryEntryStatus, statusFromLocalIssuers } from "../notary-entry-status.ts";
 import { isInLog } from "../trusted-log.ts";
 import { buildResult, isFinalVerdict, withSourceVerdict } from "./build-result.ts";
-import type { GatheredTrust } from "./gathered-trust.ts";
+import { gatherTrust } from "./gather-trust.ts";
 import type { JudgeContext, JudgeOutcome, JudgeResult, Obstacle, StatementQuery } from "./judge-types.ts";
-import { emptyResultDetails } from "./verdict-precedence.ts";
+import { emptyResultDetails, isWithdrawn } from "./verdict-precedence.ts";
 
 /**
  * Verifies a hash by the given proof, or by the notary's; `judgeContent` also looks at the content. Does not throw on
@@ -123,7 +114,12 @@ async function judgeProof(
   notary: CheckedNotary,
 ): Promise<JudgeResult> {
   const proof = tryParseProof(bytes, context);
-  const { trust, newKeys, warnings: trustWarnings, addLedgerAnswer } = await gatherTrust(bytes, proof, context, notary);
+  const {
+    trust,
+    namedOrigins,
+    warnings: trustWarnings,
+    addLedgerAnswer,
+  } = await gatherTrust(bytes, proof, context, notary);
   const baseOptions = {
     trust,
     segments,
@@ -170,7 +166,9 @@ async function judgeProof(
       context,
       notary,
     );
-    if (result.report !== undefined && isFinalVerdict(result.report)) return result;
+    // The notary may lack the later statements that the given proof carries, so it cannot put that paper in force.
+    const mayReplace = proof?.later.length === 0 || isWithdrawn(result);
+    if (mayReplace && result.report !== undefined && isFinalVerdict(result.report)) return result;
   }
   const isOutdated = report.verdict === "untrusted" && isSignedByEarlierKeys(proof, notary);
   if ((report.verdict === "incomplete" || isOutdated) && recordStatus.proof !== undefined && isWholeFile) {
@@ -188,8 +186,6 @@ async function judgeProof(
   report = anchored?.report ?? report;
   bestProof = anchored?.proof ?? bestProof;
   const warnings = anchored?.warnings ?? trustWarnings;
-  const keysToSave = isInLog(report) ? newKeys.filter(({ origin }) => origin === report.entry?.origin) : [];
-  warnings.push(...keysToSave.flatMap((keys) => pinKeys(context.pins, keys, proofItself)));
   if (lostIndex !== undefined) warnings.push({ kind: "entry_lost", index: lostIndex, url: notary.reached?.url ?? "" });
   const ownEntry = await findOwnEntry(report, digest, notary);
   const details = {
@@ -201,6 +197,7 @@ async function judgeProof(
     ownEntry,
     warnings,
     ...(gap && { gap }),
+    ...(namedOrigins?.every((origin) => origin !== report.entry?.origin) && ({ isOfOtherNotary: true } as const)),
   };
   const result = buildResult(report, anchored ? { ...details, hasNewAnchor: true } : details, {
     hasFile: digest !== undefined,
@@ -231,13 +228,11 @@ async function verifyWithNewAnchors(
   return undefined;
 }
 
-/**
- * Whether the verdict is `untrusted` and none of the proof's logs is a trusted one, so that the notary's proof may
- * replace it. False for a proof that carries later statements, since the notary may lack those.
- */
+/** Whether nothing vouches for any of the proof's logs, so that the notary's proof may replace it. */
 function isOfUnknownLog(proof: ProofFile | undefined, { verdict }: Report, { logs }: Trust): boolean {
-  if (verdict !== "untrusted" || proof?.later.length !== 0) return false;
-  return !proof.receipts.some(({ claims }) => logs.some(({ origin }) => origin === claims.iss));
+  if (proof === undefined || (verdict !== "untrusted" && verdict !== "verified")) return false;
+  const vouchedLogs = logs.filter(({ isNamedByProof }) => !isNamedByProof);
+  return !proof.receipts.some(({ claims }) => vouchedLogs.some(({ origin }) => origin === claims.iss));
 }
 
 function isSignedByEarlierKeys(proof: ProofFile | undefined, { reached: connection }: CheckedNotary): boolean {
@@ -270,24 +265,6 @@ async function fetchSourceStatus(
 /** Undefined for a damaged proof, which `verify` then reports. */
 export function tryParseProof(bytes: Uint8Array, { cache = noCache }: JudgeContext): ProofFile | undefined {
   return ifValid(() => cache.parseProofFile(bytes));
-}
-
-async function gatherTrust(
-  bytes: Uint8Array,
-  proof: ProofFile | undefined,
-  context: JudgeContext,
-  { trust, warnings: notaryWarnings }: CheckedNotary,
-): Promise<GatheredTrust> {
-  const { pins, trust: trustFile, takesKeysOfProofs } = context;
-  if (proof === undefined) return { trust, newKeys: [], warnings: [] };
-  const histories = await readProofKeys(proof).catch(fallbackIf(isAttestryError, [])); // `verify` reports the defects
-  const warnings =
-    trustFile === undefined ? findChangedKeys(proof, pins, notaryWarnings, histories.reduce(followKeys, trust)) : [];
-  const extended =
-    trustFile === undefined && takesKeysOfProofs ? addProofKeysToTrust(proof, trust, histories) : { trust, keys: [] };
-  const gathered = { trust: extended.trust, newKeys: extended.keys, warnings };
-  // A page asks no node, and so need not load this.
-  return context.ledgers ? (await import("./ask-ledgers.ts")).askLedgers(bytes, proof, gathered, context) : gathered;
 }
 
 /** Looks up the file's own entry, if the proof is for another file. */

@@ -88,9 +88,11 @@ export interface JudgeContext {
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /**
    * Whether to use the keys inside a proof for an otherwise unknown log. The verdict then says that nobody vouches for
-   * them.
+   * them, and the paper is never in force.
    */
   readonly takesKeysOfProofs?: boolean | undefined;
+  /** Whether the user named the notary of `reach`. Without a trust file, only its keys then count, whatever is pinned. */
+  readonly isNotaryNamed?: boolean | undefined;
 }
 
 /**
@@ -172,6 +174,8 @@ export interface JudgeResult extends Partial<ContainerFindings> {
    * left out an entry of the content: the only one, or an earlier one that is revoked.
    */
   readonly isSearchUnsigned?: true | undefined;
+  /** The named notary shows other keys than the proof's pinned log has, or did so when it last answered. */
+  readonly isOfOtherNotary?: true | undefined;
   /** For an `altered` PDF: the length of its prefix that is the registered revision. The rest was appended later. */
   readonly revisionLength?: number | undefined;
   /** Set for a PDF whose end is missing, as after a download that broke off. It does not bear on the verdict. */

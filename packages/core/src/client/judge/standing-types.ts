@@ -23,6 +23,8 @@ export interface Ending {
  * Why it is not known whether a paper holds:
  * - `unproven`: the verdict does not show that it is genuine
  * - `signer`: it was registered after its signer was revoked
+ * - `unvouched`: its log's keys are known only from the proof itself
+ * - `other_notary`: its log is pinned, but the notary that the user named has shown other keys
  * - `not_asked`, `unanswered`: no notary was asked for revocations, or none answered
  * - `stale`: the status proof or the mirror is too old
  * - `register`: the register could not say what has become of its record
@@ -33,6 +35,8 @@ export interface Ending {
 export type UnknownCause =
   | "unproven"
   | "signer"
+  | "unvouched"
+  | "other_notary"
   | "not_asked"
   | "unanswered"
   | "stale"

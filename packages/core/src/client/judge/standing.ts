@@ -78,6 +78,7 @@ function standingOfEntry(result: JudgeResult, context: StandingContext): Standin
   const order = result.recordStanding?.order;
   const hasExpired = lastDay !== undefined && context.now > (endsAt ?? endOfDayEverywhere(lastDay));
   return worstStanding([
+    ...(report.vouchedBy?.signer === "nobody" ? [unknownStanding("unvouched")] : []),
     ...standingsOfRecord(result.recordStanding),
     ...(hasExpired ? [ended({ reason: "expired", lastDay })] : []),
     ...standingsOfForce(force),
@@ -180,6 +181,7 @@ function findDoubts(result: JudgeResult, report: Report, context: StandingContex
     else doubts.push(currentAsOf === 0 ? "not_asked" : "stale");
   }
   if (needsRegister(result, report) && (answer === undefined || answer.isClosed)) doubts.push("register");
+  if (result.isOfOtherNotary) doubts.push("other_notary");
   return doubts;
 }
 

@@ -322,7 +322,7 @@ function describeGap({ time, missingEntries, isRepeated }: NonNullable<JudgeResu
   return `The notary ${loss} in a restore, and began a successor log at ${time}. Its office ${repetition} that it repeated the lost acts.`;
 }
 
-function describeWarning(
+export function describeWarning(
   warning: NotaryWarning,
   { describeChangedKeys }: Pick<ReportContext, "describeChangedKeys">,
 ): string {
@@ -332,6 +332,10 @@ function describeWarning(
         describeChangedKeys?.(warning.pin) ??
         `WARNING: the keys of the log ${warning.pin.origin} are not the pinned ones.`
       );
+    case "log_changed": {
+      const { url, pin, origin } = warning;
+      return `WARNING: ${url} served the log ${pin.origin}, and now serves ${origin}, with other keys. Unless you have started a new notary there, ask the agency why, and use its trust file.`;
+    }
     case "entry_lost": {
       const fact = `entry ${warning.index} of this log is proven, but the notary at ${warning.url} no longer has it`;
       return `WARNING: ${fact}: the log was rewritten, or restored from an old copy. Keep the proof: it is the evidence.`;

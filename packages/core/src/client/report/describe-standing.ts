@@ -16,6 +16,10 @@ const endTexts: Readonly<Record<EndReason, string>> = {
 
 /** A cause without a text here is already explained by the verdict's own sentence, or by an open check. */
 const unknownTexts: { readonly [cause in UnknownCause]?: string } = {
+  unvouched:
+    "Anybody could have made this proof, with a notary of their own. Check it with the agency's trust file (--trust), or at the agency's notary (--server).",
+  other_notary:
+    "The notary that you named has shown other keys than this paper's log has. Check it with the agency's trust file (--trust).",
   stale: "What is known of its revocation is too old to show that it holds today.",
   register: "Whether it holds today is not known: only its register can say that, and has not.",
   pending: "Its record is not in force yet.",

@@ -30,6 +30,8 @@ export interface FileReport extends Omit<Report, "checks"> {
   readonly hash?: Uint8Array | undefined;
   /** The notary that the command or the library asked, whether or not it answered. */
   readonly asked?: AskedNotary | undefined;
+  /** The ledgers on which the entry's notary says that it anchors, if the command or the library has reached it. */
+  readonly notaryLedgers?: readonly { readonly isBuiltIn: boolean; readonly chainId: number | undefined }[] | undefined;
   /** Source of the proof: its path, or the notary. */
   readonly proof?: string;
   /** The notary had an anchor or time stamp that the given proof lacks, and the verdict includes it. */

@@ -1,8 +1,10 @@
 /** `@attestry/core/internal/report`: the result of `judgeContent` as English text, and as JSON. */
+
+export { describeParticulars } from "../../verify/verdict-summary.ts";
 export { type ContainerReport, describeContainer } from "./container-report.ts";
 export { describeValue } from "./describe-claims.ts";
 export { describeAttachments } from "./describe-related.ts";
-export { describeResult, type ReportContext } from "./describe-result.ts";
+export { describeResult, describeWarning, type ReportContext } from "./describe-result.ts";
 export { describeRecipe, describeRedacted, describeSegments, formatSpan } from "./describe-segments.ts";
 export type { AskedNotary, FileReport } from "./file-report.ts";
 export { describeMirrorAge } from "./mirror-age.ts";
