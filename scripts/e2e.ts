@@ -113,6 +113,19 @@ async function waitUntilAnchored(server: string): Promise<void> {
   assert.fail("the log was not anchored within a minute");
 }
 
+/** Runs the commands of the README's second terminal as they are written, and compares what they print. */
+function followReadme(): void {
+  const readme = readFileSync(join(cloneFolder, "README.md"), "utf8");
+  const [, commands, shown] = /^```sh\n(export PATH=.*?)^```\n\n```text\n(.*?)^```/ms.exec(readme) ?? [];
+  assert.ok(commands && shown, "the README shows no commands with their output");
+  const env = { ...process.env, ATTESTRY_DATA: dataFolder, ATTESTRY_SERVER: undefined, FORCE_COLOR: undefined };
+  const printed = execFileSync("sh", ["-ec", commands], { cwd: cloneFolder, env, encoding: "utf8" });
+  for (const name of ["deed.txt", "deed.txt.proof"]) rmSync(join(cloneFolder, name));
+  const varying = /localhost\/\w+|127\.0\.0\.1:\d+|[\d-]+ [\d:]+ UTC|block \d+ of|no block yet on/g;
+  assert.equal(printed.replace(varying, "…"), shown.replace(varying, "…"));
+  log("the README's commands print what it shows");
+}
+
 interface VerifyOutput {
   readonly verdict: string;
   readonly checks: readonly { readonly name: string }[];
@@ -153,6 +166,8 @@ try {
     treeSize: number;
   };
   assert.ok(status.origin.length > 0 && status.verifierKeys.length >= 2 && status.treeSize === 0);
+
+  followReadme();
 
   const firstFile = join(deedsFolder, "deed-1.pdf");
   runOrFail("notarize", firstFile, "--server", server, "--data", dataFolder);

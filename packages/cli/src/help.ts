@@ -25,18 +25,19 @@ export function formatMainHelp(commands: readonly { name: string; summary: strin
       ...(commandsByTitle.get(title) ?? []).map(({ name, summary }) => `  ${name.padEnd(10)} ${summary}`),
     ].join("\n"),
   );
-  return `Attestry proves who made a file, that it has not changed, and when it existed.
+  return `Attestry proves who made a file, that it has not changed, and when it existed. The file's signed thumbprint (hash,
+time and signature) is anchored on a blockchain, while the file stays off the chain: with you, or stored encrypted.
 
 Start here:
   attestry demo                        see it all in five minutes, in your browser
   attestry init                        set up a notary for your office
   attestry up                          start a notary on this machine (leave it running)
-  attestry notarize deed.pdf           hash the file, register the hash, write deed.pdf.proof
+  attestry notarize deed.pdf           sign and register its thumbprint, and write deed.pdf.proof
   attestry verify deed.pdf --in-force  check that it is genuine, and holds today
   attestry verify deed.pdf --offline   check it against its proof, without a network
   attestry notarize --store deed.pdf   also store the file at the notary, encrypted
 
-Without --store the file itself never leaves this machine: only its hash, signed with your key, is registered.
+Without --store the file itself never leaves this machine: only its thumbprint, signed with your key, is registered.
 Whoever has the file and its proof can verify it, without an account and, if need be, without the notary.
 
 Commands:

@@ -55,7 +55,11 @@ export const commands: readonly CommandEntry[] = [
   { name: "find", summary: "search the notary's entries", load: () => import("./commands/find.ts") },
   { name: "revoke", summary: "revoke a notarized file, with a reason", load: () => import("./commands/revoke.ts") },
   { name: "watch", summary: "notarize new files in a folder", load: () => import("./commands/watch.ts") },
-  { name: "record", summary: "sign a recording as it is made", load: () => import("./commands/record.ts") },
+  {
+    name: "record",
+    summary: "sign a recording as it is made, also in an enclave",
+    load: () => import("./commands/record.ts"),
+  },
   { name: "devices", summary: "enroll recorders, and show their status", load: () => import("./commands/devices.ts") },
   { name: "clip", summary: "cut a part out of a recording, with its proof", load: () => import("./commands/clip.ts") },
   { name: "key", summary: "create, import, list and replace keys", load: () => import("./commands/key.ts") },
@@ -69,8 +73,16 @@ export const commands: readonly CommandEntry[] = [
   { name: "doctor", summary: "examine a notary, and suggest fixes", load: () => import("./commands/doctor.ts") },
   { name: "notices", summary: "test how the people on duty are told", load: () => import("./commands/notices.ts") },
   { name: "anchors", summary: "show where the log was anchored", load: () => import("./commands/anchors.ts") },
-  { name: "ledger", summary: "deploy and manage the ledger contract", load: () => import("./commands/ledger.ts") },
-  { name: "network", summary: "run a ledger network of several members", load: () => import("./commands/network.ts") },
+  {
+    name: "ledger",
+    summary: "manage the ledger contract, and connect your own",
+    load: () => import("./commands/ledger.ts"),
+  },
+  {
+    name: "network",
+    summary: "run a shared blockchain, also on Azure Government",
+    load: () => import("./commands/network.ts"),
+  },
   { name: "witness", summary: "run a witness that cosigns checkpoints", load: () => import("./commands/witness.ts") },
   { name: "vault", summary: "list, get, hold and erase stored records", load: () => import("./commands/vault.ts") },
   {

@@ -16,7 +16,8 @@ import { useSessionState } from "../parts/use-session-state.ts";
 const en = {
   shortTitle: "Cut a video",
   title: "Cut four seconds out of a video",
-  intro: "A body camera saw who hit the mailbox, and signed every second. Make the red car disappear.",
+  intro:
+    "A body camera saw who hit the mailbox, and signed every second. A real device can sign in an enclave; this one has none. Make the red car disappear.",
   finishedSummary: "The missing seconds were named.",
   verify: { title: "Check the recording as it is", button: "Verify the video" },
   cut: { title: "Choose four seconds, and cut them", button: "Cut and verify" },
@@ -34,7 +35,8 @@ const en = {
 const es: typeof en = {
   shortTitle: "Corte un video",
   title: "Corte cuatro segundos de un video",
-  intro: "Una cámara corporal vio quién derribó el buzón y firmó cada segundo. Haga desaparecer el carro rojo.",
+  intro:
+    "Una cámara corporal vio quién derribó el buzón y firmó cada segundo. Un dispositivo real puede firmar en un enclave; este no lo tiene. Haga desaparecer el carro rojo.",
   finishedSummary: "Se señaló qué segundos faltan.",
   verify: { title: "Compruebe la grabación tal como está", button: "Verificar el video" },
   cut: { title: "Elija cuatro segundos y córtelos", button: "Cortar y verificar" },
