@@ -1,5 +1,5 @@
 # A notary in a container: docker build --tag attestry . (docs/install.md says how to run it)
-ARG NODE_VERSION=26.10.0
+ARG NODE_VERSION=26.15.1
 
 FROM node:${NODE_VERSION}-slim AS build
 WORKDIR /source

@@ -7,6 +7,8 @@ import { mkdirSync, mkdtempDisposableSync, realpathSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { readPins } from "../node-pins/pins.ts";
+import { listPinWarnings } from "../node-pins/registry.ts";
 import { buildRelease } from "./build-release.ts";
 import { checkReleasable, ReleaseError } from "./check-releasable.ts";
 
@@ -14,6 +16,7 @@ const root = join(import.meta.dirname, "../..");
 
 function writeRelease(out: string): void {
   const release = checkReleasable(root);
+  for (const warning of listPinWarnings(readPins(root))) console.error(`Warning: ${warning}`);
   console.error(`Building ${release.version} from commit ${release.commit}. That takes a few minutes.`);
   using workFolder = mkdtempDisposableSync(join(realpathSync(tmpdir()), "attestry-release-"));
   const files = buildRelease(root, release, workFolder.path);

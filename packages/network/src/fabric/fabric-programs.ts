@@ -2,6 +2,7 @@
 import type { NodeProgram } from "../deploy/deployment.ts";
 import { renderShellScript } from "../deploy/shell-script.ts";
 import { fabricChecksums, fabricUrlOf, programVersions } from "../install/releases.ts";
+import { nodeImage } from "../node-image.ts";
 import type { ChaincodePackage } from "./chaincode.ts";
 import { defaultPorts, type FabricRole, hostNameOf } from "./fabric-addresses.ts";
 import { mspFilesOf, ordererEnvironmentOf, peerEnvironmentOf } from "./fabric-environment.ts";
@@ -81,7 +82,7 @@ function describeChaincodeProgram(
   return {
     name: hostNameOf("chaincode", name),
     product: "fabric-chaincode",
-    container: { image: "node:26.10.0-slim", dataFolder: "/data", user: 1000 },
+    container: { image: nodeImage, dataFolder: "/data", user: 1000 },
     installation: {
       user: "chaincode",
       configFolder: "/etc/fabric/chaincode",

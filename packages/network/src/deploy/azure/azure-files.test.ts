@@ -7,10 +7,10 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import { findBusyServer, noSchemas, openSchemas, type Resource, type Schema } from "../../../test-kit/arm.ts";
+import { nodeImage } from "../../node-image.ts";
 import { describeBesu } from "../../quorum/besu-deployment.ts";
 import { createPlan } from "../../read-plan.ts";
 import { generateAzureFiles } from "./azure-files.ts";
-import { nodeImage } from "./notary-image.ts";
 import { portalLink } from "./portal-link.ts";
 import { standaloneNotaryFiles } from "./standalone-notary.ts";
 

@@ -1,7 +1,7 @@
 /** Where the notary's machine gets its image: from a registry, or by building it from the packed package. */
-import { apiVersions, builtInRoleIds, createArmTemplate, identityIdOf } from "./arm-resources.ts";
 
-export const nodeImage = "node:26.10.0-slim";
+import { nodeImage } from "../../node-image.ts";
+import { apiVersions, builtInRoleIds, createArmTemplate, identityIdOf } from "./arm-resources.ts";
 
 /** @param addOns the arguments of `attestry install`, for each driver */
 export function dockerfileOf(addOns: readonly string[]): string {

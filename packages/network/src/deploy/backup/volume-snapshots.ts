@@ -1,14 +1,14 @@
 /** Backups in a cluster: a CronJob for each node takes snapshots of its disks while it runs (snapshot.storage.k8s.io/v1). */
+
+import { nodeImage } from "../../node-image.ts";
 import { createPodSecurityContext, type Machine, toRegistryImage } from "../machines.ts";
 import { cronJobNameOf } from "./backup-alerts.ts";
 import { backupTimeOf, retainedBackupCount } from "./backup-schedule.ts";
 
-/** The job calls the cluster's API from Node, since the official kubectl image has no shell for a script. */
-const nodeImage = "node:26.10.0-slim";
-
 const serviceAccountPath = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 /**
+ * The job calls the cluster's API from Node, since the official kubectl image has no shell for a script.
  * The script's arguments are the programs' names. It deletes only snapshots that it took, and only once the new
  * snapshot is ready.
  */
