@@ -57,7 +57,7 @@ const config: KnipConfig = {
         "test-kit/command-host.ts",
         "test-kit/deployments/loopback-only.cjs",
       ],
-      ignoreUnresolved: ["./main.js", "./launch.mjs"], // they are beside installed/start.js once it is packed
+      ignoreUnresolved: ["./main.js", "./launch.mjs", "./choose-node.mjs"], // they are beside installed/start.js once it is packed
     },
     "packages/demo": {
       entry: [tests, "build.ts", "samples/make-*.ts", "src/page/main.tsx", "src/page/portal/main.tsx"],

@@ -12,6 +12,7 @@ import { cpSync, existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSy
 import { join } from "node:path";
 import { versionFile } from "../../packages/cli/src/version.ts";
 import { inputsFile, readInputs } from "../../packages/portal/bundle-inputs.ts";
+import { readPins } from "../node-pins/pins.ts";
 import { readBuildInfo } from "./build-info.ts";
 import { bundle } from "./bundle.ts";
 import { compilePackage, readManifest } from "./compile-core.ts";
@@ -47,11 +48,9 @@ function listCoreEntries(): Record<string, string> {
 /** Writes the files that install the lock file's Node version on machines whose own Node is too old. */
 function writeRuntime(folder: string): void {
   mkdirSync(folder);
-  const { optionalDependencies } = JSON.parse(readFileSync(join(cliFolder, "package.json"), "utf8")) as {
-    optionalDependencies: Record<string, string>;
-  };
+  const optionalDependencies = readPins(root);
   const { packages } = JSON.parse(readFileSync(join(root, "package-lock.json"), "utf8")) as {
-    packages: Record<string, object>;
+    packages: Record<string, { os: string; cpu: string; version: string }>;
   };
   const manifest = { name: "attestry-runtime", private: true, optionalDependencies };
   const lockedPaths = Object.keys(optionalDependencies).map((name) => `node_modules/${name}`);
@@ -63,7 +62,10 @@ function writeRuntime(folder: string): void {
   };
   writeFileSync(join(folder, "package.json"), JSON.stringify(manifest, undefined, 2));
   writeFileSync(join(folder, "package-lock.json"), JSON.stringify(lock, undefined, 2));
-  writeFileSync(join(folder, "version"), `${Object.values(optionalDependencies)[0]}\n`);
+  const lines = lockedPaths
+    .flatMap((path) => packages[path] ?? [])
+    .map(({ os, cpu, version }) => `${os}-${cpu} ${version}\n`);
+  writeFileSync(join(folder, "versions"), lines.join(""));
 }
 
 async function build(folder: string): Promise<void> {
@@ -76,7 +78,7 @@ async function build(folder: string): Promise<void> {
   rmSync(join(folder, "types/tsconfig.json"));
   writeLibraryTypes(join(folder, "types/library"));
   cpSync(join(cliFolder, "installed"), folder, { recursive: true });
-  for (const name of ["launch.mjs", "up.options", "record.options", "demo.options", "guard.options", "audit.options"])
+  for (const name of globSync(["launch.mjs", "choose-node.*", "*.options"], { cwd: join(cliFolder, "bin") }))
     cpSync(join(cliFolder, "bin", name), join(folder, name));
   writeRuntime(join(folder, "runtime"));
   const inputs = [...modules, ...readInputs(join(folder, "portal")), ...readInputs(join(folder, "demo"))];

@@ -3,7 +3,7 @@
  * the release that the case `upgrade` starts from. ATTESTRY_TEST_PACKAGE names a package to test, in place of packing one.
  */
 import { spawn } from "node:child_process";
-import { cpSync, readFileSync } from "node:fs";
+import { cpSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
@@ -58,9 +58,8 @@ export function createSystemdStory(words: readonly string[]): StoryFunction {
 async function setUpMachine(guest: Guest, packagePath: string): Promise<void> {
   guest.installPackage(packagePath);
   // The guest has no network, so it gets the Node that the launcher would download.
-  const versionPath = join(guest.root, "usr/local/lib/node_modules/attestry/dist/runtime/version");
-  const version = readFileSync(versionPath, "utf8").trim();
-  cpSync(process.execPath, join(guest.root, `root/.cache/attestry/node-${version}/bin/node`));
+  const folderName = `node-${process.versions.node}-linux-${process.arch}`;
+  cpSync(process.execPath, join(guest.root, `root/.cache/attestry/${folderName}/bin/node`));
   await guest.boot();
   await guest.run(`
     touch /etc/ssl/openssl.cnf

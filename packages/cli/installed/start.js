@@ -15,6 +15,7 @@ import {
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { isLaterRelease, nodeFileName } from "./choose-node.mjs";
 import { becomeNode, environmentFor, optionsFor, preferShell } from "./launch.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -22,10 +23,17 @@ const [major, minor] = process.versions.node.split(".").map(Number);
 // In earlier versions, SQLite's binding stores some empty blobs as NULL.
 const isRecent = major >= 26 || (major === 25 && minor >= 9) || (major === 24 && minor >= 15);
 
+const platform = `${process.platform}-${process.arch}`;
+/** The pinned version. Undefined on a platform for which Node has no package. */
+const version = new RegExp(`^${platform} (.+)$`, "m").exec(readFileSync(join(here, "runtime/versions"), "utf8"))?.[1];
+
 const args = process.argv.slice(2);
 const options = optionsFor(args[0]);
 
 preferShell(process.argv[1], join(here, "attestry"));
+// A machine without a network must still start, so nothing is downloaded for a Node that works.
+if (isLaterRelease(version, process.version) && (args[0] === "up" || args[0] === "service"))
+  console.error(`attestry: Node ${process.version} may lack security fixes. Install Node ${version} or later.`);
 if (isRecent && options.every((option) => process.execArgv.includes(option))) await import("./main.js");
 else {
   const node = isRecent ? process.execPath : pinnedNode();
@@ -33,10 +41,13 @@ else {
 }
 
 function pinnedNode() {
-  const version = readFileSync(join(here, "runtime/version"), "utf8").trim();
+  if (version === undefined) {
+    console.error(`attestry: Node ${process.version} is too old. Install the latest Node 24 or 26.`);
+    process.exit(3);
+  }
   const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "attestry");
-  const folder = join(cache, `node-${version}`);
-  const executable = join(folder, "bin", process.platform === "win32" ? "node.exe" : "node");
+  const folder = join(cache, `node-${version}-${platform}`);
+  const executable = join(folder, "bin", nodeFileName);
   if (existsSync(executable)) return executable;
   console.error(`attestry: Node ${process.version} is too old; downloading Node ${version} (once; about 60 MB)`);
   try {
