@@ -87,8 +87,7 @@ export function createProfileStore(
   function buildText(register: string, storedText: string | undefined): string {
     const origin = findOrigin(register);
     const namedTemplate = loadTemplatesWithFormerNames().get(register);
-    const releasedText =
-      namedTemplate && origin?.isFromEarlierVersion ? origin.template.releasedProfiles[0] : undefined;
+    const releasedText = namedTemplate && origin?.releasedProfile;
     const text =
       storedText ??
       releasedText?.replace(/"register": "[^"]*"/, `"register": "${register}"`) ??

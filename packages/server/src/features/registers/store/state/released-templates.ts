@@ -6,15 +6,22 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import type { RegisterTemplate, RulesUpdate } from "@attestry/core/client";
 import { loadTemplates, templatesFolder } from "./templates.ts";
 
+interface ReleasedFile {
+  readonly version: string;
+  readonly text: string;
+}
+
 export interface TemplateHistory {
   readonly shipped: RegisterTemplate;
   /** Rule files, newest first. */
-  readonly releasedRules: readonly string[];
+  readonly releasedRules: readonly ReleasedFile[];
   /** Profiles, newest first. */
-  readonly releasedProfiles: readonly string[];
+  readonly releasedProfiles: readonly ReleasedFile[];
   /** What the shipped template changes, in words for the officers. */
   readonly changes: RulesUpdate["changes"];
 }
+
+const compareVersions = (a: string, b: string): number => a.localeCompare(b, "en", { numeric: true });
 
 let cachedHistories: readonly TemplateHistory[] | undefined;
 
@@ -22,11 +29,11 @@ export function loadTemplateHistories(): readonly TemplateHistory[] {
   cachedHistories ??= [...loadTemplates().values()].map((shipped) => {
     const folder = new URL(`${shipped.name}/released/`, templatesFolder);
     const fileNames = existsSync(folder) ? readdirSync(folder) : [];
-    const readNewestFirst = (ending: string): string[] =>
+    const readNewestFirst = (ending: string): ReleasedFile[] =>
       fileNames
         .filter((name) => name.endsWith(ending))
-        .sort((a, b) => b.localeCompare(a, "en", { numeric: true }))
-        .map((name) => readFileSync(new URL(name, folder), "utf8"));
+        .map((name) => ({ version: name.slice(0, -ending.length), text: readFileSync(new URL(name, folder), "utf8") }))
+        .sort((a, b) => compareVersions(b.version, a.version));
     const changesFile = new URL(`${shipped.name}/changes.json`, templatesFolder);
     return {
       shipped,
@@ -36,4 +43,18 @@ export function loadTemplateHistories(): readonly TemplateHistory[] {
     };
   });
   return cachedHistories;
+}
+
+/**
+ * The last profile that was served for these released rules. A later one may name steps that they lack. Up to version
+ * 0.4.0, every register got the shipped profile, whatever its rules.
+ */
+export function findReleasedProfile(
+  { releasedRules, releasedProfiles }: TemplateHistory,
+  rulesText: string,
+): string | undefined {
+  const nextRules = releasedRules[releasedRules.findIndex(({ text }) => text === rulesText) - 1];
+  const wasServed = ({ version }: ReleasedFile): boolean =>
+    nextRules === undefined || compareVersions(version, nextRules.version) < 0 || version === "0.4.0";
+  return releasedProfiles.find(wasServed)?.text;
 }

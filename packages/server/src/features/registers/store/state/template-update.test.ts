@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkProfile, parseProfile, renameRules } from "@attestry/core/internal/register";
 import { checkContinuity, parseRules } from "@attestry/core/register";
+import { readReleasedTemplate } from "../../../../../test-kit/registers/released-template.ts";
 import { omitDefaultMembers } from "./default-members.ts";
 import { loadTemplateHistories } from "./released-templates.ts";
 import { findTemplateOrigin, withTemplateWords } from "./template-update.ts";
@@ -20,11 +21,12 @@ for (const { shipped, releasedRules, releasedProfiles, changes } of loadTemplate
   test(`${shipped.name}: each released rule file becomes today's, under any name and on a ledger`, () => {
     const today = parseRules(shipped.rules);
     assert.equal(originOf(omitDefaultMembers(shipped.rules))?.pendingRules, undefined);
-    if (originOf(releasedRules[0] ?? "")?.pendingRules) assert.ok(changes.length > 0, "changes.json says what is new");
-    for (const released of releasedRules) {
+    if (originOf(releasedRules[0]?.text ?? "")?.pendingRules)
+      assert.ok(changes.length > 0, "changes.json says what is new");
+    for (const { version, text: released } of releasedRules) {
       const logged = omitDefaultMembers(released);
-      // Only the newest release is renamed, since the first ones had no templates to copy.
-      const text = edit(released === releasedRules[0] ? renameRules(logged, "own") : logged, { ledger });
+      // The first releases are not renamed, since they had no templates to copy.
+      const text = edit(/^0\.[1-3]\./.test(version) ? logged : renameRules(logged, "own"), { ledger });
       const { text: updatedText = text, conflicts = [] } = originOf(text)?.pendingRules ?? {};
       const updated = parseRules(updatedText);
       assert.deepEqual(conflicts, []);
@@ -33,7 +35,7 @@ for (const { shipped, releasedRules, releasedProfiles, changes } of loadTemplate
       checkContinuity(parseRules(text), updated);
       assert.equal(originOf(text, updatedText)?.pendingRules, undefined, "it is offered once");
     }
-    for (const released of releasedProfiles) {
+    for (const { text: released } of releasedProfiles) {
       const profile = parseProfile(
         withTemplateWords({ shipped, releasedRules, releasedProfiles, changes }, released, today),
       );
@@ -44,8 +46,7 @@ for (const { shipped, releasedRules, releasedProfiles, changes } of loadTemplate
   });
 
 test("the office's own rules stay, also those that it changes after the update", () => {
-  const births = loadTemplateHistories().find(({ shipped }) => shipped.name === "births");
-  const released = births?.releasedRules[0] ?? "";
+  const released = readReleasedTemplate("births", "0.4.0.rules.json");
   const { steps, officials } = JSON.parse(released);
   const officer = ["a".repeat(64)];
   const ownAdoption = { from: ["registered"], needs: ["senior"], change: ["set note"] };

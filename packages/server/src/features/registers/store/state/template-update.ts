@@ -11,14 +11,14 @@ import {
   parseProfile,
 } from "@attestry/core/internal/register";
 import { parseRules, type Rules } from "@attestry/core/register";
-import { loadTemplateHistories, type TemplateHistory } from "./released-templates.ts";
+import { findReleasedProfile, loadTemplateHistories, type TemplateHistory } from "./released-templates.ts";
 import type { RuleBook, RuleFile } from "./rule-book.ts";
 
 /** The template that a register began with. */
 export interface TemplateOrigin {
   readonly template: TemplateHistory;
-  /** Whether it began with other rules than the template has today. */
-  readonly isFromEarlierVersion: boolean;
+  /** The profile of the rules that it began with. Undefined if those are the template's present rules. */
+  readonly releasedProfile: string | undefined;
   /** Undefined once the register has had the template's new rules. */
   readonly pendingRules: MergedRules | undefined;
 }
@@ -55,7 +55,8 @@ function findClosest<T>(candidates: readonly T[], distanceOf: (candidate: T) => 
 /** Undefined if the template would change nothing. */
 function mergeRules({ shipped, releasedRules }: TemplateHistory, text: string): MergedRules | undefined {
   const own = toComparable(text);
-  const base = findClosest(releasedRules.map(toComparable), (candidate) => countDifferences(candidate, own));
+  const candidates = releasedRules.map((file) => toComparable(file.text));
+  const base = findClosest(candidates, (candidate) => countDifferences(candidate, own));
   if (base === undefined) return undefined;
   const { merged, conflicts } = mergeTemplate({ base, shipped: toComparable(shipped.rules), own }, "append");
   const changedMembers = [...new Set([...Object.keys(own), ...Object.keys(merged)])].filter(
@@ -83,21 +84,22 @@ function findOrigin(files: readonly RuleFile[]): TemplateOrigin | undefined {
     return rules.states.every((state) => states.includes(state)) && 2 * sharedSteps.length > stepNames.length;
   };
   const candidates = loadTemplateHistories().flatMap((template) =>
-    [template.shipped.rules, ...template.releasedRules].filter(isRelated).map((text) => ({ template, text })),
+    [template.shipped.rules, ...template.releasedRules.map(({ text }) => text)]
+      .filter(isRelated)
+      .map((text) => ({ template, text })),
   );
   const first = toComparable(firstFile.text);
   const closest = findClosest(candidates, ({ text }) => countDifferences(toComparable(text), first));
   if (closest === undefined) return undefined;
   const { template } = closest;
-  if (closest.text === template.shipped.rules)
-    return { template, isFromEarlierVersion: false, pendingRules: undefined };
+  if (closest.text === template.shipped.rules) return { template, releasedProfile: undefined, pendingRules: undefined };
   // If the register has had the update before, whatever the office took out afterwards is its own change, and is not
   // offered again.
   const distinctFiles = new Map(files.map(({ rules, text }) => [rules.ownRules, text]));
   const wasUpdated = [...distinctFiles.values()].some((text) => mergeRules(template, text) === undefined);
   return {
     template,
-    isFromEarlierVersion: true,
+    releasedProfile: findReleasedProfile(template, closest.text),
     pendingRules: wasUpdated ? undefined : mergeRules(template, currentFile.text),
   };
 }
@@ -120,7 +122,7 @@ export function findTemplateOrigin(
 export function withTemplateWords({ shipped, releasedProfiles }: TemplateHistory, text: string, rules: Rules): string {
   const wordsOf = (profile: string): JsonObject => omitMembers(JSON.parse(profile), ownProfileMembers);
   const own = wordsOf(text);
-  const base = findClosest([shipped.profile, ...releasedProfiles].map(wordsOf), (candidate) =>
+  const base = findClosest([shipped.profile, ...releasedProfiles.map((file) => file.text)].map(wordsOf), (candidate) =>
     countDifferences(candidate, own),
   );
   const { merged } = mergeTemplate({ base: base ?? own, shipped: wordsOf(shipped.profile), own }, "shipped");

@@ -1,0 +1,7 @@
+import { readFileSync } from "node:fs";
+import { templatesFolder } from "../../src/features/registers/store/state/templates.ts";
+
+/** A template's file as a release shipped it. @param fileName like 0.4.0.rules.json */
+export function readReleasedTemplate(name: string, fileName: string): string {
+  return readFileSync(new URL(`${name}/released/${fileName}`, templatesFolder), "utf8");
+}
