@@ -82,13 +82,21 @@ export function formatDateParts(
   return format.format(Math.min(seconds, maxSeconds) * 1000).replaceAll(/\s/g, " ");
 }
 
-/** An ISO 8601 month, day, or time with its offset, in words. Undefined for any other text. */
-export function formatIsoDate(text: string, style: TimeStyle): string | undefined {
-  const [isDate, day, time] = /^\d{4}-\d\d(-\d\d(T[\d:]{8}(?:Z|[+-]\d\d:\d\d))?)?$/.exec(text) ?? [];
+/**
+ * An ISO 8601 month, day, or time with its offset, in words. Undefined for any other text. Use it for every text that
+ * may be a day: `Date` reads a day as midnight UTC, which in America is the evening before.
+ * @param formatInstant writes the text if it is a time
+ */
+export function formatIsoDate(
+  text: string,
+  style: TimeStyle,
+  formatInstant: typeof formatTime = formatTime,
+): string | undefined {
+  const [isDate, day, time] = /^\d{4}-\d\d(-\d\d(T[\d:.]+(?:Z|[+-]\d\d:?\d\d))?)?$/.exec(text) ?? [];
   const date = new Date(text);
   if (!isDate || Number.isNaN(date.getTime())) return undefined;
   const seconds = date.getTime() / 1000;
-  if (time) return formatTime(seconds, style);
+  if (time) return formatInstant(seconds, style);
   if (!date.toISOString().startsWith(text)) return undefined; // February 30
   // A calendar day is the same in every zone.
   const calendarStyle = { language: style.language };

@@ -17,6 +17,17 @@ export function formatLocalDay(seconds: number, zone: string | undefined): strin
 }
 
 /**
+ * A time with its zone, like "2026-12-28 22:04:00 PST". Where the agency's zone is not known, show this in place of a
+ * day: the day in UTC may not be the reader's.
+ * @param time ISO 8601, or seconds of Unix time
+ */
+export function formatZonedTime(time: string | number, zone = "UTC"): string {
+  const seconds = new Date(typeof time === "number" ? time * 1000 : time).getTime() / 1000;
+  if (Number.isNaN(seconds)) return "an unreadable time";
+  return `${formatLocalTime(seconds, zone).replace("T", " ")} ${zone === "UTC" ? zone : zoneNameAt(seconds, zone, "en-US")}`;
+}
+
+/**
  * When a clock in the zone shows that time, in seconds of Unix time; NaN if the text is no time. A time that occurs
  * twice is the earlier one, and one that the clock skips moves forward by the gap.
  * @param toLocalTimeText like 2026-12-28T22:04, with or without seconds
@@ -56,6 +67,7 @@ export function zoneNameAt(
 
 /** Seconds by which the zone is ahead of UTC at that time. */
 function utcOffsetSecondsAt(seconds: number, timeZone: string | undefined): number {
+  if (timeZone === "UTC") return 0; // spares a command the loading of the zones
   if (timeZone === undefined) return -60 * new Date(seconds * 1000).getTimezoneOffset();
   const format =
     formattersByZone.get(timeZone) ?? new Intl.DateTimeFormat("en-US", { timeZone, timeZoneName: "longOffset" });

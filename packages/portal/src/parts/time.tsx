@@ -5,7 +5,7 @@ import { inputTimeZone, timeZone } from "../office.ts";
 import { useShell } from "../shell.ts";
 
 export interface TimeProps {
-  /** ISO 8601, or whole seconds of Unix time. */
+  /** An ISO 8601 time or day, or whole seconds of Unix time. */
   readonly at: string | number;
   /** Shows the day alone. */
   readonly isDateOnly?: boolean;
@@ -13,6 +13,8 @@ export interface TimeProps {
 
 export function Time({ at, isDateOnly = false }: TimeProps): VNode {
   const { language } = useShell();
+  if (typeof at === "string" && !at.includes("T"))
+    return <time dateTime={at}>{formatIsoDate(at, language) ?? at}</time>;
   const date = new Date(typeof at === "number" ? at * 1000 : at);
   if (Number.isNaN(date.getTime())) return <span>{at}</span>;
   const text = (isDateOnly ? format.formatDay : format.formatTime)(date.getTime() / 1000, timeStyleOf(language));

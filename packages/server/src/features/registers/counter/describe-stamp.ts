@@ -1,12 +1,12 @@
 /** The stamp on each page of an instrument, as the profile words it. It is never translated. */
 import type { InstrumentVersion } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatDay, formatIsoDate, formatTime, localeOf } from "@attestry/core/internal/format";
+import { formatDay, formatIsoDate, formatTime, localeOf, type TimeStyle } from "@attestry/core/internal/format";
 import { choiceLabel, formatStampLines, type StampLayout } from "@attestry/core/internal/register";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { zoneNameAt } from "@attestry/core/internal/time-zone";
 import { formatMoney, isGranted, type MoneyWithCurrency } from "@attestry/core/register";
-import { officeLanguage, type TimeStyle } from "../../../pdf/localization.ts";
+import { officeLanguage } from "../../../pdf/localization.ts";
 import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
 import { billOf, type PaperInput, timeStyleOf } from "./paper-input.ts";
 
@@ -59,11 +59,6 @@ export function describeStamp(input: PaperInput, pages: number, extraLines: read
     tryParseJson(fieldValues["counter-bill"], markSchema) === undefined
       ? { time: formatTimeAsFirstReleased, money: formatMoney }
       : { time: formatTime, money: formatAmount };
-  // An office's own system may give only the day.
-  const formatRecorded = (text: string): string =>
-    /^.{10}T/.test(text)
-      ? formats.time(Date.parse(text) / 1000, stampTimeStyleOf(input))
-      : (formatIsoDate(text, stampTimeStyleOf(input)) ?? text);
   const publicValues = Object.entries(fieldValues).filter(([field]) =>
     isGranted(rules.visibility.public, "field", field),
   );
@@ -73,7 +68,7 @@ export function describeStamp(input: PaperInput, pages: number, extraLines: read
     ),
     agency: notary.agency?.name ?? notary.origin,
     number,
-    time: recorded && formatRecorded(recorded),
+    time: recorded && (formatIsoDate(recorded, stampTimeStyleOf(input), formats.time) ?? recorded),
     pages: String(pages),
     fee: fee && formats.money(fee, language),
   };

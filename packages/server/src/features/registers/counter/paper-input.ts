@@ -1,5 +1,5 @@
 /** What the counter's papers are made from, and the facts that they share. */
-import { formatTime } from "@attestry/core/internal/format";
+import { formatIsoDate } from "@attestry/core/internal/format";
 import { type Bill, choiceLabel, type Profile, parseBill, profileLabelOf } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { Notary } from "../../../notary/notary.ts";
@@ -41,7 +41,7 @@ export function fieldRows(input: PaperInput, fields: readonly string[]): Labeled
     if (!value) return [];
     const text =
       field === "recorded"
-        ? formatTime(Date.parse(value) / 1000, timeStyleOf(input))
+        ? (formatIsoDate(value, timeStyleOf(input)) ?? value)
         : choiceLabel(profile, field, value, language);
     return { label: profileLabelOf(profile, "fields", field, language), value: text };
   });
