@@ -10,11 +10,13 @@
  * 4. 0.3.0, at http://localhost:18738: land, and a recorder's counter with two imported and two recorded instruments, a
  *    protected name, and an alert by mail for Jane Alexandra Doe.
  * 5. 0.4.0, at http://localhost:18738: land, and the open case 2026-1187 with one exhibit.
+ * 6. 0.5.0, at http://localhost:18738: land, and instruments with the imported deed 1987-1. Their feed has taken one night,
+ *    with the deed 101. Both were recorded on a day without a time.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 
-export const releasedFormats = [1, 2, 3, 4, 5] as const;
+export const releasedFormats = [1, 2, 3, 4, 5, 6] as const;
 export type ReleasedFormat = (typeof releasedFormats)[number];
 
 /** @returns the data folder, `notary` in the given folder */

@@ -29,7 +29,7 @@ async function startReleased(t: TestContext, archive: string, data: string) {
   const args = ["up", "--data", data, "--port", "0", "--public-url", publicUrl, "--no-ledger", "--json"];
   const child = spawn(process.execPath, [join(home, "package/dist/start.js"), ...args], {
     cwd: home,
-    env: { HOME: home },
+    env: { HOME: home, ATTESTRY_STAND_IN_AUTHORITIES: "none" },
   });
   const exited = once(child, "exit");
   t.after(() => child.kill("SIGKILL"));
@@ -124,9 +124,10 @@ test("tokens, invitations, links and packages of released versions", { skip }, a
       await counsel.signInWithPasskey(given.counsel.sign, false);
     });
 
-    await t.test(`${basename(archive)}: the checklist names the tokens, which have no owner`, async () => {
+    await t.test(`${basename(archive)}: the checklist names the tokens, if they have no owner`, async () => {
       const { items } = await createAccessClient({ url, token }).checklist();
-      assert.deepEqual(items.find(({ code }) => code === "owners-missing")?.names, ["Nightly script", "Permit system"]);
+      const ownerless = /-0\.[34]\.0\.tgz$/.test(archive) ? ["Nightly script", "Permit system"] : undefined;
+      assert.deepEqual(items.find(({ code }) => code === "owners-missing")?.names, ownerless);
     });
 
     await t.test(`${basename(archive)}: they end when their maker leaves`, async () => {

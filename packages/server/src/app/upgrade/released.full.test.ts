@@ -10,7 +10,7 @@ import { eventually } from "../../../../ledger/test-kit/chain.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { startMailServer } from "../../../test-kit/mail.ts";
 import { startTestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
-import { officeAt, paper } from "../../../test-kit/registers/counter.ts";
+import { noPdfText, officeAt, paper, textOf } from "../../../test-kit/registers/counter.ts";
 
 interface Content {
   readonly verdicts: Readonly<Record<string, string>>;
@@ -38,6 +38,11 @@ const contents: Readonly<Record<ReleasedFormat, Content>> = {
     publicUrl: "http://localhost:18738",
   },
   5: {
+    verdicts: { "deed-1.txt": "verified", "deed-2.txt": "revoked" },
+    held: "held.txt",
+    publicUrl: "http://localhost:18738",
+  },
+  6: {
     verdicts: { "deed-1.txt": "verified", "deed-2.txt": "revoked" },
     held: "held.txt",
     publicUrl: "http://localhost:18738",
@@ -117,4 +122,15 @@ test("a case of 0.4.0 is listed, and is found by its number with its exhibit", a
       cases: [{ number: "2026-1187", notes: { title: "Open matter" } }],
     });
   assert.equal((await get("/v1/objects?case=2026-1187")).objects.length, 1);
+});
+
+test("a deed that 0.5.0 was fed is certified with its own day", { skip: noPdfText }, async (t) => {
+  const data = unpackReleased(6, temporaryFolder(t));
+  const { url, token } = await startTestServer(t, {
+    data,
+    publicUrl: "http://localhost:18738",
+    timeZone: "America/Chicago",
+  });
+  const text = textOf(await officeAt(url, token).stranger.paper("101", "certified-copy"));
+  assert.match(text, /Received\s+January 5, 2026(?! at)/);
 });
