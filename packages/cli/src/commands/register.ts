@@ -202,7 +202,7 @@ function addApplications(command: Command): void {
   applyCommand.option("--for-name <name>", "the name that belongs to --for; it is kept encrypted");
   applyCommand.option("--amount <amount>", "a mortgage's amount and currency: '250,000.00 EUR'");
   applyCommand.option("--text <text>", "what the new entry is for, such as a right of way");
-  applyCommand.option("--until <day>", "the entry expires at the start of this day");
+  applyCommand.option("--until <day>", "the entry expires at the start of this day, in the agency's time zone");
   applyCommand.option(
     "--end <entry...>",
     "ends these entries, by the ids that show prints; ENTRY@RECORD: only on that part of a split",

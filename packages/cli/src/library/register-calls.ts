@@ -6,6 +6,7 @@ import { submitApplication } from "../register/apply.ts";
 import { checkNotWithheld, signAndApprove } from "../register/approve.ts";
 import { describeApplication } from "../register/describe-application.ts";
 import { formatApplication } from "../register/format-application.ts";
+import { fetchZoneFor } from "../register/parse-until.ts";
 import { signPass } from "../register/party-session.ts";
 import { dataFolder, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
@@ -75,7 +76,7 @@ export async function applyForStep(
   const { state, description } = await submitApplication(
     target,
     await connect(register, options),
-    change,
+    { ...change, timeZone: await fetchZoneFor(options.until, { url: serverUrl(options.server) }) },
     async () => key,
   );
   const { changes } = description ?? formatApplication(parseStep(decodeBase64Url(state.step)).change);

@@ -299,7 +299,7 @@ export interface StepOptions extends ReadOptions {
   readonly forName?: string | undefined;
   /** The added entry's amount, such as `250,000.00 EUR`. */
   readonly amount?: string | undefined;
-  /** The day on which the added entry expires, such as `2030-12-31`. */
+  /** The day on which the added entry expires, in the agency's time zone, such as `2030-12-31`. */
   readonly until?: string | undefined;
   /** The ids of the entries to end. */
   readonly end?: readonly string[] | undefined;

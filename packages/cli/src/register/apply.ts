@@ -18,6 +18,7 @@ import {
 } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
+import { notaryClientOptions } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { signAndApprove, withAnswerHint } from "./approve.ts";
 import { buildChange, type ChangeOptions, type CurrentRecord } from "./build-change.ts";
@@ -26,6 +27,7 @@ import { describeRemarks, findBarredOffices, findRecord, isFullRecord } from "./
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { withNamedHolder } from "./find-holder.ts";
 import { type ApplicationDescription, formatApplication } from "./format-application.ts";
+import { fetchZoneFor } from "./parse-until.ts";
 import { connectApplicant, type SigningOptions } from "./party-session.ts";
 import { printApplication, printWarnings } from "./print-application.ts";
 import { findProfile } from "./profile-commands.ts";
@@ -44,8 +46,9 @@ export async function runApply(target: ApplicationTarget, options: ApplyOptions,
   const [register, number, name] = target;
   const { client, getSigner } = await connectApplicant(register, options, output);
   const documents = options.store === true ? readDocuments(options.instrument ?? []) : [];
+  const timeZone = await fetchZoneFor(options.until, notaryClientOptions(options.server));
   // Without --key, the data folder's key signs. That key is the office's, so it must not get a parent's rights.
-  const requestOptions = { ...options, entitlesApplicant: options.key !== undefined };
+  const requestOptions = { ...options, timeZone, entitlesApplicant: options.key !== undefined };
   const { state, description } = await submitApplication(target, client, requestOptions, getSigner);
   if (description !== undefined) {
     const exitCode = printApplication(state, output, description);

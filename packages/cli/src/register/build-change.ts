@@ -34,6 +34,8 @@ export interface ChangeOptions {
   readonly forName?: string;
   readonly amount?: string;
   readonly until?: string;
+  /** The agency's, for a day in `until`. Default: UTC. */
+  readonly timeZone?: string | undefined;
   readonly text?: string;
   readonly name?: string;
   readonly end?: readonly string[];
@@ -269,7 +271,7 @@ function readNewEntry(options: ChangeOptions, record: CurrentRecord, draft: Chan
   if (add === undefined && options.text !== undefined)
     throw new AttestryError("USAGE", "--text is the text of a new entry. Name its kind with --add.");
   if (add === undefined) return [];
-  const expiryTime = until === undefined ? undefined : parseEntryEnd(until);
+  const expiryTime = until === undefined ? undefined : parseEntryEnd(until, options.timeZone);
   // With --from, a share is transferred: --to and --name then mean the share's recipient, not the new entry's party.
   const [to, name] = from === undefined ? [options.to, options.name] : [];
   const key = options.for ?? to;

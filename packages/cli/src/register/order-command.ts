@@ -22,9 +22,10 @@ import { type ExitCode, setAction } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { checkText } from "../settings/cli-settings.ts";
+import { notaryClientOptions } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { signAndApprove } from "./approve.ts";
-import { parseOrderEnd } from "./parse-until.ts";
+import { fetchZoneFor, parseOrderEnd } from "./parse-until.ts";
 import {
   connectApplicant,
   connectReader,
@@ -63,7 +64,7 @@ export function addOrder(command: Command): void {
     "with --release, where a record has several: the orders or entries whose freezes end",
   );
   orderCommand.option("--end <reason>", "ends the order; it authorizes no further steps");
-  orderCommand.option("--until <day>", "the last day of the order");
+  orderCommand.option("--until <day>", "the last day of the order, in the agency's time zone");
   orderCommand.option("--instrument <file...>", "the order's text; its thumbprint is logged");
   addExamplesHelp(orderCommand, {
     "attestry register order land 17/26 --freeze 4711 --instrument order.pdf --key judge.pem": "freezes a title",
@@ -97,6 +98,7 @@ async function runOrder(
   const instruments: string[] = [];
   for (const path of options.instrument ?? []) instruments.push(encodeHex((await hashFile(path)).digest));
   if (instruments.length === 0) throw new AttestryError("USAGE", "Give the order's text: --instrument FILE.");
+  const timeZone = await fetchZoneFor(options.until, notaryClientOptions(options.server));
   const signer = await getSigner();
   const order: Order = {
     number,
@@ -104,7 +106,7 @@ async function runOrder(
     records: [...changes.keys()],
     changes: [...new Set([...changes.values()].map(([, change]) => changeHash(change)))],
     lifts: [],
-    ...(options.until !== undefined && { until: parseOrderEnd(options.until) }),
+    ...(options.until !== undefined && { until: parseOrderEnd(options.until, timeZone) }),
   };
   const rules = parseRules((await client.rules(register)).text);
   const stepFields = { register, rules: rules.hash, version: 0, instruments, applicant: partyOf(signer.publicKey) };

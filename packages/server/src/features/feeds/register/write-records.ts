@@ -113,7 +113,7 @@ export function addRecord(writer: Writer, item: ItemToWrite): Promise<FeedRefusa
     if ((await tx.reader.readRecord(rules.register, record.number)) !== undefined)
       return explainExisting(tx, rules, item);
     const draft = createChangeDraft(tidyText);
-    const opening = draftOpening(record, draft.hashValue);
+    const opening = draftOpening(record, tx.timeZone, draft.hashValue);
     if ("why" in opening) return toRefusal(opening);
     const header = await headerOf(tx, rules, item, stepNameFor(rules, item, "entry"));
     const step = { ...header, record: record.number, version: 0, change: opening.change };

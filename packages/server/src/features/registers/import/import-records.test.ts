@@ -83,3 +83,22 @@ test("an export is recorded as one action, also if it skips the first page", asy
   assert.equal((await get("registers/births/export?after=!")).records.length, 500);
   assert.equal(await countExports(), 2);
 });
+
+for (const [timeZone, start] of [
+  ["America/Chicago", "2090-03-01T06:00:00.000Z"],
+  ["Pacific/Guam", "2090-02-28T14:00:00.000Z"],
+] as const)
+  test(`in ${timeZone}, an imported entry ends on the office's day, and earlier imports stay unchanged`, async (t) => {
+    const { url, token } = await startTestServer(t, { timeZone });
+    const registrar = createRegisterClient({ url, token });
+    const holders = [{ name: "A. Moreau", share: [1, 1] as const }];
+    const importLease = (number: string, until: string) =>
+      registrar.importRecords("land", {
+        records: [{ number, holders, entries: [{ kind: "lease", name: "B. Diaz", until }] }],
+      });
+    await importLease("NEW", "2090-03-01");
+    await importLease("OLD", "2090-03-01T00:00:00Z");
+    assert.equal((await registrar.record("land", "NEW")).entries[0]?.until, start);
+    for (const number of ["NEW", "OLD"]) assert.equal((await importLease(number, "2090-03-01")).unchanged, 1, number);
+    assert.equal((await importLease("NEW", "2090-03-02")).refused[0]?.reason, "EXISTS");
+  });

@@ -84,7 +84,10 @@ export async function importRecords(
         await yieldToRequests();
         const existingRecord = await evaluator.readRecord(record.number);
         const currentRecord = existingRecord && withoutExpiredEntries(existingRecord, tx.now());
-        if (currentRecord !== undefined && isSameRecord(record, toTableRecord(currentRecord, namesOf(currentRecord)))) {
+        if (
+          currentRecord !== undefined &&
+          isSameRecord(record, toTableRecord(currentRecord, namesOf(currentRecord)), tx.timeZone)
+        ) {
           outcome.unchanged += 1;
           continue;
         }

@@ -77,7 +77,7 @@ export function createImportStepBuilder(
     const fault = findRecordFault({ now, timeZone }, rules, comparisons, record);
     if (fault !== undefined) return fault;
     const encryptedValues: EncryptedSecret[] = [];
-    const opening = draftOpening(record, (field, value) => {
+    const opening = draftOpening(record, timeZone, (field, value) => {
       const { digest, secret } = encryptValue(field, value);
       encryptedValues.push(secret);
       return digest;
@@ -149,6 +149,7 @@ interface Opening {
 /** The change that opens a record. @param addValue makes the salted hash of a value, and keeps the value */
 export function draftOpening(
   { holders, parcels, entries = [], fields = {}, refers: referencedRecords = [] }: OldRecord,
+  timeZone: string | undefined,
   addValue: (field: string, value: string) => Hash,
 ): Opening | ImportRefusal {
   const change: Change[] = [];
@@ -173,7 +174,7 @@ export function draftOpening(
     return { reason: "PARTY", why: "one of its holders has neither a name nor a key" };
   for (const { kind, amount, currency, until, text, ...person } of entries) {
     const party = partyOf(person);
-    const endTime = until === undefined ? undefined : parseEndTime(until);
+    const endTime = until === undefined ? undefined : parseEndTime(until, timeZone);
     if (Number.isNaN(endTime))
       return { reason: "CHANGE", why: `the ${kind} ends on "${until}", which is not a date like 2030-12-31` };
     const digest = text === undefined ? undefined : addValue("name", text); // the same field that the command line uses

@@ -3,6 +3,7 @@
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 import { referenceLinkKind, removedValue } from "@attestry/core/internal/register";
+import { startOfDay } from "@attestry/core/internal/time-zone";
 import {
   charges,
   isByName,
@@ -61,20 +62,22 @@ export function toTableRecord(record: RecordState, names: RecordNames): OldRecor
  * Whether the register's record matches the table's. What the table leaves out is not compared: a state, a field, an
  * area, a key, or the list of entries.
  */
-export function isSameRecord(imported: OldRecord, stored: OldRecord): boolean {
+export function isSameRecord(imported: OldRecord, stored: OldRecord, timeZone = "UTC"): boolean {
   const haveSameItems = (a: readonly string[], b: readonly string[]): boolean =>
     a.toSorted().join("\n") === b.toSorted().join("\n");
   const formatHolder = ({ share, joint, ...person }: OldHolder): string =>
     `${share.join("/")} ${joint ?? ""} ${formatPerson(person)}`;
-  const formatEntry = ({ kind, amount, currency, until, text, ...person }: OldEntry): string =>
+  const formatEntry = ({ kind, amount, currency, until, text, ...person }: OldEntry, zone: string): string =>
     JSON.stringify([
       kind,
       amount,
       currency,
-      until && parseEndTime(until),
+      until && parseEndTime(until, zone),
       text && tidyText(text),
       formatPerson(person),
     ]);
+  const entriesOf = ({ entries = [] }: OldRecord, zone: string): string[] =>
+    entries.map((entry) => formatEntry(entry, zone));
   const parcelNumbersOf = ({ parcels = [] }: OldRecord): string[] => parcels.map(({ number }) => number);
   const hasArea = ({ number, area }: Parcel): boolean =>
     area === undefined || stored.parcels?.find((parcel) => parcel.number === number)?.area === area;
@@ -87,8 +90,9 @@ export function isSameRecord(imported: OldRecord, stored: OldRecord): boolean {
     haveSameItems(imported.holders.map(formatHolder), stored.holders.map(formatHolder)) &&
     (imported.refers === undefined || haveSameItems(imported.refers, stored.refers ?? [])) &&
     haveSameItems(parcelNumbersOf(imported), parcelNumbersOf(stored)) &&
+    // Versions up to 0.5.0 read an entry's day in UTC, as a notary without a time zone does.
     (imported.entries === undefined ||
-      haveSameItems(imported.entries.map(formatEntry), (stored.entries ?? []).map(formatEntry))) &&
+      [timeZone, "UTC"].some((zone) => haveSameItems(entriesOf(imported, zone), entriesOf(stored, zone)))) &&
     Object.entries(imported.fields ?? {}).every(([name, text]) => stored.fields?.[name] === tidyText(text))
   );
 }
@@ -99,9 +103,10 @@ function formatPerson({ name, key = "" }: Pick<OldHolder, "name" | "key">): stri
 
 /**
  * When an entry ends, in seconds of Unix time. NaN unless the text is ISO 8601, since `Date` would read 01.03.2030 as
- * January 3.
+ * January 3. A day alone means its start in the agency's time zone.
  */
-export function parseEndTime(text: string): number {
+export function parseEndTime(text: string, timeZone = "UTC"): number {
   const [, day = ""] = /^(\d{4}-\d\d-\d\d)(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/.exec(text) ?? [];
-  return new Date(day).toJSON()?.startsWith(day) ? Math.floor(Date.parse(text) / 1000) : Number.NaN;
+  if (!new Date(day).toJSON()?.startsWith(day)) return Number.NaN;
+  return text === day ? startOfDay(day, timeZone) : Math.floor(Date.parse(text) / 1000);
 }
