@@ -428,6 +428,8 @@ export interface CheckItem {
   readonly problem?: string;
   /** When it expires, RFC 3339 */
   readonly deadline?: string;
+  /** The agency's day on which it expires, like 2026-12-28 */
+  readonly deadlineDay?: string;
   /** The finding in English */
   readonly message: string;
   /** What to do, in English */

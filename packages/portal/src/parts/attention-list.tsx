@@ -1,6 +1,5 @@
 /** What the notary's checks warn of, the worst first. For those who may manage access. */
 import { type CheckItem, createAccessClient } from "@attestry/core/client";
-import { localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import type { Language } from "../language.ts";
 import { useShell } from "../shell.ts";
@@ -10,7 +9,7 @@ import type { attention } from "../words/en/admin-attention.ts";
 import type { checklist, Facts } from "../words/en/checklist.ts";
 import { Icon } from "./icons.tsx";
 import { ProblemAlert } from "./problem-alert.tsx";
-import { formatTime } from "./time.tsx";
+import { formatIsoDate, formatTime } from "./time.tsx";
 
 interface Words {
   readonly attention: typeof attention;
@@ -71,7 +70,7 @@ const registerChecks = ["officers", "deputies", "recovery", "holidays"];
 /** A finding's facts, as the reader's language writes them. */
 export function useFacts(item: Omit<CheckItem, "message">, nameWords: Readonly<Record<string, string>>): Facts {
   const { language } = useShell();
-  const { check, about = "", names = [], count = 0, time, deadline } = item;
+  const { check, about = "", names = [], count = 0, time, deadlineDay = "" } = item;
   const isAboutRegister = registerChecks.includes(check);
   const titleOf = useRegisterTitles(isAboutRegister ? [about] : []);
   const translate = (name: string): string => (Object.hasOwn(nameWords, name) ? (nameWords[name] ?? name) : name);
@@ -81,10 +80,7 @@ export function useFacts(item: Omit<CheckItem, "message">, nameWords: Readonly<R
     count,
     time: time === undefined ? "" : formatTime(new Date(time), language),
     // The same day as in the mail and in the settings.
-    day:
-      deadline === undefined
-        ? ""
-        : new Date(deadline).toLocaleDateString(localeOf(language), { dateStyle: "long", timeZone: "UTC" }),
+    day: formatIsoDate(deadlineDay, language) ?? deadlineDay,
   };
 }
 

@@ -48,10 +48,11 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       await notices.probeMail();
     }
     if (isScheduled) await deps.pairings.visitPartners();
+    const run: typeof runChecks = (checks, subject) => runChecks(checks, subject, notary.timeZone);
     // A problem is looked at in each run, so that its end is seen soon.
     const hasProblem = costly?.items.some(({ result }) => result !== "pass");
     if (costly === undefined || !isScheduled || isDue(costly.time) || hasProblem)
-      costly = { time: now, items: await runChecks(storageChecks, { folder, storage: notary.storage, now }) };
+      costly = { time: now, items: await run(storageChecks, { folder, storage: notary.storage, now }) };
     await backups.refresh();
     const running = {
       backupState: backups.state(),
@@ -63,17 +64,17 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       auditIntervalSeconds: options.auditEvery,
     };
     const status = { ...describeStatus(notary), ...alarms.statusFor(undefined), guardAlarm: guards.hasPendingAlarm() };
-    const processItems = await runChecks(processChecks, describeProcess(options, deps, now));
+    const processItems = await run(processChecks, describeProcess(options, deps, now));
     return [
       ...costly.items,
-      ...(await runChecks(folderChecks, { folder, now, running })),
-      ...(await runChecks(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
-      ...(await runChecks(partnerChecks, { listPairings: deps.pairings.list, now })),
-      ...(await runChecks(feedChecks, deps.feeds)),
+      ...(await run(folderChecks, { folder, now, running })),
+      ...(await run(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
+      ...(await run(partnerChecks, { listPairings: deps.pairings.list, now })),
+      ...(await run(feedChecks, deps.feeds)),
       ...processItems,
-      ...(await runChecks(tokenChecks, deps.access)),
-      ...(await runChecks(officeChecks, { ...describeOffice(options, deps, now), processItems })),
-      ...(await runChecks(timeStampChecks, deps)),
+      ...(await run(tokenChecks, deps.access)),
+      ...(await run(officeChecks, { ...describeOffice(options, deps, now), processItems })),
+      ...(await run(timeStampChecks, deps)),
     ];
   }
 

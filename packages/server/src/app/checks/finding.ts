@@ -1,4 +1,6 @@
 /** What a check finds, and how a group of checks is run. */
+
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { withTimeout } from "../../platform/system/with-timeout.ts";
 import type { CheckOutcome, CodeDefinition, Facts } from "./codes/code-definition.ts";
 import { type ExpiryCode, expiryCodes } from "./codes/expiry-codes.ts";
@@ -39,7 +41,9 @@ export type CheckResults = CheckResult | readonly CheckResult[];
 /** Checks by their names. */
 export type Checks<Subject> = Readonly<Record<string, (subject: Subject) => CheckResults | Promise<CheckResults>>>;
 
-export function toCheckItem(check: string, finding: CheckResult): CheckItem {
+export function toCheckItem(check: string, found: CheckResult, timeZone = "UTC"): CheckItem {
+  const { deadline } = found;
+  const finding = { ...(deadline && { deadlineDay: formatLocalDay(Date.parse(deadline) / 1000, timeZone) }), ...found };
   const { result, describe } = definitionByCode[finding.code];
   const [message, cure] = describe(finding);
   return { check, result, message, ...(cure !== undefined && { cure }), ...toReleasedMembers(finding) };
@@ -55,14 +59,18 @@ function toReleasedMembers({ freeMegabytes, ownerId, hasObjectLock, remedy, ...r
 const checkTimeoutMs = 60_000;
 
 /** Runs the checks in order. One that throws or hangs is `not-checked`, and does not stop the others. */
-export async function runChecks<Subject>(checks: Checks<Subject>, subject: Subject): Promise<CheckItem[]> {
+export async function runChecks<Subject>(
+  checks: Checks<Subject>,
+  subject: Subject,
+  timeZone?: string,
+): Promise<CheckItem[]> {
   const items: CheckItem[] = [];
   const noAnswer = (): CheckResult => ({ code: "not-checked", problem: "There was no answer within a minute." });
   for (const [check, run] of Object.entries(checks)) {
     const findings = await withTimeout(checkTimeoutMs, (async () => run(subject))(), noAnswer).catch(
       ({ message }: Error): CheckResult => ({ code: "not-checked", problem: message }),
     );
-    items.push(...[findings].flat().map((finding) => toCheckItem(check, finding)));
+    items.push(...[findings].flat().map((finding) => toCheckItem(check, finding, timeZone)));
   }
   return items;
 }

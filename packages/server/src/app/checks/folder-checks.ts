@@ -2,6 +2,7 @@
 
 import fs from "node:fs";
 import { basename, join } from "node:path";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { exposureOf } from "@attestry/files";
 import { type DeliveryRecord, readDeliveryRecord } from "../../access/notices/delivery-record.ts";
 import { readNoticeConfig } from "../../access/notices/notice-config.ts";
@@ -162,10 +163,11 @@ export const folderChecks: Checks<FolderSubject> = {
     checkDelivery(await readNoticeConfig(folder.notices), running?.deliveryRecord ?? readDeliveryRecord(folder), now),
 
   async secrets({ folder: { notices, portal }, now }) {
+    // The settings name a day, which was read in UTC.
     const checkSecret = (about: string, setting: string, expiresAt: number | undefined): CheckResult =>
       expiresAt === undefined
         ? { code: "secret-undated", about, names: [setting] }
-        : { ...checkExpiry("secret", expiresAt, now), about };
+        : { ...checkExpiry("secret", expiresAt, now), about, deadlineDay: formatLocalDay(expiresAt, "UTC") };
     const findings = (await readSignInConfig(portal)).providers
       .filter(({ clientSecretFile, clientSecretExpires }) => clientSecretFile && clientSecretExpires !== "never")
       .map(({ label, clientSecretExpires: day }) =>

@@ -91,7 +91,9 @@ export const officeChecks: Checks<OfficeSubject> = {
       const lastHoliday = holidays.toSorted().at(-1);
       if (lastHoliday === undefined) return [];
       const time = Date.parse(lastHoliday) / 1000;
-      return time - now < warningSeconds ? [{ code: "holidays-ending", about, deadline: toIsoTime(time) }] : [];
+      return time - now < warningSeconds
+        ? [{ code: "holidays-ending", about, deadline: toIsoTime(time), deadlineDay: lastHoliday }]
+        : [];
     }),
 
   async "trust-file"({ readTrustFingerprint, findLastPublication }) {

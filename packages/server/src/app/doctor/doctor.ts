@@ -100,8 +100,8 @@ function listRepairs(folder: DataFolder): Diagnosis[] {
   }
 }
 
-/** The checks for which the notary knows more than its folder: schedules, reasons, and what it could not save. */
-const betterKnownChecks = new Set(["backup", "restore", "audit", "notices", "witnesses"]);
+/** The checks for which the notary knows more than its folder: schedules, reasons, its zone, and unsaved state. */
+const betterKnownChecks = new Set(["backup", "restore", "audit", "notices", "witnesses", "tokens"]);
 
 /** Returns `local` with the results of the running notary. @param own the data folder, and the origin of its log */
 async function diagnoseRunningNotary(

@@ -41,6 +41,7 @@ const checkItemSchema = defineResource("CheckItem", "What one of the notary's ch
   code: oneOf(codes),
   ...findingProperties,
   deadline: Type.Optional(Type.String({ description: "When it expires, RFC 3339" })),
+  deadlineDay: Type.Optional(Type.String({ description: "The agency's day on which it expires, like 2026-12-28" })),
   message: Type.String({ description: "The finding in English" }),
   cure: Type.Optional(Type.String({ description: "What to do, in English" })),
 });

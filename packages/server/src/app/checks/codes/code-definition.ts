@@ -19,6 +19,8 @@ export interface Facts {
   readonly time?: string;
   /** When it expires. RFC 3339. */
   readonly deadline?: string;
+  /** The deadline's day in the agency's time zone. A check sets it only if the office gave a day, and no time. */
+  readonly deadlineDay?: string;
   /** An error's own message. */
   readonly problem?: string;
 }
@@ -80,7 +82,7 @@ export function defineExpiry<Name extends string>(
   nameOf: (facts: Facts) => string,
   advice: string,
 ): ExpiryCodes<Name> {
-  const sentence = (facts: Facts, verb: string): string => `${nameOf(facts)} ${verb} ${facts.deadline?.slice(0, 10)}.`;
+  const sentence = (facts: Facts, verb: string): string => `${nameOf(facts)} ${verb} ${facts.deadlineDay}.`;
   return {
     [`${name}-valid`]: pass((facts) => sentence(facts, "is valid until")),
     [`${name}-expiring`]: warn(`${noun} expires soon`, (facts) => [sentence(facts, "expires on"), advice]),

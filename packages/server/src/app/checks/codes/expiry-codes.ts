@@ -1,5 +1,5 @@
 /** The codes of certificates, secrets and tokens, which expire. */
-import { type CodeDefinition, defineExpiry, type Facts, fail, pass, toDo, warn } from "./code-definition.ts";
+import { type CodeDefinition, defineExpiry, fail, pass, toDo, warn } from "./code-definition.ts";
 
 export type ExpiringThing = "tls" | "client-ca" | "stamps" | "stamp-root" | "pdf" | "secret";
 
@@ -10,7 +10,6 @@ export type ExpiryCode =
   | `tls-${"misnamed" | "renewal-refused"}`
   | "secret-undated";
 
-const dayOf = ({ deadline }: Facts): string | undefined => deadline?.slice(0, 10);
 const tokenAdvice =
   "If it is still needed, add a new one (attestry token add) and give it to its program. Then revoke the old one.";
 const issuerAdvice =
@@ -67,22 +66,22 @@ export const expiryCodes: Readonly<Record<ExpiryCode, CodeDefinition>> = {
   ]),
   "tokens-valid": pass(() => "No token expires within two weeks."),
   "token-expiring": warn("a token expires soon", (facts) => [
-    `The token "${facts.about}" expires on ${dayOf(facts)}.`,
+    `The token "${facts.about}" expires on ${facts.deadlineDay}.`,
     tokenAdvice,
   ]),
   "token-lapsed": warn(
     "a token has expired",
-    (facts) => [`The token "${facts.about}" expired on ${dayOf(facts)}.`, tokenAdvice],
+    (facts) => [`The token "${facts.about}" expired on ${facts.deadlineDay}.`, tokenAdvice],
     { endsSilently: true },
   ),
   "issuers-valid": pass(() => "No enrolled root certificate expires within a month."),
   "issuer-expiring": warn("an enrolled root certificate expires soon", (facts) => [
-    `The root certificate ${facts.about} expires on ${dayOf(facts)}.`,
+    `The root certificate ${facts.about} expires on ${facts.deadlineDay}.`,
     issuerAdvice,
   ]),
   "issuer-lapsed": warn(
     "an enrolled root certificate has expired",
-    (facts) => [`The root certificate ${facts.about} expired on ${dayOf(facts)}.`, issuerAdvice],
+    (facts) => [`The root certificate ${facts.about} expired on ${facts.deadlineDay}.`, issuerAdvice],
     { endsSilently: true },
   ),
 };

@@ -117,8 +117,8 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
     ],
     { hasOwnNotice: true },
   ),
-  "holidays-ending": warn("a register's holidays run out", ({ about, deadline }) => [
-    `The last holiday in the rules of "${about}" is ${deadline?.slice(0, 10)}. Later ones count as working days.`,
+  "holidays-ending": warn("a register's holidays run out", ({ about, deadlineDay }) => [
+    `The last holiday in the rules of "${about}" is ${deadlineDay}. Later ones count as working days.`,
     "Add the coming holidays to the register's rules.",
   ]),
   "outside-time-on": pass(({ names = [] }) => `The notary asks ${names.join(" and ")} for time stamps.`),
