@@ -1,5 +1,6 @@
 /** What `attestry init` prints at its end: the recovery sheet, and what to do next. */
 import { existsSync, statSync } from "node:fs";
+import { formatLocalDay, formatZonedTime } from "@attestry/core/internal/time-zone";
 import type { SettingsFile } from "@attestry/server/internal/settings-file";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { fingerprintOf } from "../witness/peer-lists.ts";
@@ -52,13 +53,13 @@ export function printRecoverySheet(
     caddyfile && `Let Caddy serve ${address}: install Caddy, and start it with a copy of ${caddyfile}`,
     firstStart === undefined
       ? `Invite the first administrator: attestry staff invite NAME --role administrator ${dataOption}`
-      : `The first administrator opens this link. It works once, until ${firstStart.invitation.expiresAt.slice(0, 10)}:\n     ${firstStart.invitation.link}`,
+      : `The first administrator opens this link. It works once, until ${formatZonedTime(firstStart.invitation.expiresAt)}:\n     ${firstStart.invitation.link}`,
     "In the portal, Administration lists what is left to do.",
   ].filter(Boolean);
   const lines = [
     `✓ The notary is set up. Its settings are in ${settingsFile.path}`,
     "",
-    `──────── RECOVERY SHEET, ${new Date().toISOString().slice(0, 10)} ────────`,
+    `──────── RECOVERY SHEET, ${formatLocalDay(Date.now() / 1000, undefined)} ────────`,
     "Print this, and keep it in a safe. Without the passphrase, nobody can open the keys or a backup.",
     "",
     ...rows,

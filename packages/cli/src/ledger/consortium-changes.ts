@@ -1,5 +1,6 @@
 /** Changes that a contract's members decide together: how users type them, and how they are shown for approval. */
 import { AttestryError, decodeHex, keyThumbprint, type PublicKey, publicKey, thumbprintUri } from "@attestry/core";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import type { ConsortiumAction, Hex, LogKey, Proposal } from "@attestry/ledger/evm";
 import { parseOptionValue, serverUrl } from "../settings/cli-settings.ts";
 import { readPublicKey } from "../settings/public-key.ts";
@@ -121,6 +122,5 @@ export function describeKey({ x, y }: LogKey): string {
 
 /** The state of a proposal. */
 export function describeApprovals({ approvals, deadline }: Proposal, memberCount: number): string {
-  const deadlineDay = new Date(deadline * 1000).toISOString().slice(0, 10);
-  return `${approvals} of ${memberCount} members have approved; more than half are required, until ${deadlineDay}`;
+  return `${approvals} of ${memberCount} members have approved; more than half are required, until ${formatZonedTime(deadline)}`;
 }

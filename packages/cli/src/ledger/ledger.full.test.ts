@@ -162,7 +162,7 @@ describe("ledgers on the command line", () => {
     assert.equal(open[0], `proposal  ${id}: ${change}`);
     assert.match(
       open[1] ?? "",
-      /^ {10}1 of 2 members have approved; more than half are required, until 20\d\d-\d\d-\d\d$/,
+      /^ {10}1 of 2 members have approved; more than half are required, until 20\d\d-\d\d-\d\d [\d:]{8} UTC$/,
     );
     const refused = await propose("stranger.key", "add-member", stranger ?? "");
     assert.deepEqual(

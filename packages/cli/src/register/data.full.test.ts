@@ -119,7 +119,10 @@ test("a person is erased on an order; the extract and the audit still pass, and 
   const { values: reports } = await runJson(["verify", "title.pdf", "--offline", "--data", notary.data], { home });
   const check = reports[0].checks.find(({ name }: Json) => name === "register");
   assert.deepEqual([reports[0].verdict, check.status], ["verified", "pass"]);
-  assert.match(check.detail, /1 value of 9101 erased on \d{4}-\d\d-\d\d by the order with SHA-256 [0-9a-f]{64}/);
+  assert.match(
+    check.detail,
+    /1 value of 9101 erased on \d{4}-\d\d-\d\d [\d:]{8} UTC by the order with SHA-256 [0-9a-f]{64}/,
+  );
   const audit = await runJson(["audit", "--data", notary.data], { home });
   assert.deepEqual([audit.values[0].ok, audit.values[0].registers.erased], [true, 1], audit.stdout);
 });

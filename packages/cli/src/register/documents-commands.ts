@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { maxDocumentBytes, type RegisterClient } from "@attestry/core/client";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
@@ -114,7 +115,9 @@ async function showDocuments(
     const placeholder = state === "erased" ? "(erased)" : "(not shown to you)";
     const label = state === "readable" ? (file ?? name) : placeholder;
     output.line(
-      sanitize(`${label}  ${size} bytes, ${addedAt.slice(0, 10)}, ${signed ? "signed with the step" : "added later"}`),
+      sanitize(
+        `${label}  ${size} bytes, ${formatZonedTime(addedAt)}, ${signed ? "signed with the step" : "added later"}`,
+      ),
     );
   }
   output.printJson({ documents });

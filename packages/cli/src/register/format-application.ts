@@ -3,6 +3,7 @@
  */
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationRequest, ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import {
   type Change,
   hashOfValue,
@@ -189,8 +190,8 @@ export function describeNameAccess(
 }
 
 export function describeRequest({ text, askedAt, answeredAt }: ApplicationRequest): string {
-  const answerText = answeredAt === undefined ? "not answered yet" : `answered on ${answeredAt.slice(0, 10)}`;
-  return `asked for more on ${askedAt.slice(0, 10)}${text && `: ${text}`} (${answerText})`;
+  const answerText = answeredAt === undefined ? "not answered yet" : `answered on ${formatZonedTime(answeredAt)}`;
+  return `asked for more on ${formatZonedTime(askedAt)}${text && `: ${text}`} (${answerText})`;
 }
 
 /** Tells the user who takes the step that must follow, with the command. */

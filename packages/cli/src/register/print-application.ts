@@ -1,6 +1,7 @@
 /** Prints an application's status, and who must do what next. */
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import { parseStep } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
 import { warnIfBehind } from "../settings/stale-warning.ts";
@@ -38,7 +39,7 @@ export function printApplication(
     output.line(`  ${sanitize(record)} is now ${sanitize(description.resultingState)}.`);
   if (status === "registered" && description.nextStep) output.line(`  ${sanitize(description.nextStep)}`);
   if (status !== "waiting" && status !== "received") return status === "refused" ? 1 : 0;
-  if (until !== undefined) output.line(`  ${missing.length > 0 ? "by" : "decided again by"} ${until.slice(0, 10)}`);
+  if (until !== undefined) output.line(`  ${missing.length > 0 ? "by" : "decided again by"} ${formatZonedTime(until)}`);
   const { register } = parseStep(decodeBase64Url(step));
   if (status === "received") output.line("  It is deleted after a day unless it is listed by then.");
   if (missingApprovals.length > 0 || status === "received")

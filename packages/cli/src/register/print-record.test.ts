@@ -50,7 +50,7 @@ test("a record is shown with the titles that it freezes, its predecessors, amoun
     "freezes     land 4711\n",
     "land 4712: not frozen yet, application 9",
     "out of 1, 2",
-    "pending     vary, application 6 of 2026-12-02. Still to approve: judge.",
+    "pending     vary, application 6 of 2026-12-02 10:00:00 UTC. Still to approve: judge.",
     "amount EUR 250,000.00",
   ])
     assert.ok(text.includes(shown), `${shown} is not in\n${text}`);

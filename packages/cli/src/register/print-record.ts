@@ -3,6 +3,7 @@
 import type { LinkingRecord, RecordLink, RegisterEntry, RegisterRecord, StepChange } from "@attestry/core/client";
 import { isNotableChange } from "@attestry/core/internal/day-book";
 import { describeVoid, findVoidingOrder } from "@attestry/core/internal/register";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import { frozenBy } from "@attestry/core/register";
 import { warnIfBehind } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
@@ -49,7 +50,7 @@ export function printRecord(record: RegisterRecord, output: Output, linkedFrom: 
     changes = [],
   } of steps) {
     output.line(
-      `  version ${String(stepVersion).padEnd(3)} ${sanitize(name)}, application ${application}, ${registeredAt.slice(0, 10)}, entry ${entryIndex} of the log`,
+      `  version ${String(stepVersion).padEnd(3)} ${sanitize(name)}, application ${application}, ${formatZonedTime(registeredAt)}, entry ${entryIndex} of the log`,
     );
     for (const change of changes.filter((candidate) => isNotableChange(candidate, stepVersion, record)))
       output.line(`              ${sanitize(formatStepChange(change))}`);
@@ -67,7 +68,7 @@ export function printRecord(record: RegisterRecord, output: Output, linkedFrom: 
   }
   for (const { application, name, lodgedAt, message } of record.applications)
     output.line(
-      `  pending     ${sanitize(`${name}, application ${application} of ${lodgedAt.slice(0, 10)}. ${message}`)}`,
+      `  pending     ${sanitize(`${name}, application ${application} of ${formatZonedTime(lodgedAt)}. ${message}`)}`,
     );
   output.line(`  Decided by ${sanitize(decidedBy)}.`);
 }
@@ -105,7 +106,7 @@ function formatEntry({ id, name, text, party, rank, amount, currency, until, ord
     ...(text === undefined ? [] : [`"${text}"`]),
     ...(rank === undefined ? [] : [`rank ${rank}`]),
     ...(amount === undefined ? [] : [`amount ${formatAmount({ amount, currency })}`]),
-    ...(until === undefined ? [] : [`until ${until.slice(0, 10)}`]),
+    ...(until === undefined ? [] : [`until ${formatZonedTime(until)}`]),
     ...(order === undefined ? [] : [`by the court's order ${order}`]),
   ].join(", ");
 }

@@ -3,6 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
 import { fallbackIf, hasCode, ifValid } from "@attestry/core/internal/fallback";
 import { needsNewVerifier } from "@attestry/core/internal/register";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import {
   locksItself,
   parseRules,
@@ -180,7 +181,7 @@ function printChange(register: string, { inForce, proposal }: RulesChange, outpu
 
 export function printProposal(register: string, proposal: RulesProposal, output: Output): ExitCode {
   const { id, version, changes, missing, until, ledgerWait } = proposal;
-  output.line(`${output.style("yellow", "Pending")}: version ${version} of the rules, until ${until.slice(0, 10)}`);
+  output.line(`${output.style("yellow", "Pending")}: version ${version} of the rules, until ${formatZonedTime(until)}`);
   for (const line of changes) output.line(`  ${sanitize(line)}`);
   if (missing.some(({ as }) => as === "ledger")) {
     const ledgerText = ledgerWait?.message ?? "It is in force once the register's ledger has it.";

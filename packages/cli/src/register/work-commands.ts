@@ -3,6 +3,7 @@
 import { decodeBase64Url, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationQuery, ApplicationSummary, FoundRecord, RegisterClient } from "@attestry/core/client";
 import { humanizeName } from "@attestry/core/internal/register";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import { type AnswerKind, answerHash, parseRules, signApproval } from "@attestry/core/register";
 import { type Command, Option } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
@@ -171,7 +172,7 @@ async function listApplications(register: string, options: WorkOptions, output: 
     officesTurn,
   } of applications) {
     output.line(
-      `${String(application).padStart(6)}  ${sanitize(`${record}: ${name}`)}, ${lodgedAt.slice(0, 10)}. ${sanitize(message)}`,
+      `${String(application).padStart(6)}  ${sanitize(`${record}: ${name}`)}, ${formatZonedTime(lodgedAt)}. ${sanitize(message)}`,
     );
     if (about.length > 0) output.line(`        ${sanitize(about.join("  "))}`);
     for (const line of describeAwaitedApprovers(missing)) output.line(`        ${sanitize(line)}`);

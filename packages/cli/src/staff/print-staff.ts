@@ -1,5 +1,6 @@
 /** What `attestry staff` prints. */
 import type { RulesChange, StaffInvitation, StaffMember, StaffOffice } from "@attestry/core/client";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import type { ExitCode } from "../command.ts";
 import { warnOfSoleHolders } from "../register/sole-holder-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
@@ -47,7 +48,7 @@ export const isKeepable = (kind: GrantKind): boolean => kind !== "invitation" &&
 /** @param before the person before a change, to tell what it has ended */
 export function printGivenOut({ givenOut, tokens }: StaffMember, output: Output, before: StaffMember): void {
   const describe = ({ kind, id, name, madeAt }: StaffMember["givenOut"][number]): string =>
-    [kind.replace("-", " "), name, isKeepable(kind) ? `(${id}, made ${madeAt.slice(0, 10)})` : ""]
+    [kind.replace("-", " "), name, isKeepable(kind) ? `(${id}, made ${formatZonedTime(madeAt)})` : ""]
       .filter(Boolean)
       .join(" ");
   const endedTokens = before.tokens.filter((token) => !tokens.includes(token));
@@ -80,7 +81,7 @@ export function printOfficeChange(change: RulesChange, output: Output): ExitCode
   else if (proposal.ledgerWait !== undefined) output.line(sanitize(`Proposed. ${proposal.ledgerWait.message}`));
   else {
     const missing = proposal.missing.map(({ as }) => as).join(", ");
-    output.line(sanitize(`Proposed. Still to approve, by ${proposal.until.slice(0, 10)}: ${missing}.`));
+    output.line(sanitize(`Proposed. Still to approve, by ${formatZonedTime(proposal.until)}: ${missing}.`));
     output.line("They find it in the portal after signing in, or at /staff/approvals.");
   }
   warnOfSoleHolders(change, output);

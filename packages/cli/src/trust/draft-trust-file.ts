@@ -10,6 +10,7 @@ import {
 } from "@attestry/core";
 import type { EnrolledIssuer, NotaryStatus } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import {
   draftTrustFile,
   formatTrustFile,
@@ -139,7 +140,7 @@ function groupKeysByIssuer(keys: readonly EnrolledIssuer[]): object[] {
 function describeOmittedIssuer({ kind, issuer, id, revokedAt }: EnrolledIssuer): string {
   const statement = `Records under the ${kind} ${id}${issuer === undefined ? "" : ` of ${issuer}`} are not trusted`;
   if (revokedAt !== undefined)
-    return `${statement}, not even earlier ones: it was revoked on ${revokedAt.slice(0, 10)}.`;
+    return `${statement}, not even earlier ones: it was revoked on ${formatZonedTime(revokedAt)}.`;
   return `${statement}. Add it with ${kind === "key" ? "--issuers" : "--issuer-root"}.`;
 }
 

@@ -10,6 +10,7 @@ import { isDay } from "../register/field-rules.ts";
 import { isExpiredOn } from "../register/record-validity.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { PaperRecord } from "../statement/standing-marks.ts";
+import { formatZonedTime } from "../text/time-zone.ts";
 import type { Trust } from "../trust/trust-file.ts";
 import { unsupportedError } from "../unknown-feature.ts";
 import type { EntryVerification } from "./check-later-statements.ts";
@@ -27,7 +28,7 @@ class IncompleteProofError extends Error {}
 
 function describeErasure({ record, digests, order, time }: Erasure): string {
   const valueCount = digests.length === 1 ? "1 value" : `${digests.length} values`;
-  return ` ${valueCount} of ${record} erased on ${new Date(time * 1000).toISOString().slice(0, 10)} by the order with SHA-256 ${order}.`;
+  return ` ${valueCount} of ${record} erased on ${formatZonedTime(time)} by the order with SHA-256 ${order}.`;
 }
 
 /**
@@ -105,7 +106,7 @@ export async function checkRegister(
       const holdersText = holders.length === 0 ? "" : ` Holders: ${holders.join("; ")}.`;
       const entryTexts = record.entries.map(({ id, kind, party, until }) => {
         const holderName = party === undefined ? undefined : nameOf(party);
-        const untilText = until === undefined ? "" : ` until ${formatIsoTime(until).slice(0, 10)}`;
+        const untilText = until === undefined ? "" : ` until ${formatZonedTime(until)}`;
         return `${kind} ${id}${holderName === undefined ? "" : ` of ${holderName}`}${untilText}`;
       });
       const entriesText = entryTexts.length === 0 ? "" : ` On it: ${entryTexts.join("; ")}.`;

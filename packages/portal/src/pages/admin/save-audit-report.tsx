@@ -1,7 +1,9 @@
 /** The button that saves the last audit's report, as a sealed paper. */
 import type { AuditReport } from "@attestry/core/client";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { timeZone } from "../../office.ts";
 import { Button } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { usePaperLanguage } from "../../parts/paper-language.tsx";
@@ -20,7 +22,7 @@ export function SaveAuditReport({
   const paper = usePaperLanguage();
   const { busy, error, run } = useAction();
   const [isSaved, setIsSaved] = useState(false);
-  const fileName = `audit-report-${report.endedAt.slice(0, 10)}.pdf`;
+  const fileName = `audit-report-${formatLocalDay(Date.parse(report.endedAt) / 1000, timeZone ?? "UTC")}.pdf`;
   async function save(): Promise<void> {
     setIsSaved(false);
     const pdf = await context.access.auditReport(paper.language);

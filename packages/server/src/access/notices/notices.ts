@@ -2,7 +2,7 @@
 
 import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";
-import { formatLocalTime, zoneNameAt } from "@attestry/core/internal/time-zone";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import type { Logger } from "pino";
 import type { Peers } from "../../notary/peers/peers.ts";
 import type { DataFolder } from "../../platform/folder/data-folder.ts";
@@ -188,11 +188,7 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
     async send(notice) {
       await Promise.all(channelsFor(notice.to).map((channel) => outbox.add(channel, toMessage(notice))));
     },
-    formatTime(iso) {
-      if (timeZone === undefined) return iso;
-      const time = Date.parse(iso) / 1000;
-      return `${formatLocalTime(time, timeZone).replace("T", " ")} ${zoneNameAt(time, timeZone, "en-US")}`;
-    },
+    formatTime: (iso) => (timeZone === undefined ? iso : formatZonedTime(iso, timeZone)),
     async sendTest(requester, to) {
       config = await readNoticeConfig(folder.notices);
       forgetRemovedReceivers();

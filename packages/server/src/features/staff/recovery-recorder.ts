@@ -37,7 +37,7 @@ export function createRecoveryRecorder(
       await tell(
         addresses,
         "Attestry: the officers of a register are to be replaced without their approval",
-        `From ${toIsoTime(takesEffectAt).slice(0, 10)} on, the notary's operator can put new passkeys in office in the register "${register}", under these names: ${successors.join(", ")}. The operator says that the present passkeys are lost.`,
+        `From ${notices?.formatTime(toIsoTime(takesEffectAt))} on, the notary's operator can put new passkeys in office in the register "${register}", under these names: ${successors.join(", ")}. The operator says that the present passkeys are lost.`,
         `If you held an office and did not expect this, object at ${page}. Your old passkey works for that, even if it no longer signs you in. Also tell the head of your agency.`,
       );
       const facts = { register, changes, successors: [...successors], unreached: [...unreached] };

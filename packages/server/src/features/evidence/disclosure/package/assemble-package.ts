@@ -16,9 +16,9 @@ import {
 import { isPublicFileSubject } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { builtVerifyPageName, type ExhibitList, packageFileNames } from "@attestry/core/internal/package";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { encodeManifest, type ListedFile, manifestContentType } from "@attestry/core/manifest";
 import { readTrustDraft } from "../../../../access/published-trust.ts";
-import { toIsoTime } from "../../../../platform/system/iso-time.ts";
 import type { AttributedRecord } from "../../../vault/event-cases.ts";
 import { type DisclosureDeps, mapInBatches } from "../disclosure-deps.ts";
 import { type Archive, type ArchiveMember, buildArchive } from "./archive.ts";
@@ -132,7 +132,7 @@ export async function assemblePackage(
     { path, object: object.id, size: object.size, checksum },
     { path: `${path}.proof`, bytes: proof },
   ]);
-  const name = `evidence-${toIsoTime(description.madeAt).slice(0, 10)}-${id.slice(0, 6)}`;
+  const name = `evidence-${formatLocalDay(description.madeAt, timeZone ?? "UTC")}-${id.slice(0, 6)}`;
   return buildArchive({ name, by, list }, [...membersWithProofs.flat(), ...vaultMembers]);
 }
 
