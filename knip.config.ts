@@ -53,6 +53,7 @@ const config: KnipConfig = {
         "src/main.ts",
         "src/library/index.ts",
         "bin/imports.cjs",
+        "bin/choose-node.mjs", // also imported by installed/start.js
         "installed/start.js",
         "test-kit/command-host.ts",
         "test-kit/deployments/loopback-only.cjs",
