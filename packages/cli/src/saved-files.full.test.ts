@@ -221,7 +221,7 @@ describe("certificate files", () => {
     }
     const expired = await notarize("old.pem");
     assert.equal(expired.code, 2);
-    assert.match(expired.stderr, /the certificate of CN=Clerk expired on [-\d]{10}\. Get a new one/);
+    assert.match(expired.stderr, /the certificate of CN=Clerk expired on [-\d]{10} [\d:]{8} UTC\. Get a new one/);
     assert.doesNotMatch(expired.stderr, /issuer add/);
   });
 });

@@ -12,6 +12,7 @@ import {
   tidyText,
 } from "@attestry/core";
 import { type NotaryClient, withinRate } from "@attestry/core/client";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import type { Command } from "commander";
 import type { Output } from "../terminal/output.ts";
 import { promptPassphrase } from "../terminal/prompt-passphrase.ts";
@@ -173,7 +174,7 @@ async function loadCertifiedIdentity(signer: Signer, path: string, issuer: strin
     throw new AttestryError("VERIFY_KEY_MISMATCH", `None of the certificates in ${path} has the signing key.`);
   const expired = chain.find(({ notAfter }) => notAfter * 1000 < Date.now());
   if (expired !== undefined) {
-    const expiryDate = new Date(expired.notAfter * 1000).toISOString().slice(0, 10);
+    const expiryDate = formatZonedTime(expired.notAfter);
     const message = `--chain ${path}: the certificate of ${expired.subject} expired on ${expiryDate}. Get a new one from its issuer.`;
     throw new AttestryError("USAGE", message);
   }

@@ -1,6 +1,7 @@
 /** A node's status. Corda has no blocks, so there is no height to compare. */
 
 import { existsSync } from "node:fs";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import { isListening } from "../free-ports.ts";
 import { type NetworkFolder, networkPathsOf } from "../network-folder.ts";
 import type { NodeObservation } from "../network-kind.ts";
@@ -28,7 +29,7 @@ export async function observeNode(
   if (expiresAt !== undefined && expiresAt.getTime() - Date.now() < expiryWarningMs) {
     return {
       url,
-      failure: `Its certificates are valid until ${expiresAt.toISOString().slice(0, 10)}. ${member} renews them: attestry network renew`,
+      failure: `Its certificates are valid until ${formatZonedTime(expiresAt.toISOString())}. ${member} renews them: attestry network renew`,
     };
   }
   if (url === null && hasMemberKeys(path, member) && host === undefined)

@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { waitFor } from "@attestry/core/internal/every";
+import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import { signAnchorCall } from "@attestry/ledger/fabric";
 import { type NetworkFolder, networkPathsOf } from "../network-folder.ts";
 import type { ChannelAccess, NodeObservation, StartedNetwork } from "../network-kind.ts";
@@ -201,7 +202,7 @@ function describeExpiry({ orderer, ordererTls, peer, peerTls, member }: FabricNo
   ];
   const expiresAt = Math.min(...certificates.map(expiryOf));
   if (expiresAt - Date.now() > expiryWarningMs) return undefined;
-  return `Its certificates are valid until ${new Date(expiresAt).toISOString().slice(0, 10)}. Its member runs: attestry network renew DIR ${member.name}`;
+  return `Its certificates are valid until ${formatZonedTime(expiresAt / 1000)}. Its member runs: attestry network renew DIR ${member.name}`;
 }
 
 export async function openMember(folder: NetworkFolder, name?: string): Promise<ChannelAccess> {
