@@ -1,5 +1,7 @@
 /** Turns a report into a result: adds what only the notary knows, such as that the issuer was revoked. */
+
 import { parseProofFile } from "../../statement/proof-file.ts";
+import { formatZonedTime } from "../../text/time-zone.ts";
 import { maxClockSkewSeconds } from "../../verify/check-not-before.ts";
 import { needsNewerVerifier } from "../../verify/run-check.ts";
 import { isUnresolved } from "../../verify/verdict.ts";
@@ -49,7 +51,7 @@ export function buildResult(
       report: doubtfulReport,
     };
   }
-  const summary = `It was signed and registered, but the notary has not accepted its signer since ${issuerRevocation.at.slice(0, 10)}: ${issuerRevocation.reason}. Ask the agency before you rely on it.`;
+  const summary = `It was signed and registered, but the notary has not accepted its signer since ${formatZonedTime(issuerRevocation.at)}: ${issuerRevocation.reason}. Ask the agency before you rely on it.`;
   return downgrade({ ...result, ...(!hasFile && { reason: undefined }) }, "issuer_revoked", summary);
 }
 
@@ -138,7 +140,7 @@ function rulesOutEarlierProof(proof: Uint8Array, { entry }: Report, { at: revoke
  * not proven.
  */
 function withIssuerInDoubt(report: Report, { at: revokedAt }: Withdrawal): Report {
-  const detail = `The server says that its signer is revoked since ${revokedAt.slice(0, 10)}, but does not prove that this applies to the entry. Ask the notary itself.`;
+  const detail = `The server says that its signer is revoked since ${formatZonedTime(revokedAt)}, but does not prove that this applies to the entry. Ask the notary itself.`;
   const check: Check = { name: "status", status: "unknown", detail, trust: "nothing", facts: { wanted: 1 } };
   const { currentAsOf, ...rest } = report;
   const checks = [...report.checks.filter(({ name }) => name !== "status"), check];

@@ -1,6 +1,8 @@
 /** Turns the result of `judgeContent` into a report: a summary sentence, and warnings. */
+
 import type { SegmentsReport } from "../../recording/segment-differences.ts";
 import { defaultSubject } from "../../statement/statement.ts";
+import { formatZonedTime } from "../../text/time-zone.ts";
 import { describeIssuer } from "../../verify/issued-by.ts";
 import type { Check, Report, Verdict } from "../../verify/verify-report.ts";
 import type { ConnectResult, NotaryWarning } from "../check-notary.ts";
@@ -206,7 +208,7 @@ function describeVerdict(
   if (outcome === "other_file")
     return `The proof belongs to another file. This file has its own entry at ${serverLabel}: ${ownEntry}.`;
   if (ended === undefined || outcome !== "verified") return summary;
-  return `${summary} The notary has not accepted its signer since ${ended.at.slice(0, 10)} (${ended.reason}); this was registered before, and stays good.`;
+  return `${summary} The notary has not accepted its signer since ${formatZonedTime(ended.at)} (${ended.reason}); this was registered before, and stays good.`;
 }
 
 /** Why a register has ended its own paper. Undefined where the report's sentence has a signer's words, or the record. */
