@@ -49,6 +49,18 @@ export function lockFile(path: string, timeoutMs = 0): DatabaseSync {
   }
 }
 
+/** Whether somebody holds the lock of `lockFile`. It needs no right to write. @throws SQLite's error */
+export function isFileLocked(path: string): boolean {
+  using file = new (process.getBuiltinModule("node:sqlite").DatabaseSync)(path, { readOnly: true });
+  try {
+    readSqliteVersion(file);
+    return false;
+  } catch (error) {
+    if (sqliteFaultOf(error) === "busy") return true;
+    throw error;
+  }
+}
+
 type SqliteFault = "busy" | "disk" | "damaged";
 
 /** By SQLite's primary result codes (https://sqlite.org/rescode.html): BUSY, IOERR, FULL, CORRUPT, NOTADB. */

@@ -17,7 +17,9 @@ import { listen, passphraseRequiredError, stopServer } from "../platform/http/li
 import { commonLimits } from "../platform/http/route-limit.ts";
 import { openSecurityLog } from "../platform/http/security-log.ts";
 import { checkFipsProvider } from "../platform/keys/fips.ts";
+import { type NotaryAddress, writeAddressNote } from "../platform/own-notary/address-note.ts";
 import { isLoopback } from "../platform/system/loopback.ts";
+import { describeSystemError } from "../platform/system/system-reason.ts";
 import { type AppOptions, createApp } from "./app.ts";
 import type { Succession } from "./backup/assess-copy.ts";
 import { createScheduledAudits } from "./create-audits.ts";
@@ -117,6 +119,9 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   });
   await startupProgress[Symbol.asyncDispose]();
   const url = await listen(app, host, port);
+  const addressNote = cleanup.use(new DisposableStack());
+  const ips = app.addresses().flatMap((bound) => (typeof bound === "string" ? [] : [bound.address]));
+  const noteWarnings = noteAddress(folder.folder, { url, host, ips, publicUrl }, addressNote);
   if (isLoopbackHost && !isProxied && options.tls === undefined) access.setLoopbackUrl(url);
   await signInMethods.save();
   await notary.restrictedMode.restores
@@ -130,6 +135,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   const addressWarnings = isWaiting ? [] : await setAddress();
   const ledgerWarnings = options.serveOnly === true ? [] : findLedgerWarnings(registers, options.ledgerRegisters);
   const warnings = [
+    ...noteWarnings,
     ...addressWarnings,
     ...ledgerWarnings,
     ...access.warnings,
@@ -174,6 +180,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   const resources = cleanup.move();
   let closing: Promise<void> | undefined;
   const close = async (): Promise<void> => {
+    addressNote.dispose();
     await stopServer(app, stopTimeout);
     await resources.disposeAsync();
     logger.info("stopped");
@@ -198,6 +205,17 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
       return closing;
     },
   };
+}
+
+/** Returns a warning if that fails, since a notary must start on a full disk too. */
+function noteAddress(folder: string, address: NotaryAddress, resources: DisposableStack): string[] {
+  try {
+    resources.use(writeAddressNote(folder, address));
+    return [];
+  } catch (error) {
+    const remedy = "Until that is fixed and the notary is restarted, commands need --server and --token-file.";
+    return [`The notary's address cannot be noted in ${folder}: ${describeSystemError(error)}. ${remedy}`];
+  }
 }
 
 function checkPassphrase({ passphrase, noPassphrase }: ServerOptions, host: string): void {

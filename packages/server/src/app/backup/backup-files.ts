@@ -9,6 +9,7 @@ import { readUpTo } from "../../features/vault/objects/fs-file.ts";
 import { backupFailureFileName, restoreTrialFileName } from "../../platform/folder/backup-state.ts";
 import { lastBackupFileName } from "../../platform/folder/last-backup.ts";
 import { pendingSuccessorFileName } from "../../platform/folder/restore-markers.ts";
+import { addressLockFileName, addressNoteFileName } from "../../platform/own-notary/address-note.ts";
 import { stopNoteFileName } from "./clean-stop.ts";
 import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { knownSnapshotsFileName } from "./known-snapshots.ts";
@@ -25,6 +26,8 @@ const excludedPaths = new Set([
   "objects",
   "objects.volume",
   "lock",
+  addressNoteFileName,
+  addressLockFileName, // reading it would also end this process's lock
   "reserve",
   "audit.progress",
   "clock.json",

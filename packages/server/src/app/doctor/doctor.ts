@@ -7,6 +7,7 @@ import { createAccessClient, createNotaryClient } from "@attestry/core/client";
 import { openLogStore } from "../../log/store/open-log-store.ts";
 import { openStorage } from "../../platform/db/storage.ts";
 import { type DataFolder, dataFolder } from "../../platform/folder/data-folder.ts";
+import { createAdminTokenFetch, matchOwnNotary } from "../../platform/own-notary/own-notary.ts";
 import { isLoopback } from "../../platform/system/loopback.ts";
 import { describeAlarm, hintOfAlarm, readAlarms } from "../alarms/saved-alarms.ts";
 import { readAuditReport } from "../audit/audit-report.ts";
@@ -135,12 +136,22 @@ async function diagnoseRunningNotary(
 }
 
 /** The notary answers its own folder's token. */
-async function fetchItems(url: string, timeoutMs: number, { adminToken }: DataFolder): Promise<readonly Diagnosis[]> {
+async function fetchItems(
+  url: string,
+  timeoutMs: number,
+  { folder, adminToken }: DataFolder,
+): Promise<readonly Diagnosis[]> {
   try {
     if (!url.startsWith("https:") && !isLoopback(new URL(url).hostname.replace(/[[\]]/g, "")))
       throw new Error("The administrator's token is not sent over plain HTTP. Name a local or an https address.");
+    if ((await matchOwnNotary(folder, url)) === undefined)
+      throw new Error(
+        `admin.token goes only to the notary that has noted its address in ${folder}, and ${url} is not that address.`,
+      );
     const token = readFileSync(adminToken, "utf8").trim();
-    return (await createAccessClient({ url, token, timeout: timeoutMs }).checks()).items;
+    return (
+      await createAccessClient({ url, token, fetch: createAdminTokenFetch(folder, url), timeout: timeoutMs }).checks()
+    ).items;
   } catch (error) {
     return [{ check: "checklist", result: "unknown", message: `Not checked: ${(error as Error).message}` }];
   }
