@@ -51,7 +51,8 @@ async function withNotary(
   const notaryArgs = ["--server", url, "--data", dataFolder];
   // Versions before 0.4.0 do not close a restored copy.
   const { closed } = await (await fetch(`${url}/v1/status`)).json();
-  if (closed === "restored") await runAttestry("new", "reopen", "--confirm", "all", ...notaryArgs);
+  const tokenArgs = ["--token-file", join(dataFolder, "admin.token")]; // before 0.6.0, a notary notes no address
+  if (closed === "restored") await runAttestry("new", "reopen", "--confirm", "all", ...notaryArgs, ...tokenArgs);
   await use(notaryArgs);
   await stop();
 }

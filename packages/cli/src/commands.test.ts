@@ -85,7 +85,7 @@ test("a title is sold in a register on the local ledger", async (t) => {
   writeFileSync(join(home, "admin.token"), "of-another-notary", { mode: 0o600 });
   const show = (...more: string[]) => run(["register", "show", "land", "4711", "--server", url, ...more], { home });
   const asStranger = await show("--data", home);
-  assert.deepEqual([asStranger.code, /does not accept .*admin\.token/.test(asStranger.stderr)], [0, true]);
+  assert.deepEqual([asStranger.code, /without a token, since .*admin\.token/.test(asStranger.stderr)], [0, true]);
   assert.notEqual((await show("--token-file", "admin.token")).code, 0);
 });
 

@@ -47,10 +47,10 @@ Each has examples: attestry COMMAND [SUBCOMMAND] --help. Most take --json, for s
 Exit codes: 0 done or verified · 1 a negative verdict · 2 wrong usage · 3 unknown: try again later
 
 Settings (options take precedence):
-  ATTESTRY_SERVER      the notary's address      (http://127.0.0.1:8080)
+  ATTESTRY_SERVER      the notary's address      (the data folder's notary, or http://127.0.0.1:8080)
   ATTESTRY_DATA        keys, and a notary's data (~/.attestry)
   ATTESTRY_PASSPHRASE  passphrase of encrypted keys
-  ATTESTRY_TOKEN       your token for vault and administration (admin.token in the data folder)
+  ATTESTRY_TOKEN       your token for vault and administration (admin.token, for its own notary)
 `;
 }
 

@@ -13,7 +13,7 @@ import { enrol } from "../test-kit/issuers.ts";
 import { type Json, run, runJson, startSuite } from "../test-kit/program.ts";
 import { readProof } from "./files/read-proof.ts";
 import { readFileList } from "./notarize/read-file-list.ts";
-import { readBearerToken } from "./settings/administrator-token.ts";
+import { readTokenFile } from "./settings/administrator-token.ts";
 import { parseTime } from "./settings/parse-time.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
@@ -183,7 +183,7 @@ test("the program accepts its own output as input: a saved token, and a time as 
       home,
     });
     writeFileSync(tokenFile, `\ufeff${stdout.replaceAll("\n", "\r\n")}`, "utf16le"); // as PowerShell's > saves it
-    const headers = { authorization: `Bearer ${readBearerToken({ tokenFile }, "")}` };
+    const headers = { authorization: `Bearer ${readTokenFile(tokenFile, "")}` };
     assert.equal((await fetch(`${notary.url}/v1/objects`, { headers })).status, 200);
   }
   assert.equal((await run(["find", "--from", "2020-11-22 10:41:03 UTC", "--server", notary.url], { home })).code, 0);

@@ -149,10 +149,13 @@ async function run(args: readonly string[]): Promise<number> {
     const normalizedArgs = isUnknown
       ? args.filter((arg) => !isHelp(arg))
       : moveIdsLast(command, joinListedIds(command, args));
-    if (command.options.some(({ long }) => long === "--server")) {
-      const warning = useProxyFromEnvironment(args);
-      if (warning !== undefined) process.stderr.write(`attestry: ${warning}\n`);
-    }
+    if (command.options.some(({ long }) => long === "--server"))
+      program.hook("preAction", async (_, actionCommand) => {
+        const { listOwnHosts } = await import("./settings/choose-server.ts");
+        // Over plain HTTP, the proxy would read admin.token.
+        const warning = useProxyFromEnvironment(args, () => listOwnHosts(actionCommand.opts()));
+        if (warning !== undefined) process.stderr.write(`attestry: ${warning}\n`);
+      });
     if (process.getuid?.() === 0 || process.env["ATTESTRY_SERVICE"] === "systemd")
       program.hook("preAction", async (_, actionCommand) =>
         (await import("./settings/folder-account.ts")).switchToFolderOwner(actionCommand, args),

@@ -18,7 +18,7 @@ export function configure(command: Command): void {
       "Lists the log's checkpoints that were anchored on ledgers and stamped by time stamp authorities, newest first. " +
         "Each covers every entry before it. `attestry proof refresh` adds them to a proof file.",
     )
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option("--data <dir>", "taken as by other commands; anchors are public, so nothing is read there")
     .option("--limit <n>", "show at most this many", "20")
     .option("--json", "print one JSON object");

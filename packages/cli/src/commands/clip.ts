@@ -79,7 +79,10 @@ export function configure(command: Command): void {
     .option("--changed <numbers>", "which channels to change: 2 (default: all of their kind, or those that differ)")
     .requiredOption("--out <file>", "file for the part; its proof goes beside it")
     .option("--proof <file>", "the recording's proof, or the folder of proofs (default: RECORDING.proof)")
-    .option("--server <url>", "for a redaction: the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option(
+      "--server <url>",
+      "for a redaction: the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+    )
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object");
   addIdentityOptions(command);

@@ -7,7 +7,7 @@ import { formatIsoTime } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp } from "../help.ts";
-import { addAdministratorOptions, readBearerToken } from "../settings/administrator-token.ts";
+import { addAdministratorOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import { resolveObjectRef } from "../settings/object-ref.ts";
@@ -28,7 +28,7 @@ export function configure(command: Command): void {
         "Only attestry audit, which reads the whole log, can detect that the newest events are missing.",
     )
     .argument("<what>", "a file, its proof, its SHA-256 hash, or an object's id")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)");
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)");
   addAdministratorOptions(command).option("--json", "print one JSON object with the events");
   addExamplesHelp(command, {
     "attestry custody deed.pdf": "of every stored object with this file's content",
@@ -40,11 +40,11 @@ export function configure(command: Command): void {
 
 async function showCustody({ output }: CommandContext, options: Options, target: string): Promise<ExitCode> {
   const server = serverUrl(options.server);
-  const token = readBearerToken(options, "a token with the role custodian or auditor");
+  const tokenOptions = requiredTokenOptions(options, "a token with the role custodian or auditor");
   const ref = await resolveObjectRef(target);
   const { notary, status, pins } = await contactNotary(server, dataFolder(options.data));
   const { origin } = status;
-  const listing = await createVaultClient({ ...notaryClientOptions(server), token }).custody(ref);
+  const listing = await createVaultClient({ ...notaryClientOptions(server), ...tokenOptions }).custody(ref);
   const trust = { ...emptyTrust, logs: [trustedLog(pins.find(origin) ?? status, "the log's pinned keys")] };
   const checkedEvents = await checkCustody(ref, listing, { notary, trust, origin });
   output.printJson({ issuer: listing.issuer, events: checkedEvents.map(toJson) });

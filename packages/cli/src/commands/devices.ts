@@ -1,6 +1,7 @@
 /** `attestry devices`: enrolls recorders with a code, and shows their status. */
 
 import { AttestryError } from "@attestry/core";
+import type { HttpOptions } from "@attestry/core/client";
 import {
   createAccessClient,
   createDeviceClient,
@@ -16,7 +17,7 @@ import { type EnrollOptions, enrollDevice } from "../recording/enroll-device.ts"
 import {
   type AdministratorOptions,
   addAdministratorOptions,
-  readAdministratorToken,
+  requiredTokenOptions,
 } from "../settings/administrator-token.ts";
 import { checkFormat, checkText, rethrowRefusalAsUsageError, serverUrl } from "../settings/cli-settings.ts";
 import { parsePastTime, sinceOption } from "../settings/since-option.ts";
@@ -31,7 +32,10 @@ interface Options extends AdministratorOptions {
   readonly recordClass?: string;
 }
 
-const serverOption = ["--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)"] as const;
+const serverOption = [
+  "--server <url>",
+  "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+] as const;
 
 export function configure(command: Command): void {
   command.description(
@@ -97,14 +101,14 @@ function addCommonOptions(command: Command): Command {
   return addAdministratorOptions(command.option(...serverOption)).option("--json", "print one JSON object");
 }
 
-function adminConnectionOf(options: Options): { readonly url: string; readonly token: string } {
-  return { url: serverUrl(options.server), token: readAdministratorToken(options) };
+function adminConnectionOf(options: Options): HttpOptions {
+  return { url: serverUrl(options.server), ...requiredTokenOptions(options) };
 }
 
 async function listDevices(options: Options, output: Output): Promise<ExitCode> {
   const devices = await createDeviceClient({
     ...notaryClientOptions(options.server),
-    token: readAdministratorToken(options),
+    ...requiredTokenOptions(options),
   }).list();
   output.printJson({ devices });
   if (devices.length === 0) output.line("No devices. To add one: attestry devices add NAME");

@@ -17,7 +17,7 @@ export function configure(command: Command): void {
         "interruption, or to bring the folder up to date.",
     )
     .argument("<folder>", "a new or empty folder, or that of an earlier export")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option(
       "--token-file <file>",
       "a token with the roles custodian and registrar (default: $ATTESTRY_TOKEN, or admin.token in the data folder)",

@@ -16,7 +16,7 @@ import { addExamplesHelp } from "../help.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
-  readAdministratorToken,
+  requiredTokenOptions,
 } from "../settings/administrator-token.ts";
 import {
   checkFormat,
@@ -71,7 +71,10 @@ export function configure(command: Command): void {
 }
 
 function addCommonOptions(command: Command, withToken: boolean): Command {
-  command.option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)");
+  command.option(
+    "--server <url>",
+    "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+  );
   if (withToken) addAdministratorOptions(command);
   else command.option("--data <dir>", "taken as by other commands; nothing is read there");
   return command.option("--json", "print one JSON object");
@@ -121,7 +124,7 @@ async function revokeIssuer(options: Options, id: string, output: Output): Promi
 }
 
 function createAdminClient(options: Options): NotaryClient {
-  return createNotaryClient({ url: serverUrl(options.server), token: readAdministratorToken(options) });
+  return createNotaryClient({ url: serverUrl(options.server), ...requiredTokenOptions(options) });
 }
 
 function reportIssuer(issuer: EnrolledIssuer, output: Output): ExitCode {

@@ -22,7 +22,7 @@ import { signDigest } from "../notarize/sign-file.ts";
 import { storeFiles } from "../notarize/store-files.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
 import { addOptions, type OptionsOf, serverFlag } from "../option-table.ts";
-import { readBearerToken } from "../settings/administrator-token.ts";
+import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { addIdentityOptions, type IdentityOptions, loadIdentity } from "../settings/identity.ts";
 import { writeStdout } from "../terminal/output.ts";
@@ -115,8 +115,8 @@ async function notarize(context: CommandContext, options: Options, paths: readon
   const server = serverUrl(options.server);
   const dataDir = dataFolder(options.data);
   let origin = "";
-  const token = options.store ? readBearerToken(options, "a token with the role creator") : undefined;
-  const connection = connectIssuer({ server, data: dataDir, token }, options, relation, (notary) =>
+  const tokenOptions = options.store ? requiredTokenOptions(options, "a token with the role creator") : undefined;
+  const connection = connectIssuer({ server, data: dataDir, tokenOptions }, options, relation, (notary) =>
     loadIdentity(options, { dataDir, server, notary }, output),
   ).then((connected) => {
     if (supersededProof !== undefined) checkMayRevoke(connected.identity, supersededProof.statement, options.trust);

@@ -7,7 +7,7 @@ import { addExamplesHelp, addExitCodesHelp } from "../help.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
-  readAdministratorToken,
+  requiredTokenOptions,
 } from "../settings/administrator-token.ts";
 import { serverUrl } from "../settings/cli-settings.ts";
 import { sanitize } from "../terminal/output.ts";
@@ -24,7 +24,7 @@ export function configure(command: Command): void {
   );
   const testCommand = addAdministratorOptions(command.command("test"))
     .description("Makes the notary read those settings again, and send a test notice.")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option("--to <address>", "mail this address instead, to try sending outside the agency")
     .option("--json", "print one JSON object with ok and results");
   addExamplesHelp(testCommand, { "attestry notices test": "sends a test notice by mail and to the webhook" });
@@ -33,7 +33,7 @@ export function configure(command: Command): void {
 }
 
 async function sendTest({ output }: CommandContext, options: Options): Promise<ExitCode> {
-  const access = createAccessClient({ url: serverUrl(options.server), token: readAdministratorToken(options) });
+  const access = createAccessClient({ url: serverUrl(options.server), ...requiredTokenOptions(options) });
   const results = await access.sendTestNotice(options.to);
   if (results.length === 0)
     throw new AttestryError(

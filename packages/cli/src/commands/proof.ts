@@ -99,7 +99,7 @@ export function configure(command: Command): void {
     .option("--out <file>", "save the proof")
     .addOption(new Option("--proof <file>", "check this saved proof, and ask no notary").conflicts(["out", "server"]))
     .option("--trust <file>", "trust file (default: the pinned keys of known logs)")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print the result as JSON");
   addExamplesHelp(absenceCommand, {

@@ -20,9 +20,10 @@ import {
   type SourceInput,
 } from "../recording/recorder-settings.ts";
 import { runRecorder } from "../recording/run-recorder.ts";
-import { readBearerToken } from "../settings/administrator-token.ts";
-import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
-import { readDeviceToken } from "../settings/device-token.ts";
+import { requiredTokenOptions, type TokenOptions } from "../settings/administrator-token.ts";
+import { chooseServer } from "../settings/choose-server.ts";
+import { dataFolder } from "../settings/cli-settings.ts";
+import { type DeviceToken, readDeviceToken } from "../settings/device-token.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 
 const flags = {
@@ -113,26 +114,34 @@ const tokenDescription = "a token with the role creator, or an enrolled device (
 
 async function record(context: CommandContext, options: Options, settings: RecorderSettings): Promise<ExitCode> {
   const { output } = context;
-  const target = { server: serverUrl(settings.server), data: dataFolder(settings.data) };
+  const target = { server: chooseServer(settings), data: dataFolder(settings.data) };
   const usesVault = settings.sources.some(({ shouldStore }) => shouldStore);
   if (!usesVault && options.tokenFile !== undefined) throw new AttestryError("USAGE", "--token-file requires --store.");
   const outFolder = ensureFolder(settings.outFolder);
-  const enrolledToken = readDeviceToken(target.data);
-  const defaultToken = options.tokenFile === undefined ? enrolledToken : undefined;
-  const token = usesVault
-    ? (defaultToken ?? readBearerToken({ ...options, data: target.data }, tokenDescription))
-    : undefined;
+  const device = readDeviceToken(target.data, target.server);
+  const tokenOptions = usesVault ? chooseVaultToken({ ...options, ...target }, device) : undefined;
+  if (device.refusal !== undefined) output.note(`This recorder's status is not reported. ${device.refusal}`);
   const stop = new AbortController();
   context.untilInterrupted().then(() => stop.abort());
   const attester = await createAttesterFromOptions(options, target.data, output);
   const connection = await connectRecorder(options, target, output);
   return runRecorder(
     { ...settings, outFolder },
-    { ...target, token, deviceToken: enrolledToken, attester },
+    { ...target, tokenOptions, deviceToken: device.token, attester },
     connection,
     stop.signal,
     output,
   );
+}
+
+/** @throws POLICY_UNAUTHORISED, USAGE_FILE */
+function chooseVaultToken(options: Options, { token, refusal }: DeviceToken): TokenOptions {
+  if (options.tokenFile === undefined) {
+    if (token !== undefined) return { token };
+    if (refusal !== undefined && !process.env["ATTESTRY_TOKEN"])
+      throw new AttestryError("POLICY_UNAUTHORISED", refusal);
+  }
+  return requiredTokenOptions(options, tokenDescription);
 }
 
 function settingsFromOptions(options: Options, source: string | undefined): RecorderSettings {

@@ -9,7 +9,7 @@ import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { walkFiles } from "../files/walk-files.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { createVaultHasher } from "../renew/vault-hasher.ts";
-import { type AdministratorOptions, readBearerToken } from "../settings/administrator-token.ts";
+import { type AdministratorOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { dataFolder, readPem, serverUrl } from "../settings/cli-settings.ts";
 import { readNewPassphrase, unlockWithPassphrase } from "../settings/passphrase.ts";
 import { readTimeStampAuthority } from "../settings/time-stamp-authority.ts";
@@ -65,7 +65,7 @@ export function configure(command: Command): void {
     "log",
     "Renews all proofs of a running notary, which serves the renewal from then on.",
   )
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option("--data <dir>", "its data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--vault", "also read each stored record, and hash it again")
     .option("--token-file <file>", "file with a token that may read them (default: admin.token in the data folder)");
@@ -124,11 +124,11 @@ async function renewWholeLog({ output }: CommandContext, options: Options): Prom
   const renewalSigner = await loadRenewalSigner(options);
   const notary = createNotaryClient({ url });
   const status = await notary.status();
-  const token = options.vault ? readBearerToken(options, "a token with the role custodian") : undefined;
+  const tokenOptions = options.vault ? requiredTokenOptions(options, "a token with the role custodian") : undefined;
   const hashContent =
-    token === undefined
+    tokenOptions === undefined
       ? undefined
-      : await createVaultHasher(createVaultClient({ url, token, timeout: 120_000 }), renewalSigner.hash);
+      : await createVaultHasher(createVaultClient({ url, ...tokenOptions, timeout: 120_000 }), renewalSigner.hash);
   const readProof = (index: number): Promise<Uint8Array> => withinRate(() => notary.proofFile(index));
   const progress = createProgress("Renewing", !output.json, "entries");
   progress.setTotal(status.treeSize, 0);

@@ -11,7 +11,7 @@ import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
-  readAdministratorToken,
+  requiredTokenOptions,
 } from "../settings/administrator-token.ts";
 import { serverUrl } from "../settings/cli-settings.ts";
 import { sanitize } from "../terminal/output.ts";
@@ -50,7 +50,7 @@ export function configure(command: Command): void {
       "--last-number <register=number...>",
       "the last number that a register gave out: a counter's instrument, or else its application",
     )
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option("--json", "print one JSON object");
   addExamplesHelp(command, {
     "attestry reopen --data /srv/new": "only lists",
@@ -69,7 +69,7 @@ export function configure(command: Command): void {
 
 async function reopen({ output }: CommandContext, options: Options): Promise<ExitCode> {
   const connect = (): RestoreClient =>
-    createRestoreClient({ url: serverUrl(options.server), token: readAdministratorToken(options) });
+    createRestoreClient({ url: serverUrl(options.server), ...requiredTokenOptions(options) });
   if (options.decide === true) await connect().decide();
   const client = connect(); // a copy that did not know that it was old has a new admin.token by now
   for (const answer of options.lastNumber?.map(parseLastNumberOption) ?? []) await client.giveLastNumber(answer);

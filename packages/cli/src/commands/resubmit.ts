@@ -20,7 +20,7 @@ export function configure(command: Command): void {
         "files nor the issuer's key are needed. The proofs stay as they are, and prove the first time. Safe to repeat.",
     )
     .argument("<path...>", "proof files, the files beside them, or folders")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option("--data <dir>", "taken as by other commands; nothing is read there")
     .option("--json", "print one JSON object per statement, each on its own line");
   addExamplesHelp(command, { "attestry resubmit scans/": "every proof below that folder" });

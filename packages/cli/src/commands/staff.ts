@@ -8,7 +8,7 @@ import { addExamplesHelp } from "../help.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
-  readAdministratorToken,
+  requiredTokenOptions,
 } from "../settings/administrator-token.ts";
 import { parseWholeNumber, rethrowRefusalAsUsageError } from "../settings/cli-settings.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
@@ -44,7 +44,10 @@ export function configure(command: Command): void {
   );
   const addCommand = (name: string, description: string, examples: Readonly<Record<string, string>>): Command => {
     const subcommand = command.command(name).description(description);
-    subcommand.option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)");
+    subcommand.option(
+      "--server <url>",
+      "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+    );
     addAdministratorOptions(subcommand).option("--json", "print one JSON object");
     addExamplesHelp(subcommand, examples);
     return subcommand;
@@ -169,7 +172,7 @@ export function configure(command: Command): void {
 const parseDays = ({ days }: Options): number => parseWholeNumber(days, "--days", 1, 30);
 
 function createClient(options: Options): StaffClient {
-  return createStaffClient({ ...notaryClientOptions(options.server), token: readAdministratorToken(options) });
+  return createStaffClient({ ...notaryClientOptions(options.server), ...requiredTokenOptions(options) });
 }
 
 async function listStaff(options: Options, output: Output): Promise<ExitCode> {

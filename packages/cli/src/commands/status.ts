@@ -18,10 +18,14 @@ import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { formatGuardLines } from "../guard/format-guard-status.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { describeForTools, findBuiltInChain } from "../ledger/chain-for-tools.ts";
-import { type AdministratorOptions, addAdministratorOptions } from "../settings/administrator-token.ts";
-import { isLoopback, serverUrl } from "../settings/cli-settings.ts";
+import {
+  type AdministratorOptions,
+  addAdministratorOptions,
+  findTokenOptions,
+  type TokenOptions,
+} from "../settings/administrator-token.ts";
+import { serverUrl } from "../settings/cli-settings.ts";
 import { describeMonthlyCost } from "../settings/ledger-fees.ts";
-import { optionalTokenOptions } from "../settings/optional-token.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { formatNumber } from "../terminal/progress.ts";
 import { fingerprintOf } from "../witness/peer-lists.ts";
@@ -39,7 +43,7 @@ const notes: readonly string[] = [
 export function configure(command: Command): void {
   addAdministratorOptions(command)
     .description("Shows a notary's log, its queue, its witnesses, where its log is anchored, and what needs repair.")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option(
       "--check",
       "exit with 1 when one of the notary's checks fails, such as those of stored data, backups and certificates",
@@ -55,12 +59,14 @@ async function showStatus({ output }: CommandContext, options: Options): Promise
   const notary = createNotaryClient({ url });
   const publicStatus = await notary.status();
   if (publicStatus.mirror !== undefined) return showMirror(url, options, output);
-  const tokenOptions = publicStatus.repairNeeded || publicStatus.guardAlarm ? tokenFor(url, options) : {};
+  const hasDetails = publicStatus.repairNeeded || publicStatus.guardAlarm;
+  const tokenOptions = hasDetails || options.check === true ? await findTokenOptions(options) : {};
   const { token } = tokenOptions;
-  const status = token === undefined ? publicStatus : await createNotaryClient({ url, ...tokenOptions }).status();
+  const status =
+    token === undefined || !hasDetails ? publicStatus : await createNotaryClient({ url, ...tokenOptions }).status();
   const problem = await notary.checkReady().then(() => undefined, messageOf);
-  const guards = status.guardAlarm && token !== undefined ? await fetchAlarmedGuards(url, token) : undefined;
-  const failures = options.check === true ? await fetchFailures(url, tokenFor(url, options)) : undefined;
+  const guards = status.guardAlarm && token !== undefined ? await fetchAlarmedGuards(url, tokenOptions) : undefined;
+  const failures = options.check === true ? await fetchFailures(url, tokenOptions) : undefined;
   const fingerprint = fingerprintOf(status.verifierKeys);
   output.printJson({ ...status, fingerprint, guards: guards === "unknown" ? undefined : guards, problem, failures });
   for (const [name, text] of formatStatusLines(status, output)) output.line(`${name.padEnd(10)}${text}`);
@@ -81,7 +87,7 @@ async function showStatus({ output }: CommandContext, options: Options): Promise
 }
 
 /** The checks that fail now. Undefined if the notary does not say: its status then has the result of their last run. */
-async function fetchFailures(url: string, tokenOptions: ReturnType<typeof tokenFor>): Promise<CheckItem[] | undefined> {
+async function fetchFailures(url: string, tokenOptions: TokenOptions): Promise<CheckItem[] | undefined> {
   if (tokenOptions.token === undefined) return undefined;
   try {
     const { items } = await createAccessClient({ url, ...tokenOptions }).checks();
@@ -107,9 +113,12 @@ async function showMirror(url: string, { check }: Options, output: Output): Prom
 }
 
 /** The guards that have open alarms; undefined if the token is not allowed to list guards. */
-async function fetchAlarmedGuards(url: string, token: string): Promise<GuardState[] | "unknown" | undefined> {
+async function fetchAlarmedGuards(
+  url: string,
+  tokenOptions: TokenOptions,
+): Promise<GuardState[] | "unknown" | undefined> {
   try {
-    return (await createGuardClient({ url, token }).list()).filter(({ openAlarms }) => openAlarms > 0);
+    return (await createGuardClient({ url, ...tokenOptions }).list()).filter(({ openAlarms }) => openAlarms > 0);
   } catch (error) {
     if (isAttestryError(error) && ["POLICY_UNAUTHORISED", "POLICY_FORBIDDEN"].includes(error.code)) return undefined;
     if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return "unknown";
@@ -127,16 +136,6 @@ function showGuards(guards: readonly GuardState[] | "unknown" | undefined, outpu
   if (guards === undefined)
     output.line("  Registrars, auditors and administrators see what it concerns: --token-file FILE.");
   for (const line of guards?.flatMap(formatGuardLines) ?? []) output.line(`  ${line}`);
-}
-
-/**
- * The token to send, if any. The address may be somebody else's notary, so a token is sent to another machine only if
- * --token-file or --data is given.
- */
-function tokenFor(url: string, options: Options): ReturnType<typeof optionalTokenOptions> {
-  return options.tokenFile !== undefined || options.data !== undefined || isLoopback(url)
-    ? optionalTokenOptions(options)
-    : {};
 }
 
 const maxAlarmsShown = 20;

@@ -15,7 +15,7 @@ import { addExamplesHelp } from "../help.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
-  readAdministratorToken,
+  requiredTokenOptions,
 } from "../settings/administrator-token.ts";
 import {
   checkFormat,
@@ -81,12 +81,15 @@ export function configure(command: Command): void {
 }
 
 function addCommonOptions(command: Command): Command {
-  command.option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)");
+  command.option(
+    "--server <url>",
+    "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+  );
   return addAdministratorOptions(command).option("--json", "print one JSON object");
 }
 
 function createAdminClient(options: Options): AccessClient {
-  return createAccessClient({ ...notaryClientOptions(options.server), token: readAdministratorToken(options) });
+  return createAccessClient({ ...notaryClientOptions(options.server), ...requiredTokenOptions(options) });
 }
 
 async function addToken(options: Options, name: string, output: Output): Promise<ExitCode> {

@@ -64,7 +64,7 @@ export function configure(command: Command): void {
     .option("--revoker <issuer...>", "this issuer may revoke the records of others, as a court does")
     .option("--ledger-file <file...>", "trust the ledger that this JSON file describes")
     .option("--time-stamp-root <file...>", "trust time stamps under this root")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print the result as JSON");
   addExamplesHelp(newCommand, {

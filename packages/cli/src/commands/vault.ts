@@ -263,6 +263,9 @@ function configureMaintenance(command: Command): void {
 }
 
 function addCommonOptions(command: Command): Command {
-  command.option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)");
+  command.option(
+    "--server <url>",
+    "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
+  );
   return addAdministratorOptions(command).option("--json", "print JSON, one object per line");
 }

@@ -44,7 +44,8 @@ const flags = {
   "--audience <name>": "for a credential: your name, as you asked its holder to sign it",
   "--manifest": "fail unless a signed list (attestry notarize --manifest) covers every file",
   ...excludeFlag,
-  "--server <url>": "the notary to ask (default: $ATTESTRY_SERVER, the trust file's, or http://127.0.0.1:8080)",
+  "--server <url>":
+    "the notary to ask (default: $ATTESTRY_SERVER, the trust file's, the data folder's, or http://127.0.0.1:8080)",
   "--offline": "use no network at all",
   "--timeout <seconds>": { help: "how long to wait for each answer of the notary", defaultValue: "30" },
   "--trust <file>": "trust file: the logs, witnesses and issuers that you trust",
@@ -60,7 +61,7 @@ const flags = {
 };
 
 type Options = OptionsOf<typeof flags> & {
-  /** Set if `server` was not named, but comes from the data folder's settings, as `publicUrl` does. */
+  /** Set if `server` was not named, but comes from the data folder, as `publicUrl` does. */
   readonly isFolderServer: boolean;
   readonly publicUrl?: string;
 };

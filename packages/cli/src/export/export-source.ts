@@ -7,7 +7,7 @@ import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { retry } from "@attestry/core/retry";
 import { computeRetryDelayMs } from "../notarize/register-statements.ts";
 import { loadSigner, type ReadingOptions, signPass } from "../register/party-session.ts";
-import { readBearerToken } from "../settings/administrator-token.ts";
+import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { serverUrl } from "../settings/cli-settings.ts";
 import type { Output } from "../terminal/output.ts";
 
@@ -63,10 +63,10 @@ function withRetries<T>(attempt: () => Promise<T>): Promise<T> {
 
 export async function connectExportSource(options: ReadingOptions, output: Output): Promise<ExportSource> {
   const url = serverUrl(options.server);
-  const token = readBearerToken(options, "a token with the roles custodian and registrar");
+  const tokenOptions = requiredTokenOptions(options, "a token with the roles custodian and registrar");
   const notary = createNotaryClient({ url });
-  const vault = createVaultClient({ url, token });
-  const send = createSend({ url, token, timeout: pageTimeoutMs });
+  const vault = createVaultClient({ url, ...tokenOptions });
+  const send = createSend({ url, ...tokenOptions, timeout: pageTimeoutMs });
   const { origin } = await withRetries(() => notary.status());
   const signer = options.key === undefined ? undefined : await loadSigner(options, output);
   return {

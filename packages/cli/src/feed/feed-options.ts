@@ -2,7 +2,7 @@
 import type { HttpOptions } from "@attestry/core/client";
 import type { Command } from "commander";
 import { addOptions, serverFlag } from "../option-table.ts";
-import { readBearerToken } from "../settings/administrator-token.ts";
+import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 
 export interface FeedOptions {
@@ -21,5 +21,5 @@ export function addFeedOptions(command: Command, role: string): Command {
 }
 
 export function httpOptionsOf(options: FeedOptions, role: string): HttpOptions {
-  return { ...notaryClientOptions(options.server), token: readBearerToken(options, `a token with the role ${role}`) };
+  return { ...notaryClientOptions(options.server), ...requiredTokenOptions(options, `a token with the role ${role}`) };
 }

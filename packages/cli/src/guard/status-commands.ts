@@ -4,7 +4,7 @@ import { createGuardClient, type GuardClient, type GuardState } from "@attestry/
 import type { Command } from "commander";
 import { setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { readBearerToken } from "../settings/administrator-token.ts";
+import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { checkText, parseWholeNumber } from "../settings/cli-settings.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 import { sanitize } from "../terminal/output.ts";
@@ -19,7 +19,7 @@ const statusNotes: readonly string[] = [
 function createClient(options: GuardOptions, roles: string): GuardClient {
   return createGuardClient({
     ...notaryClientOptions(options.server),
-    token: readBearerToken(options, `a token with the role ${roles}`),
+    ...requiredTokenOptions(options, `a token with the role ${roles}`),
   });
 }
 

@@ -372,8 +372,9 @@ async function deployReleased(t: TestContext): Promise<[AzureOperator, (version:
     ATTESTRY_PASSPHRASE: passphrase,
     ATTESTRY_SERVER_CERT: "run/notary/tls.pem",
   };
+  const tokenArgs = ["--token-file", "srv/notary/admin.token"]; // that version notes no address
   const attestry = (...args: string[]) =>
-    azure.run([program, ...args, "--server", `https://localhost:${azure.port}`], env);
+    azure.run([program, ...args, ...tokenArgs, "--server", `https://localhost:${azure.port}`], env);
   return [operator, await storeRecord({ sandbox: azure, attestry })];
 }
 

@@ -5,7 +5,8 @@ import { type FoundFile, walkFiles } from "../files/walk-files.ts";
 import { checkClaimValues, connectIssuer } from "../notarize/connect-issuer.ts";
 import { type FileOutcome, notarizeFiles } from "../notarize/notarize-files.ts";
 import { checkManifestFolder, startManifest } from "../notarize/notarize-manifest.ts";
-import { checkText, dataFolder, serverUrl } from "../settings/cli-settings.ts";
+import { chooseServer } from "../settings/choose-server.ts";
+import { checkText, dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
 import { checkOptions, checkString, omitUndefined, requireKey, signingOptionKinds } from "./arguments.ts";
 import { toNotarized } from "./notarize.ts";
@@ -19,9 +20,9 @@ export async function notarizeFolder(folder: string, options: NotarizeFolderOpti
   checkClaimValues({ subject, reason });
   checkText("--issuer", issuer);
   checkManifestFolder(folder);
-  const server = serverUrl(options.server);
+  const server = chooseServer(options);
   const data = dataFolder(options.data);
-  const connection = await connectIssuer({ server, data, token: undefined }, { subject }, undefined, (notary) =>
+  const connection = await connectIssuer({ server, data }, { subject }, undefined, (notary) =>
     resolveIdentity(key, { issuer, chain }, notary),
   );
   const notarizeOptions = {

@@ -21,8 +21,9 @@ import { existingProofError, readProofStatus } from "../notarize/proof-status.ts
 import { newProofPathFor, proofPathFor } from "../notarize/sign-file.ts";
 import { storeFiles } from "../notarize/store-files.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
-import { readBearerToken } from "../settings/administrator-token.ts";
-import { checkText, dataFolder, serverUrl } from "../settings/cli-settings.ts";
+import { requiredTokenOptions } from "../settings/administrator-token.ts";
+import { chooseServer } from "../settings/choose-server.ts";
+import { checkText, dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
 import {
   checkNoFileOptions,
@@ -71,10 +72,13 @@ async function notarizeWithKey(path: string, key: Signer, options: NotarizeOptio
   checkText("--issuer", issuer);
   const supersededProof = supersedes && loadProof(supersedes.proof);
   const relation = supersededProof && relationTo(supersededProof, "supersedes", supersedes.reason);
-  const server = serverUrl(options.server);
+  const server = chooseServer(options);
   const data = dataFolder(options.data);
-  const token = store ? (options.token ?? readBearerToken({ data }, "a token with the role creator")) : undefined;
-  const connection = await connectIssuer({ server, data, token }, claims, relation, (notary) =>
+  const namedToken = options.token === undefined ? undefined : { token: options.token };
+  const tokenOptions = store
+    ? (namedToken ?? requiredTokenOptions({ server, data }, "a token with the role creator"))
+    : undefined;
+  const connection = await connectIssuer({ server, data, tokenOptions }, claims, relation, (notary) =>
     resolveIdentity(key, { issuer, chain }, notary),
   );
   if (supersededProof !== undefined) checkMayRevoke(connection.identity, supersededProof.statement, supersedes?.trust);

@@ -8,9 +8,10 @@ import { describeApplication } from "../register/describe-application.ts";
 import { formatApplication } from "../register/format-application.ts";
 import { fetchZoneFor } from "../register/parse-until.ts";
 import { signPass } from "../register/party-session.ts";
-import { dataFolder, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
+import { optionalTokenOptions } from "../settings/administrator-token.ts";
+import { chooseServer } from "../settings/choose-server.ts";
+import { dataFolder, parseWholeNumber } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
-import { optionalTokenOptions } from "../settings/optional-token.ts";
 import { checkOptions, checkString, notaryOptionKinds, omitUndefined, requireKey } from "./arguments.ts";
 import type { Application, ApproveOptions, PartyKey, ReadOptions, StepOptions } from "./types.ts";
 
@@ -100,12 +101,14 @@ export async function approveStep(application: Application, options: ApproveOpti
 async function connect(register: string, options: ReadOptions): Promise<RegisterClient> {
   checkString(register, "The register's name");
   const key = options.key === undefined ? undefined : requireKey(options);
-  const url = serverUrl(options.server);
+  const url = chooseServer(options);
   const data = dataFolder(options.data);
   const { origin } = (await contactNotary(url, data)).status;
   const { token } = options;
   const tokenOptions =
-    token === undefined ? optionalTokenOptions({ data }, (warning) => process.emitWarning(warning)) : { token };
+    token === undefined
+      ? optionalTokenOptions({ server: url, data }, (warning) => process.emitWarning(warning))
+      : { token };
   return createRegisterClient({ url, ...tokenOptions, pass: key && (() => signPass(key, origin)) });
 }
 

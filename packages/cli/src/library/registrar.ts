@@ -22,7 +22,8 @@ import { connectIssuer } from "../notarize/connect-issuer.ts";
 import { createOtherContentFinder } from "../notarize/other-content.ts";
 import { computeRetryDelayMs, registerStatement } from "../notarize/register-statements.ts";
 import { signDigest } from "../notarize/sign-file.ts";
-import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
+import { chooseServer } from "../settings/choose-server.ts";
+import { dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
 import { omitUndefined, requireKey } from "./arguments.ts";
 import type { NotarizedBytes, NotarizeOptions } from "./types.ts";
@@ -64,7 +65,7 @@ export async function registerDigest(
   options: SignerOptions,
 ): Promise<NotarizedBytes> {
   const key = chooseKey(options);
-  const server = serverUrl(options.server);
+  const server = chooseServer(options);
   const { index, proof } = await (key === undefined
     ? registerWithToken(digest, claims, options)
     : registerWithKey(digest, claims, key, options));
@@ -87,7 +88,7 @@ async function registerWithKey(
 ): Promise<{ readonly index: number; readonly proof: Uint8Array }> {
   const earlier = supersedes && loadProof(supersedes.proof);
   const relation = earlier && relationTo(earlier, "supersedes", supersedes.reason);
-  const target = { server: serverUrl(options.server), data: dataFolder(options.data), token: undefined };
+  const target = { server: chooseServer(options), data: dataFolder(options.data) };
   const connection = await connectIssuer(target, { subject, type: contentType }, relation, (notary) =>
     resolveIdentity(key, { issuer: options.issuer && tidyText(options.issuer), chain: options.chain }, notary),
   );
@@ -118,8 +119,8 @@ async function registerWithToken(
  * log, and the same number would then be another entry here.
  * @throws NOT_FOUND
  */
-export async function findEntryIndex({ statement }: ProofFile, { server }: SignerOptions): Promise<number> {
-  const notary = createNotaryClient({ url: serverUrl(server) });
+export async function findEntryIndex({ statement }: ProofFile, { server, data }: SignerOptions): Promise<number> {
+  const notary = createNotaryClient({ url: chooseServer({ server, data }) });
   const { entries } = await collectEntries(notary, { digest: statement.digest, issuer: statement.issuer }, maxLookedUp);
   const wanted = encodeHex(leafHash(statement.entry));
   const index = entries.find((entry) => entry.leafHash === wanted)?.index;
@@ -131,9 +132,9 @@ export async function findEntryIndex({ statement }: ProofFile, { server }: Signe
 export async function postWithToken(
   path: string,
   request: object,
-  { server, token = "" }: SignerOptions,
+  { server, data, token = "" }: SignerOptions,
 ): Promise<{ readonly index: number; readonly proof: Uint8Array }> {
-  const send = createSend({ url: serverUrl(server), token });
+  const send = createSend({ url: chooseServer({ server, data }), token });
   const headers = { "idempotency-key": randomUUID() };
   const bytes = await retry(
     () => send({ path, method: "POST", body: JSON.stringify(request), contentType: "application/json", headers }),

@@ -2,7 +2,8 @@
 import { AttestryError, openSealedPdf, tidyText } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
 import { revokeEntries } from "../notarize/revoke-entries.ts";
-import { checkText, dataFolder, serverUrl } from "../settings/cli-settings.ts";
+import { chooseServer } from "../settings/choose-server.ts";
+import { checkText, dataFolder } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import { resolveIdentity } from "../settings/identity.ts";
 import { checkOptions, checkPathOrBytes, checkString, notaryOptionKinds } from "./arguments.ts";
@@ -18,7 +19,7 @@ export async function revoke(input: string | Uint8Array, options: RevokeOptions)
     const entry = await findEntryIndex(proof, options);
     return { index: (await postWithToken("/v1/revoke", { entry, reason }, options)).index };
   }
-  const server = serverUrl(options.server);
+  const server = chooseServer(options);
   const { notary } = await contactNotary(server, dataFolder(options.data));
   await checkClock({ url: server });
   const identity = await resolveIdentity(key, { issuer: options.issuer && tidyText(options.issuer), chain }, notary);

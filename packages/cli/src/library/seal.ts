@@ -4,7 +4,8 @@ import { connectIssuer } from "../notarize/connect-issuer.ts";
 import type { IssuerConnection } from "../notarize/notarize-files.ts";
 import { createPdfAdditions, type PdfAdditions } from "../notarize/pdf-additions.ts";
 import { checkPdf, sealedPathOf, sealFile } from "../notarize/seal-file.ts";
-import { checkText, dataFolder, serverUrl } from "../settings/cli-settings.ts";
+import { chooseServer } from "../settings/choose-server.ts";
+import { checkText, dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
 import { loadPdfCertificate } from "../settings/pdf-certificate.ts";
 import {
@@ -28,7 +29,7 @@ export async function seal(file: string | Uint8Array, options: SealOptions): Pro
   checkText("--issuer", issuer);
   const additions = await createPdfAdditions(await loadPdfCertificate(options), options);
   if (typeof file !== "string") return sealBytes(file, additions, { ...options, subject });
-  const target = { server: serverUrl(options.server), data: dataFolder(options.data), token: undefined };
+  const target = { server: chooseServer(options), data: dataFolder(options.data) };
   let connection: Promise<IssuerConnection> | undefined;
   const connect =
     key &&

@@ -9,7 +9,7 @@ import type { ShownRow } from "@attestry/core/row";
 
 /** Where the notary is, and where this machine keeps its own files. */
 export interface NotaryOptions {
-  /** The notary's address. Default: `$ATTESTRY_SERVER`, or `http://127.0.0.1:8080`. */
+  /** The notary's address. Default: `$ATTESTRY_SERVER`, the notary that runs in `data`, or `http://127.0.0.1:8080`. */
   readonly server?: string | undefined;
   /** The folder with the pinned keys of logs and unfinished uploads. Default: `$ATTESTRY_DATA`, or `~/.attestry`. */
   readonly data?: string | undefined;
@@ -54,7 +54,7 @@ export interface NotarizeOptions extends NotaryOptions {
   readonly purpose?: string | undefined;
   /**
    * Without `key`: a token with the role issuer, for which the notary signs. With `key` and `store`: a token with the role
-   * creator, by default `$ATTESTRY_TOKEN`, or `admin.token` in `data`.
+   * creator, by default `$ATTESTRY_TOKEN`, or `admin.token` in `data` for that folder's own notary.
    */
   readonly token?: string | undefined;
 }
@@ -273,7 +273,7 @@ export interface FileInFolder extends FileVerification {
 export interface ReadOptions extends NotaryOptions {
   /** The key of a party or an official, who may see more. */
   readonly key?: Signer | undefined;
-  /** A registrar's token shows names. Default: `$ATTESTRY_TOKEN`, or `admin.token` in `data` if it exists. */
+  /** A registrar's token shows names. Default: `$ATTESTRY_TOKEN`, or `admin.token` in `data` for that folder's own notary. */
   readonly token?: string | undefined;
 }
 

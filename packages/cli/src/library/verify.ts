@@ -6,6 +6,7 @@ import { contentOf } from "@attestry/core/internal/judge";
 import { hashFile } from "../files/hash-file.ts";
 import { withExportedFallback } from "../files/read-proof.ts";
 import { proofPathFor } from "../notarize/sign-file.ts";
+import { chooseServer } from "../settings/choose-server.ts";
 import { dataFolder, parseWholeNumber } from "../settings/cli-settings.ts";
 import { loadPinStore } from "../settings/pin-store.ts";
 import { readTrust } from "../trust/read-trust.ts";
@@ -63,7 +64,11 @@ export function toVerifyContext(options: VerifyFileOptions): VerifyContext {
   };
 }
 
-function connectNotaries({ server, timeout = 30_000 }: VerifyFileOptions, trust: Trust | undefined): ChosenNotary[] {
+function connectNotaries(
+  { server, data, timeout = 30_000 }: VerifyFileOptions,
+  trust: Trust | undefined,
+): ChosenNotary[] {
   const timeoutMs = parseWholeNumber(String(timeout), "The option timeout", 1, 3_600_000);
-  return withConnections(chooseNotaries({ server, trust }), (url) => reachNotary({ url, timeout: timeoutMs }));
+  const own = server ? undefined : { url: chooseServer({ data }), publicUrl: undefined };
+  return withConnections(chooseNotaries({ server, trust, own }), (url) => reachNotary({ url, timeout: timeoutMs }));
 }

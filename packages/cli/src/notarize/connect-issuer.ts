@@ -8,6 +8,7 @@ import {
   type VaultClient,
 } from "@attestry/core/client";
 import { mediaTypeForm } from "../files/media-type.ts";
+import type { TokenOptions } from "../settings/administrator-token.ts";
 import { checkFormat, checkText } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import type { Identity } from "../settings/identity.ts";
@@ -31,7 +32,11 @@ const vaultTimeoutMs = 120_000;
 
 /** @throws as `contactNotary` and `checkClock`; USAGE or MALFORMED_STATEMENT for claims that would be refused */
 export async function connectIssuer(
-  { server, data, token }: { readonly server: string; readonly data: string; readonly token: string | undefined },
+  {
+    server,
+    data,
+    tokenOptions,
+  }: { readonly server: string; readonly data: string; readonly tokenOptions?: TokenOptions | undefined },
   claims: FileClaims,
   relation: Relation | undefined,
   loadIdentity: (notary: NotaryClient) => Promise<Identity>,
@@ -40,7 +45,7 @@ export async function connectIssuer(
   await checkClock({ url: server });
   const identity = await loadIdentity(notary);
   checkStatement(claims, identity, relation);
-  const vault = createVaultClient({ url: server, ...(token && { token }), timeout: vaultTimeoutMs });
+  const vault = createVaultClient({ url: server, ...tokenOptions, timeout: vaultTimeoutMs });
   if (claims.recordClass !== undefined) await checkRecordClass(vault, claims.recordClass);
   const checkpoint = await notary.newestCheckpoint();
   const findOtherContent = createOtherContentFinder(server, identity.issuer, checkpoint?.size ?? 0);

@@ -126,7 +126,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     writeFileSync(join(home, "video.mp4"), content);
     const proxy = await startCuttingProxy(t, () => notary.url, [3_000_000, 5_000_000, 1_000_000]);
     const args = ["notarize", "--store", "video.mp4", "--server", proxy.url, "--data", notary.data];
-    const { values, code } = await runJson(args, { home });
+    const { values, code } = await runJson([...args, "--token-file", join(notary.data, "admin.token")], { home });
     assert.deepEqual([code, values[0].error, values[0].hash], [0, undefined, hashOf(content)]);
     const events = await runJson(["custody", "video.mp4", ...notaryArgs], { home });
     assert.deepEqual(

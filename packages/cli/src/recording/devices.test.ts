@@ -80,10 +80,10 @@ test("a device is not listed as revoked while its key can still register", async
   t.after(() => void failsForKeys.close().closeAllConnections());
   await once(failsForKeys, "listening");
   const server = `http://127.0.0.1:${(failsForKeys.address() as AddressInfo).port}`;
-  assert.notEqual(
-    (await run(["devices", "revoke", "cam-9", "--server", server, "--data", notary.data], { home })).code,
-    0,
-  );
+  const throughProxy = ["--server", server, "--token-file", join(notary.data, "admin.token")];
+  const failed = await run(["devices", "revoke", "cam-9", ...throughProxy], { home });
+  assert.notEqual(failed.code, 0);
+  assert.match(failed.stderr, /status 400/);
   assert.match((await run(["devices", ...admin], { home })).stdout, /^cam-9 {2}enrolled/m);
   assert.equal((await run(["devices", "revoke", "cam-9", ...admin], { home })).code, 0);
   assert.match((await run(["devices", ...admin], { home })).stdout, /^cam-9 {2}revoked/m);

@@ -7,7 +7,7 @@ import type { ExitCode } from "../command.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
-import { deviceTokenPath } from "../settings/device-token.ts";
+import { deviceServerPath, deviceTokenPath } from "../settings/device-token.ts";
 import { issuerKeyPath } from "../settings/identity.ts";
 import { importKeysModule } from "../settings/import-keys-module.ts";
 import { readNewPassphrase, unlockWithPassphrase } from "../settings/passphrase.ts";
@@ -37,6 +37,7 @@ export async function enrollDevice(options: EnrollOptions, code: string, output:
     ? openKeyFile(key, options.passphraseFile)
     : openWindowsKey(key));
   makeFolder(data, 0o700);
+  writeFileAtomic(deviceServerPath(data), encodeUtf8(`${url}\n`), { durable: true, mode: 0o600 });
   const { name, token } = await createDeviceClient({ url }).enrol(code, publicKey);
   writeFileAtomic(tokenPath, encodeUtf8(`${token}\n`), { durable: true, mode: 0o600 });
   output.printJson({ name, origin: status.origin, key, token: tokenPath });

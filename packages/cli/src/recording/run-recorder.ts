@@ -26,6 +26,7 @@ import { pause, retry } from "@attestry/core/retry";
 import { renameFileSync } from "@attestry/files";
 import type { ExitCode } from "../command.ts";
 import { asAttestryError } from "../file-errors.ts";
+import type { TokenOptions } from "../settings/administrator-token.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { isLiveSource, loadTools, recordSource } from "./record-source.ts";
 import { createRecorderReporter, type RecorderReporter, writeRecordingProof } from "./recorder-reporter.ts";
@@ -36,7 +37,7 @@ export interface RecorderTarget {
   readonly server: string;
   readonly data: string;
   /** The token for uploads to the vault; undefined when no source uploads. */
-  readonly token: string | undefined;
+  readonly tokenOptions: TokenOptions | undefined;
   /** The enrolled device's token, for status reports to the notary. */
   readonly deviceToken: string | undefined;
   readonly attester: Attester;
@@ -91,9 +92,8 @@ export async function runRecorder(
         device: settings.isService ? openOrRecover(tryOpen, output) : tryOpen(),
       });
     }
-    const { token } = target;
-    if (token !== undefined)
-      uploads = startUploads(settings, { ...target, token }, connection, activeSources, stop, output);
+    if (target.tokenOptions !== undefined)
+      uploads = startUploads(settings, target, connection, activeSources, stop, output);
     const getHealth = (): RecorderHealth =>
       readHealth({
         folder: settings.outFolder,
@@ -243,13 +243,13 @@ async function drainAndReport(
 
 function startUploads(
   { outFolder, bytesPerSecond, isService }: RecorderSettings,
-  { server, data, token }: RecorderTarget & { readonly token: string },
+  { server, data, tokenOptions }: RecorderTarget,
   connection: RecorderConnection,
   activeSources: readonly ActiveSource[],
   stop: AbortSignal,
   output: Output,
 ): UploadQueue {
-  const vault = limitBandwidth(createVaultClient({ url: server, token, timeout: 120_000 }), bytesPerSecond);
+  const vault = limitBandwidth(createVaultClient({ url: server, ...tokenOptions, timeout: 120_000 }), bytesPerSecond);
   return createUploadQueue({
     folder: outFolder,
     target: createUploadTarget({ data, server, folder: outFolder }, async () => ({

@@ -9,7 +9,7 @@ import { discloseOnly, readCredential } from "@attestry/core/credential";
 import { describeValue } from "@attestry/core/internal/report";
 import type { ExitCode } from "../command.ts";
 import { writeFileAtomic, writeWithProof } from "../files/write-file.ts";
-import { type AdministratorOptions, readBearerToken } from "../settings/administrator-token.ts";
+import { type AdministratorOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { readBytes, readText, serverUrl } from "../settings/cli-settings.ts";
 import { readPublicKey } from "../settings/public-key.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
@@ -28,8 +28,8 @@ export async function makeCredential(
   output: Output,
 ): Promise<ExitCode> {
   const { before, holderKey, disclose, out } = options;
-  const token = readBearerToken(options, "a token with the role registrar");
-  const client = createRegisterDataClient({ url: serverUrl(options.server), token });
+  const tokenOptions = requiredTokenOptions(options, "a token with the role registrar");
+  const client = createRegisterDataClient({ url: serverUrl(options.server), ...tokenOptions });
   const key = holderKey === undefined ? undefined : encodeBase64Url(encodeCoseKey(readPublicKey(holderKey)));
   const { credential, proof } = await client.credential(register, number, { before, holderKey: key });
   await writeCredential(

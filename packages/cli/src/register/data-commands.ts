@@ -7,7 +7,7 @@ import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
-  readBearerToken,
+  requiredTokenOptions,
 } from "../settings/administrator-token.ts";
 import { checkText, readBytes, serverUrl } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
@@ -116,8 +116,8 @@ async function eraseValues(
   if (all === (fields !== undefined || holders !== undefined))
     throw new AttestryError("USAGE", "Say what to erase: --field and --holder, or --all. It cannot be undone.");
   checkText("--reason", reason);
-  const token = readBearerToken(options, "a token with the role custodian");
-  const client = createRegisterDataClient({ url: serverUrl(options.server), token });
+  const tokenOptions = requiredTokenOptions(options, "a token with the role custodian");
+  const client = createRegisterDataClient({ url: serverUrl(options.server), ...tokenOptions });
   const orderHash = encodeHex(sha256(readBytes(options.order)));
   const result = await client.erase(register, number, {
     order: orderHash,

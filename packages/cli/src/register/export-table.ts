@@ -8,7 +8,7 @@ import { writeAtomicallySync } from "@attestry/files";
 import { type ExportRow, encodeCell, exportColumnsOf, toExportRows } from "@attestry/intake";
 import type { ExitCode } from "../command.ts";
 import { fileError } from "../file-errors.ts";
-import { type AdministratorOptions, readBearerToken } from "../settings/administrator-token.ts";
+import { type AdministratorOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 import { type Output, sanitize, writeStdout } from "../terminal/output.ts";
 import { createProgress, formatNumber } from "../terminal/progress.ts";
@@ -25,7 +25,7 @@ export async function exportTable(register: string, options: RegisterExportOptio
   const log = out === undefined ? output.note : output.line;
   const connection = {
     ...notaryClientOptions(options.server),
-    token: readBearerToken(options, "a token with the role registrar"),
+    ...requiredTokenOptions(options, "a token with the role registrar"),
   };
   const { text } = await createRegisterClient(connection).rules(register);
   const activeState = parseRules(text).steps["take-over"]?.to;

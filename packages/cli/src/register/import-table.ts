@@ -19,7 +19,7 @@ import {
   toMappingJson,
 } from "@attestry/intake";
 import type { ExitCode } from "../command.ts";
-import { readBearerToken } from "../settings/administrator-token.ts";
+import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { readBytes, readText, serverUrl } from "../settings/cli-settings.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 import { createProgress, formatCount, formatNumber } from "../terminal/progress.ts";
@@ -54,8 +54,8 @@ export async function importTable(
 ): Promise<ExitCode> {
   const { tables, explicitMapping, sourceFileHash } = await readInputFiles(path, options);
   const { table } = tables;
-  const token = readBearerToken(options, "a token with the role registrar");
-  const client = createRegisterClient({ url: serverUrl(options.server), token, timeout: 120_000 });
+  const tokenOptions = requiredTokenOptions(options, "a token with the role registrar");
+  const client = createRegisterClient({ url: serverUrl(options.server), ...tokenOptions, timeout: 120_000 });
   const {
     hasHolders,
     expected: expectedFields,

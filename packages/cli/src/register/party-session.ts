@@ -4,7 +4,7 @@ import type { Signer } from "@attestry/core";
 import type { RegisterClient } from "@attestry/core/client";
 import { encodePass, isPublicRegister, parseRules, passHash, passSeconds, signApproval } from "@attestry/core/register";
 import type { Command } from "commander";
-import { readBearerToken } from "../settings/administrator-token.ts";
+import { readTokenFile } from "../settings/administrator-token.ts";
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import { type IdentityOptions, loadIdentity } from "../settings/identity.ts";
@@ -79,7 +79,7 @@ export async function createViewerHeaders(options: ReadingOptions, output: Outpu
   const key = options.key === undefined ? undefined : await loadKeyAndOrigin(options, output);
   return {
     ...(key && { "x-attestry-pass": await signPass(key.signer, key.origin) }),
-    ...(options.tokenFile && { authorization: `Bearer ${readBearerToken(options, "a registrar's token")}` }),
+    ...(options.tokenFile && { authorization: `Bearer ${readTokenFile(options.tokenFile, "a registrar's token")}` }),
   };
 }
 

@@ -5,10 +5,10 @@ import type { Command } from "commander";
 import {
   type AdministratorOptions,
   addAdministratorOptions,
-  readBearerToken,
+  optionalTokenOptions,
+  requiredTokenOptions,
 } from "../settings/administrator-token.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
-import { optionalTokenOptions } from "../settings/optional-token.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 
 export interface RegisterOptions extends AdministratorOptions {
@@ -22,7 +22,7 @@ export function addRegisterOptions(command: Command): Command {
 
 export function addNotaryOptions(command: Command): Command {
   return command
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
     .option("--json", "print one JSON object");
 }
 
@@ -54,6 +54,6 @@ export function createRoleClient(
 ): RegisterClient {
   return createRegisterClient({
     ...notaryClientOptions(options.server),
-    token: readBearerToken(options, tokenDescription),
+    ...requiredTokenOptions(options, tokenDescription),
   });
 }

@@ -108,10 +108,8 @@ for (const [program, argumentsFor] of Object.entries(proxies)) {
       const results = ["uploads", "tls"].map((name) => checks.find(({ check }: Json) => check === name)?.result);
       assert.deepEqual(results, ["pass", "pass"], JSON.stringify(checks)); // a short-lived certificate is new
       const film = write(`${program}.mp4`, randomBytes(3_000_000));
-      const stored = await run(
-        ["notarize", "--store", film, "--server", server, "--data", data, "--passphrase-file", "passphrase"],
-        options,
-      );
+      const secrets = ["--passphrase-file", "passphrase", "--token-file", join(data, "admin.token")];
+      const stored = await run(["notarize", "--store", film, "--server", server, "--data", data, ...secrets], options);
       assert.equal(stored.code, 0, stored.stderr);
     },
   );

@@ -1,8 +1,15 @@
-/** The administrator's token, for commands that manage a notary. */
+/**
+ * The token of a command or a library call. One that the user names goes to any server. The data folder's admin.token goes
+ * only to that folder's own notary.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
+import type { HttpOptions } from "@attestry/core/client";
+import { ifValid } from "@attestry/core/internal/fallback";
+import { createAdminTokenFetch, matchOwnNotary } from "@attestry/server/internal/own-notary";
 import type { Command } from "commander";
+import { chooseServer, type ServerChoice } from "./choose-server.ts";
 import { dataFolder, readText } from "./cli-settings.ts";
 
 export interface AdministratorOptions {
@@ -19,26 +26,73 @@ export function addAdministratorOptions(command: Command): Command {
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)");
 }
 
-/** @throws POLICY_UNAUTHORISED if no token is found */
-export function readAdministratorToken(options: AdministratorOptions): string {
-  return readBearerToken(options, "the administrator's token");
-}
+/** Options for a client. Pass on both, since `fetch` is what keeps admin.token from other servers. */
+export type TokenOptions = Pick<HttpOptions, "token" | "fetch">;
+
+type TokenChoice = ServerChoice & Pick<AdministratorOptions, "tokenFile">;
+
+const isNamed = ({ tokenFile }: TokenChoice): boolean =>
+  tokenFile !== undefined || Boolean(process.env["ATTESTRY_TOKEN"]);
 
 /**
- * The token that a command sends: from `--token-file`, else $ATTESTRY_TOKEN, else admin.token in the data folder.
+ * The token from `--token-file`, else $ATTESTRY_TOKEN, else admin.token in the data folder.
  * @param tokenDescription describes the required token, for the error message
  * @throws POLICY_UNAUTHORISED if no token is found, USAGE_FILE, USAGE
  */
-export function readBearerToken({ tokenFile, data }: AdministratorOptions, tokenDescription: string): string {
+export function requiredTokenOptions(
+  options: TokenChoice,
+  tokenDescription = "the administrator's token",
+): TokenOptions {
   const envToken = process.env["ATTESTRY_TOKEN"];
-  if (tokenFile !== undefined) return parseToken(readText(tokenFile), tokenFile, tokenDescription);
-  if (envToken !== undefined) return parseToken(envToken, "$ATTESTRY_TOKEN", tokenDescription);
-  const adminTokenPath = join(dataFolder(data), "admin.token");
-  if (existsSync(adminTokenPath)) return parseToken(readText(adminTokenPath), adminTokenPath, tokenDescription);
+  if (options.tokenFile !== undefined) return { token: readTokenFile(options.tokenFile, tokenDescription) };
+  if (envToken !== undefined) return { token: parseToken(envToken, "$ATTESTRY_TOKEN", tokenDescription) };
+  const folder = dataFolder(options.data);
+  const path = join(folder, "admin.token");
+  if (existsSync(path))
+    return {
+      token: readTokenFile(path, tokenDescription),
+      fetch: createAdminTokenFetch(folder, chooseServer(options)),
+    };
   throw new AttestryError(
     "POLICY_UNAUTHORISED",
-    `This requires ${tokenDescription}, but there is none in ${adminTokenPath}. Use --token-file, or --data with the notary's folder.`,
+    `This requires ${tokenDescription}, but there is none in ${path}. Use --token-file, or --data with the notary's folder.`,
   );
+}
+
+/**
+ * For requests that anybody may make, but whose answers show more with a token. If admin.token is withheld, it warns once.
+ * @throws as `requiredTokenOptions`, for a token that the user named
+ */
+export function optionalTokenOptions(
+  options: TokenChoice,
+  warn: (warning: string) => void = (warning) => void process.stderr.write(`attestry: ${warning}\n`),
+): TokenOptions {
+  if (isNamed(options)) return requiredTokenOptions(options, "a token");
+  const token = ifValid(() => requiredTokenOptions(options))?.token;
+  if (token === undefined) return {};
+  const folder = dataFolder(options.data);
+  const server = chooseServer(options);
+  let hasWarned = false;
+  function warnOnce(): void {
+    if (!hasWarned)
+      warn(
+        `${server} was asked without a token, since ${join(folder, "admin.token")} goes only to that folder's own notary.`,
+      );
+    hasWarned = true;
+  }
+  return { token, fetch: createAdminTokenFetch(folder, server, warnOnce) };
+}
+
+/** For requests that are left out without a token: empty if there is none for this server. @throws as `optionalTokenOptions` */
+export async function findTokenOptions(options: TokenChoice): Promise<TokenOptions> {
+  const tokenOptions = optionalTokenOptions(options);
+  if (isNamed(options) || tokenOptions.token === undefined) return tokenOptions;
+  return (await matchOwnNotary(dataFolder(options.data), chooseServer(options))) === undefined ? {} : tokenOptions;
+}
+
+/** @throws POLICY_UNAUTHORISED, USAGE_FILE */
+export function readTokenFile(path: string, tokenDescription: string): string {
+  return parseToken(readText(path), path, tokenDescription);
 }
 
 function parseToken(text: string, source: string, tokenDescription: string): string {

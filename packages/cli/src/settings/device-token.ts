@@ -1,14 +1,33 @@
-/** The token that a device received when it was enrolled with a code, stored in the data folder. */
+/** The token that a device received when it was enrolled with a code, and its notary's address, in the data folder. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { readText } from "./cli-settings.ts";
+import { readText, serverUrl, toBrowserUrl } from "./cli-settings.ts";
+
+export interface DeviceToken {
+  readonly token?: string;
+  readonly refusal?: string;
+}
 
 export function deviceTokenPath(dataFolder: string): string {
   return join(dataFolder, "device.token");
 }
 
-/** Undefined if no device was enrolled. @throws USAGE_FILE */
-export function readDeviceToken(dataFolder: string): string | undefined {
-  const path = deviceTokenPath(dataFolder);
-  return existsSync(path) ? readText(path).trim() : undefined;
+export function deviceServerPath(dataFolder: string): string {
+  return join(dataFolder, "device.server");
+}
+
+/**
+ * The device's token, or the reason why `server` does not get it; neither if no device was enrolled. A device that was
+ * enrolled by version 0.5 or earlier has no address on record, and gives its token to any.
+ * @throws USAGE_FILE, USAGE
+ */
+export function readDeviceToken(dataFolder: string, server: string): DeviceToken {
+  const tokenPath = deviceTokenPath(dataFolder);
+  const serverPath = deviceServerPath(dataFolder);
+  if (!existsSync(tokenPath)) return {};
+  const enrolledAt = existsSync(serverPath) ? serverUrl(readText(serverPath).trim()) : server;
+  if (toBrowserUrl(enrolledAt) === toBrowserUrl(server)) return { token: readText(tokenPath).trim() };
+  return {
+    refusal: `${tokenPath} is not sent to ${server}: this device was enrolled at ${enrolledAt}. If that is the same notary, write its new address into ${serverPath}.`,
+  };
 }

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core/errors";
+import { findOwnNotary } from "@attestry/server/internal/own-notary";
 import { type Setting, type SettingGroup, settingsByName, settingsFileName } from "@attestry/server/internal/settings";
 import type { SettingsFile } from "@attestry/server/internal/settings-file";
 import { type Command, Option } from "commander";
@@ -95,30 +96,32 @@ export async function applyFolderDefaults(command: Command): Promise<void> {
     return;
   const dataDir = options["data"] ? dataFolder(options["data"]) : defaultDataFolder();
   const file = await loadFolderSettings(dataDir);
-  if (file === undefined) return;
   const set = (name: string, value: unknown): void => {
     if (value !== undefined) command.setOptionValueWithSource(name, value, "config");
   };
-  if (unsetOptions.includes("server") && !process.env["ATTESTRY_SERVER"]) {
-    set("server", localAddressOf(file));
-    set("publicUrl", file.readValue("publicUrl"));
+  const needsServer = unsetOptions.includes("server") && !process.env["ATTESTRY_SERVER"];
+  const server = needsServer && dataDir ? (findOwnNotary(dataDir) ?? (file && localAddressOf(file))) : undefined;
+  if (server !== undefined) {
+    set("server", server);
+    set("publicUrl", file?.readValue("publicUrl"));
     set("data", dataDir);
-    await trustFolderCertificate(file);
+    if (file !== undefined) await trustFolderCertificate(file, server);
   }
+  if (file === undefined) return;
   // The passphrase is that of the folder's keys. A card or a module locks itself after a few wrong PINs.
   const usesFolderKey = options["key"] === undefined && options["passphrase"] !== false;
   if (unsetOptions.includes("passphraseFile") && usesFolderKey) set("passphraseFile", file.readValue("passphraseFile"));
   if (unsetOptions.includes("database")) set("database", file.readValue("database"));
 }
 
-async function trustFolderCertificate(file: SettingsFile): Promise<void> {
+async function trustFolderCertificate(file: SettingsFile, server: string): Promise<void> {
   const [pem, pfx, passwordFile] = ["tlsCert", "tlsPfx", "tlsPasswordFile"].map((name) =>
     file.readValue(name)?.toString(),
   );
   if ((pem ?? pfx) === undefined) return;
   const { trustOwnCertificate } = await import("./own-certificate.ts");
   try {
-    trustOwnCertificate(localAddressOf(file), pfx === undefined ? { pem: String(pem) } : { pfx, passwordFile });
+    trustOwnCertificate(server, pfx === undefined ? { pem: String(pem) } : { pfx, passwordFile });
   } catch (error) {
     // Often only root may read the file. The system's authorities then decide alone.
     if (!isAttestryError(error) || !error.code.startsWith("USAGE")) throw error;

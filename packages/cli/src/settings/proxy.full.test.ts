@@ -7,6 +7,7 @@ import { type AddressInfo, connect } from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { Command } from "commander";
+import { serve } from "../../test-kit/http.ts";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 import { commands } from "../program.ts";
 
@@ -99,4 +100,19 @@ test("commands obey HTTP_PROXY, HTTPS_PROXY and NO_PROXY, and reach this machine
   assert.deepEqual(wrong.outcome, [0, ""]);
   assert.match(wrong.stderr, /HTTP_PROXY cannot be used/);
   assert.doesNotMatch(wrong.stderr, /secret/);
+});
+
+test("admin.token reaches its notary's listening address without the proxy", {
+  skip: process.platform === "darwin" && "macOS has only 127.0.0.1",
+}, async (t) => {
+  const home = temporaryHome(t);
+  const notary = await startNotary(t, home, ["--no-ledger", "--host", "127.0.0.2"]);
+  const env = {
+    HTTP_PROXY: await serve(t, () => new Response(null, { status: 502 })),
+    http_proxy: "",
+    NO_PROXY: "",
+    no_proxy: "",
+  };
+  const { code, stderr } = await run(["token", "list", "--data", notary.data], { home, env });
+  assert.equal(code, 0, stderr);
 });

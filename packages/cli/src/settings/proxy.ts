@@ -8,19 +8,24 @@ const bypassHosts = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]", "::1", "169.2
  * not call this: it checks the address of each webhook that it connects to, and a proxy would hide that address.
  * @param addresses The addresses that will be contacted. NO_PROXY has no ranges, so each loopback address among them is
  * added to it.
+ * @param listDirectHosts gives further hosts that bypass the proxy
  * @returns a warning if Node cannot use the proxy; requests then go directly
  */
-export function useProxyFromEnvironment(addresses: readonly string[] = []): string | undefined {
+export function useProxyFromEnvironment(
+  addresses: readonly string[] = [],
+  listDirectHosts: () => readonly string[] = () => [],
+): string | undefined {
   const http = proxyUrl("http_proxy");
   const https = proxyUrl("https_proxy");
   const noProxyHosts = (readEnv("no_proxy") ?? "").split(/[,\s]+/).filter(Boolean);
   if ((http ?? https) === undefined || noProxyHosts.includes("*")) return undefined;
   const loopback = [...addresses, process.env["ATTESTRY_SERVER"]].join(" ").match(/\b127(\.\d{1,3}){3}\b/g) ?? [];
+  const directHosts = listDirectHosts();
   try {
     process.getBuiltinModule("node:http").setGlobalProxyFromEnv({
       ...(http !== undefined && { http_proxy: http }),
       ...(https !== undefined && { https_proxy: https }),
-      no_proxy: [...noProxyHosts, ...bypassHosts, ...loopback].join(","),
+      no_proxy: [...noProxyHosts, ...bypassHosts, ...loopback, ...directHosts].join(","),
     });
     return undefined;
   } catch {

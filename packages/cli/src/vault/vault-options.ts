@@ -1,7 +1,7 @@
 /** The options of `attestry vault`, and the notary that they name. */
 
 import { createVaultClient, type VaultClient } from "@attestry/core/client";
-import { type AdministratorOptions, readBearerToken } from "../settings/administrator-token.ts";
+import { type AdministratorOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 
 export interface VaultOptions extends AdministratorOptions {
@@ -39,7 +39,7 @@ export function connectVault(
 ): VaultClient {
   return createVaultClient({
     ...notaryClientOptions(options.server),
-    token: readBearerToken(options, tokenDescription),
+    ...requiredTokenOptions(options, tokenDescription),
     timeout: 120_000,
   });
 }

@@ -23,7 +23,7 @@ export interface NotaryChoiceOptions {
   /** The address that the user gave as an option. */
   readonly server: string | undefined;
   readonly trust: Trust | undefined;
-  /** The notary of the data folder, if that has settings: its address from this machine, and its public one. */
+  /** The notary of the data folder: its address from this machine, and its public one. */
   readonly own?: { readonly url: string; readonly publicUrl: string | undefined } | undefined;
   /** Whether a token or a signed pass will be sent along. */
   readonly hasCredentials?: boolean;

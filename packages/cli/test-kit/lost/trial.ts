@@ -13,6 +13,8 @@ export interface Office {
   /** The notary's data folder. */
   readonly data: string;
   readonly url: string;
+  /** The content of `admin.token`. */
+  readonly token: string;
   /** Runs a command line, split at its spaces, which must succeed. Returns its last JSON value. */
   must(line: string): Promise<Json>;
   /** As `must`, for a command that takes no notary. */
@@ -45,6 +47,7 @@ export type Scenario = (office: Office, id: string) => Promise<Trial>;
 export async function startTrials(): Promise<(command: string, scenario: Scenario) => Promise<void>> {
   const office = await openOffice();
   const proxy = await startLosingProxy(office.suite, office.url);
+  const env = { ATTESTRY_TOKEN: office.token }; // the proxy's address gets no token that is not named
   let count = 0;
   return async (command, scenario) => {
     const wrong: string[] = [];
@@ -55,7 +58,7 @@ export async function startTrials(): Promise<(command: string, scenario: Scenari
         const { args, isDone, data = office.data, writesFolder }: Trial = trial;
         const traffic = proxy.lose(position, fault);
         const line = `${command} ${args} --server ${proxy.url} --data ${data}`;
-        const { code, values, stdout, stderr } = await runJson(line.split(/ +/), { home: office.home });
+        const { code, values, stdout, stderr } = await runJson(line.split(/ +/), { home: office.home, env });
         const isWhole = code === 0 && (await isDone(values.at(-1)));
         if (traffic.lost === undefined) {
           assert.ok(isWhole && position > 0, `With no request lost, ${line} exits with ${code}: ${stdout}${stderr}`);
@@ -69,9 +72,10 @@ export async function startTrials(): Promise<(command: string, scenario: Scenari
   };
 }
 
-async function openOffice(): Promise<Office> {
+export async function openOffice(): Promise<Office> {
   const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger", "--alerts-within", "127.0.0.1"]);
-  const headers = { authorization: `Bearer ${readFileSync(join(notary.data, "admin.token"), "utf8").trim()}` };
+  const token = readFileSync(join(notary.data, "admin.token"), "utf8").trim();
+  const headers = { authorization: `Bearer ${token}` };
   const done = new Map<string, Promise<unknown>>();
   async function succeed(args: readonly string[]): Promise<Json> {
     const { code, stdout, stderr } = await run([...args, "--json"], { home });
@@ -79,7 +83,7 @@ async function openOffice(): Promise<Office> {
     return JSON.parse(stdout.trim().split("\n").at(-1) || "null");
   }
   return {
-    ...{ suite, home, data: notary.data, url: notary.url },
+    ...{ suite, home, data: notary.data, url: notary.url, token },
     must: (line) => succeed([...line.split(/ +/), ...notaryArgs]),
     local: (line) => succeed(line.split(/ +/)),
     ask: async (line) => (await runJson([...line.split(/ +/), ...notaryArgs], { home })).values,
