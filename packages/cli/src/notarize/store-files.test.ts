@@ -121,12 +121,15 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     assert.equal(listed.values.length, 1);
   });
 
+  // A proxy's address gets no token that is not named.
+  const proxiedArgs = ["--data", notary.data, "--token-file", join(notary.data, "admin.token")];
+
   test("after a lost connection only the current part is sent again", async (t) => {
     const content = randomBytes(14_000_000);
     writeFileSync(join(home, "video.mp4"), content);
     const proxy = await startCuttingProxy(t, () => notary.url, [3_000_000, 5_000_000, 1_000_000]);
-    const args = ["notarize", "--store", "video.mp4", "--server", proxy.url, "--data", notary.data];
-    const { values, code } = await runJson([...args, "--token-file", join(notary.data, "admin.token")], { home });
+    const args = ["notarize", "--store", "video.mp4", "--server", proxy.url, ...proxiedArgs];
+    const { values, code } = await runJson(args, { home });
     assert.deepEqual([code, values[0].error, values[0].hash], [0, undefined, hashOf(content)]);
     const events = await runJson(["custody", "video.mp4", ...notaryArgs], { home });
     assert.deepEqual(
@@ -156,7 +159,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     t.after(() => void slow.close());
     const address = slow.address();
     const url = `http://127.0.0.1:${typeof address === "object" ? address?.port : 0}`;
-    const args = ["notarize", "--store", "long.mp4", "--data", notary.data, "--server"];
+    const args = ["notarize", "--store", "long.mp4", ...proxiedArgs, "--server"];
     const child = start([...args, url], { home });
     t.after(() => child.kill("SIGKILL"));
     while (seen <= 10_000_000) await sleep(20);
@@ -196,7 +199,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     t.after(() => void proxy.close());
     const address = proxy.address();
     const url = `http://127.0.0.1:${typeof address === "object" ? address?.port : 0}`;
-    const args = ["notarize", "--store", "growing.mp4", "--server", url, "--data", notary.data];
+    const args = ["notarize", "--store", "growing.mp4", "--server", url, ...proxiedArgs];
     const changed = await runJson(args, { home });
     assert.deepEqual([changed.code, changed.values[0].error.code], [2, "CONFLICT_FILE_CHANGED"]);
     assert.equal(existsSync(`${path}.proof`), false);
