@@ -19,7 +19,7 @@ export function configure(command: Command): void {
         "Each covers every entry before it. `attestry proof refresh` adds them to a proof file.",
     )
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
-    .option("--data <dir>", "taken as by other commands; anchors are public, so nothing is read there")
+    .option("--data <dir>", "the data folder whose notary is the default for --server")
     .option("--limit <n>", "show at most this many", "20")
     .option("--json", "print one JSON object");
   addExamplesHelp(command, { "attestry anchors": "the newest anchors, with the state of each" });

@@ -34,7 +34,7 @@ const flags = {
   "--save <file>":
     "write a proof file: of a file's oldest entry that is not revoked, otherwise of the newest entry found; an existing file is kept as FILE.1",
   ...serverFlag,
-  "--data <dir>": "taken as by other commands; nothing is read there",
+  "--data <dir>": "the data folder whose notary is the default for --server",
   "--json": "print one JSON object with the entries",
 };
 

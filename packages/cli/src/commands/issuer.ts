@@ -76,7 +76,7 @@ function addCommonOptions(command: Command, withToken: boolean): Command {
     "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)",
   );
   if (withToken) addAdministratorOptions(command);
-  else command.option("--data <dir>", "taken as by other commands; nothing is read there");
+  else command.option("--data <dir>", "the data folder whose notary is the default for --server");
   return command.option("--json", "print one JSON object");
 }
 

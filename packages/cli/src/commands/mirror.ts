@@ -19,7 +19,7 @@ import { readTrust } from "../trust/read-trust.ts";
 
 const flags = {
   "--server <url>": "the same as <url> (default: $ATTESTRY_SERVER)",
-  "--data <dir>": "taken as by other commands; nothing is read there",
+  "--data <dir>": "the data folder whose notary is the default for --server",
   "--to <location>": "a folder, s3://BUCKET/FOLDER, or the address of a container in Blob Storage",
   "--every <seconds>": "run as a service, with this pause between passes",
   "--keep <seconds>": { help: "how long replaced files stay, for readers and caches", defaultValue: "3600" },

@@ -25,7 +25,7 @@ import { readPolicy, readTrust } from "../trust/read-trust.ts";
 
 const flags = {
   "--server <url>": "the same as <url> (default: $ATTESTRY_SERVER)",
-  "--data <dir>": "taken as by other commands; nothing is read there",
+  "--data <dir>": "the data folder whose notary is the default for --server",
   "--state <file>": "where the monitor keeps its checkpoint; the first run creates it",
   "--from <file>": "first run only: start at this checkpoint, proof or report (default: the first entry)",
   "--trust <file>": "trust file: the log's keys, witnesses, issuers and ledgers",

@@ -21,7 +21,7 @@ export function configure(command: Command): void {
     )
     .argument("<path...>", "proof files, the files beside them, or folders")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER, the data folder's, or http://127.0.0.1:8080)")
-    .option("--data <dir>", "taken as by other commands; nothing is read there")
+    .option("--data <dir>", "the data folder whose notary is the default for --server")
     .option("--json", "print one JSON object per statement, each on its own line");
   addExamplesHelp(command, { "attestry resubmit scans/": "every proof below that folder" });
   setAction(command, resubmit);

@@ -17,7 +17,7 @@ const flags = {
   "--network <dir>": "the folder of a network from attestry network (default: the notary's built-in chain)",
   "--member <name>": "with --network: whose node it uses (default: the first member whose keys are there)",
   ...serverFlag,
-  "--data <dir>": "taken as by other commands; the status is public, so nothing is read there",
+  "--data <dir>": "the data folder whose notary is the default for --server",
   "--json": "print one JSON object",
 };
 

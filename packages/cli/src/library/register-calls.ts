@@ -77,7 +77,7 @@ export async function applyForStep(
   const { state, description } = await submitApplication(
     target,
     await connect(register, options),
-    { ...change, timeZone: await fetchZoneFor(options.until, { url: serverUrl(options.server) }) },
+    { ...change, timeZone: await fetchZoneFor(options.until, { url: chooseServer(options) }) },
     async () => key,
   );
   const { changes } = description ?? formatApplication(parseStep(decodeBase64Url(state.step)).change);

@@ -1,13 +1,14 @@
 /** Opens the user's key for the commands of `attestry register`, and signs the passes that authenticate reads. */
 
-import type { Signer } from "@attestry/core";
+import { AttestryError, type Signer } from "@attestry/core";
 import type { RegisterClient } from "@attestry/core/client";
 import { encodePass, isPublicRegister, parseRules, passHash, passSeconds, signApproval } from "@attestry/core/register";
+import { claimsOwnLog } from "@attestry/server/internal/own-notary";
 import type { Command } from "commander";
-import { readTokenFile } from "../settings/administrator-token.ts";
+import { namesAdminToken, readTokenFile } from "../settings/administrator-token.ts";
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
-import { type IdentityOptions, loadIdentity } from "../settings/identity.ts";
+import { type IdentityOptions, issuerKeyPath, loadIdentity } from "../settings/identity.ts";
 import type { Output } from "../terminal/output.ts";
 import { createReaderClient, type RegisterOptions } from "./register-client.ts";
 
@@ -71,7 +72,19 @@ export async function connectParty(
   output: Output,
 ): Promise<{ readonly signer: Signer; readonly client: RegisterClient }> {
   const { signer, origin } = await loadKeyAndOrigin(options, output);
+  if (options.key === undefined) await checkPassStaysAtHome(options, origin);
   return { signer, client: createReaderClient(options, () => signPass(signer, origin)) };
+}
+
+/** Whoever gets a pass can present it at its log's notary, where the folder's key may hold an office. @throws POLICY_UNAUTHORISED */
+async function checkPassStaysAtHome(options: ReadingOptions, origin: string): Promise<void> {
+  const folder = dataFolder(options.data);
+  const server = serverUrl(options.server);
+  if (!(await claimsOwnLog(folder, server, origin)) || namesAdminToken(options)) return;
+  throw new AttestryError(
+    "POLICY_UNAUTHORISED",
+    `${server} claims the log of ${folder}, but is not that folder's own notary. To sign in there all the same, add --key ${issuerKeyPath(folder)}`,
+  );
 }
 
 /** The headers by which a notary knows the user of `--key` or `--token-file`. No other token is sent unasked. */

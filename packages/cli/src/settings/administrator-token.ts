@@ -90,6 +90,12 @@ export async function findTokenOptions(options: TokenChoice): Promise<TokenOptio
   return (await matchOwnNotary(dataFolder(options.data), chooseServer(options))) === undefined ? {} : tokenOptions;
 }
 
+/** Whether the user sends the folder's admin.token to this server by name, and so takes it for the folder's notary. */
+export function namesAdminToken(options: TokenChoice): boolean {
+  const adminToken = ifValid(() => readTokenFile(join(dataFolder(options.data), "admin.token"), "a token"));
+  return isNamed(options) && requiredTokenOptions(options).token === adminToken;
+}
+
 /** @throws POLICY_UNAUTHORISED, USAGE_FILE */
 export function readTokenFile(path: string, tokenDescription: string): string {
   return parseToken(readText(path), path, tokenDescription);

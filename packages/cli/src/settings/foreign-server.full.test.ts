@@ -93,6 +93,8 @@ for (const [index, name] of [...names].entries())
     const traffic = standIn.watch();
     const { stdout, stderr } = await run(args, { home });
     assertNoToken(traffic);
+    if (!args.includes("--key"))
+      for (const { url, headers } of traffic.requests) assert.equal(headers["x-attestry-pass"], undefined, url);
     if (traffic.requests.length > 0) return;
     // Only the withheld token may keep a command from reaching the stand-in.
     assert.ok(`${stdout}${stderr}`.includes(withheld), `It did not reach the stand-in: ${stdout}${stderr}`);

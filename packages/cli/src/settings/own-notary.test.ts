@@ -9,6 +9,7 @@ import { createAccessClient } from "@attestry/core/client";
 import { findOwnNotary, matchOwnNotary } from "@attestry/server/internal/own-notary";
 import { listBackupFiles } from "../../../server/src/app/backup/backup-files.ts";
 import { serve } from "../../test-kit/http.ts";
+import { startLosingProxy } from "../../test-kit/lost/proxy.ts";
 import { run, runJson, startNotary, startSuite, temporaryHome } from "../../test-kit/program.ts";
 import { loadKey, notarize, verifyFile } from "../library/index.ts";
 import { requiredTokenOptions } from "./administrator-token.ts";
@@ -40,6 +41,26 @@ test("when another server needs a token, the error has the own notary's address 
     assert.equal(code, 2);
     assert.match(stderr, new RegExp(`was not sent to ${foreign}: .* is at ${url}\\. .*--token-file`));
   }
+});
+
+test("the folder's key signs in to its own log only at its own notary, unless the user names a credential", async (t) => {
+  const standIn = await startLosingProxy(t, url);
+  const neighbor = await startNotary(t, temporaryHome(t), ["--no-ledger"]);
+  const listMine = (server: string, ...more: string[]) =>
+    run(["register", "mine", "land", "--data", data, "--server", server, ...more], { home });
+  const traffic = standIn.watch();
+  const refused = await listMine(standIn.url);
+  assert.equal(refused.code, 2);
+  assert.match(refused.stderr, /claims the log of .* --key/);
+  assert.ok(traffic.requests.every(({ headers }) => headers["x-attestry-pass"] === undefined));
+  const atHome = await listMine(url);
+  for (const result of [
+    await listMine(neighbor.url),
+    await listMine(standIn.url, "--key", join(data, "keys/issuer.pem")),
+    await listMine(standIn.url, "--token-file", join(data, "admin.token")),
+  ])
+    assert.equal(result.code, atHome.code, result.stderr);
+  assert.notEqual(atHome.code, 2, atHome.stderr);
 });
 
 test("the note is not backed up, and a copy of it is not believed", async (t) => {

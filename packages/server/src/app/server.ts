@@ -121,7 +121,7 @@ async function startOnce(options: ServerOptions, succession: Succession): Promis
   const url = await listen(app, host, port);
   const addressNote = cleanup.use(new DisposableStack());
   const ips = app.addresses().flatMap((bound) => (typeof bound === "string" ? [] : [bound.address]));
-  const noteWarnings = noteAddress(folder.folder, { url, host, ips, publicUrl }, addressNote);
+  const noteWarnings = noteAddress(folder.folder, { url, host, ips, publicUrl, origin: notary.origin }, addressNote);
   if (isLoopbackHost && !isProxied && options.tls === undefined) access.setLoopbackUrl(url);
   await signInMethods.save();
   await notary.restrictedMode.restores

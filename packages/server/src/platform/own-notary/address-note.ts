@@ -20,6 +20,8 @@ export interface NotaryAddress {
   /** Every IP address that it listens on. `localhost` gives two. */
   readonly ips: readonly string[];
   readonly publicUrl?: string | undefined;
+  /** The name of its log. */
+  readonly origin?: string | undefined;
 }
 
 export interface AddressNote extends NotaryAddress {
@@ -36,6 +38,7 @@ const noteSchema = v.object({
   host: v.string(),
   ips: v.array(v.string()),
   publicUrl: v.optional(urlSchema),
+  origin: v.optional(v.string()),
   network: v.optional(v.string()),
 });
 
@@ -63,6 +66,16 @@ export function readAddressNote(folder: string): AddressNote | undefined {
     if (note === undefined) return undefined;
     const ownNetwork = readNetworkNamespace();
     return { ...note, isSameNetwork: !note.network || !ownNetwork || note.network === ownNetwork };
+  } catch (error) {
+    if (isOutOfReach(error)) return undefined;
+    throw error;
+  }
+}
+
+/** The log of the notary that last ran in the folder. Unlike its address, that stays true when it stops. */
+export function readNotedOrigin(folder: string): string | undefined {
+  try {
+    return tryParseJson(readFileSync(join(folder, addressNoteFileName), "utf8"), noteSchema)?.origin;
   } catch (error) {
     if (isOutOfReach(error)) return undefined;
     throw error;

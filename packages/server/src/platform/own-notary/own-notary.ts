@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core/errors";
 import { isLoopback } from "../system/loopback.ts";
-import { readAddressNote } from "./address-note.ts";
+import { readAddressNote, readNotedOrigin } from "./address-note.ts";
 import { chooseAddress, hostOf, listIps, matchAddress, normalizeUrl } from "./own-addresses.ts";
 
 /** The address of the notary that runs in the folder now, if any. */
@@ -33,6 +33,11 @@ export async function matchOwnNotary(folder: string, server: string): Promise<st
   if (!url.startsWith("https:") || isLoopback(hostOf(url))) return undefined;
   const publicUrl = (await import("../settings/settings-file.ts")).loadSettings(folder)?.readValue("publicUrl");
   return publicUrl !== undefined && normalizeUrl(String(publicUrl)) === url ? url : undefined;
+}
+
+/** Whether a server that is not the folder's own notary claims that notary's log. @throws as `matchOwnNotary` */
+export async function claimsOwnLog(folder: string, server: string, claimedOrigin: string): Promise<boolean> {
+  return readNotedOrigin(folder) === claimedOrigin && (await matchOwnNotary(folder, server)) === undefined;
 }
 
 /**
