@@ -46,8 +46,8 @@ test("when another server needs a token, the error has the own notary's address 
 test("the folder's key signs in to its own log only at its own notary, unless the user names a credential", async (t) => {
   const standIn = await startLosingProxy(t, url);
   const neighbor = await startNotary(t, temporaryHome(t), ["--no-ledger"]);
-  const listMine = (server: string, ...more: string[]) =>
-    run(["register", "mine", "land", "--data", data, "--server", server, ...more], { home });
+  const listMine = (server: string, more: string[] = [], env = {}) =>
+    run(["register", "mine", "land", "--data", data, "--server", server, ...more], { home, env });
   const traffic = standIn.watch();
   const refused = await listMine(standIn.url);
   assert.equal(refused.code, 2);
@@ -56,8 +56,8 @@ test("the folder's key signs in to its own log only at its own notary, unless th
   const atHome = await listMine(url);
   for (const result of [
     await listMine(neighbor.url),
-    await listMine(standIn.url, "--key", join(data, "keys/issuer.pem")),
-    await listMine(standIn.url, "--token-file", join(data, "admin.token")),
+    await listMine(standIn.url, ["--key", join(data, "keys/issuer.pem")]),
+    await listMine(standIn.url, [], { ATTESTRY_TOKEN: readFileSync(join(data, "admin.token"), "utf8") }),
   ])
     assert.equal(result.code, atHome.code, result.stderr);
   assert.notEqual(atHome.code, 2, atHome.stderr);
