@@ -65,10 +65,18 @@ export async function connectExportSource(options: ReadingOptions, output: Outpu
   const url = serverUrl(options.server);
   const tokenOptions = requiredTokenOptions(options, "a token with the roles custodian and registrar");
   const notary = createNotaryClient({ url });
-  const vault = createVaultClient({ url, ...tokenOptions });
   const send = createSend({ url, ...tokenOptions, timeout: pageTimeoutMs });
   const { origin } = await withRetries(() => notary.status());
   const signer = options.key === undefined ? undefined : await loadSigner(options, output);
+  const signHeaders = async (): Promise<Record<string, string>> =>
+    signer === undefined ? {} : { "x-attestry-pass": await signPass(signer, origin) };
+  // A sealed paper is served only with the pass that made the notary list it.
+  const fetchWithPass: typeof fetch = async (input, init) =>
+    (tokenOptions.fetch ?? fetch)(input, {
+      ...init,
+      headers: { ...Object.fromEntries(new Headers(init?.headers)), ...(await signHeaders()) },
+    });
+  const vault = createVaultClient({ url, ...tokenOptions, ...(signer && { fetch: fetchWithPass }) });
   return {
     origin,
     readTrustFile: () => withRetries(() => send({ path: "/trust.json" })),
@@ -79,7 +87,7 @@ export async function connectExportSource(options: ReadingOptions, output: Outpu
           method: "POST",
           body: JSON.stringify({ cursor, isResuming }),
           contentType: "application/json",
-          headers: signer === undefined ? {} : { "x-attestry-pass": await signPass(signer, origin) },
+          headers: await signHeaders(),
           maxResponseBytes: 400 * 1024 * 1024,
         });
         const page = tryParseJson(answer, pageSchema);

@@ -205,6 +205,8 @@ test("the log passes its audit with the summaries; a deleted record or stored fi
   assert.match(read(join(home, "out"), "README.html"), /NOT complete/);
   assert.equal(read(join(home, "out/earlier"), lostFile), "the last copy");
   assert.match(read(join(home, "out/earlier"), lostRecord), /OAK, BEN/);
-  assert.match(read(join(home, "out"), "README.html"), /3 files from an earlier export/);
+  // Without its record, nothing says who may read the release's scan.
+  assert.match(result.problems[2], /^The stored file \w+, or its record, differs/);
+  assert.match(read(join(home, "out"), "README.html"), /5 files from an earlier export/);
   if (!noPython) assert.equal(verifyWithPython(join(home, "out")).status, 3);
 });

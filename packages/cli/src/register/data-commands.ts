@@ -21,6 +21,7 @@ interface EraseOptions extends AdministratorOptions {
   readonly reason: string;
   readonly field?: readonly string[];
   readonly holder?: readonly string[];
+  readonly paper?: string;
   readonly all?: boolean;
 }
 
@@ -32,6 +33,7 @@ const eraseNotes: readonly string[] = [
     "hides the whole order.",
   "In a recorder's index, --holder also erases a shielded name or value. The scan stays stored, and the public " +
     "gets no image until a clerk releases it again.",
+  "--paper takes the id that attestry vault find shows. --all erases no paper.",
   "If it fails with UNAVAILABLE_MISMATCH, nothing was erased.",
 ];
 
@@ -45,7 +47,9 @@ export function addDataCommands(command: Command): void {
     "--out <file>",
     "a .csv, or a .geojson with the outlines of parcels (default: CSV on standard output)",
   );
-  exportCommand.option("--all", "include closed, revoked and ended records");
+  exportCommand
+    .option("--paper <id>", "a scan or document of the record, by its id in the stored files")
+    .option("--all", "include closed, revoked and ended records");
   addExamplesHelp(exportCommand, { "attestry register export land --out land.csv": "or land.geojson, for maps" });
   setAction<RegisterExportOptions>(exportCommand, ({ output }, options, register) =>
     exportTable(register as string, options, output),
@@ -112,9 +116,12 @@ async function eraseValues(
   options: EraseOptions,
   output: Output,
 ): Promise<ExitCode> {
-  const { field: fields, holder: holders, all = false, reason } = options;
-  if (all === (fields !== undefined || holders !== undefined))
-    throw new AttestryError("USAGE", "Say what to erase: --field and --holder, or --all. It cannot be undone.");
+  const { field: fields, holder: holders, paper, all = false, reason } = options;
+  if ([all, fields ?? holders, paper !== undefined].filter(Boolean).length !== 1)
+    throw new AttestryError(
+      "USAGE",
+      "Say what to erase: --field and --holder, or --all, or --paper. It cannot be undone.",
+    );
   checkText("--reason", reason);
   const tokenOptions = requiredTokenOptions(options, "a token with the role custodian");
   const client = createRegisterDataClient({ url: serverUrl(options.server), ...tokenOptions });
@@ -124,10 +131,13 @@ async function eraseValues(
     reason,
     ...(fields && { fields }),
     ...(holders && { holders }),
+    ...(paper !== undefined && { paper }),
   });
   output.printJson({ ...result, order: orderHash });
   const countText = result.erased === 1 ? "1 value" : `${result.erased} values`;
-  output.line(`Erased ${countText} of ${sanitize(number)}. Entry ${result.entryIndex} of the log records this.`);
+  output.line(
+    `Erased ${paper === undefined ? countText : "1 paper"} of ${sanitize(number)}. Entry ${result.entryIndex} of the log records this.`,
+  );
   output.note("Backups and extracts that were handed out may still have them.");
   output.note("Run attestry backup now: until then a restore brings them back.");
   return 0;

@@ -169,11 +169,16 @@ async function changeRecord(
 
 export const eraseRecord: RecordChange = async (vault, ref, { order, purpose, yes }) => {
   if (yes) return vault.erase(ref, order, purpose);
-  const { id, subject, privateName, size: bytes, hash, parts = [] } = await vault.object(ref);
+  const { id, subject, privateName, size: bytes, hash, parts = [], paper } = await vault.object(ref);
+  const ownerText = paper === undefined ? "" : `, a paper of ${describeOwner(paper)}`;
   const partsText = parts.map((part) => `, and ${part.privateName ?? part.subject}`).join("");
-  const message = `This would permanently erase ${id} (record ${privateName ?? subject}, ${formatSize(bytes)}, SHA-256 ${hash})${partsText}. Add --yes to do it.`;
+  const message = `This would permanently erase ${id} (record ${privateName ?? subject}, ${formatSize(bytes)}, SHA-256 ${hash})${ownerText}${partsText}. Add --yes to do it.`;
   throw new AttestryError("USAGE", message);
 };
+
+function describeOwner({ records }: NonNullable<VaultObject["paper"]>): string {
+  return records.map(({ register, number }) => `${register}/${number}`).join(" and ") || "a register";
+}
 
 /** "Forever" is stored as the end of the year 9999, the latest time that the notary can represent. */
 function describeRetention(until: string | undefined): string {
@@ -190,7 +195,9 @@ export function printRecord(object: VaultObject, output: Output, notes?: Notes):
     ["SHA-256", object.hash],
     ["size", `${formatSize(object.size)}${object.contentType === undefined ? "" : `, ${object.contentType}`}`],
     ["stored", `${object.storedAt} (entry ${object.entryIndex})`],
-    ["class", object.recordClass + describeRetention(object.retainUntil)],
+    object.paper
+      ? ["paper of", describeOwner(object.paper)]
+      : ["class", object.recordClass + describeRetention(object.retainUntil)],
     ["held by", object.holds.length === 0 ? undefined : object.holds.join("; ")],
     ["title", notes?.title],
     ["officer", notes?.officer],

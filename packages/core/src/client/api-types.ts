@@ -416,7 +416,7 @@ export interface Case {
 export interface CheckItem {
   /** The check's name, as in `attestry doctor` and the metrics */
   readonly check: string;
-  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "members-awaited" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "lost-entries-seen" | "lost-entries-unrepeated" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "fees-high" | "ledger-rate-limit" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-successor" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "feed-working" | "feed-unapproved" | "feed-overdue" | "feed-unreadable" | "feed-alarm" | "feed-differs" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-awaited" | "backup-waived" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
+  readonly code: "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-unconfirmed" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-untried" | "owners-known" | "owners-missing" | "token-limited" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "deputies-appointed" | "deputies-waiting" | "deputies-missing" | "members-awaited" | "recovery-key-set" | "recovery-key-missing" | "recovery-announced" | "recovery-objected" | "recovery-unacknowledged" | "holidays-ending" | "outside-time-on" | "outside-time-configured" | "outside-time-missing" | "outside-time-failing" | "trust-published" | "trust-unpublished" | "trust-outdated" | "not-checked" | "notary-ready" | "notary-unready" | "notary-closed" | "lost-entries-seen" | "lost-entries-unrepeated" | "repair-needed" | "guard-alarm" | "date-unconfirmed" | "pdf-unusable" | "pdf-missing" | "file-missing" | "security-log-whole" | "security-log-lost" | "witness-cosigns" | "witness-waiting" | "witness-idle" | "witness-missing" | "witness-silent" | "witness-forked" | "leader-present" | "leader-missing" | "anchors-final" | "anchors-waiting" | "anchors-missing" | "anchors-failing" | "anchors-overdue" | "fees-high" | "ledger-rate-limit" | "funds-low" | "notices-on" | "notices-untried" | "notices-missing" | "notices-stuck" | "ping-answered" | "ping-failed" | "partner-working" | "partner-waiting" | "partner-silent" | "partner-refuses" | "partner-shorter" | "partner-successor" | "partner-rewritten" | "partner-outdated" | "partner-memory-lost" | "partner-ended" | "feed-working" | "feed-unapproved" | "feed-overdue" | "feed-unreadable" | "feed-alarm" | "feed-differs" | "permissions-private" | "permissions-open" | "permissions-foreign" | "keys-encrypted" | "keys-exposed" | "keys-of-user" | "keys-replaced" | "folder-retired" | "settings-valid" | "settings-invalid" | "settings-seal" | "disk-free" | "disk-low" | "disk-full" | "disk-shared" | "disk-held" | "rotation-due" | "backup-recent" | "backup-lagging" | "backup-awaited" | "backup-waived" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "restore-tried" | "restore-untried" | "restore-old" | "restore-failed" | "audit-passed" | "audit-missing" | "audit-old" | "audit-failed" | "audit-stopped" | "objects-listed" | "objects-unavailable" | "log-readable" | "log-unreadable" | "indexes-present" | "indexes-missing" | "snapshots-on" | "snapshots-off" | "ffmpeg-present" | "ffmpeg-missing" | "ffmpeg-unusable" | "vault-key-missing" | "registers-key-present" | "registers-key-unfinished" | "registers-key-missing" | "erasure-held" | "erasure-in-case" | "erasure-copy-kept" | "erasure-failed" | "files-unassigned" | "tls-valid" | "tls-expiring" | "tls-expired" | "tls-misnamed" | "tls-renewal-refused" | "client-ca-valid" | "client-ca-expiring" | "client-ca-expired" | "stamps-valid" | "stamps-expiring" | "stamps-expired" | "stamp-root-valid" | "stamp-root-expiring" | "stamp-root-expired" | "pdf-valid" | "pdf-expiring" | "pdf-expired" | "secret-valid" | "secret-expiring" | "secret-expired" | "secret-undated" | "tokens-valid" | "token-expiring" | "token-lapsed" | "issuers-valid" | "issuer-expiring" | "issuer-lapsed";
   readonly result: "pass" | "warn" | "fail" | "unknown";
   /** The name, address, register or witness that is meant */
   readonly about?: string;
@@ -747,7 +747,7 @@ export interface ErasureAnswer {
   readonly entryIndex: number;
 }
 
-/** What to erase; without `fields` and `holders`, all that the register knows of the record */
+/** What to erase; without `fields`, `holders` and `paper`, all names and values of the record */
 export interface ErasureRequest {
   /** SHA-256 of the order that requires the erasure */
   readonly order: string;
@@ -755,6 +755,8 @@ export interface ErasureRequest {
   readonly reason: string;
   readonly fields?: readonly string[] | undefined;
   readonly holders?: readonly string[] | undefined;
+  /** In place of values: the stored file of a scan or document */
+  readonly paper?: string;
 }
 
 /** Records in the order of their numbers; the last page has no `next` */
@@ -2374,6 +2376,13 @@ export interface VaultObject {
     readonly privateName?: string;
     readonly role: "proof" | "sidecar";
   }[];
+  /** It belongs to a register, and is kept as long as its records. `recordClass` has no effect */
+  readonly paper?: {
+    readonly records: readonly {
+      readonly register: string;
+      readonly number: string;
+    }[];
+  };
   /** The recording whose proof or sidecar this is */
   readonly partOf?: string;
   readonly cases?: readonly {

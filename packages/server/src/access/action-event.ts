@@ -54,6 +54,7 @@ export type ActionName =
   | "records-exported"
   | "folder-exported"
   | "values-erased"
+  | "paper-erased"
   | "application-refused"
   | "casework-written-off"
   | "objection-set-aside"

@@ -1,4 +1,5 @@
 /** The one list of checks, over the services of a running notary. */
+
 import type { RegisterParty } from "@attestry/core/register";
 import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "../access/published-trust.ts";
 import { describeStatus } from "../notary/routes/status-routes.ts";
@@ -11,6 +12,7 @@ import { partnerChecks } from "./checks/partner-checks.ts";
 import { type ProcessSubject, processChecks } from "./checks/process-checks.ts";
 import { statusChecks } from "./checks/status-checks.ts";
 import { storageChecks } from "./checks/storage-checks.ts";
+import { storedFileChecks } from "./checks/stored-file-checks.ts";
 import { timeStampChecks } from "./checks/time-stamp-checks.ts";
 import { tokenChecks } from "./checks/token-checks.ts";
 import { type CheckWatch, watchChecks } from "./checks/watch-checks.ts";
@@ -22,7 +24,7 @@ import type { Features } from "./start-features.ts";
 
 export interface CheckDeps
   extends BaseServices,
-    Pick<Features, "access" | "guards" | "feeds" | "pairings" | "registers"> {
+    Pick<Features, "access" | "guards" | "feeds" | "pairings" | "registers" | "vault" | "ownersUpgrade"> {
   readonly securityLog: SecurityLog;
   readonly strandedPasskeys: ReadonlySet<RegisterParty>;
   readonly servedTls: ServedTls;
@@ -71,6 +73,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       ...(await run(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
       ...(await run(partnerChecks, { listPairings: deps.pairings.list, now })),
       ...(await run(feedChecks, deps.feeds)),
+      ...(await run(storedFileChecks, deps)),
       ...processItems,
       ...(await run(tokenChecks, deps.access)),
       ...(await run(officeChecks, { ...describeOffice(options, deps, now), processItems })),

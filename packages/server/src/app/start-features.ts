@@ -12,6 +12,7 @@ import { loadGuards } from "../features/guards/guards.ts";
 import { loadPairings } from "../features/pairing/pairings.ts";
 import { openRegisters } from "../features/registers/open-registers.ts";
 import { createWallets } from "../features/registers/wallets/wallets.ts";
+import type { VaultComponents } from "../features/vault/create-vault.ts";
 import { openVault } from "../features/vault/open-vault.ts";
 import { localUserName } from "../log/issuers/issuers.ts";
 import { createNotaryState } from "../log/map/notary-state.ts";
@@ -29,6 +30,7 @@ import type { StartupProgress } from "./startup-progress.ts";
 import { copyAccess, findAccessUpgrade } from "./upgrade/access-upgrade.ts";
 import { vaultUpgrade } from "./upgrade/case-labels.ts";
 import { readLegacyNotaryMarker } from "./upgrade/legacy-marker-files.ts";
+import { findOwnersUpgrade, type OwnersUpgrade } from "./upgrade/owners/owners-upgrade.ts";
 import { recoverFirstSignerKey } from "./upgrade/recover-first-signer-key.ts";
 import { registersUpgrade } from "./upgrade/registers/index.ts";
 
@@ -40,6 +42,7 @@ export interface Features
   readonly apiClients: ReturnType<typeof createApiClients>;
   readonly registersProblem: string | undefined;
   readonly signInMethods: CheckedSignInMethods;
+  readonly ownersUpgrade: Pick<OwnersUpgrade, "isFinished"> | undefined;
   /** Completes the upgrade of an earlier version's data; undefined if there is none. */
   readonly upgrade: (() => Promise<void>) | undefined;
 }
@@ -105,6 +108,7 @@ export async function startFeatures(
   cleanup.defer(apiClients.close);
   if (isLoopback(host)) await enrollLocalUser(notary, folder.issuerKey, passphrase, logger);
   await recoverFirstSignerKey(notary, access.notaryIssuer);
+  const vaultComponents = Promise.withResolvers<VaultComponents>();
   const vault = await openVault({
     folder,
     notary,
@@ -115,17 +119,9 @@ export async function startFeatures(
     sharedKeyrings: base.sharedKeys,
     clock,
     logger,
-    upgrade: vaultUpgrade,
+    upgrade: { ...vaultUpgrade, onOpened: vaultComponents.resolve },
   });
   cleanup.defer(vault.close);
-  async function upgradeVault(): Promise<void> {
-    if (!serveOnly && (await notary.checkBehind()) === undefined) await vault.upgrade?.();
-  }
-  async function upgradeAll(): Promise<void> {
-    await upgradeAccess?.();
-    await upgradeVault().catch((err: unknown) => logger.error({ err }, "the vault's next sweep continues its upgrade"));
-  }
-  const upgrade = (upgradeAccess ?? vault.upgrade) && upgradeAll;
   const disclosureService = createDisclosureService({
     notary,
     access,
@@ -144,6 +140,7 @@ export async function startFeatures(
     notary,
     issuer: access.notaryIssuer,
     access,
+    vault,
     earlierIssuers: vault.earlierIssuers,
     publicUrl,
     chosenTemplates: options.registers,
@@ -174,6 +171,24 @@ export async function startFeatures(
     return undefined;
   });
   if (registers !== undefined) cleanup.defer(registers.close);
+  if (registers?.papers !== undefined) vault.papers.setOwner(registers.papers);
+  const mayWrite = async (): Promise<boolean> => !serveOnly && (await notary.checkBehind()) === undefined;
+  const ownersUpgrade = await findOwnersUpgrade({
+    vault: await vaultComponents.promise,
+    registers: registers?.keeper.context,
+    notices,
+    mayWrite,
+  });
+  if (ownersUpgrade !== undefined) cleanup.defer(ownersUpgrade.close);
+  async function upgradeVault(): Promise<void> {
+    if (await mayWrite()) await vault.upgrade?.();
+  }
+  async function upgradeAll(): Promise<void> {
+    await upgradeAccess?.();
+    await upgradeVault().catch((err: unknown) => logger.error({ err }, "the vault's next sweep continues its upgrade"));
+    await ownersUpgrade?.start();
+  }
+  const upgrade = (upgradeAccess ?? vault.upgrade ?? ownersUpgrade) && upgradeAll;
   for (const name of options.ledgerRegisters ?? []) registers?.titleOf(name); // throws if the register does not exist
   const wallets =
     registers &&
@@ -213,6 +228,7 @@ export async function startFeatures(
     registers,
     registersProblem,
     wallets,
+    ownersUpgrade,
     signInMethods,
     upgrade,
   };

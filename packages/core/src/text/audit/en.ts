@@ -87,6 +87,14 @@ export const englishLimits = {
   "vault-keys":
     "No content was decrypted, since the keys were not given; changed segments are not detected without them.",
   retained: "Erased records whose encrypted content is kept until the storage’s retention policy ends: {count}.",
+  "joined-photo":
+    "Whether the photo {name} and the recording of the same name belong in their cases. An earlier version made them one exhibit. They are separate now, and both have kept its holds and cases. See in their custody reports who got them.",
+  "joined-photo-erased":
+    "Whether the photo {name} was meant to be erased. An earlier version made it a part of the recording of the same name. Its custody report names the order.",
+  "lost-paper":
+    "Whether the paper {name} of record {record} in “{register}” was meant to be erased. An earlier version erased it without asking the register. Its custody report names the order.",
+  "lost-paper-hidden":
+    "Whether a paper of a register was meant to be erased by an earlier version. An auditor can see which.",
   "misread-copy":
     "Whether the redacted copy {name} carries covered pictures in its sound. An earlier version misread its original. Make the copy again, and see in its custody report who got this one.",
   "misread-recording":

@@ -97,6 +97,13 @@ export const spanishWords: AuditWords = {
       "No se descifró ningún contenido, porque faltaban las claves; sin ellas no se detectan los segmentos cambiados.",
     retained:
       "Documentos borrados cuyo contenido cifrado se conserva hasta que termine la retención del almacenamiento: {count}.",
+    "joined-photo":
+      "Si la foto {name} y la grabación del mismo nombre pertenecen a sus casos. Una versión anterior las unió. Ahora están separadas, y ambas conservan sus retenciones y casos. Vea en sus informes de custodia quién las recibió.",
+    "joined-photo-erased":
+      "Si la foto {name} debía borrarse. Una versión anterior la hizo parte de la grabación del mismo nombre. Su informe de custodia indica la orden.",
+    "lost-paper":
+      "Si el documento {name} de {record} en “{register}” debía borrarse. Una versión anterior lo borró sin consultar al registro. Su informe de custodia indica la orden.",
+    "lost-paper-hidden": "Si una versión anterior debía borrar un documento de un registro. Un auditor puede ver cuál.",
     "misread-copy":
       "Si la copia con partes ocultas {name} lleva en su sonido imágenes que se taparon. Una versión anterior leyó mal su original. Haga la copia de nuevo y vea en su informe de custodia quién recibió esta.",
     "misread-recording":

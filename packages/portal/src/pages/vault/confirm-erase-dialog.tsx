@@ -7,6 +7,7 @@ import { Button } from "../../parts/button.tsx";
 import { Checkbox } from "../../parts/checkbox.tsx";
 import { LabeledRows } from "../../parts/labeled-rows.tsx";
 import { recordName } from "./describe-object.ts";
+import { paperRecordsRow } from "./paper-records.tsx";
 import { ObjectLink } from "./related-objects.tsx";
 import type { VaultContext } from "./vault-context.ts";
 
@@ -31,6 +32,7 @@ export function ConfirmEraseDialog({ context, object, values, onErase, onCancel 
       <LabeledRows
         rows={[
           { label: words.find.subject, value: recordName(object, words) },
+          paperRecordsRow(object, words),
           object.parts && {
             label: confirm.parts,
             value: object.parts.map(({ subject, privateName }) => privateName ?? subject).join(", "),

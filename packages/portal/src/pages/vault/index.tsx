@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import type { PageProps, Route } from "../../page-props.ts";
 import { StaffOnly } from "../../parts/staff-only.tsx";
-import { fetchAs, hasPermission, type Session } from "../../session.ts";
+import { fetchAs, hasPermission, hasPermissionIn, type Session } from "../../session.ts";
 import { CaseList } from "./case-list.tsx";
 import { CasePage } from "./case-page.tsx";
 import { DisposalLists } from "./disposal.tsx";
@@ -35,6 +35,7 @@ function Vault({ words, route, session }: VaultProps): VNode {
     words,
     vault,
     hasGlobalPermission,
+    isRegistrarOf: (register) => hasPermissionIn(session, register, "register:decide"),
     hasPermission: (...permissions) => hasPermission(session, ...permissions),
   };
   const ref = route.params["ref"];

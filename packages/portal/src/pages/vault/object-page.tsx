@@ -17,6 +17,7 @@ import { describeKind, isScan, recordName } from "./describe-object.ts";
 import { mediaTypeOf } from "./download-content.ts";
 import { NotesSection } from "./notes.tsx";
 import { ObjectCases } from "./object-cases.tsx";
+import { paperRecordsRow } from "./paper-records.tsx";
 import { mayRedact } from "./player/redactable.tsx";
 import { RedactedElsewhere } from "./redacted-elsewhere.tsx";
 import { RegistrationWarning } from "./registration-warning.tsx";
@@ -144,7 +145,9 @@ function ObjectFacts({ context, object, label, instrument }: ObjectFactsProps): 
       <h2 id="facts">{words.heading}</h2>
       <LabeledRows
         rows={[
-          instrument && { label: storedFile.instrument, value: <a href={instrument.href}>{instrument.title}</a> },
+          instrument && object.paper?.records.length === 1
+            ? { label: storedFile.instrument, value: <a href={instrument.href}>{instrument.title}</a> }
+            : paperRecordsRow(object, context.words),
           file === undefined || isScan(object) ? undefined : { label: words.name, value: file.name },
           preview?.seconds === undefined
             ? undefined
@@ -153,7 +156,7 @@ function ObjectFacts({ context, object, label, instrument }: ObjectFactsProps): 
             ? undefined
             : { label: words.modified, value: <Time at={file.modifiedAt} />, note: words.modifiedNote },
           { label: words.size, value: formatBytes(size) },
-          { label: words.recordClass, value: recordClass },
+          object.paper ? undefined : { label: words.recordClass, value: recordClass },
           { label: words.stored, value: <Time at={storedAt} /> },
         ]}
       />

@@ -56,7 +56,7 @@ export function RetentionBanner({ words, object, erasure }: RetentionBannerProps
       <Icon name={icons[retention]} size={32} />
       <div>
         <h2 id="retention">{words[retention]}</h2>
-        {retention === "whole" && <p>{words.wholeText}</p>}
+        {retention === "whole" && <p>{object.paper ? words.paperText : words.wholeText}</p>}
         {retention === "inCase" && <p>{words.inCaseText}</p>}
         {retention === "approved" && (
           <p>

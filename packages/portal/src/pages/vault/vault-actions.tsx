@@ -107,7 +107,9 @@ function createClassActions(
   const words = context.words.actions;
   const formatClassLabel = ({ name, retention }: RecordClass): string =>
     `${name} (${retention === "forever" ? words.keptForever : words.retention(Math.ceil(retention / 86_400))})`;
-  const otherClasses = classes.filter(({ name }) => objects.some(({ recordClass }) => recordClass !== name));
+  const otherClasses = classes.filter(({ name }) =>
+    objects.some(({ recordClass, paper }) => !paper && recordClass !== name),
+  );
   const field = {
     label: words.reclassify.class,
     options: otherClasses.map((candidate) => [candidate.name, formatClassLabel(candidate)] as const),
@@ -125,7 +127,7 @@ function createDisposalActions(
   // For a selection only the notary checks the retention: its list of what is due does not follow this browser's clock.
   const eligibleStates = isSelection ? ["whole", "retained"] : ["whole"];
   const actions: (VaultAction | false)[] = [
-    objects.some((object) => eligibleStates.includes(retentionStateOf(object))) && {
+    objects.some((object) => !object.paper && eligibleStates.includes(retentionStateOf(object))) && {
       name: "approve",
       run: ({ id }, _, purpose) => vault.approveDisposal(id, purpose),
     },
@@ -143,7 +145,8 @@ function createDisposalActions(
   return actions.filter((action) => action !== false);
 }
 
-function describeErasureBlock({ words }: VaultContext, object: VaultObject): ComponentChildren {
+function describeErasureBlock({ words, isRegistrarOf }: VaultContext, object: VaultObject): ComponentChildren {
+  if (object.paper?.records.some(({ register }) => !isRegistrarOf(register))) return words.storedFile.erasedByRegistrar;
   const { heldText, caseText, foreverText, retainedText } = words.actions.erase;
   const state = retentionStateOf(object);
   if (state === "held") return heldText;

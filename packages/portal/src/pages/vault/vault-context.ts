@@ -10,5 +10,6 @@ export interface VaultContext {
   readonly vault: VaultClient;
   /** Unlike `hasPermission`, false for a permission that is limited to cases. */
   hasGlobalPermission(permission: string): boolean;
+  isRegistrarOf(register: string): boolean;
   hasPermission(...permissions: readonly string[]): boolean;
 }

@@ -169,7 +169,8 @@ function VaultResultItem({ context, object, selection }: VaultResultItemProps): 
         {describeKind(object, words)}
         <p class="found__when">
           {preview?.seconds !== undefined && `${words.facts.length} ${formatMediaDuration(preview.seconds)} · `}
-          {formatBytes(size)} · {recordClass}
+          {formatBytes(size)}
+          {!object.paper && ` · ${recordClass}`}
         </p>
         {label && !preview && <AddPreview context={context} object={object} onAdded={setUpdatedLabel} />}
       </td>

@@ -72,6 +72,13 @@ const codes: CodeWords = {
   "feed-unapproved": ({ about }) => `The nightly export “${about}” awaits approval.`,
   "feed-overdue": ({ about, time }) => `The nightly export “${about}” has not arrived since ${time}.`,
   "feed-unreadable": ({ about }) => `The last nightly export “${about}” cannot be read, so nothing of it was taken.`,
+  "erasure-held": ({ about, names }) =>
+    `${about} is not fully erased: a legal hold or a disclosure keeps the stored file ${names}.`,
+  "erasure-in-case": ({ about, names }) => `${about} is not fully erased: an open case keeps the stored file ${names}.`,
+  "erasure-copy-kept": ({ about, names }) =>
+    `${about} is not fully erased: a redacted copy of the stored file ${names} is kept.`,
+  "erasure-failed": ({ about }) => `${about} is not fully erased, because of an error. Ask your technical staff.`,
+  "files-unassigned": () => "The upgrade has not found the owner of every stored file yet.",
   "feed-alarm": ({ about, count }) => `Open alarms of the nightly export “${about}”: ${count}.`,
   "feed-differs": ({ about, count }) => `Rejected changes that the nightly export “${about}” still has: ${count}.`,
   "guard-alarm": () => "A guarded database has an open alarm.",

@@ -392,6 +392,7 @@ export const words = {
       "records-imported": "Records imported into a register",
       "folder-exported": "Export of all data begun",
       "records-exported": "Register exported",
+      "paper-erased": "Paper of a register erased",
       "values-erased": "Names or values of a register erased",
       "guard-added": "Guard’s first report",
       "guard-alarm-raised": "Guard’s alarm raised",

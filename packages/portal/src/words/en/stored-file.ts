@@ -2,6 +2,8 @@
 export const storedFile = {
   scan: "Scanned document",
   instrument: "Recorded as",
+  paperOf: "Belongs to",
+  erasedByRegistrar: "This paper belongs to a register. A custodian who is also its registrar can erase it here.",
   applicationDocument: "Document of an application",
   databaseScan: (guard: string): string => `Scan of the database “${guard}”`,
   kinds: {

@@ -105,6 +105,7 @@ export const words = {
     held: "Held",
     retained: "Retention period",
     erased: "Erased",
+    paperText: "This paper belongs to a register, and is kept as long as its record. It never comes up for disposal.",
     wholeText: "The content is stored, encrypted. There is no legal hold and no retention period.",
     inCase: "In an open case",
     keptByRedactedCopy: "While a hold, an open case or a disclosure keeps a redacted copy, it keeps this original too.",

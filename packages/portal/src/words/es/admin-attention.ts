@@ -81,6 +81,15 @@ export const attention: typeof en = {
     "feed-overdue": ({ about, time }) => `La exportación nocturna “${about}” no llega desde el ${time}.`,
     "feed-unreadable": ({ about }) =>
       `La última exportación nocturna “${about}” no se puede leer, así que no se recibió nada.`,
+    "erasure-held": ({ about, names }) =>
+      `${about} no se ha borrado por completo: una retención legal o una entrega conserva el archivo ${names}.`,
+    "erasure-in-case": ({ about, names }) =>
+      `${about} no se ha borrado por completo: un caso abierto conserva el archivo ${names}.`,
+    "erasure-copy-kept": ({ about, names }) =>
+      `${about} no se ha borrado por completo: se conserva una copia con partes ocultas del archivo ${names}.`,
+    "erasure-failed": ({ about }) =>
+      `${about} no se ha borrado por completo debido a un error. Consulte a su personal técnico.`,
+    "files-unassigned": () => "La actualización aún no ha determinado a qué pertenece cada archivo guardado.",
     "feed-alarm": ({ about, count }) => `Alarmas abiertas de la exportación nocturna “${about}”: ${count}.`,
     "feed-differs": ({ about, count }) =>
       `Cambios rechazados que aún tiene la exportación nocturna “${about}”: ${count}.`,

@@ -392,6 +392,7 @@ export const words: typeof en = {
       "records-imported": "Inscripciones importadas a un registro",
       "folder-exported": "Exportación de todos los datos iniciada",
       "records-exported": "Registro exportado",
+      "paper-erased": "Documento de un registro borrado",
       "values-erased": "Nombres o valores de un registro borrados",
       "guard-added": "Primer informe de un vigilante",
       "guard-alarm-raised": "Alarma de un vigilante",

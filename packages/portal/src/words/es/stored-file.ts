@@ -4,6 +4,9 @@ import type { storedFile as en } from "../en/stored-file.ts";
 export const storedFile: typeof en = {
   scan: "Documento escaneado",
   instrument: "Inscrito como",
+  paperOf: "Pertenece a",
+  erasedByRegistrar:
+    "Este documento pertenece a un registro. Un custodio que también sea su registrador puede borrarlo aquí.",
   applicationDocument: "Documento de una solicitud",
   databaseScan: (guard) => `Revisión de la base de datos “${guard}”`,
   kinds: {

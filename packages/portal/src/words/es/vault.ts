@@ -107,6 +107,8 @@ export const words: typeof en = {
     held: "Retenido",
     retained: "En plazo de conservación",
     erased: "Borrado",
+    paperText:
+      "Este documento pertenece a un registro y se conserva tanto como su inscripción. Nunca se propone para eliminación.",
     wholeText: "El contenido se guarda cifrado. Ninguna orden lo retiene y no corre ningún plazo de conservación.",
     inCase: "En un caso abierto",
     keptByRedactedCopy:

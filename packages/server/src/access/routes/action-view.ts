@@ -11,6 +11,7 @@ import { can, type Principal } from "../roles.ts";
 
 const caseworkActions: readonly string[] = [
   "values-erased",
+  "paper-erased",
   "application-refused",
   "objection-set-aside",
   "disclosure-changed",

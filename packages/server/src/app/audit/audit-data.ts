@@ -9,6 +9,7 @@ import { createAuditLimit } from "@attestry/core/internal/audit";
 import { actionContentType } from "../../access/action-event.ts";
 import type { RegistersAuditSummary } from "../../features/registers/audit/audit-registers.ts";
 import type { VaultAuditSummary } from "../../features/vault/audit/audit-vault.ts";
+import { caseEventKind } from "../../features/vault/state/custody-facts.ts";
 import { auditKeyChanges } from "../../log/audit/audit-key-changes.ts";
 import { type AuditSummary, auditLog } from "../../log/audit/audit-log.ts";
 import { auditMapRoots } from "../../log/audit/audit-map-roots.ts";
@@ -114,7 +115,12 @@ export async function* auditData(options: AuditDataOptions): AsyncGenerator<Audi
 }
 
 /** The content types of the events that stored data is compared with. Those of the registers all begin alike. */
-const notaryContentTypes = [actionContentType, custodyContentType, "application/vnd.attestry.register-"];
+const notaryContentTypes = [
+  actionContentType,
+  custodyContentType,
+  caseEventKind.contentType,
+  "application/vnd.attestry.register-",
+];
 
 const partInfos = {
   settings: { name: "issuers, tokens and anchors", files: ["issuers.db", "access.db", "anchors.db"] },
@@ -197,7 +203,8 @@ async function* auditAll(
     steps: registersSummary.steps,
     erased: registersSummary.erased,
   };
-  const isMisreading = ({ code }: AuditLimit): boolean => code === "misread-copy" || code === "misread-recording";
+  const misreadings = new Set(vault?.misreadings);
+  const isMisreading = ({ message }: AuditLimit): boolean => misreadings.has(message);
   const vaultLimits = vault?.notChecked ?? [];
   const limits = [
     ...vaultLimits.filter(isMisreading),

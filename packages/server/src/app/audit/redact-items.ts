@@ -2,6 +2,8 @@
  * Administrators and the people on duty may not read registers. So alarms and audit reports tell them that a non-public
  * register is damaged, but not which of its items.
  */
+import type { AuditLimit } from "@attestry/core/client";
+import { createAuditLimit } from "@attestry/core/internal/audit";
 import type { AuditFinding } from "../../log/audit/finding.ts";
 import type { Mismatch } from "../../log/map/mismatches.ts";
 import type { AuditReport } from "./audit-report.ts";
@@ -16,7 +18,15 @@ export function redactMismatch(mismatch: Mismatch, isVisible: IsRegisterVisible)
 }
 
 export function redactReport(report: AuditReport, isVisible: IsRegisterVisible): AuditReport {
-  return { ...report, named: report.named.map((finding) => redactFinding(finding, isVisible)) };
+  const named = report.named.map((finding) => redactFinding(finding, isVisible));
+  if (!report.notChecked?.some(({ code }) => code === "lost-paper")) return { ...report, named };
+  const notChecked = report.notChecked.map((limit) => redactLimit(limit, isVisible));
+  return { ...report, named, notChecked, limits: notChecked.map(({ message }) => message) };
+}
+
+function redactLimit(limit: AuditLimit, isVisible: IsRegisterVisible): AuditLimit {
+  const isHidden = limit.code === "lost-paper" && !isVisible(String(limit.params["register"]));
+  return isHidden ? createAuditLimit("lost-paper-hidden") : limit;
 }
 
 function redactFinding(finding: AuditFinding, isVisible: IsRegisterVisible): AuditFinding {

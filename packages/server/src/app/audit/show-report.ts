@@ -2,8 +2,8 @@
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import { can, type Principal, withRegisterRoles } from "../../access/roles.ts";
+import { accountViewerFor } from "../../features/registers/records/audience/viewer.ts";
 import type { Registers } from "../../features/registers/registers.ts";
-import { accountViewerFor } from "../../features/registers/routes/request-viewer.ts";
 import { showRecordDifferences } from "../../features/registers/views/record-differences.ts";
 import { createRegisterView } from "../../features/registers/views/register-view.ts";
 import type { AuditFinding } from "../../log/audit/finding.ts";

@@ -9,8 +9,9 @@ import { type OfficeCode, officeCodes } from "./codes/office-codes.ts";
 import { type PartnerCode, partnerCodes } from "./codes/partner-codes.ts";
 import { type ServiceCode, serviceCodes } from "./codes/service-codes.ts";
 import { type StorageCode, storageCodes } from "./codes/storage-codes.ts";
+import { type StoredFileCode, storedFileCodes } from "./codes/stored-file-codes.ts";
 
-export type FindingCode = ExpiryCode | FeedCode | OfficeCode | PartnerCode | ServiceCode | StorageCode;
+export type FindingCode = ExpiryCode | FeedCode | OfficeCode | PartnerCode | ServiceCode | StorageCode | StoredFileCode;
 
 export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
   ...officeCodes,
@@ -18,6 +19,7 @@ export const definitionByCode: Readonly<Record<FindingCode, CodeDefinition>> = {
   ...partnerCodes,
   ...feedCodes,
   ...storageCodes,
+  ...storedFileCodes,
   ...expiryCodes,
 };
 

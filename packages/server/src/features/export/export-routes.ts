@@ -1,4 +1,5 @@
 /** The route behind `attestry export`, which hands out all records and stored files page by page. */
+
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { type Static, Type } from "typebox";
@@ -11,6 +12,7 @@ import type { Viewer } from "../registers/records/audience/viewer.ts";
 import type { Registers } from "../registers/registers.ts";
 import type { RegisterRouteContext } from "../registers/routes/register-route-context.ts";
 import { viewerOf } from "../registers/routes/request-viewer.ts";
+import { requesterOf } from "../vault/routes/case-scope.ts";
 import { encodeCursor, parseCursor } from "./export-cursor.ts";
 import { beginExport, continueExport, countErasures, type ExportDeps } from "./read-export.ts";
 
@@ -60,7 +62,15 @@ async function exportRoutes(app: FastifyInstance, context: RegisterRouteContext)
     async handler(request) {
       const principal = principalOf(request);
       const viewerIn = (register: string): Promise<Viewer> => identifyReader(registers as Registers, request, register);
-      const deps: ExportDeps = { notary, issuer, registers, registersProblem, vault, viewerIn };
+      const deps: ExportDeps = {
+        notary,
+        issuer,
+        registers,
+        registersProblem,
+        vault,
+        viewerIn,
+        requester: requesterOf(request),
+      };
       const names = registers?.listNames() ?? [];
       const viewers = await Array.fromAsync(names, viewerIn);
       const key = issuer.deriveSecret("export cursor");

@@ -1,15 +1,18 @@
 /** The vault's part of an export: stored files and cases, each with its label, its custody and their proofs. */
+
 import { encodeBase64, encodeHex } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Notary } from "../../notary/notary.ts";
 import { toIsoTime } from "../../platform/system/iso-time.ts";
 import type { CustodyRecord } from "../vault/custody-record.ts";
+import type { Requester } from "../vault/papers/paper-owner.ts";
 import { toCustodyJson, toObjectJson } from "../vault/routes/vault-schemas.ts";
 import type { Vault, VaultCase, VaultObject } from "../vault/vault.ts";
 import type { ExportPage, StoredFileEntry } from "./export-page.ts";
 
 export interface StoredFileDeps {
   readonly vault: Vault;
+  readonly requester: Requester;
   readonly notary: Pick<Notary, "proofFile">;
 }
 
@@ -55,22 +58,36 @@ export async function locateStoredFile(vault: Vault, object: VaultObject): Promi
   };
 }
 
+/** `withheld`: a record's paper that the exporter may not read. */
+type ObjectOutcome = "added" | "no-content" | "withheld";
+
 /** Adds an object, or the problem that it cannot be read. Of an erased object it adds only the facts and the custody. */
-export async function addStoredObject(page: ExportPage, deps: StoredFileDeps, object: VaultObject): Promise<boolean> {
-  const { id, state, subject, contentType, size, recordClass, storedAt } = object;
+export async function addStoredObject(
+  page: ExportPage,
+  deps: StoredFileDeps,
+  object: VaultObject,
+): Promise<ObjectOutcome> {
+  const { id, state, subject, contentType, size, storedAt } = object;
   const details = await readDetails(deps, object).catch(fallbackIf(isDamage, undefined));
   if (details === undefined) {
-    page.addProblem({ code: "damaged", item: id, message: `The stored file ${id} differs from the notary's log.` });
-    return false;
+    page.addProblem({
+      code: "damaged",
+      item: id,
+      message: `The stored file ${id}, or its record, differs from the notary's log.`,
+    });
+    return "no-content";
   }
-  const { entry, label, exhibit, events, custody, proof } = details;
+  if (typeof details === "string") return details;
+  const { entry, label, exhibit, events, custody, proof, paper } = details;
+  const recordClass = paper === undefined ? object.recordClass : undefined;
   const { holds, retainUntil } = exhibit.object;
   const partOf = exhibit.object.id === id ? undefined : exhibit.object.id;
   const cases = exhibit.cases.map(({ number }) => number);
   const { file, notes } = label ?? {};
   if (entry !== undefined) page.addStoredFile(entry, id);
   page.addJson(`${folderOf(id)}/${id}.about.json`, {
-    ...toObjectJson(object),
+    ...toObjectJson({ ...object, ...(paper && { retainUntil }) }),
+    paper,
     file: entry?.path,
     label: label && { file, notes },
     partOf,
@@ -86,13 +103,21 @@ export async function addStoredObject(page: ExportPage, deps: StoredFileDeps, ob
   ]);
   for (const number of cases) page.addRow("case-files", [number, id]);
   addCustodyRows(page, events);
-  return entry !== undefined;
+  return entry === undefined ? "no-content" : "added";
 }
 
 async function readDetails(deps: StoredFileDeps, object: VaultObject) {
   const { vault, notary } = deps;
   const isErased = object.state === "erased";
+  const paper = await vault.papers.read(object);
+  // An erased paper is described to its register's staff, so that their earlier exports drop it too.
+  if (
+    paper !== undefined &&
+    !(await vault.papers.allows(deps.requester, isErased ? "custody:read" : "object:export", object))
+  )
+    return paper.claims.length > 0 || paper.awaitsUpgrade ? "withheld" : "no-content";
   return {
+    paper: paper && { records: isErased ? [] : await vault.papers.requireOwner().listRecords(paper) },
     entry: isErased ? undefined : await locateStoredFile(vault, object),
     label: isErased ? undefined : await vault.readLabel(object.id),
     exhibit: await vault.readExhibit(object.id),

@@ -2,12 +2,14 @@
  * Reads an export page by page: the registers, then the vault's files, then its cases. The last page has the summary,
  * which the notary signs. Its hash of the inventory covers every file that the pages named (docs/format/export.md).
  */
+
 import { encodeUtf8 } from "@attestry/core";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Notary } from "../../notary/notary.ts";
 import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import type { Viewer } from "../registers/records/audience/viewer.ts";
 import type { Registers } from "../registers/registers.ts";
+import type { Requester } from "../vault/papers/paper-owner.ts";
 import type { Vault } from "../vault/vault.ts";
 import type { ExportCursor } from "./export-cursor.ts";
 import { createExportPage, type ExportPage, type ExportPart } from "./export-page.ts";
@@ -21,6 +23,7 @@ export interface ExportDeps {
   /** Why the registers could not be opened. */
   readonly registersProblem: string | undefined;
   readonly vault: Vault | undefined;
+  readonly requester: Requester;
   viewerIn(register: string): Promise<Viewer>;
 }
 
@@ -129,11 +132,16 @@ async function addObjects(
     page.addProblem({ code: "missing", message });
   }
   const counts = { ...cursor.counts };
+  let { hasReportedSeal } = cursor;
   for (const object of objects) {
     await yieldToRequests();
-    if (await addStoredObject(page, deps, object)) counts.files++;
+    const outcome = await addStoredObject(page, deps, object);
+    if (outcome === "added") counts.files++;
+    if (outcome !== "withheld" || hasReportedSeal) continue;
+    page.addProblem({ code: "sealed", message: "The papers that their registers do not show you were left out." });
+    hasReportedSeal = true;
   }
-  return { ...cursor, counts, beforeIndex: next, casePosition: next === undefined ? 0 : undefined };
+  return { ...cursor, counts, hasReportedSeal, beforeIndex: next, casePosition: next === undefined ? 0 : undefined };
 }
 
 function finishPage(page: ExportPage, cursor: ExportCursor): ExportResult {

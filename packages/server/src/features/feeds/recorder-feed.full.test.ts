@@ -1,7 +1,8 @@
 // A recorder's nights, in Broward County's layout.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createCounterClient } from "@attestry/core/client";
+import { createCounterClient, createVaultClient } from "@attestry/core/client";
 import {
   type BrowardDocument,
   browardExport,
@@ -10,6 +11,7 @@ import {
   startFeedOffice,
   tiffOf,
 } from "../../../test-kit/feeds.ts";
+import { tokenWith } from "../../../test-kit/register.ts";
 
 const register = "instruments";
 
@@ -63,6 +65,12 @@ test("a recorder's nights", async (t) => {
     assert.deepEqual(alarms.find(({ number }) => number === "102")?.differences, [
       { part: "entry", name: "grantor", before: "ESPARZA,MONA A", after: "FORGER,FRED" },
     ]);
+  });
+
+  await t.test("a reader of stored files finds each record's image, but not the swapped one", async () => {
+    const { objects } = await createVaultClient({ url: server.url, token: await tokenWith(server, "reader") }).find({});
+    const numbers = objects.map(({ paper }) => paper?.records.map(({ number }) => number).join());
+    assert.deepEqual(numbers.sort(), ["101", "102", "103", "104", "105", "106"]);
   });
 
   await t.test("an administrator sees the counts, but no record", async () => {

@@ -199,10 +199,10 @@ test("only a deed's parties and the examiners can read it, and examiners can ask
   assert.equal(await isOfficesTurn(), undefined, "only the owner has yet to approve");
 
   const [first] = await registrar.documents(...about);
-  const erased = await fetch(`${server.url}/v1/objects/${first?.object}/erase`, {
+  const erased = await fetch(`${server.url}/v1/registers/land/records/${sale.record}/erasures`, {
     method: "POST",
     headers: { authorization: `Bearer ${await tokenWith(server, "custodian")}`, "content-type": "application/json" },
-    body: JSON.stringify({ order: "order 7", purpose: "sealed" }),
+    body: JSON.stringify({ order: "7".repeat(64), reason: "sealed", paper: first?.object }),
   });
   assert.equal(erased.status, 200);
   assert.deepEqual(

@@ -82,6 +82,8 @@ export function createRegisters(
   | "createCourt"
   | "revokeExpired"
   | "numberGaps"
+  | "expunger"
+  | "papers"
   | "keeper"
 > {
   const { reader, ruleBook } = context;

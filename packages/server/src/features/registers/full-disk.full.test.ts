@@ -92,8 +92,9 @@ test("the office works on after a full disk, and nothing is lost or doubled", as
     assert.equal((await registrar.application("land", application)).state, "refused");
     const documents = await registrar.documents("land", application);
     assert.equal(documents.length, added + 2);
-    const answer = await fetch(`${server.url}/v1/objects`, { headers: { authorization: `Bearer ${server.token}` } });
-    const { objects } = (await answer.json()) as { objects: { id: string }[] };
+    // Stored files would not list a document that no record has claimed.
+    using db = new DatabaseSync(`${server.data}/vault.db`, { readOnly: true });
+    const objects = db.prepare("SELECT id FROM vault_object").all();
     assert.deepEqual(objects.map(({ id }) => id).sort(), documents.map(({ object }) => object).sort());
   });
 

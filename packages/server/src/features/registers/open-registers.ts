@@ -18,11 +18,13 @@ import { advanceInIsolation, reevaluatePending, reevaluateWaiting } from "./appl
 import { createCounter } from "./counter/counter.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
 import { createCourt } from "./court/court.ts";
+import { startExpunger } from "./court/expunge.ts";
 import { createClosingProposer } from "./court/propose-closing.ts";
 import { createRegisters } from "./create-registers.ts";
 import { createDeathMatcher } from "./deaths/propose-marks.ts";
 import { createRegisterLedgers } from "./ledger/register-ledgers.ts";
 import { createNumberGaps } from "./numbers/number-gaps.ts";
+import { createRegisterPapers, type RegisterPaperDeps } from "./papers/register-papers.ts";
 import { createExpiryTask } from "./records/extracts/revoke-expired.ts";
 import { findEntryStaleReason, findRecordStaleReason } from "./records/ledger-staleness.ts";
 import type { Registers } from "./registers.ts";
@@ -50,6 +52,8 @@ export interface OpenRegistersOptions extends RegistersLocation {
   readonly issuer: NotaryIssuer;
   /** Records the changes of profiles, and knows which passkeys have ended. */
   readonly access?: Pick<AccessControl, "sources" | "actions" | "principals"> | undefined;
+  /** Where the records' papers are stored. */
+  readonly vault?: RegisterPaperDeps["vault"] | undefined;
   readonly earlierIssuers?: readonly EarlierIssuer[] | undefined;
   /** The notary's public address: the origin of its pages. */
   readonly publicUrl?: string | undefined;
@@ -92,6 +96,7 @@ export async function openRegisters({
   notary,
   issuer,
   access,
+  vault,
   earlierIssuers = [],
   publicUrl,
   chosenTemplates,
@@ -180,6 +185,7 @@ export async function openRegisters({
     checkKeyMayAct: async (id) => access?.principals.checkMayAct({ kind: "key", id }),
     listActions: async () => (await access?.actions.listAll()) ?? [],
     issuer,
+    vaultPapers: vault?.papers,
     entryFinder: notary,
     readBlindingSecret: state.blinding.readSecret,
     earlierIssuers,
@@ -267,19 +273,26 @@ export async function openRegisters({
     checkRecord: async (name) =>
       listPublicNumberRegisters().includes(name.register) ? findRecordStaleReason(context, name) : undefined,
   });
+  const expunger = startExpunger(context, vault, logger);
+  resources.defer(expunger.close);
+  recordListeners.push((register, number) => void expunger.eraseIfExpunged(register, number));
   const ownedResources = resources.move();
   if (store.isShared) notary.addReadinessCheck(secretsKey.checkCurrent);
   const recordChanges: RecordChanges = {
     subscribe: (listener) => recordListeners.push(listener),
     isShared: store.isShared,
   };
+  const registers = createRegisters(context, notary, alerts);
+  const { checkPass } = registers;
   return {
-    ...createRegisters(context, notary, alerts),
+    ...registers,
+    expunger,
+    papers: vault && access && createRegisterPapers(context, { vault, actions: access.actions, checkPass }),
     mailAlerts,
     numberGaps,
     createCounter: (vault) => createCounter(context, notary, vault, recordChanges),
     keeper: { context, recordChanges },
-    createCourt: (vault) => createCourt(context, { notary, vault, subscribe: recordChanges.subscribe, logger }),
+    createCourt: (vault) => createCourt(context, { notary, vault }),
     revokeExpired,
     listLedgerWaits: context.ledgers.listWaits,
     connectLedger: (registers, host) =>

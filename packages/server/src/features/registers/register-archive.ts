@@ -8,9 +8,11 @@ import { parseWrongReferences } from "@attestry/core/internal/register";
 import { type Change, type Hash, hashesIn, isGranted, type RecordState, valuesIn } from "@attestry/core/register";
 import { yieldToRequests } from "../../platform/system/yield-to-requests.ts";
 import { documentsOf } from "./applications/application-documents.ts";
-import { scanMessageType, scanSubjectOf } from "./counter/scan-store.ts";
+import { isOriginalOpenTo } from "./records/audience/sealed-original.ts";
 import { anonymousViewer, type Viewer } from "./records/audience/viewer.ts";
 import { changesOn } from "./records/mentions.ts";
+import { isScanPublic } from "./records/record-scans.ts";
+import { scanSubjectOf } from "./records/scan-hashes.ts";
 import type { ValueOpening } from "./store/secrets/secrets.ts";
 import type { RegisterApplication } from "./store/state/application-state.ts";
 import { readProfile } from "./store/state/profile-store.ts";
@@ -121,7 +123,8 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
   const publicRecord = await publicView.showRecord(state);
   // A step may have been registered since the record was read.
   const history = (await context.reader.readSteps(register, number)).slice(0, state.version);
-  const shownSteps = await listShownSteps(context, view, history, record);
+  const isOpened = isOriginalOpenTo(context, view.viewer, state, history);
+  const shownSteps = await listShownSteps(context, view, history, record, isOpened);
   // The record's page leaves out a sealed past, even for a court that has opened it.
   const hasSealedPast = shownSteps.some(
     ({ version, parsedStep }) => record.steps[version - 1]?.name !== parsedStep.name,
@@ -147,10 +150,6 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
   }));
   const publicGrants = await publicView.describeRecords([state], async ([grants = []]) => grants);
   const seesAsUsual = publicView.grants.every((grant) => publicGrants?.includes(grant));
-  const isScanPublic =
-    seesAsUsual &&
-    readField(publicRecord, "copy") === "whole" &&
-    !record.fields.some(({ name }) => name === "counter-pages");
   const archived = {
     record,
     publicRecord,
@@ -159,7 +158,7 @@ async function readItem(context: RegisterContext, view: RegisterView, state: Rec
     erasures: await context.reader.listErasures(register, number),
     openings,
     attachments: [
-      ...(await listScans(context, record, versions, isScanPublic)),
+      ...(await listScans(context, record, versions, await isScanPublic(context, state))),
       ...shownSteps.flatMap(({ version, documentIds }) =>
         documentIds.map((ref): Attachment => ({ version, kind: "document", ref, isPublic: false })),
       ),
@@ -195,23 +194,25 @@ function listClosedReasons(
 
 /** Every scan that the record has had, oldest first. */
 async function listScans(
-  { issuer: { notaryState } }: RegisterContext,
+  { vaultPapers }: RegisterContext,
   record: RegisterRecord,
   versions: readonly ArchivedVersion[],
-  isScanPublic: boolean,
+  isCurrentPublic: boolean,
 ): Promise<Attachment[]> {
   const scans = versions.flatMap(({ version, values }) =>
     values.flatMap(({ field, value }) => (field === scanField && value !== undefined ? { version, id: value } : [])),
   );
   return Array.fromAsync(scans, async (scan): Promise<Attachment> => {
-    const [index] = await notaryState.listEventIndexes(scanMessageType, scanSubjectOf(record.register, scan.id));
-    const digest = index === undefined ? undefined : (await notaryState.log.readEntry(index)).statement.digest;
+    // The export reports an image without an object as unreadable.
+    const object = await vaultPapers
+      ?.find(scanSubjectOf(record.register, scan.id))
+      .catch(fallbackIf(isDamage, undefined));
     const isCurrent = scan === scans.at(-1) && scan.id === readField(record, scanField);
     return {
       version: scan.version,
       kind: isCurrent ? "scan" : "earlier-scan",
-      ref: digest && Buffer.from(digest).toString("hex"),
-      isPublic: isCurrent && isScanPublic,
+      ref: object?.id,
+      isPublic: isCurrent && isCurrentPublic,
     };
   });
 }
@@ -227,19 +228,21 @@ interface ShownStep extends HistoryStep {
 /**
  * A step belongs to the export if the view shows its application, which it does not for a record's sealed past. An
  * imported step has no application. It is left out if the record's page hides any later step, which may have sealed it.
+ * @param isOpened a court has opened the sealed past to the viewer
  */
 async function listShownSteps(
   { reader }: RegisterContext,
   view: RegisterView,
   history: readonly HistoryStep[],
   { register, number, steps: pageSteps }: RegisterRecord,
+  isOpened: boolean,
 ): Promise<ShownStep[]> {
   const lastHiddenIndex = history.findLastIndex((step, index) => pageSteps[index]?.name !== step.parsedStep.name);
   const steps: ShownStep[] = [];
   for (const [index, step] of history.entries()) {
     const application = await reader.readApplication(register, step.number);
     const documentIds = application ? await listDocumentIds(view, application) : [];
-    if (documentIds === undefined || (application === undefined && index <= lastHiddenIndex)) continue;
+    if (documentIds === undefined || (application === undefined && index <= lastHiddenIndex && !isOpened)) continue;
     const changes = changesOn(number, step.parsedStep).map(([, change]) => change);
     steps.push({ ...step, version: index + 1, changes, documentIds });
   }

@@ -46,11 +46,13 @@ import type { Casework } from "./casework.ts";
 import type { Counter } from "./counter/counter.ts";
 import type { TermsEditor } from "./counter/counter-terms.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
-import type { Court, CourtVault } from "./court/court.ts";
+import type { Court } from "./court/court.ts";
+import type { Expunger } from "./court/expunge.ts";
 import type { ExportOptions } from "./import/export-records.ts";
 import type { ImportOptions, ImportResult } from "./import/import-records.ts";
 import type { WaitingRules } from "./ledger/ledger-waits.ts";
 import type { NumberGaps } from "./numbers/number-gaps.ts";
+import type { RegisterPapers } from "./papers/register-papers.ts";
 import type { Viewer } from "./records/audience/viewer.ts";
 import type { EraseValuesRequest } from "./records/erase-values.ts";
 import type { IssueCredentialOptions, IssuedCredential } from "./records/extracts/issue-credential.ts";
@@ -152,8 +154,11 @@ export interface Registers extends OwnRecordService {
   listLostNumbers(register: string, viewer: Viewer): Promise<LostNumbers[]>;
   /** @param vault where scans are stored */
   createCounter(vault: DocumentVault): Counter;
-  /** Also starts erasing expunged records. @param vault undefined if the notary stores no documents */
-  createCourt(vault: CourtVault | undefined): Court;
+  /** @param vault undefined if the notary stores no documents */
+  createCourt(vault: DocumentVault | undefined): Court;
+  readonly expunger: Omit<Expunger, "close">;
+  /** Undefined if the notary stores no documents. */
+  readonly papers: RegisterPapers | undefined;
   /** For a feature that takes steps as the registers' keeper. What it shows must pass through a `RegisterView`. */
   readonly keeper: { readonly context: RegisterContext; readonly recordChanges: RecordChanges };
 

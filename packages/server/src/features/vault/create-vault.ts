@@ -1,6 +1,5 @@
 /** Builds the vault from its components. */
 import { AttestryError } from "@attestry/core";
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
 import { pino } from "pino";
 import { type CaseDeps, createCases } from "./case-actions.ts";
@@ -19,9 +18,11 @@ import { createKeyRotation } from "./key-rotation.ts";
 import { createObjectListing } from "./list-all-objects.ts";
 import { createLabelStore } from "./object-labels.ts";
 import { createObjectLookup } from "./object-lookup.ts";
+import { createVaultPapers } from "./papers/vault-papers.ts";
 import { createContentReader } from "./read-content.ts";
 import { defaultRecordClasses, type RecordClasses } from "./retention.ts";
 import { createObjectSearch } from "./search-objects.ts";
+import { createSidecarLinks } from "./sidecar-links.ts";
 import { caseEventKind } from "./state/custody-facts.ts";
 import { guardObjectStore } from "./state/guard-object-store.ts";
 import { createObjectReader } from "./state/object-reader.ts";
@@ -36,7 +37,11 @@ export interface VaultUpgrade {
   findPending(catalogue: VaultOptions["catalogue"], id?: string): Promise<string[]>;
   /** Safe to interrupt and to repeat. An object that fails is logged, and keeps waiting. */
   run(deps: CaseDeps): Promise<void>;
+  /** Gets the vault's components, for an upgrade that must wait until other features are open. */
+  onOpened?(components: VaultComponents): void;
 }
+
+export type VaultComponents = CaseDeps & Pick<CustodyActionDeps, "binding">;
 
 const defaultUploadTtlMs = 7 * 24 * 3_600_000;
 
@@ -64,6 +69,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     uploadReader,
     eventLogger,
     lookup,
+    papers: createVaultPapers(reader, issuer),
     recordClasses,
     clock,
     now,
@@ -71,14 +77,15 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     uploadTtlMs,
     logger,
   };
-  const { abandonUpload, wipe, ...uploads } = createUploads(deps);
+  const labels = createLabelStore(deps);
+  const sidecarLinks = createSidecarLinks(deps, labels);
+  const { abandonUpload, wipe, ...uploads } = createUploads(deps, sidecarLinks);
   const housekeeping = createHousekeeping({ ...deps, abandon: abandonUpload });
   const rotation = createKeyRotation({ ...deps, rewrap: housekeeping.rewrap });
-  const labels = createLabelStore(deps);
   const contentReader = createContentReader(deps);
   const feedVehicles = createFeedVehicles({ labels, contentReader, logger });
   const caseMembers = createCaseMembers(reader, issuer);
-  const binding = createExhibitBinding({ ...deps, contentReader });
+  const binding = createExhibitBinding({ ...deps, contentReader, sidecarLinks });
   const caseFiles = createCaseFiles({ ...deps, uploads, labels });
   const exhibits = createExhibits({ ...deps, binding, caseFiles, caseMembers });
   const awaitsUpgrade = async (id?: string) => ((await upgrade?.findPending(catalogue, id)) ?? []).length > 0;
@@ -89,6 +96,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
   const { finishFiling, ...cases } = createCases(caseDeps);
   const disposal = createDisposal(caseDeps);
   await eventLogger.recover();
+  upgrade?.onOpened?.({ ...caseDeps, binding });
   const runUpgrade = async () => upgrade?.run(caseDeps);
   return {
     upgrade: (await awaitsUpgrade()) ? runUpgrade : undefined,
@@ -111,8 +119,6 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     async commitUpload(id, statement, actor) {
       const object = await uploads.commitUpload(id, statement, actor);
       await finishFiling(id);
-      // Damage to another file of the same stem is reported where it is found, and must not stop this upload.
-      await binding.noteStored(object).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
       feedVehicles.prepare(object);
       return object;
     },
@@ -124,6 +130,9 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     readExhibit: exhibits.readExhibit,
     listCaseExhibits: exhibits.listCaseExhibits,
     authorize: exhibits.authorize,
+    skipHiddenPapers: exhibits.skipHiddenPapers,
+    papers: deps.papers,
+    finishErasures: eventLogger.finishErasures,
     addLabel: labels.addLabel,
     readLabel: labels.readLabel,
     setNotes: labels.setNotes,

@@ -12,10 +12,11 @@ import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import { checkActor } from "./custody-event-logger.ts";
 import { isEventOfRequest } from "./event-cases.ts";
 import type { ExhibitBinding } from "./exhibit-parts.ts";
-import { type ExhibitGroup, type Exhibits, isUnerased, retainsLonger } from "./exhibits.ts";
+import { checkNotPaper, type ExhibitGroup, type Exhibits, isUnerased, retainsLonger } from "./exhibits.ts";
 import { checkNotErased, toVaultObject } from "./object-lookup.ts";
 import { discardCiphertext } from "./objects/object-store.ts";
 import { describeRetention, retentionEndFor } from "./retention.ts";
+import { isPhoto } from "./sidecar-rules.ts";
 import type { ProvedObject } from "./state/object-reader.ts";
 import type { Actor, Vault, VaultObject } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
@@ -75,8 +76,12 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
 
   async function findUpgradeError(objects: readonly ObjectFacts[]): Promise<AttestryError | undefined> {
     const message = "This record is kept until it is upgraded. Run attestry vault sweep, and see the notary's log.";
-    for (const { id } of objects.filter(isUnerased))
-      if (await deps.awaitsUpgrade(id)) return new AttestryError("POLICY_RETAINED", message);
+    // Only versions up to 0.5.0 made a photo the part of a recording.
+    const isJoinedPhoto = async (object: ObjectFacts): Promise<boolean> =>
+      isPhoto(object) && (await binding.recordingsOf(object)).length > 0;
+    for (const object of objects.filter(isUnerased))
+      if ((await deps.awaitsUpgrade(object.id)) || (await isJoinedPhoto(object)))
+        return new AttestryError("POLICY_RETAINED", message);
     return undefined;
   }
 
@@ -161,7 +166,7 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
 /** For how long a repeated request for an export gets no event of its own. */
 export const repeatedRequestSeconds = 86_400;
 
-type CustodyActions = Pick<Vault, "hold" | "release" | "erase" | "reclassify" | "logDisclosure">;
+type CustodyActions = Pick<Vault, "hold" | "release" | "erase" | "erasePaper" | "reclassify" | "logDisclosure">;
 
 export function createCustodyActions(
   { eventLogger, reader, recordClasses, now }: VaultDeps,
@@ -176,6 +181,21 @@ export function createCustodyActions(
           now() < event.time + repeatedRequestSeconds &&
           isEventOfRequest(event, object.header, requestId);
     return (await reader.readEvents(object)).some(({ event }) => event.action === act.action && isSameAct(event));
+  }
+
+  async function erase(
+    ref: string,
+    order: string,
+    actor: Actor,
+    prepare: (exhibit: ExhibitGroup) => void | Promise<void>,
+  ): Promise<VaultObject> {
+    checkCustodyText(order, "order");
+    let isCiphertextGone = true;
+    const object = await custody.withExhibit(ref, actor, async (exhibit, target) => {
+      await prepare(exhibit);
+      isCiphertextGone = await custody.eraseWithParts(target, order, actor);
+    });
+    return isCiphertextGone ? object : { ...object, keptByStorage: true };
   }
 
   return {
@@ -211,6 +231,7 @@ export function createCustodyActions(
     reclassify: (ref, recordClass, actor) =>
       custody.withExhibit(ref, actor, async (exhibit, target) => {
         checkNotErased(target);
+        checkNotPaper(exhibit);
         const retentionEndOf = ({ storedAt }: ObjectFacts): number =>
           retentionEndFor(recordClasses(), recordClass, storedAt);
         const checkNotShorter = (object: ObjectFacts): void => {
@@ -230,14 +251,15 @@ export function createCustodyActions(
           });
       }),
 
-    async erase(ref, order, actor): Promise<VaultObject> {
-      checkCustodyText(order, "order");
-      let isCiphertextGone = true;
-      const object = await custody.withExhibit(ref, actor, async (_exhibit, target) => {
-        isCiphertextGone = await custody.eraseWithParts(target, order, actor);
-      });
-      return isCiphertextGone ? object : { ...object, keptByStorage: true };
-    },
+    erase: (ref, order, actor) => erase(ref, order, actor, checkNotPaper),
+
+    erasePaper: (ref, order, actor, logForRecord) =>
+      erase(ref, order, actor, async (exhibit) => {
+        if (!isUnerased(exhibit.mainObject)) return;
+        const refusal = await custody.findRetentionError(exhibit);
+        if (refusal !== undefined) throw refusal;
+        await logForRecord?.();
+      }),
   };
 }
 

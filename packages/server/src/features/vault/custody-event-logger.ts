@@ -1,4 +1,5 @@
 /** Logs custody events through the journal, and carries out what follows from them. */
+
 import { randomBytes } from "node:crypto";
 import {
   AttestryError,
@@ -13,6 +14,7 @@ import {
 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createKeyedLock } from "@attestry/core/lock";
+import type { StatedFact } from "@attestry/core/map";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import { createJournal, type JournalEntry } from "../../log/state/journal.ts";
@@ -25,7 +27,7 @@ import { type CiphertextRef, eventFactsOf, labelFactOf } from "./state/custody-f
 import { maxPendingEvents } from "./state/custody-history.ts";
 import { tryParseEvent } from "./state/derived-state.ts";
 import type { CatalogueWriter, ObjectReader, ProvedObject } from "./state/object-reader.ts";
-import type { Actor } from "./vault.ts";
+import type { Actor, UnfinishedEvent } from "./vault.ts";
 
 export interface CustodyEventLogger {
   /**
@@ -43,11 +45,14 @@ export interface CustodyEventLogger {
     ciphertext: CiphertextRef,
     actor: Actor,
     buildAct: (time: number) => CustodyAct,
+    partFacts: readonly StatedFact[],
   ): Promise<ProvedObject>;
   /** Completes the events that a crash or a failure left half done. One that fails is logged, and stays pending. */
   recover(): Promise<void>;
   /** As `recover`, but leaves the events that are not in the log, and rejects at the end if one has failed. */
   finishLoggedEvents(): Promise<void>;
+  /** Tries to complete the erasures that are in the log, and returns those that still fail. */
+  finishErasures(): Promise<UnfinishedEvent[]>;
 }
 
 export interface CustodyEventLoggerDeps {
@@ -130,11 +135,15 @@ export function createCustodyEventLogger({
   }
 
   /** Records the event. If another event already has its place, completes that one instead and returns undefined. */
-  async function addEvent(event: CustodyEvent, ciphertext?: CiphertextRef): Promise<ProvedObject | undefined> {
+  async function addEvent(
+    event: CustodyEvent,
+    ciphertext?: CiphertextRef,
+    partFacts: readonly StatedFact[] = [],
+  ): Promise<ProvedObject | undefined> {
     const { objectId, sequence, subject } = event;
     await checkEventFits(event);
     const bytes = encodeCustodyEvent(event);
-    const facts = eventFactsOf(objectId, sequence, ciphertext);
+    const facts = [...eventFactsOf(objectId, sequence, ciphertext), ...partFacts];
     if (sequence === 0 && (await catalogue.readLabel(objectId, "file")).length > 0) facts.push(labelFactOf(objectId));
     const statement = await issuer.sign(bytes, { contentType: custodyContentType, subject, facts });
     const row = { objectId, sequence, event: bytes, statement };
@@ -150,6 +159,16 @@ export function createCustodyEventLogger({
     if (conflictingRow !== undefined && index === undefined && (await isStillStored(conflictingRow)))
       throw reader.reportMismatch(objectId);
     return undefined;
+  }
+
+  async function finishLogged(rows: readonly CustodyRow[]): Promise<UnfinishedEvent[]> {
+    const failures: UnfinishedEvent[] = [];
+    for (const row of rows) {
+      const finish = async () =>
+        (await journal.findEntryIndex(toPendingEvent(row))) !== undefined && resume(row.objectId, row.sequence + 1);
+      await lock.run([row.objectId], finish).catch((error: unknown) => failures.push({ id: row.objectId, error }));
+    }
+    return failures;
   }
 
   const commonFields = ({ who, purpose }: Actor) => ({
@@ -182,13 +201,16 @@ export function createCustodyEventLogger({
         }
       }),
 
-    logFirstEvent: (identity, ciphertext, actor, buildAct) =>
+    logFirstEvent: (identity, ciphertext, actor, buildAct, partFacts) =>
       lock.run([identity.objectId], async () => {
         await reader.histories.readObject(identity.subject, identity.objectId); // throws now if the object would be unreadable
         const baseFields = commonFields(actor);
         return (
-          (await addEvent({ ...identity, sequence: 0, ...baseFields, ...buildAct(baseFields.time) }, ciphertext)) ??
-          requireObject(identity.objectId)
+          (await addEvent(
+            { ...identity, sequence: 0, ...baseFields, ...buildAct(baseFields.time) },
+            ciphertext,
+            partFacts,
+          )) ?? requireObject(identity.objectId)
         );
       }),
 
@@ -200,13 +222,13 @@ export function createCustodyEventLogger({
     },
 
     async finishLoggedEvents() {
-      const failures: unknown[] = [];
-      for (const row of await catalogue.listPending(maxPendingEvents)) {
-        const finish = async () =>
-          (await journal.findEntryIndex(toPendingEvent(row))) !== undefined && resume(row.objectId, row.sequence + 1);
-        await lock.run([row.objectId], finish).catch((error: unknown) => failures.push(error));
-      }
-      if (failures.length > 0) throw failures[0];
+      const [failure] = await finishLogged(await catalogue.listPending(maxPendingEvents));
+      if (failure !== undefined) throw failure.error;
+    },
+
+    async finishErasures() {
+      const rows = await catalogue.listPending(maxPendingEvents);
+      return finishLogged(rows.filter(({ event }) => tryParseEvent(event)?.action === "erased"));
     },
   };
 }

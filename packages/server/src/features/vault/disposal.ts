@@ -6,7 +6,7 @@
 import { AttestryError } from "@attestry/core";
 import { disposalApprovalOf, disposalApprovalOrder, disposalApprovalPrefix } from "@attestry/core/internal/orders";
 import { type CustodyOperations, unerasedObjectsOf } from "./custody-actions.ts";
-import { isUnerased } from "./exhibits.ts";
+import { checkNotPaper, isUnerased } from "./exhibits.ts";
 import { checkNotErased } from "./object-lookup.ts";
 import type { Actor, DisposalActions } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
@@ -31,8 +31,12 @@ export function createDisposal(deps: DisposalDeps): DisposalActions {
     const object = await custody.withExhibit(id, notaryActor, async (exhibit, target) => {
       const { order, notBefore = 0 } = disposalApprovalOf(target) ?? {};
       if (order === undefined || !isUnerased(target)) return;
+      if (exhibit.isPaper) return; // the upgrade cancels an earlier version's approval, with a notice
       const isProtected = exhibit.holds.length > 0 || exhibit.cases.some(({ isOpen }) => isOpen);
-      if (isProtected) return custody.stopDisposal(exhibit, notaryActor);
+      const hasUnapprovedSidecar = exhibit.parts.some(
+        (part) => part.role === "sidecar" && isUnerased(part) && disposalApprovalOf(part) === undefined,
+      );
+      if (isProtected || hasUnapprovedSidecar) return custody.stopDisposal(exhibit, notaryActor);
       if (exhibit.mainObject.id !== id)
         return disposalApprovalOf(exhibit.mainObject) ? undefined : custody.liftHold(id, order, notaryActor);
       const events = await reader.readEvents(await lookup.findLatest(id));
@@ -54,6 +58,7 @@ export function createDisposal(deps: DisposalDeps): DisposalActions {
     approveDisposal: (ref, actor) =>
       custody.withExhibit(ref, actor, async (exhibit, target) => {
         checkNotErased(target);
+        checkNotPaper(exhibit);
         const refusal = await custody.findRetentionError(exhibit);
         if (refusal !== undefined) throw refusal;
         if (disposalApprovalOf(exhibit.mainObject) !== undefined) return;

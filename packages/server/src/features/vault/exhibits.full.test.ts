@@ -27,6 +27,13 @@ async function storeProof(vault: TestVault, of: string, content: Uint8Array, rec
   return vault.commitUpload(id, await vault.statementOf(content, `${of}.proof`), access);
 }
 
+async function storeSignedBefore(vault: TestVault, days: number, content: Uint8Array, subject: string) {
+  const { id } = await vault.beginUpload({ ...access, size: content.length });
+  await vault.appendToUpload(id, 0, [content]);
+  const issuedAt = Math.floor(vault.clock.now / 1000) - days * day;
+  return vault.commitUpload(id, await vault.clerk.statement({ digest: sha256(content), subject, issuedAt }), access);
+}
+
 /** A docked video with its subtitles and their proofs, whose retention is over. */
 async function dock(t: TestContext) {
   const clock = { now: Date.now() - 100 * day * 1000, unconfirmed: 0 };
@@ -54,7 +61,7 @@ test("a hold, a class or an open case of any part keeps every part, also one tha
     for (const { id } of objects) await assert.rejects(vault.erase(id, "order 1", access), retained);
   };
   await vault.hold(proof.id, "suit 7", access);
-  const track = await vault.store(sampleContent(50, 5), { subject: "unit-1/A.GPX" });
+  const track = await storeSignedBefore(vault, 31, sampleContent(50, 5), "unit-1/A.GPX");
   await refusesAll([...all, track]);
   await vault.release(track.id, "suit 7", access);
   await vault.addCase(subtitles.id, "CR 26/047", access);
@@ -68,7 +75,7 @@ test("a hold, a class or an open case of any part keeps every part, also one tha
   const content = sampleContent(50, 6);
   const { id } = await vault.beginUpload({ ...access, size: 50 });
   await vault.appendToUpload(id, 0, [content]);
-  const claims = { digest: sha256(content), subject: "unit-1/A.XML", issuedAt: Math.floor(vault.clock.now / 1000) };
+  const claims = { digest: sha256(content), subject: "unit-1/A.XML", issuedAt: video.storedAt };
   await vault.commitUpload(id, await stranger.statement(claims), access);
   await vault.erase(video.id, "order 1", access);
   assert.deepEqual(await states(), ["erased", "erased", "erased", "erased"]);
@@ -79,7 +86,7 @@ test("a hold, a class or an open case of any part keeps every part, also one tha
   await refusesAll([await storeProof(vault, other.subject, sampleContent(50, 8), "general")]);
 });
 
-test("any file with a recording's stem is a part of it, stored before or after, also once its row is deleted", async (t) => {
+test("a file that comes with a recording of its stem is a part of it, stored before or after, also once its row is deleted", async (t) => {
   const { vault, db } = await dock(t);
   const store = (subject: string) => vault.store(sampleContent(50, subject.length), { subject });
   const early = await store("unit-2/MAX_3.ASS");

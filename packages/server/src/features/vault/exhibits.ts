@@ -3,12 +3,13 @@
 import { AttestryError } from "@attestry/core";
 import { caseFilingOrder, disposalApprovalOf, filedIdsOf, legalHoldsOf } from "@attestry/core/internal/orders";
 import { normalizeCaseNumber } from "../../access/case-number.ts";
-import { can, type Permission, type Principal, permittedCaseNumbers } from "../../access/roles.ts";
+import { can, type Permission, permittedCaseNumbers } from "../../access/roles.ts";
 import type { CaseFiles } from "./case-files.ts";
 import type { CaseMembers } from "./case-members.ts";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import type { ExhibitBinding, ExhibitPart } from "./exhibit-parts.ts";
-import { toVaultObject } from "./object-lookup.ts";
+import { pickUnerased, toVaultObject } from "./object-lookup.ts";
+import type { Requester } from "./papers/paper-owner.ts";
 import type { ProvedObject } from "./state/object-reader.ts";
 import type { Exhibit, Vault, VaultCase } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
@@ -24,10 +25,12 @@ export interface ExhibitGroup {
   readonly holds: readonly string[];
   /** The one that is kept longest. */
   readonly longestRetained: ObjectFacts;
+  /** It belongs to a register, and so has no retention period and no disposal. */
+  readonly isPaper: boolean;
 }
 
 /** All methods throw UNAVAILABLE_MISMATCH where they cannot be complete. */
-export interface Exhibits extends Pick<Vault, "readExhibit" | "listCaseExhibits" | "authorize"> {
+export interface Exhibits extends Pick<Vault, "readExhibit" | "listCaseExhibits" | "authorize" | "skipHiddenPapers"> {
   loadGroup(object: ObjectFacts): Promise<ExhibitGroup>;
   /** The redacted copies that are filed with the object, newest first, also the erased ones. */
   redactedCopiesOf(id: string): Promise<ProvedObject[]>;
@@ -50,7 +53,7 @@ export const isUnerased = ({ state }: ObjectFacts): boolean => state === "whole"
 export const includesCase = (cases: readonly VaultCase[], normalizedNumbers: readonly string[]): boolean =>
   cases.some(({ number }) => normalizedNumbers.includes(normalizeCaseNumber(number)));
 
-export function createExhibits({ reader, lookup, binding, caseFiles, caseMembers }: ExhibitDeps): Exhibits {
+export function createExhibits({ reader, lookup, papers, binding, caseFiles, caseMembers }: ExhibitDeps): Exhibits {
   async function casesOf(objects: readonly ObjectFacts[]): Promise<VaultCase[]> {
     const ids = objects.flatMap((object) => filedIdsOf(object, "in case"));
     const cases = await Array.fromAsync(new Set(ids), caseFiles.getById);
@@ -62,7 +65,9 @@ export function createExhibits({ reader, lookup, binding, caseFiles, caseMembers
     const parentRecordings = await binding.recordingsOf(object);
     // A part that has outlived its recording is an exhibit by itself.
     const recordings = isUnerased(object) ? parentRecordings.filter(isUnerased) : parentRecordings;
-    const [mainObject = object] = recordings;
+    const isPaper = await papers.isPaper(object);
+    // Versions up to 0.5.0 gave papers the retention of a class.
+    const [mainObject = isPaper ? { ...object, retainUntil: object.storedAt } : object] = recordings;
     const parts = await binding.partsOf(mainObject);
     const objects = [mainObject, ...recordings.slice(1), ...parts];
     const liveObjects = [mainObject, ...objects.slice(1).filter(isUnerased)];
@@ -73,6 +78,7 @@ export function createExhibits({ reader, lookup, binding, caseFiles, caseMembers
       mainObject,
       parts,
       objects,
+      isPaper,
       longestRetained,
       cases: await casesOf(liveObjects),
       holds: [...new Set(liveObjects.flatMap(legalHoldsOf))].sort(),
@@ -96,7 +102,7 @@ export function createExhibits({ reader, lookup, binding, caseFiles, caseMembers
     );
 
   async function describeExhibit(object: ObjectFacts): Promise<Exhibit> {
-    const { mainObject, parts, cases, holds, longestRetained } = await loadGroup(object);
+    const { mainObject, parts, cases, holds, longestRetained, isPaper } = await loadGroup(object);
     const { recordClass, retainUntil } = retainsLonger(longestRetained, mainObject) ? longestRetained : mainObject;
     return {
       object: { ...toVaultObject(mainObject), holds, recordClass, retainUntil },
@@ -104,7 +110,7 @@ export function createExhibits({ reader, lookup, binding, caseFiles, caseMembers
       cases,
       sourceId: filedIdsOf(mainObject, "with record")[0],
       redactedCopyIds: (await redactedCopiesOf(mainObject.id)).map(({ id }) => id),
-      disposalAt: isUnerased(mainObject) ? disposalApprovalOf(mainObject)?.notBefore : undefined,
+      disposalAt: isUnerased(mainObject) && !isPaper ? disposalApprovalOf(mainObject)?.notBefore : undefined,
     };
   }
 
@@ -112,6 +118,13 @@ export function createExhibits({ reader, lookup, binding, caseFiles, caseMembers
     for (const recording of (await binding.recordingsOf(part)).filter(isUnerased))
       if (!includesCase((await loadGroup(recording)).cases, normalizedNumbers)) return false;
     return true;
+  }
+
+  async function filterAllowed(requester: Requester, permission: Permission, objects: readonly ProvedObject[]) {
+    const isAllowed = await Array.fromAsync(objects, (object) => papers.allows(requester, permission, object));
+    const [first, ...others] = objects.filter((_, index) => isAllowed[index]);
+    if (first === undefined) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
+    return [first, ...others] as const;
   }
 
   return {
@@ -123,10 +136,18 @@ export function createExhibits({ reader, lookup, binding, caseFiles, caseMembers
       const exhibits = await Array.fromAsync(await listFiledInCase(number), describeExhibit);
       return [...new Map(exhibits.map((exhibit) => [exhibit.object.id, exhibit])).values()];
     },
-    async authorize(principal: Principal, permission: Permission, ref: string) {
-      if (can(principal, permission)) return lookup.readObject(ref);
+    async skipHiddenPapers(requester, permission, ref) {
+      const objects = await lookup.findAll(ref);
+      const allowed = await filterAllowed(requester, permission, objects);
+      if (allowed.length === objects.length) return ref;
+      const isChange = permission === "object:erase" || mutatingPermissions.includes(permission);
+      return ((isChange ? pickUnerased(allowed) : undefined) ?? allowed[0]).id;
+    },
+    async authorize(principal, permission, ref) {
+      const objects = await filterAllowed(principal, permission, await lookup.findAll(ref));
+      if (can(principal, permission)) return toVaultObject(objects[0]);
       let isVisible = can(principal, "object:read");
-      for (const object of await lookup.findAll(ref)) {
+      for (const object of objects) {
         const { cases } = await loadGroup(object);
         const permittedCases = permittedCaseNumbers(principal, permission);
         if (
@@ -140,6 +161,14 @@ export function createExhibits({ reader, lookup, binding, caseFiles, caseMembers
       throw new AttestryError("NOT_FOUND", "The vault has no such object.");
     },
   };
+}
+
+/** @throws POLICY_FORBIDDEN */
+export function checkNotPaper({ isPaper }: ExhibitGroup): void {
+  if (!isPaper) return;
+  const message =
+    "This file belongs to a register, and is kept as long as its record. It has no class and no disposal.";
+  throw new AttestryError("POLICY_FORBIDDEN", message);
 }
 
 /** A part or redacted copy that is stored after its recording, in the same class, does not lengthen the retention. */

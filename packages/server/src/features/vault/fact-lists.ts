@@ -1,10 +1,9 @@
 /** Lists that cannot be shortened, since each item is a fact of the map (docs/format/vault.md, "Cases"). */
-import { randomBytes } from "node:crypto";
-import { AttestryError, decodeUtf8, encodeUtf8 } from "@attestry/core";
+import { decodeUtf8, encodeUtf8 } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import { nextFactVersion } from "../../log/map/notary-state.ts";
-import { caseEventKind } from "./state/custody-facts.ts";
+import { stateFacts } from "./state/owner-facts.ts";
 
 export interface FactLists {
   list(key: string): Promise<string[]>;
@@ -44,9 +43,7 @@ export function createFactLists(
         for (let items = await list(key); !items.includes(item); items = await list(key)) {
           const slot = { name: factNameOf(key, items.length), version: 0 };
           const facts = [nextFactVersion(await readSecret(key), slot, encodeUtf8(item.padEnd(32)))];
-          await issuer.register(randomBytes(32), { contentType: caseEventKind.contentType, subject: "vault:*", facts });
-          await issuer.notaryState.log.refresh();
-          if ((await issuer.notaryState.compareFacts(facts)) === "none") throw new AttestryError("UNAVAILABLE_LOG");
+          await stateFacts(issuer, facts);
         }
       }),
   };

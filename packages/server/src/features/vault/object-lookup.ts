@@ -73,13 +73,7 @@ export function createObjectLookup(reader: ObjectReader, notary: VaultOptions["n
     findLatest,
 
     async findUnique(ref: string): Promise<ProvedObject> {
-      const unerasedObjects = (await findAll(ref)).filter(({ state }) => state === "whole");
-      const [object] = unerasedObjects;
-      if (unerasedObjects.length > 1) {
-        const data = { ids: unerasedObjects.map(({ id }) => id) };
-        throw new AttestryError("CONFLICT_EXISTS", "Several objects have this content. Name one by its id.", { data });
-      }
-      return object ?? findLatest(ref);
+      return pickUnerased(await findAll(ref)) ?? findLatest(ref);
     },
 
     readObject: async (ref) => toVaultObject(await findLatest(ref)),
@@ -92,6 +86,14 @@ export function createObjectLookup(reader: ObjectReader, notary: VaultOptions["n
       return records.sort((a, b) => a.entryIndex - b.entryIndex);
     },
   };
+}
+
+/** The one of these objects that is not erased, if any. @throws CONFLICT_EXISTS if there are several */
+export function pickUnerased<T extends ObjectFacts>(objects: readonly T[]): T | undefined {
+  const unerasedObjects = objects.filter(({ state }) => state === "whole");
+  if (unerasedObjects.length <= 1) return unerasedObjects[0];
+  const data = { ids: unerasedObjects.map(({ id }) => id) };
+  throw new AttestryError("CONFLICT_EXISTS", "Several objects have this content. Name one by its id.", { data });
 }
 
 /** Everything except the key, the storage id, and the vault's own orders. */

@@ -150,6 +150,7 @@ function withStoreCheck(vault: Vault, check: () => Promise<void>): Vault {
     completeUpload: withCheck(vault.completeUpload),
     commitUpload: withCheck(vault.commitUpload),
     erase: withCheck(vault.erase),
+    erasePaper: withCheck(vault.erasePaper),
     sweep: withCheck(vault.sweep),
     disposeApproved: withCheck(vault.disposeApproved),
   };

@@ -46,7 +46,7 @@ const maxListedDays = 62;
 const hourMs = 3_600_000;
 
 export function createObjectSearch(deps: ObjectSearchDeps): Vault["find"] {
-  const { reader, exhibits, custody, labels, feedVehicles, now } = deps;
+  const { reader, exhibits, custody, labels, feedVehicles, papers, now } = deps;
 
   /** @param privateName only objects that staff know by this name */
   const search = async (request: SearchRequest, privateName?: string): ReturnType<Vault["find"]> => {
@@ -111,10 +111,20 @@ export function createObjectSearch(deps: ObjectSearchDeps): Vault["find"] {
       );
     }
 
+    async function matchesOwner(object: ProvedObject): Promise<boolean> {
+      if ((disposal ?? request.recordClass) !== undefined) return !(await papers.isPaper(object));
+      return request.requester === undefined || papers.allows(request.requester, "object:read", object);
+    }
+
     async function matchesRequest(object: ProvedObject): Promise<boolean> {
       const device = parseRecordingName(object.subject)?.device.toLowerCase();
       if (isCaseFile(object) || (request.device !== undefined && device !== request.device.toLowerCase())) return false;
-      return (await matchesPrivateName(object)) && (await matchesLabel(object)) && matchesExhibit(object);
+      return (
+        (await matchesPrivateName(object)) &&
+        (await matchesLabel(object)) &&
+        (await matchesOwner(object)) &&
+        matchesExhibit(object)
+      );
     }
 
     async function findInCases(numbers: readonly string[]): Promise<Omit<ProvedObjectPage, "refusals">> {

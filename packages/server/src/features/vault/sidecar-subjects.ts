@@ -4,8 +4,8 @@
  * listed in the map under its stem.
  */
 import { isSidecarOfStem, sidecarStemOf, withExtensions } from "@attestry/core/internal/sidecars";
-import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import { createFactLists } from "./fact-lists.ts";
+import type { NewFile } from "./sidecar-rules.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 
 export interface SidecarSubjects {
@@ -14,9 +14,9 @@ export interface SidecarSubjects {
    * the object is not a recording.
    * @throws UNAVAILABLE_MISMATCH
    */
-  find(recording: ObjectFacts): Promise<string[]>;
+  find(recording: NewFile): Promise<string[]>;
   /** Makes sure that `find` has the sidecar's subject, whatever happens to the catalogue. Safe to repeat. */
-  add(recording: ObjectFacts, sidecar: ObjectFacts): Promise<void>;
+  add(recording: NewFile, sidecar: NewFile): Promise<void>;
 }
 
 /** Versions up to 0.4.0 stored such sidecars without listing them, so the map is always asked for these. */

@@ -1,7 +1,9 @@
 /** What all functions of an open vault are built on. */
+
 import type { Logger } from "pino";
 import type { CustodyEventLogger } from "./custody-event-logger.ts";
 import type { ObjectLookup } from "./object-lookup.ts";
+import type { VaultPapers } from "./papers/vault-papers.ts";
 import type { RecordClasses } from "./retention.ts";
 import type { CatalogueWriter, ObjectReader } from "./state/object-reader.ts";
 import type { UploadReader } from "./state/upload-reader.ts";
@@ -13,6 +15,7 @@ export interface VaultDeps extends Omit<VaultOptions, "catalogue" | "recordClass
   readonly uploadReader: UploadReader;
   readonly eventLogger: CustodyEventLogger;
   readonly lookup: ObjectLookup;
+  readonly papers: VaultPapers;
   readonly recordClasses: () => RecordClasses;
   readonly clock: () => number;
   /** Whole seconds of Unix time. */

@@ -5,6 +5,7 @@
 
 import {
   AttestryError,
+  type CustodyAct,
   checkCustodyText,
   equalBytes,
   isAttestryError,
@@ -18,7 +19,9 @@ import { createSegmentStream, newDataKey } from "./format/segment-stream.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { toVaultObject } from "./object-lookup.ts";
 import { checkObjectId, discardCiphertext, newObjectId } from "./objects/object-store.ts";
+import { readPaperKind } from "./papers/paper-kind.ts";
 import { defaultRecordClass, retentionEndFor } from "./retention.ts";
+import type { SidecarLinks } from "./sidecar-links.ts";
 import type { ProvedObject } from "./state/object-reader.ts";
 import { createUploadLocks, type UploadLocks, type UploadWriteContext } from "./upload-locks.ts";
 import { wrongOffsetError } from "./upload-session.ts";
@@ -43,7 +46,7 @@ type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
 const maxMetadataLength = 16_384;
 
-export function createUploads(deps: VaultDeps): Uploads {
+export function createUploads(deps: VaultDeps, sidecarLinks: SidecarLinks): Uploads {
   const { writesAtOnce, newMemory } = deps.objects;
   const locks = createUploadLocks({ ...deps, bufferPool: createSegmentBufferPool(writesAtOnce, newMemory) });
   const { catalogue, uploadReader } = deps;
@@ -120,7 +123,7 @@ export function createUploads(deps: VaultDeps): Uploads {
     },
 
     commitUpload: async (id, statement, actor) =>
-      toVaultObject(await commitUpload({ ...deps, locks }, id, statement, actor)),
+      toVaultObject(await commitUpload({ ...deps, locks, sidecarLinks }, id, statement, actor)),
     wipe: locks.wipe,
   };
 }
@@ -213,7 +216,7 @@ async function removeUpload({ catalogue, objects }: VaultDeps, { id, storageId }
 }
 
 async function commitUpload(
-  deps: VaultDeps & { readonly locks: UploadLocks },
+  deps: VaultDeps & { readonly locks: UploadLocks; readonly sidecarLinks: SidecarLinks },
   id: string,
   statement: Uint8Array | { readonly entryIndex: number },
   actor: Actor,
@@ -235,22 +238,21 @@ async function commitUpload(
         retentionEndFor(recordClasses(), recordClass, 0); // a record class that no longer exists is refused before anything is registered
         const { index: entryIndex, subject } = await registerStatement(deps, statement, content.hash);
         const { hash: contentHash, size, segments } = content;
-        return eventLogger.logFirstEvent(
-          { objectId: id, contentHash, subject },
-          { storageId, header },
-          actor,
-          (time) => {
-            const retentionEnd = retentionEndFor(recordClasses(), recordClass, time);
-            return {
-              action: "stored",
-              size,
-              segments,
-              recordClass,
-              contentType,
-              retainUntil: retentionEnd,
-              entryIndex,
-            };
-          },
+        const file = { id, subject, contentHash, contentType, entryIndex, storedAt: deps.now() };
+        await deps.issuer.notaryState.log.refresh();
+        const isPaper = (await readPaperKind(deps.issuer.notaryState, file)) !== undefined;
+        const buildAct = (time: number): CustodyAct => {
+          const retainUntil = isPaper ? time : retentionEndFor(recordClasses(), recordClass, time);
+          return { action: "stored", size, segments, recordClass, contentType, retainUntil, entryIndex };
+        };
+        return deps.sidecarLinks.storeLinked(file, (facts) =>
+          eventLogger.logFirstEvent(
+            { objectId: id, contentHash, subject },
+            { storageId, header },
+            actor,
+            buildAct,
+            facts,
+          ),
         );
       }))
     );

@@ -12,6 +12,8 @@ import type { CustodyRecord } from "./custody-record.ts";
 import type { AttributedRecord } from "./event-cases.ts";
 import type { KeyRotation } from "./key-rotation.ts";
 import type { LabelStore } from "./object-labels.ts";
+import type { Requester } from "./papers/paper-owner.ts";
+import type { VaultPapers } from "./papers/vault-papers.ts";
 import type { RecordClasses, Retention } from "./retention.ts";
 import type { CaseOrder, ListedCase, VaultCase } from "./vault-case.ts";
 
@@ -92,6 +94,8 @@ export interface VaultQuery
   readonly case?: string | undefined;
   /** Only objects in one of the cases with these normalized numbers. */
   readonly permittedCases?: readonly string[] | undefined;
+  /** Leaves out the papers that their registers hide from this requester. */
+  readonly requester?: Requester | undefined;
   /** Words of the subject, file name, title, officer or notes. */
   readonly text?: string | undefined;
   readonly officer?: string | undefined;
@@ -151,6 +155,13 @@ export interface VaultObjectPage {
   readonly next: number | undefined;
 }
 
+/** An event that is in the log, and whose effect failed. */
+export interface UnfinishedEvent {
+  /** The object's. */
+  readonly id: string;
+  readonly error: unknown;
+}
+
 export interface SweepSummary {
   /** Number of removed, abandoned uploads. */
   readonly uploads: number;
@@ -173,6 +184,7 @@ export interface SweepSummary {
 export interface Vault extends LabelStore, CaseActions, DisposalActions {
   /** Upgrades the stored data to the current format; undefined if none needed that when the vault was opened. */
   readonly upgrade: (() => Promise<void>) | undefined;
+  readonly papers: VaultPapers;
   recordClasses(): RecordClasses;
   /**
    * Adds a record class, or changes its retention for objects that are stored or moved there from now on; objects that
@@ -263,9 +275,17 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   /**
    * Destroys the content permanently: the wrapped data key is overwritten and the segments are removed. Safe to repeat.
    * A recording's parts go with it.
-   * @throws POLICY_RETAINED when its exhibit or a redacted copy of it has a legal hold or an open case, or is retained
+   * @throws POLICY_RETAINED when its exhibit or a redacted copy of it has a legal hold or an open case, or is retained;
+   *   POLICY_FORBIDDEN for a register's paper
    */
   erase(ref: string, order: string, actor: Actor): Promise<VaultObject>;
+  /**
+   * As `erase`, for a paper whose register has decided on it.
+   * @param logForRecord called first, once nothing is found to keep the paper
+   */
+  erasePaper(ref: string, order: string, actor: Actor, logForRecord?: () => Promise<void>): Promise<VaultObject>;
+  /** Tries to complete the erasures that are in the log, and returns those that still fail. */
+  finishErasures(): Promise<UnfinishedEvent[]>;
   /** Calls the listener with the id of each object that this notary erases. It must not reject. */
   onErased(listener: (id: string) => Promise<void>): void;
   /** Moves the object into another record class. @throws POLICY_RETAINED when that would shorten its retention */
@@ -277,10 +297,13 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   /** All exhibits of a case, newest first, also the erased ones. None can be missing. */
   listCaseExhibits(number: string): Promise<Exhibit[]>;
   /**
-   * The object, if the principal has that permission everywhere or in one of its exhibit's cases.
+   * The object, if the principal has that permission everywhere or in one of its exhibit's cases. For a paper,
+   * its register must allow it too.
    * @throws NOT_FOUND, as for an unknown object, if they may not even read it; otherwise POLICY_FORBIDDEN
    */
-  authorize(principal: Principal, permission: Permission, ref: string): Promise<VaultObject>;
+  authorize(principal: Requester, permission: Permission, ref: string): Promise<VaultObject>;
+  /** Returns `ref`, or an id in place of a hash that also names a hidden paper. @throws NOT_FOUND, CONFLICT_EXISTS */
+  skipHiddenPapers(requester: Requester, permission: Permission, ref: string): Promise<string>;
   find(query: VaultQuery): Promise<VaultObjectPage>;
   /**
    * A page of all objects that were stored before that entry of the log, newest first. `unreadableCount` counts those

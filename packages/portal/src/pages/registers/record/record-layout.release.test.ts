@@ -45,5 +45,8 @@ test("an instrument is called by its kind and number, and shows its scan", async
     await page.keyboard.press("Enter");
     await seesScan(page, "vault-scan");
     assert.doesNotMatch(await page.locator("main").innerText(), /rfc822|[0-9a-f]{32}/);
+    assert.match(await page.locator("[data-retention]").innerText(), /kept as long as its record/);
+    assert.equal(await page.getByText("Record class", { exact: true }).count(), 0);
+    assert.equal(await page.getByText("also its registrar can erase it").count(), 1);
   });
 });

@@ -13,7 +13,7 @@ import { hashSecret } from "../../../access/secrets.ts";
 import { normalizeRecipe } from "../../../media/render.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
-import { limitToCases } from "../../vault/routes/case-scope.ts";
+import { authorizeRefs } from "../../vault/routes/case-scope.ts";
 import { actorOf } from "../../vault/routes/object-routes.ts";
 import { type RefParams, refParams, strict } from "../../vault/routes/vault-schemas.ts";
 import { createEditedCopy, createRedactedCopy, type FiledCopy } from "./create-redacted-copy.ts";
@@ -70,7 +70,7 @@ export async function redactionRoutes(app: FastifyInstance, context: RedactionRo
   const { vault, notary, access, dataFolder: scratchFolder = tmpdir(), isStopping } = context;
   if (vault === undefined || access === undefined) return;
   forbidCaching(app);
-  limitToCases(app, vault);
+  authorizeRefs(app, vault);
   const deps = { vault, notary, issuer: access.notaryIssuer, scratchFolder };
   const { principals, people } = access;
   const queue = createWorkQueue(isStopping, app.log);

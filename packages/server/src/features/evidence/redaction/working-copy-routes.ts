@@ -11,7 +11,7 @@ import type { TrackChoice } from "../../../media/working-copy.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { parseRange } from "../../../platform/http/range.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
-import { limitToCases } from "../../vault/routes/case-scope.ts";
+import { authorizeRefs } from "../../vault/routes/case-scope.ts";
 import { actorOf, sendContent } from "../../vault/routes/object-routes.ts";
 import type { VaultRouteContext } from "../../vault/routes/vault-route-context.ts";
 import { type RefParams, refParams, strict } from "../../vault/routes/vault-schemas.ts";
@@ -77,7 +77,7 @@ export async function workingCopyRoutes(app: FastifyInstance, context: Redaction
   const { vault, dataFolder: scratchFolder = tmpdir(), isStopping } = context;
   if (vault === undefined) return;
   forbidCaching(app);
-  limitToCases(app, vault);
+  authorizeRefs(app, vault);
   const files = createWorkingFiles(join(scratchFolder, "working.cache"), vault);
   const queue = createWorkQueue(isStopping, app.log);
   const copies = createWorkingCopies({ vault, files, queue, scratchFolder });

@@ -1,19 +1,16 @@
 /** A register as a feed's target. */
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { hasCounterSteps, isExpunged, removedState } from "@attestry/core/internal/register";
+import { hasCounterSteps, removedState } from "@attestry/core/internal/register";
 import { isGranted, parseRules } from "@attestry/core/register";
 import { can, type Principal } from "../../../access/roles.ts";
 import type { DocumentVault } from "../../registers/applications/application-documents.ts";
 import { createProtectedNames } from "../../registers/counter/protected-names.ts";
-import { type ErasingVault, eraseExpungedFile } from "../../registers/court/expunge.ts";
-import type { Viewer } from "../../registers/records/audience/viewer.ts";
+import { accountViewerFor, type Viewer } from "../../registers/records/audience/viewer.ts";
 import type { Registers } from "../../registers/registers.ts";
-import { accountViewerFor } from "../../registers/routes/request-viewer.ts";
 import { createRegisterView } from "../../registers/views/register-view.ts";
 import type { FeedTarget, Insight, ItemToWrite } from "../model/feed-target.ts";
 import { approvesFeed, withFeedSteps } from "./feed-rules.ts";
 import { isOwnRecord, reviewItems } from "./review-items.ts";
-import { createFileStore, parseStoredFiles } from "./stored-files.ts";
+import { claimsOf, createFileStore, parseStoredFiles } from "./stored-files.ts";
 import { addBacklog, addRecord, changeRecord, type Writer } from "./write-records.ts";
 
 export interface RegisterTargets {
@@ -23,7 +20,7 @@ export interface RegisterTargets {
 
 const scanPageSize = 500;
 
-export function createRegisterTargets(registers: Registers, vault: DocumentVault & ErasingVault): RegisterTargets {
+export function createRegisterTargets(registers: Registers, vault: DocumentVault): RegisterTargets {
   const { context } = registers.keeper;
   const files = createFileStore(registers.keeper, vault);
   const protectedNames = createProtectedNames(context);
@@ -81,22 +78,22 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
       compare: async (items) => (await reviewItems(context, currentRules(), items)).map(({ comparison }) => comparison),
       storeFiles: (item, read) => files.store(currentRules(), item, read),
       async add(items, isBacklog) {
+        await vault.papers.claim(items.flatMap((item) => claimsOf(register, item)));
         const writer = await createWriter();
         const isPlain = (item: ItemToWrite): boolean => isBacklog && parseStoredFiles(item).documents === undefined;
         const backlog = items.filter(isPlain);
         const backlogRefusals = backlog.length === 0 ? [] : await addBacklog(writer, backlog);
         return Array.fromAsync(items, (item) => (isPlain(item) ? backlogRefusals.shift() : addRecord(writer, item)));
       },
-      change: async (change) => changeRecord(await createWriter(), change),
+      async change(change) {
+        await vault.papers.claim(claimsOf(register, change.item));
+        return changeRecord(await createWriter(), change);
+      },
       readInsights: (principal, numbers) => readInsights(accountViewerFor(principal), numbers),
       findScan: (item) => parseStoredFiles(item).scan,
       async eraseIfExpunged(number, storedFiles) {
-        const record = await context.reader.readRecord(register, number);
-        if (record === undefined || !isExpunged(currentRules(), record)) return;
-        const steps = await context.reader.readSteps(register, number);
-        // A file that is held is tried again at the next review of the alarms.
-        for (const { object } of parseStoredFiles({ storedFiles }).documents ?? [])
-          await eraseExpungedFile(vault, object, steps).catch(fallbackIf(hasCode("POLICY_RETAINED"), undefined));
+        const paperIds = parseStoredFiles({ storedFiles }).documents?.map(({ object }) => object);
+        if (paperIds !== undefined) await registers.expunger.eraseIfExpunged(register, number, paperIds);
       },
       mayDecide: (principal: Principal) => can(principal, "register:decide"),
     };

@@ -1,4 +1,5 @@
 /** Stores a feed's files for a register: as a counter's scan, or else as documents of the record's step. */
+
 import { concatBytes, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { FeedRefusal } from "@attestry/core/client";
 import { hasCounterSteps } from "@attestry/core/internal/register";
@@ -8,9 +9,11 @@ import { type DocumentVault, storeMimeWrapped } from "../../registers/applicatio
 import { createPdfWorker } from "../../registers/counter/pdf-worker.ts";
 import { createScanMemory, type ScanMemory } from "../../registers/counter/scan-memory.ts";
 import { createScanStore, type ScanStore } from "../../registers/counter/scan-store.ts";
-import { computeScanHashes } from "../../registers/records/scan-hashes.ts";
+import { computeScanHashes, scanSubjectOf } from "../../registers/records/scan-hashes.ts";
 import type { Registers } from "../../registers/registers.ts";
 import type { ReadContext } from "../../registers/store/state/register-context.ts";
+import { paperContentTypes } from "../../vault/papers/paper-kind.ts";
+import type { NewClaim } from "../../vault/papers/vault-papers.ts";
 import type { ExportFile, FeedItem, FeedTarget, ItemToWrite } from "../model/feed-target.ts";
 import { feedPrincipal } from "../store/feed-store.ts";
 
@@ -26,6 +29,15 @@ interface StoredFiles {
 
 export const parseStoredFiles = ({ storedFiles = "{}" }: Pick<ItemToWrite, "storedFiles">): StoredFiles =>
   JSON.parse(storedFiles);
+
+/** The claims of the item's record on its stored files. */
+export function claimsOf(register: string, item: ItemToWrite): NewClaim[] {
+  const { scan, documents = [] } = parseStoredFiles(item);
+  const papers = scan
+    ? [{ subject: scanSubjectOf(register, scan.id) }]
+    : documents.map(({ object }) => ({ id: object }));
+  return papers.map((paper) => ({ paper, register, number: item.record.number }));
+}
 
 /** A step names 256 documents at most, and the first is its row. */
 const maxNamedFiles = 255;
@@ -86,9 +98,11 @@ export function createFileStore({ context, recordChanges }: Registers["keeper"],
     const object = await storeMimeWrapped(context, vault, {
       message: concatBytes(encodeUtf8(head), content),
       name: path.replace(/^.*\//, ""),
-      claims: { contentType: "application/vnd.attestry.register-document", subject: `document ${id.slice(32)}` },
+      claims: { contentType: paperContentTypes.document, subject: `document ${id.slice(32)}` },
       actor: { who: feedPrincipal.name, purpose: `the feed of the register ${register}` },
     });
+    // A document that waits for an officer's decision obeys its record too.
+    await vault.papers.claim([{ paper: { id: object }, register, number }]);
     return { hash, size, object };
   }
 

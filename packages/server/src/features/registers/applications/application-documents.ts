@@ -3,10 +3,12 @@
  * listed in the application's notes can be read through it, so naming somebody else's document by its hash gives no
  * access.
  */
+
 import { AttestryError, concatBytes, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import type { ApplicationDocument } from "@attestry/core/client";
 import { type RegisterParty, recordsOf } from "@attestry/core/register";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
+import { paperContentTypes } from "../../vault/papers/paper-kind.ts";
 import type { Actor, Vault } from "../../vault/vault.ts";
 import type { Viewer } from "../records/audience/viewer.ts";
 import { mayAnswerRequests } from "../records/audience/viewer-grants.ts";
@@ -24,6 +26,7 @@ export type DocumentVault = Pick<
   | "commitUpload"
   | "cancelUpload"
   | "onErased"
+  | "papers"
   | "recover"
   | "readLabel"
   | "readObject"
@@ -47,9 +50,6 @@ const maxNotes = 64;
 
 /** Seconds after which the same open request counts as a reminder, and is sent again. */
 const reminderAfterSeconds = 24 * 3600;
-
-/** The content type of the notary's statements about stored documents. */
-const documentContentType = "application/vnd.attestry.register-document";
 
 export function documentsOf({ notes = [] }: RegisterApplication): DocumentNote[] {
   return notes.filter((note) => note.kind === "document");
@@ -133,13 +133,15 @@ export async function storeDocument(
     "Content-Transfer-Encoding: binary",
   ];
   const message = concatBytes(encodeUtf8(`${headers.join("\r\n")}\r\n\r\n`), content);
-  const claims = { contentType: documentContentType, subject };
+  const claims = { contentType: paperContentTypes.document, subject };
   const objectId = await storeMimeWrapped(context, vault, {
     message,
     name,
     claims,
     actor: actorFor(application, addedBy),
   });
+  const { register, record, number } = application;
+  await vault.papers.claim([{ paper: { subject }, register, number: record, application: number }]);
   const note = {
     kind: "document",
     hash,
@@ -166,7 +168,7 @@ export async function storeMimeWrapped(
   { message, name, claims, actor }: MimeWrappedFile,
 ): Promise<string> {
   const [registeredIndex] = await issuer.notaryState.listEventIndexes(claims.contentType, claims.subject);
-  const storedId = registeredIndex === undefined ? undefined : await findStoredObjectId(vault, message);
+  const storedId = registeredIndex === undefined ? undefined : await findStoredObjectId(vault, claims.subject);
   if (storedId !== undefined) return storedId;
   const { id } = await vault.beginUpload({ who: actor.who, contentType: "message/rfc822", size: message.length });
   try {
@@ -193,15 +195,10 @@ export async function readMimeWrapped(
 }
 
 /** The id of the object that an earlier attempt stored, unless it is erased. */
-async function findStoredObjectId(vault: DocumentVault, message: Uint8Array): Promise<string | undefined> {
+async function findStoredObjectId(vault: DocumentVault, subject: string): Promise<string | undefined> {
   await vault.recover();
-  try {
-    const { id, state } = await vault.readObject(encodeHex(sha256(message)));
-    return state === "whole" ? id : undefined;
-  } catch (error) {
-    if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
-    throw error;
-  }
+  const object = await vault.papers.find(subject);
+  return object?.state === "whole" ? object.id : undefined;
 }
 
 const actorFor = ({ register, number }: RegisterApplication, actorName: string): Actor => ({

@@ -11,6 +11,7 @@
  * - `correct-fee`: `note`, `fee`, `counter-bill` and `counter-basis`.
  * - `shield`: `copy`, `counter-hidden` and `protected`. What is protected is then erased where it was public.
  */
+
 import { AttestryError, tidyText } from "@attestry/core";
 import type { IndexLine } from "@attestry/core/client";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
@@ -19,6 +20,7 @@ import { formatLocalTime } from "@attestry/core/internal/time-zone";
 import { type Change, type Hash, partyField, type RecordState, type Step, valuesIn } from "@attestry/core/register";
 import { findFollowedNameTargets } from "../alerts/name-alerts.ts";
 import { applyAsNotary } from "../applications/application-actions.ts";
+import { scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext, WriteLock } from "../store/state/register-context.ts";
 
 export interface CounterStep extends Pick<Step, "register" | "record" | "version" | "name"> {
@@ -99,8 +101,11 @@ export async function registerCounterStep(
     ...alertedNames,
     ...indexLines.flatMap(({ name, isProtected }) => (isProtected || isRestricted ? [] : name)),
   ]);
+  const { register, record: number } = stepHeader;
+  const scan = fieldValues["counter-scan"];
+  const claims = scan === undefined ? [] : [{ paper: { subject: scanSubjectOf(register, scan) }, register, number }];
   const { application } = await applyAsNotary(tx, step, draft.values, async (received) => {
-    await beforeRegistering?.(received.number);
+    await Promise.all([beforeRegistering?.(received.number), tx.vaultPapers?.claim(claims)]);
     return followedTargets.length === 0
       ? received
       : { ...received, notes: [{ kind: "names", followed: followedTargets, time: received.time }] };

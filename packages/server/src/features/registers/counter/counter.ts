@@ -89,7 +89,7 @@ export interface Counter {
   renderPublicPage(request: CounterRequest, number: string, page: number): Promise<Uint8Array>;
   /** The SHA-256 of an instrument's scan, for the notary's own use. */
   readonly readScanHash: ReadScanHash;
-  /** These are for the vault's readers, whatever their rights at a counter. */
+  /** The caller has checked that the user may read the stored file. */
   readonly storedScans: StoredScans;
   close(): Promise<void>;
 }

@@ -34,7 +34,7 @@ test("scans", async (t) => {
     const unaware = createScanMemory({ onErased() {} }, { subscribe() {}, isShared: false });
     const scans = createScanStore(context as unknown as ReadContext, vault, press, unaware);
     assert.deepEqual(await scans.load("deeds", id, "Cleo", press), scan);
-    await vault.erase(object, "Order 7", { who: "Custodian", purpose: "a court's order" });
+    await vault.erasePaper(object, "Order 7", { who: "Custodian", purpose: "a court's order" });
     await assert.rejects(scans.load("deeds", id, "Cleo", press), { code: "POLICY_ERASED" });
   });
 

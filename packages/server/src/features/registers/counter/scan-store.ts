@@ -1,9 +1,11 @@
 /** The scans that a counter has taken in, as they arrived, in the vault. The log has only salted and masked hashes of them. */
+
 import { AttestryError, concatBytes, decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { Hash } from "@attestry/core/register";
 import type { ParsedScan } from "../../../pdf/scan/tiff.ts";
+import { paperContentTypes } from "../../vault/papers/paper-kind.ts";
 import { type DocumentVault, readMimeWrapped, storeMimeWrapped } from "../applications/application-documents.ts";
-import { computeScanHashes, scanHashesOf } from "../records/scan-hashes.ts";
+import { computeScanHashes, scanHashesOf, scanSubjectOf } from "../records/scan-hashes.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
 import type { ScanMemory } from "./scan-memory.ts";
@@ -22,19 +24,17 @@ export interface ScanStore {
   readHash(register: string, id: Hash): Promise<Hash | undefined>;
 }
 
-const contentType: string = "application/vnd.attestry.register-scan";
+const contentType = paperContentTypes.scan;
 /** Scans that stay in memory, since a clerk looks at one page after another. */
 const maxCachedScans = 3;
 const maxCachedHashes = 10_000;
 const maskedHashPrefix = "scan-hash:";
 
-const subjectOf = (register: string, id: Hash): string => `scan ${encodeHex(sha256(encodeUtf8(`${register} ${id}`)))}`;
 const messageHeadOf = (id: Hash): Uint8Array =>
   encodeUtf8(
     `Message-ID: <${id}@attestry.invalid>\r\nMIME-Version: 1.0\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: binary\r\n\r\n`,
   );
 
-export { contentType as scanMessageType, subjectOf as scanSubjectOf };
 /** Every id has 64 digits. */
 export const scanHeadBytes: number = messageHeadOf("0".repeat(64)).length;
 
@@ -57,16 +57,17 @@ export function createScanStore(
   return {
     async readHash(register, id) {
       const { notaryState } = context.issuer;
-      const [index] = await notaryState.listEventIndexes(contentType, subjectOf(register, id));
+      const [index] = await notaryState.listEventIndexes(contentType, scanSubjectOf(register, id));
       if (index === undefined) return undefined;
-      const { also = [], digest } = (await notaryState.log.readEntry(index)).statement;
+      const { also = [] } = (await notaryState.log.readEntry(index)).statement;
       const masked = also.find((subject) => subject.startsWith(maskedHashPrefix));
       if (masked !== undefined) return toggleMask(id, masked.slice(maskedHashPrefix.length));
       // Up to version 0.4.0 the statement lacked it.
-      if ((await vault.readObject(encodeHex(digest))).state !== "whole") return undefined;
+      const object = await vault.papers.find(scanSubjectOf(register, id));
+      if (object?.state !== "whole") return undefined;
       const actor = { who: "the notary", purpose: `a check of a paper from the register ${register}` };
       return hashCache(`hash ${id}`, async () =>
-        encodeHex(sha256(await readMimeWrapped(vault, encodeHex(digest), actor, scanHeadBytes))),
+        encodeHex(sha256(await readMimeWrapped(vault, object.id, actor, scanHeadBytes))),
       );
     },
     async store(register, file, actorName) {
@@ -74,7 +75,7 @@ export function createScanStore(
       const fileHash = encodeHex(sha256(file));
       const { id, saltedHash } = await computeScanHashes(context, register, fileHash);
       const also = [maskedHashPrefix + (await toggleMask(id, fileHash))];
-      const claims = { contentType, subject: subjectOf(register, id), also };
+      const claims = { contentType, subject: scanSubjectOf(register, id), also };
       const actor = { who: actorName, purpose: `the counter of the register ${register}` };
       await storeMimeWrapped(context, vault, {
         message: concatBytes(messageHeadOf(id), file),
@@ -85,19 +86,17 @@ export function createScanStore(
       return { id, ...(await cache(id, async () => ({ ...parsedScan, saltedHash }))) };
     },
     async load(register, id, actorName, pdfWorker) {
-      const { notaryState } = context.issuer;
-      const [index] = await notaryState.listEventIndexes(contentType, subjectOf(register, id));
-      if (index === undefined)
+      const object = await vault.papers.find(scanSubjectOf(register, id));
+      if (object === undefined)
         throw new AttestryError("NOT_FOUND", "The counter has no such scan. Drop the file again.");
-      const objectRef = encodeHex((await notaryState.log.readEntry(index)).statement.digest);
       const readScan = async (): Promise<Scan> => {
         const actor = { who: actorName, purpose: `a copy from the register ${register}` };
-        const file = await readMimeWrapped(vault, objectRef, actor, messageHeadOf(id).length);
+        const file = await readMimeWrapped(vault, object.id, actor, messageHeadOf(id).length);
         const { saltedHash } = scanHashesOf(id, encodeHex(sha256(file)));
         return { ...(await pdfWorker.run("read", file, { isRecorded: true })), saltedHash };
       };
       // Another notary may have erased it.
-      return (await vault.readObject(objectRef)).state === "whole" ? cache(id, readScan) : readScan();
+      return (await vault.readObject(object.id)).state === "whole" ? cache(id, readScan) : readScan();
     },
   };
 }

@@ -1,25 +1,39 @@
 /**
  * Erases the values and documents of expunged records. The step that expunges a record hides it at once. The erasure
- * follows, and is tried again at each start and once a day, since a crash or a legal hold may have stopped it.
+ * follows. A crash or a legal hold may stop it, so all records are checked at each start and once a day.
  */
-import { isAttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { expungementKind, isExpunged } from "@attestry/core/internal/register";
 import { createLock } from "@attestry/core/lock";
-import type { RecordState } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import type { RecordName } from "../../vault/papers/paper-owner.ts";
 import type { Vault } from "../../vault/vault.ts";
 import { documentsOf } from "../applications/application-documents.ts";
 import { eraseValues } from "../records/erase-values.ts";
-import type { HistoryStep } from "../store/state/prove-history.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
 
-export type ErasingVault = Pick<Vault, "erase" | "readObject">;
+type ErasingVault = Pick<Vault, "erasePaper" | "readObject">;
+
+export interface ErasureFailure {
+  /** The stored file that is left. Undefined if the record's values are. */
+  readonly id?: string;
+  readonly error: unknown;
+}
+
+export interface UnfinishedExpungement extends RecordName {
+  readonly failures: readonly ErasureFailure[];
+}
 
 export interface Expunger {
-  /** Call it after each step. */
-  onRecordChanged(register: string, number: string): void;
+  /**
+   * Call it after each step. It never rejects: `finishAll` reports what has failed.
+   * @param paperIds papers of the record that none of its applications has
+   */
+  eraseIfExpunged(register: string, number: string, paperIds?: readonly string[]): Promise<void>;
+  /** Tries again what has failed, and returns what still fails. It rejects if the records cannot be searched. */
+  finishAll(): Promise<UnfinishedExpungement[]>;
   /** Resolves once the erasures that have begun are done. */
   close(): Promise<void>;
 }
@@ -31,74 +45,88 @@ const pageSize = 500;
 export function startExpunger(context: RegisterContext, vault: ErasingVault | undefined, logger: Logger): Expunger {
   const { reader, ruleBook } = context;
   const lock = createLock();
+  const unfinished = new Map<string, UnfinishedExpungement & { readonly paperIds: readonly string[] }>();
   let isClosed = false;
+  let isSwept = false;
   const canExpunge = (register: string): boolean => expungementKind in ruleBook.current(register).rules.entries;
-  const logFailure = (error: unknown): void =>
-    logger.error({ err: error }, "an expunged record could not be erased yet; that is tried again tomorrow");
-  const enqueue = (work: () => Promise<void>): Promise<void> => lock.run(work).catch(logFailure);
-  const eraseIfExpunged = async (record: RecordState | undefined): Promise<void> => {
-    if (record !== undefined && isExpunged(ruleBook.current(record.register).rules, record))
-      await eraseRecord(context, vault, record, logFailure);
-  };
+
+  async function attempt({ register, number }: RecordName, newPaperIds: readonly string[] = []): Promise<void> {
+    const key = `${register} ${number}`;
+    const paperIds = [...new Set([...newPaperIds, ...(unfinished.get(key)?.paperIds ?? [])])];
+    const failures = await eraseRecord(context, vault, { register, number }, paperIds).catch((error: unknown) => [
+      { error },
+    ]);
+    if (failures.length === 0) return void unfinished.delete(key);
+    if (!unfinished.has(key)) logger.error({ err: failures[0]?.error }, "an expunged record could not be erased yet");
+    unfinished.set(key, { register, number, failures, paperIds });
+  }
 
   async function sweep(): Promise<void> {
+    isSwept = false;
     for (const register of ruleBook.registers.filter(canExpunge))
       for (let after: string | undefined = ""; after !== undefined && !isClosed; ) {
         const { records, nextCursor } = await reader.scanRecords(register, after, pageSize);
-        for (const record of records) await eraseIfExpunged(record);
+        for (const record of records) if (isExpunged(ruleBook.current(register).rules, record)) await attempt(record);
         after = nextCursor;
         await yieldToRequests();
       }
+    isSwept = true;
   }
 
-  void enqueue(sweep);
-  const schedule = runEvery("erasing expunged records", sweepIntervalMs, () => enqueue(sweep), { logger });
+  const schedule = runEvery("erasing expunged records", sweepIntervalMs, () => lock.run(sweep), { logger });
+  void schedule.run();
   return {
-    onRecordChanged(register, number) {
-      if (!isClosed && canExpunge(register))
-        void enqueue(async () => eraseIfExpunged(await reader.readRecord(register, number)));
+    async eraseIfExpunged(register, number, paperIds) {
+      if (!isClosed && canExpunge(register)) await lock.run(() => attempt({ register, number }, paperIds));
     },
+    finishAll: () =>
+      lock.run(async () => {
+        if (!isSwept) await sweep();
+        for (const record of [...unfinished.values()]) await attempt(record);
+        return [...unfinished.values()];
+      }),
     async close() {
       isClosed = true;
       await schedule.stop();
-      await enqueue(async () => {});
+      await lock.run(async () => {});
     },
   };
 }
 
 const reason = "expunged";
 
-/** The hash of the court's order to expunge. That step is always a record's last. */
-const readOrder = (steps: readonly HistoryStep[]): string => steps.at(-1)?.parsedStep.instruments[0] ?? "0".repeat(64);
-
-/** Safe to repeat. @param steps those of the expunged record */
-export async function eraseExpungedFile(
-  vault: ErasingVault,
-  object: string,
-  steps: readonly HistoryStep[],
-): Promise<void> {
-  if ((await vault.readObject(object)).state !== "erased")
-    await vault.erase(object, readOrder(steps), { who: "the notary", purpose: reason });
-}
-
-/** Safe to repeat. If one part cannot be erased, the other parts are still erased. */
+/** Does nothing unless the record is expunged. If one part cannot be erased, the other parts are still erased. */
 async function eraseRecord(
   context: RegisterContext,
   vault: ErasingVault | undefined,
-  { register, number }: RecordState,
-  logFailure: (error: unknown) => void,
-): Promise<void> {
-  const steps = await context.reader.readSteps(register, number);
-  const order = readOrder(steps);
+  { register, number }: RecordName,
+  furtherPaperIds: readonly string[],
+): Promise<ErasureFailure[]> {
+  const { reader, ruleBook } = context;
+  const record = await reader.readRecord(register, number);
+  if (record === undefined || !isExpunged(ruleBook.current(register).rules, record)) return [];
+  const steps = await reader.readSteps(register, number);
+  // The expunging step is always a record's last, and names the court's order.
+  const order = steps.at(-1)?.parsedStep.instruments[0] ?? "0".repeat(64);
+  const failures: ErasureFailure[] = [];
   // No further action is logged: the expunging step, which is in the log, already allows this erasure.
-  await eraseValues(context, register, number, { order, reason, logAction: async () => {} }).catch((error: unknown) => {
-    if (!isAttestryError(error) || error.code !== "NOT_FOUND") logFailure(error);
-  });
-  if (vault === undefined) return;
-  const { knownItems: listed } = await context.reader.listApplications(register, { record: number }, 10_000);
+  await eraseValues(context, register, number, { order, reason, logAction: async () => {} })
+    .catch(fallbackIf(hasCode("NOT_FOUND"), undefined))
+    .catch((error: unknown) => failures.push({ error }));
+  if (vault === undefined) return failures;
+  const erasePaper = async (id: string): Promise<void> => {
+    try {
+      if ((await vault.readObject(id)).state !== "erased")
+        await vault.erasePaper(id, order, { who: "the notary", purpose: reason });
+    } catch (error) {
+      failures.push({ id, error });
+    }
+  };
+  for (const id of furtherPaperIds) await erasePaper(id);
+  const { knownItems: listed } = await reader.listApplications(register, { record: number }, 10_000);
   for (const applicationNumber of new Set([...steps, ...listed].map((item) => item.number))) {
-    const application = await context.reader.readApplication(register, applicationNumber);
-    for (const { object } of application === undefined ? [] : documentsOf(application))
-      await eraseExpungedFile(vault, object, steps).catch(logFailure);
+    const application = await reader.readApplication(register, applicationNumber);
+    for (const { object } of application === undefined ? [] : documentsOf(application)) await erasePaper(object);
   }
+  return failures;
 }

@@ -1,5 +1,5 @@
 /** How a step names a counter's scan, so that its hash confirms no guess at a hidden part (docs/format/register.md). */
-import { decodeHex } from "@attestry/core";
+import { decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { fieldDigest, type Grants, type Hash, isGranted, type RecordState, type Step } from "@attestry/core/register";
 import type { ReadContext } from "../store/state/register-context.ts";
 
@@ -10,6 +10,10 @@ export interface ScanHashes {
   /** The salted hash among the step's instruments. */
   readonly saltedHash: Hash;
 }
+
+/** The subject under which the vault has the scan. */
+export const scanSubjectOf = (register: string, id: Hash): string =>
+  `scan ${encodeHex(sha256(encodeUtf8(`${register} ${id}`)))}`;
 
 /** @param fileHash SHA-256 of the file */
 export function scanHashesOf(id: Hash, fileHash: Hash): ScanHashes {

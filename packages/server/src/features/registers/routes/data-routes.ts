@@ -1,6 +1,6 @@
 /** Registers as data: all records for another system, credentials for wallets, and erasure on a lawful order. */
 
-import { decodeBase64Url, encodeBase64, parseCoseKey } from "@attestry/core";
+import { AttestryError, decodeBase64Url, encodeBase64, parseCoseKey } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { principalOf } from "../../../access/access-hook.ts";
 import { ownerKeyOf } from "../../../access/principal.ts";
@@ -84,7 +84,7 @@ export function addDataRoutes(
   app.post<{ Params: RecordParams; Body: ErasureBody }>("/v1/registers/:register/records/:number/erasures", {
     config: { permission: "object:erase" },
     schema: {
-      summary: "Permanently erase names and values on a lawful order",
+      summary: "Permanently erase names and values, or a paper, on a lawful order",
       description: "The salted hashes in the log stay, so the history can still be proven.",
       params: recordParams,
       body: erasureBody,
@@ -92,7 +92,13 @@ export function addDataRoutes(
     },
     async handler(request) {
       const { register, number } = request.params;
-      const { order, reason } = request.body;
+      const { order, reason, paper, fields, holders } = request.body;
+      if (paper !== undefined) {
+        if ((fields ?? holders) !== undefined)
+          throw new AttestryError("MALFORMED_REQUEST", "Erase a paper and values in separate requests.");
+        if (registers.papers === undefined) throw new AttestryError("NOT_FOUND", "This notary stores no documents.");
+        return registers.papers.erase({ register, number }, { paper, order, reason }, principalOf(request));
+      }
       const facts = { register, record: number, order, reason };
       return registers.erase(register, number, {
         ...request.body,

@@ -123,12 +123,18 @@ export const credentialResponse: TSchema = Type.Object({
 export type ErasureBody = ErasureRequest;
 export const erasureBody: TSchema = defineResource(
   "ErasureRequest",
-  "What to erase; without `fields` and `holders`, all that the register knows of the record",
+  "What to erase; without `fields`, `holders` and `paper`, all names and values of the record",
   {
     order: { ...hashSchema, description: "SHA-256 of the order that requires the erasure" },
     reason: { ...textSchema, description: "For the record of administrative actions, so without personal data" },
     fields: Type.Optional(Type.Array(Type.String({ minLength: 1, maxLength: 128 }), { maxItems: 256 })),
     holders: Type.Optional(Type.Array(textSchema, { maxItems: 256 })),
+    paper: Type.Optional(
+      Type.String({
+        pattern: "^[a-z2-7]{26}$",
+        description: "In place of values: the stored file of a scan or document",
+      }),
+    ),
   },
   strict,
 );

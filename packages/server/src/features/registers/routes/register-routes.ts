@@ -8,6 +8,7 @@ import { findLostRange } from "@attestry/core/internal/register";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { commonLimits } from "../../../platform/http/route-limit.ts";
+import { authorizeRefs } from "../../vault/routes/case-scope.ts";
 import { lostNumberError } from "../records/lost-numbers.ts";
 import type { Registers } from "../registers.ts";
 import { recordNotFoundError } from "../store/state/register-context.ts";
@@ -38,6 +39,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   const behindDeps = { notary: context.notary, registers };
   replaceErrors(app, behindDeps);
   addStaleResponseHook(app, behindDeps);
+  if (context.vault !== undefined) authorizeRefs(app, context.vault);
   addRecordRoutes(app, registers, context);
   addHistoryRoutes(app, registers);
   addOwnRecordRoutes(app, registers, context);

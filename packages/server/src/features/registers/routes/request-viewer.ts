@@ -6,8 +6,8 @@ import type { FastifyRequest } from "fastify";
 import type { AccessControl } from "../../../access/access-control.ts";
 import { principalIfAny, principalOf } from "../../../access/access-hook.ts";
 import type { ActionFacts, ActionName } from "../../../access/action-event.ts";
-import { can, type Principal, withRegisterRoles } from "../../../access/roles.ts";
-import { anonymousViewer, type Viewer, withParties } from "../records/audience/viewer.ts";
+import { type Principal, withRegisterRoles } from "../../../access/roles.ts";
+import { accountViewerFor, type Viewer, withParties } from "../records/audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import type { RegisterParams } from "./value-schemas.ts";
 
@@ -20,17 +20,6 @@ export function accountViewerOf(request: FastifyRequest, register?: string): Vie
       ? principalInOtherRegister(requestPrincipal, urlRegister, register)
       : requestPrincipal;
   return accountViewerFor(principal);
-}
-
-/** @param principal with the roles that count in the register */
-export function accountViewerFor(principal: Principal | undefined): Viewer {
-  if (principal === undefined || !can(principal, "register:read")) return anonymousViewer;
-  const isOfficer = can(principal, "register:decide");
-  const isAuditor = !isOfficer || principal.roles.has("auditor");
-  return {
-    roles: [...(isOfficer ? (["officers"] as const) : []), ...(isAuditor ? (["auditors"] as const) : [])],
-    parties: [],
-  };
 }
 
 /** The request's principal has the roles that count only in the URL's register, which must not count in another. */

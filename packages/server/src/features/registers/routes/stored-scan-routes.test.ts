@@ -9,7 +9,7 @@ test("the vault's readers learn which instrument a scan is, and see its pages", 
   const server = await startTestServer(t, { registers: ["land", "instruments"] });
   const { url } = server;
   const registrar = await tokenWith(server, "registrar");
-  const custodian = await tokenWith(server, "custodian", "auditor");
+  const custodian = await tokenWith(server, "custodian", "registrar");
   const reader = await tokenWith(server, "reader");
   const clerk = createCounterClient("instruments", { url, token: registrar });
   const vault = createVaultClient({ url, token: custodian });
@@ -35,7 +35,7 @@ test("the vault's readers learn which instrument a scan is, and see its pages", 
     assert.deepEqual(await instrumentOf(mortgage.id), expected);
     assert.equal((await instrumentOf(mortgage.id, "?language=es")).title, `Hipoteca ${number}`);
     assert.equal((await instrumentOf(deed.id)).number, first.number);
-    assert.equal(await instrumentOf(abandoned.id), undefined);
+    assert.deepEqual(await (await get(`${abandoned.id}/instrument`, custodian)).json(), {});
   });
 
   await t.test("looking at a page is in the custody record, with its purpose", async () => {

@@ -21,7 +21,7 @@ export function addStoredScanRoutes(app: FastifyInstance, scans: StoredScans): v
     config,
     schema: {
       summary: "The instrument that a counter's scan was recorded as",
-      description: "Absent if the scan was not recorded soon after it was stored, or you may not see its record.",
+      description: "Absent if the scan was not recorded, or you may not see its record.",
       params: refParams,
       querystring: Type.Object(
         { language: Type.Optional(Type.Union([Type.Literal("en"), Type.Literal("es")])) },

@@ -28,7 +28,7 @@ export interface ContentAudit extends ContentSources {
   checkedBytes: number;
   /** The number of erased objects whose ciphertext is in a storage with a retention policy. */
   retainedCount: number;
-  /** Each release that an earlier version may have made wrongly. */
+  /** Each file that an earlier version may have handled wrongly. */
   readonly misreadings: AuditLimit[];
   /** The objects whose header was found edited, so that it is not named twice. */
   readonly editedHeaders: Set<string>;

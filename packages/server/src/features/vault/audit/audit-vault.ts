@@ -16,6 +16,7 @@ import { vaultCollections } from "../collections/index.ts";
 import { ignoreDamage } from "../state/custody-history.ts";
 import { deriveVaultState, type VaultSources } from "../state/derived-state.ts";
 import { type ContentAudit, type ContentSources, checkContent, reportDamage } from "./audit-content.ts";
+import { describeEarlierOwner } from "./earlier-owners.ts";
 
 export interface VaultAuditOptions extends ContentSources {
   readonly bookmarks?: AuditBookmarks | undefined;
@@ -31,7 +32,7 @@ export interface VaultAuditSummary {
   readonly findings: number;
   /** One sentence for each thing that this audit did not or cannot check. */
   readonly limits: readonly string[];
-  /** One sentence for each release that an earlier version may have made wrongly. Absent if there is none. */
+  /** One sentence for each file that an earlier version may have handled wrongly. Absent if there is none. */
   readonly misreadings?: readonly string[];
   /** `misreadings`, then `limits`, with their codes. */
   readonly notChecked: readonly AuditLimit[];
@@ -103,6 +104,7 @@ async function* collectFindings(
     const settledFacts = history?.facts ?? (incompleteSubject ? row : undefined);
     const facts = history && (await isPending(history)) ? row : settledFacts;
     if (facts !== undefined && !isUncertain) yield* checkContent(audit, facts, row);
+    if (facts && row) audit.misreadings.push(...(await describeEarlierOwner(notaryState, { ...row, ...facts })));
     totals.events += history?.entryIndexes.length ?? 0;
     totals.objects += 1;
     const { checkedBytes, retainedCount, damagedSegments } = audit; // damage becomes findings only at the end

@@ -167,5 +167,7 @@ export const catalogueSchema: DatabaseSchema<CatalogueTables> = {
     { up: createTables },
     { up: addStorageIds },
     { up: ({ addColumn }) => addColumn("vault_upload", "seal", "text"), isOptionalForReaders: true },
+    // Stops the versions that know no owners, which would serve sealed papers and dispose of deeds.
+    { up: async () => {}, isOptionalForReaders: true },
   ],
 };

@@ -12,7 +12,7 @@ import { hasWords } from "../search-objects.ts";
 import type { Vault, VaultCase } from "../vault.ts";
 import type { ListedCase } from "../vault-case.ts";
 import { readCasePage } from "./case-page.ts";
-import { describeObject, permittedCasesOf } from "./case-scope.ts";
+import { authorizeRefs, describeObject, permittedCasesOf } from "./case-scope.ts";
 import { actorOf } from "./object-routes.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
 import { notesSchema, objectSchema, type RefParams, refParams, strict, textSchema } from "./vault-schemas.ts";
@@ -62,6 +62,7 @@ async function listCandidates(
 export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteContext): Promise<void> {
   if (vault === undefined) return;
   forbidCaching(app);
+  authorizeRefs(app, vault);
 
   const toCaseJson = async ({ id, number, isOpen, openedAt }: VaultCase) => {
     const { notes } = await vault.readLabel(id);

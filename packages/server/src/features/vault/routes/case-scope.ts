@@ -1,4 +1,5 @@
 /** What people see whose role is limited to cases: those cases' exhibits, and nothing that points beyond them. */
+
 import { AttestryError } from "@attestry/core";
 import { isHiddenFileSubject } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
@@ -9,6 +10,7 @@ import { normalizeCaseNumber } from "../../../access/case-number.ts";
 import { can, type Permission, permittedCaseNumbers } from "../../../access/roles.ts";
 import { toIsoTime } from "../../../platform/system/iso-time.ts";
 import { isWithinCases } from "../event-cases.ts";
+import type { Requester } from "../papers/paper-owner.ts";
 import { privateCopyNameOf, privateNameOf } from "../private-name.ts";
 import type { Vault, VaultCase, VaultObject } from "../vault.ts";
 import { type ObjectJson, toCustodyJson, toObjectJson, toWithheldJson } from "./vault-schemas.ts";
@@ -21,14 +23,23 @@ const actingCaseIds = new WeakMap<FastifyRequest, string>();
 /** The case for which the user acts, if their role covers only one of the exhibit's cases. */
 export const actingCaseIdOf = (request: FastifyRequest): string | undefined => actingCaseIds.get(request);
 
-/** Checks the `:ref` of this scope's routes that have `allowsCaseScope`, and makes it the id of an object that the user may see. */
-export function limitToCases(app: FastifyInstance, vault: Vault): void {
+export function requesterOf(request: FastifyRequest): Requester {
+  const pass = request.headers["x-attestry-pass"];
+  return { ...principalOf(request), pass: typeof pass === "string" ? pass : undefined };
+}
+
+/** Checks the `:ref` of this scope's routes, and narrows it to the objects that the user's cases and registers allow. */
+export function authorizeRefs(app: FastifyInstance, vault: Vault): void {
   app.addHook("preHandler", async (request) => {
-    const { permission, allowsCaseScope } = request.routeOptions.config;
+    const { permission } = request.routeOptions.config;
     const params = request.params as { ref?: string };
-    if (!allowsCaseScope || permission === undefined || params.ref === undefined) return;
-    if (can(principalOf(request), permission)) return;
-    params.ref = (await vault.authorize(principalOf(request), permission, params.ref)).id;
+    if (permission === undefined || params.ref === undefined) return;
+    const requester = requesterOf(request);
+    if (can(requester, permission)) {
+      params.ref = await vault.skipHiddenPapers(requester, permission, params.ref);
+      return;
+    }
+    params.ref = (await vault.authorize(requester, permission, params.ref)).id;
     const [caseFile, otherCase] = filterVisibleCases(request, (await vault.readExhibit(params.ref)).cases, permission);
     if (caseFile !== undefined && otherCase === undefined) actingCaseIds.set(request, caseFile.id);
   });
@@ -140,7 +151,7 @@ export async function describeObject(vault: Vault, request: FastifyRequest, obje
     disposalAt,
   } = await vault.readExhibit(object.id);
   const isVisible = (id: string): Promise<boolean> =>
-    vault.authorize(principalOf(request), "object:read", id).then(() => true, fallbackIf(hasCode("NOT_FOUND"), false));
+    vault.authorize(requesterOf(request), "object:read", id).then(() => true, fallbackIf(hasCode("NOT_FOUND"), false));
   const releases: string[] = [];
   for (const id of releaseIds) if (await isVisible(id)) releases.push(id);
   const cases = filterVisibleCases(request, allCases).map(({ number, isOpen }) => ({ number, isOpen }));
@@ -156,12 +167,16 @@ export async function describeObject(vault: Vault, request: FastifyRequest, obje
     const privateName = names?.get(subject);
     return privateName === undefined ? {} : { privateName };
   };
+  const paper = await vault.papers.read(object);
+  const records = paper && (await isVisible(object.id)) ? await vault.papers.requireOwner().listRecords(paper) : [];
   return {
     ...toObjectJson({
       ...object,
+      ...(paper && { retainUntil }),
       ...(object.state === "whole" && { holds, ...(isRetained && { recordClass, retainUntil }) }),
     }),
     ...nameOf(object.subject),
+    ...(paper && { paper: { records } }),
     ...(!isMain && (await isVisible(mainObject.id)) && { partOf: mainObject.id }),
     ...(isMain &&
       parts.length > 0 && { parts: parts.map(({ id, subject, role }) => ({ id, subject, ...nameOf(subject), role })) }),

@@ -7,7 +7,7 @@ import { Type } from "typebox";
 import { normalizeCaseNumber } from "../../../access/case-number.ts";
 import { forbidCaching } from "../../../platform/http/no-store.ts";
 import { defineResource } from "../../../platform/http/resource.ts";
-import { filterVisibleCases, limitToCases, permittedCasesOf } from "./case-scope.ts";
+import { authorizeRefs, filterVisibleCases, permittedCasesOf } from "./case-scope.ts";
 import { actorOf } from "./object-routes.ts";
 import { checkUploader } from "./upload-routes.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
@@ -54,7 +54,7 @@ const labelResponse = { response: { 200: labelSchema } };
 export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteContext): Promise<void> {
   if (vault === undefined) return;
   forbidCaching(app);
-  limitToCases(app, vault);
+  authorizeRefs(app, vault);
 
   const readVisibleLabel = async (request: FastifyRequest, id: string): Promise<ObjectLabel> => {
     const storedLabel = await vault.readLabel(id);

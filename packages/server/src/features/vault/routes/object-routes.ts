@@ -19,11 +19,12 @@ import { checkShownForExport } from "../check-were-shown.ts";
 import type { Actor, ContentStream, Vault, VaultObject } from "../vault.ts";
 import {
   actingCaseIdOf,
+  authorizeRefs,
   checkOrderVisible,
   describeCustody,
   describeObject,
-  limitToCases,
   permittedCasesOf,
+  requesterOf,
 } from "./case-scope.ts";
 import type { VaultRouteContext } from "./vault-route-context.ts";
 import {
@@ -104,7 +105,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   if (vault === undefined) return;
   await app.register(storeObjectRoute, { vault, notary });
   forbidCaching(app);
-  limitToCases(app, vault);
+  authorizeRefs(app, vault);
 
   app.get("/v1/record-classes", {
     config: { permission: "class:read", allowsCaseScope: true },
@@ -126,6 +127,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
       const { hash: hashHex, cursor, ...terms } = request.query;
       const { objects, next } = await vault.find({
         ...terms,
+        requester: requesterOf(request),
         permittedCases: permittedCasesOf(request),
         contentHash: hashHex === undefined ? undefined : decodeHex(hashHex),
         beforeStoredIndex: cursor === undefined ? undefined : Number(cursor),
@@ -240,7 +242,12 @@ function addOrderRoute(
     async handler(request) {
       const { order, purpose } = request.body;
       if (action === "release") await checkOrderVisible(vault, request, request.params.ref, order);
-      return describeObject(vault, request, await vault[action](request.params.ref, order, actorOf(request, purpose)));
+      const { ref } = request.params;
+      const actor = actorOf(request, purpose);
+      const paper = action === "erase" ? await vault.papers.read(await vault.readObject(ref)) : undefined;
+      if (paper === undefined) return describeObject(vault, request, await vault[action](ref, order, actor));
+      const logForRecord = await vault.papers.requireOwner().authorizeErasure(paper, principalOf(request));
+      return describeObject(vault, request, await vault.erasePaper(ref, order, actor, logForRecord));
     },
   });
 }

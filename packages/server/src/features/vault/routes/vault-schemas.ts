@@ -96,6 +96,12 @@ export const objectSchema: TSchema = defineResource(
         },
       ),
     ),
+    paper: Type.Optional(
+      Type.Object(
+        { records: Type.Array(Type.Object({ register: Type.String(), number: Type.String() })) },
+        { description: "It belongs to a register, and is kept as long as its records. `recordClass` has no effect" },
+      ),
+    ),
     partOf: Type.Optional({ ...idSchema, description: "The recording whose proof or sidecar this is" }),
     cases: Type.Optional(Type.Array(Type.Object({ number: textSchema, isOpen: Type.Boolean() }))),
     source: Type.Optional({ ...idSchema, description: "The recording that this is a release of" }),

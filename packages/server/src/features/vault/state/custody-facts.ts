@@ -16,17 +16,31 @@ const noSecret = new Uint8Array();
 const objectFactName = (id: string): string => `vault object ${id}`;
 const storageFactName = (storageId: string): string => `vault storage ${storageId}`;
 
+/** The value of a first event's sequence fact. Versions up to 0.5.0 noted no owners, and stated zeros. */
+const ownerNotedValue = new Uint8Array(32).fill(1);
+const sequenceFactOf = (id: string, sequence: number, value = new Uint8Array(32)): StatedFact =>
+  nextFactVersion(noSecret, { name: objectFactName(id), version: sequence }, value);
+const storageFactOf = ({ storageId, header }: CiphertextRef): StatedFact =>
+  nextFactVersion(noSecret, { name: storageFactName(storageId), version: 0 }, sha256(header));
+const includesFact = (facts: readonly StatedFact[], { name, value }: StatedFact): boolean =>
+  facts.some((fact) => equalBytes(fact.name, name) && equalBytes(fact.value, value));
+
 /**
  * The facts that a custody event states.
  * @param ciphertext given only for an object's first event
  */
 export function eventFactsOf(id: string, sequence: number, ciphertext?: CiphertextRef): StatedFact[] {
-  const sequenceFact = nextFactVersion(noSecret, { name: objectFactName(id), version: sequence }, new Uint8Array(32));
-  if (ciphertext === undefined) return [sequenceFact];
-  return [
-    sequenceFact,
-    nextFactVersion(noSecret, { name: storageFactName(ciphertext.storageId), version: 0 }, sha256(ciphertext.header)),
-  ];
+  if (ciphertext === undefined) return [sequenceFactOf(id, sequence)];
+  return [sequenceFactOf(id, sequence, ownerNotedValue), storageFactOf(ciphertext)];
+}
+
+/** Whether a version up to 0.5.0 stored the object, and so did not note its owner. */
+export async function predatesOwners(
+  { log }: NotaryState,
+  { id, storedIndex }: Pick<StoredObject, "id" | "storedIndex">,
+): Promise<boolean> {
+  const { facts = [] } = (await log.readEntry(storedIndex)).statement;
+  return !includesFact(facts, sequenceFactOf(id, 0, ownerNotedValue));
 }
 
 /** @param statedFacts those of the object's first event. The first releases stated none, so any ciphertext fits. */
@@ -35,9 +49,8 @@ export function isCiphertextStated(
   ciphertext: CiphertextRef,
   statedFacts: readonly StatedFact[] | undefined,
 ): boolean {
-  const isStated = ({ name, value }: StatedFact): boolean =>
-    statedFacts?.some((fact) => equalBytes(fact.name, name) && equalBytes(fact.value, value)) ?? true;
-  return eventFactsOf(id, 0, ciphertext).every(isStated);
+  if (statedFacts === undefined) return true;
+  return isEventStated(id, 0, statedFacts) && includesFact(statedFacts, storageFactOf(ciphertext));
 }
 
 /** Whether these are the facts of that event of that object. */

@@ -38,6 +38,8 @@ export interface ObjectReader extends Pick<DerivedVaultState, "mayBePending"> {
   /** Undefined when there is none. An event counts once it is in the log, also if it is not in the row yet. */
   readObject(id: string): Promise<ProvedObject | undefined>;
   find(query: ObjectQuery): Promise<ProvedObjectPage>;
+  /** The first object that was stored, according to a row that is not checked. */
+  suggestOldest(): Promise<Pick<StoredObject, "id" | "storedIndex"> | undefined>;
   /** It counts rows, so it only suggests that something was erased. */
   countErased(): Promise<number>;
   /** The object's events, oldest first. @param firstSequence the events before it are left out */
@@ -79,6 +81,10 @@ export function createObjectReader({ catalogue, issuer }: ObjectReaderDeps): Obj
     histories,
     readObject,
     reportMismatch,
+    async suggestOldest() {
+      const [row] = await catalogue.scanEvents(-1, 1);
+      return row && { id: row.objectId, storedIndex: row.entryIndex };
+    },
     countErased: () => countRows(catalogue.tables, "vault_object", { state: "erased" }),
     mayBePending: async (event) => (await deriveVaultState(sources)).mayBePending(event),
 

@@ -1,4 +1,5 @@
 /** The recipient's routes, which only the portal's page calls. Nothing but a receipt tells the agency of a request. */
+
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { Type } from "typebox";
@@ -7,6 +8,7 @@ import { passkeyOriginOf } from "../../../../access/people/passkey-address.ts";
 import { type ChallengeResponse, challengeResponseProperties } from "../../../../access/people/passkey-challenge.ts";
 import { generateSecret } from "../../../../access/secrets.ts";
 import { forbidCaching } from "../../../../platform/http/no-store.ts";
+import { createDisclosedPaperCheck } from "../check-disclosed-papers.ts";
 import type { Disclosure } from "../disclosure-collections.ts";
 import type { Archive } from "../package/archive.ts";
 import { createRecipientAuth } from "../recipient-auth.ts";
@@ -29,6 +31,7 @@ export async function recipientRoutes(
   const { disclosures, archiveStore, deps } = disclosureService;
   const { address, challenges } = deps.access;
   const recipientAuth = createRecipientAuth(disclosureService);
+  const checkDisclosedPapers = createDisclosedPaperCheck(deps.vault);
   const challengeCookie = createCookieJar("attestry-challenge", address);
   const passCookieOf = (id: string) => createCookieJar(`attestry-received-${id}`, address);
   const readPassCookie = (request: RecipientRequest): string | undefined =>
@@ -64,7 +67,8 @@ export async function recipientRoutes(
     return {};
   }
 
-  async function requireArchive({ id }: Disclosure): Promise<Archive> {
+  async function requireArchive({ id, objects, made_at: madeAt }: Disclosure): Promise<Archive> {
+    await checkDisclosedPapers(objects.split(" "), madeAt);
     const archive = await archiveStore.get("disclosure", id);
     if (archive !== undefined) return archive;
     throw new AttestryError("UNAVAILABLE_MISMATCH", "The package is lost. Ask the sender to disclose it again.");

@@ -9,6 +9,7 @@ import { normalizeCaseNumber } from "../../../../access/case-number.ts";
 import { passkeyAddressOf, passkeyOriginOf } from "../../../../access/people/passkey-address.ts";
 import { ownerKeyOf } from "../../../../access/principal.ts";
 import { createRequestKeyGuard } from "../../../../access/request-keys.ts";
+import type { Permission } from "../../../../access/roles.ts";
 import { isOwner } from "../../../../access/roles.ts";
 import { requestOriginOf } from "../../../../notary/routes/certificate-routes.ts";
 import { columnWidths } from "../../../../platform/db/sql/dialect.ts";
@@ -19,6 +20,7 @@ import { type CaseAttribution, isWithinCases } from "../../../vault/event-cases.
 import { includesCase } from "../../../vault/exhibits.ts";
 import { permittedCasesOf } from "../../../vault/routes/case-scope.ts";
 import type { VaultObject } from "../../../vault/vault.ts";
+import { createDisclosedPaperCheck } from "../check-disclosed-papers.ts";
 import type { Disclosure } from "../disclosure-collections.ts";
 import type { DisclosureRequest, ExportRequest } from "../disclosure-service.ts";
 import { exportCasesOf, readDisclosureCases } from "../package/package-scope.ts";
@@ -82,6 +84,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
   const { vault, access, mail, now } = deps;
   const { publicUrl } = access.address;
   const guardRequestKey = createRequestKeyGuard(access, now);
+  const checkDisclosedPapers = createDisclosedPaperCheck(vault);
   addPreviewRoute(app, deps);
 
   function withRequestKey<T>(request: FastifyRequest<{ Body: { key: string } }>, act: () => Promise<T>): Promise<T> {
@@ -90,8 +93,12 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
     return guardRequestKey({ owner, key: body.key, route: routeOptions.url, body }, act);
   }
 
-  function requirePermitted(request: FastifyRequest, ids: readonly string[]): Promise<VaultObject[]> {
-    return Array.fromAsync(ids, (id) => vault.authorize(principalOf(request), config.permission, id));
+  function requirePermitted(
+    request: FastifyRequest,
+    ids: readonly string[],
+    permission: Permission = config.permission,
+  ): Promise<VaultObject[]> {
+    return Array.fromAsync(ids, (id) => vault.authorize(principalOf(request), permission, id));
   }
 
   const publicUrlOf = (request: FastifyRequest): string =>
@@ -183,6 +190,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
     async handler(request) {
       const { body } = request;
       await requirePermitted(request, body.exhibits);
+      await checkDisclosedPapers(body.exhibits, now());
       const page = body.address === undefined ? passkeyOriginOf(request, access.address) : publicUrlOf(request);
       const result = await withRequestKey(request, () =>
         disclosureService.disclose(principalOf(request), { language: "en", ...body, page }),
@@ -230,16 +238,17 @@ export async function senderRoutes(app: FastifyInstance, { disclosureService }: 
     },
   });
 
-  /** Undefined unless the user may hand over each of its exhibits, in each case that it may belong to. */
+  /** Undefined unless the user may hold each of its exhibits, in each case that it may belong to. */
   async function readPermittedCases(
     request: FastifyRequest,
     disclosure: Disclosure,
   ): Promise<CaseAttribution | undefined> {
-    const mayExport = await requirePermitted(request, disclosure.exhibits.split(" ")).then(
+    // A disclosure is a hold, which staff must be able to end after its paper was sealed.
+    const mayHold = await requirePermitted(request, disclosure.exhibits.split(" "), "object:hold").then(
       () => true,
       fallbackIf(hasCode("NOT_FOUND", "POLICY_FORBIDDEN"), false),
     );
-    if (!mayExport) return undefined;
+    if (!mayHold) return undefined;
     const attribution = await readDisclosureCases(vault, disclosure);
     const numbers = exportCasesOf(principalOf(request));
     return numbers === undefined || isWithinCases(attribution, numbers) ? attribution : undefined;

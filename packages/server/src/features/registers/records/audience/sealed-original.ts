@@ -105,9 +105,21 @@ export async function findSealedAccess(
   const lastSeal = seals.at(-1) ?? -1;
   const isBeforeSeal = step.version <= lastSeal && time <= (history[lastSeal]?.registeredStep.entered ?? 0);
   if (!isOpening && !isBeforeSeal) return !isOwn && isSealedFrom(rules, viewer, record) ? "hidden" : undefined;
-  if (lastSeal >= 0 && hasOpened(context, rules, viewer, history.slice(lastSeal))) return "opened";
+  if (isOriginalOpenTo(context, viewer, record, history)) return "opened";
   const hasSigned = approvals.some((approval) => viewer.parties.includes(partyOf(readApproval(approval).key)));
   return hasSigned && (isOpening || seals.includes(position)) ? "signed" : "hidden";
+}
+
+/** Whether a court has opened the record's sealed original to the viewer. */
+export function isOriginalOpenTo(
+  context: SealContext & Pick<ReadContext, "now">,
+  viewer: Viewer,
+  record: RecordState,
+  history: readonly HistoryStep[],
+): boolean {
+  const lastSeal = findSeals(context, record, history).at(-1);
+  const { rules } = context.ruleBook.current(record.register);
+  return lastSeal !== undefined && hasOpened(context, rules, viewer, history.slice(lastSeal));
 }
 
 /** An opening holds for the key that signed it, while that key sees sealed records, and for the step's working days. */

@@ -1,5 +1,7 @@
 /** The person or program that makes a request. The rule file's `visibility` says what they may see. */
+
 import type { RegisterParty } from "@attestry/core/register";
+import { can, type Principal } from "../../../../access/roles.ts";
 
 export interface Viewer {
   /** The audiences that their account belongs to. */
@@ -10,6 +12,17 @@ export interface Viewer {
 
 export const anonymousViewer: Viewer = { roles: [], parties: [] };
 export const registrarViewer: Viewer = { roles: ["officers"], parties: [] };
+
+/** @param principal with the roles that count in the register */
+export function accountViewerFor(principal: Principal | undefined): Viewer {
+  if (principal === undefined || !can(principal, "register:read")) return anonymousViewer;
+  const isOfficer = can(principal, "register:decide");
+  const isAuditor = !isOfficer || principal.roles.has("auditor");
+  return {
+    roles: [...(isOfficer ? (["officers"] as const) : []), ...(isAuditor ? (["auditors"] as const) : [])],
+    parties: [],
+  };
+}
 
 /** @param parties the parties whose signatures were checked */
 export function withParties(viewer: Viewer, parties: readonly RegisterParty[]): Viewer {

@@ -7,6 +7,7 @@ import type { NotaryIssuer } from "../../../../access/notary-issuer.ts";
 import type { EarlierIssuer } from "../../../../access/register-key-replacements.ts";
 import type { PossiblyIncomplete } from "../../../../log/map/incomplete.ts";
 import type { Notary } from "../../../../notary/notary.ts";
+import type { VaultPapers } from "../../../vault/papers/vault-papers.ts";
 import type { RegisterLedgers } from "../../ledger/register-ledgers.ts";
 import type { LegacySearchKeys } from "../secrets/value-cipher.ts";
 import type { CheckedSecrets } from "./checked-secrets.ts";
@@ -40,6 +41,8 @@ export interface ReadContext {
   readBlindingSecret(): Promise<Uint8Array | undefined>;
   /** Asked for each key that signs a request. @throws as `PrincipalCheck.checkMayAct` */
   checkKeyMayAct(party: RegisterParty): Promise<void>;
+  /** Undefined if the notary stores no documents. */
+  readonly vaultPapers: Pick<VaultPapers, "claim" | "find"> | undefined;
   /** As `ActionLog.listAll`. */
   listActions(): Promise<PossiblyIncomplete<RecordedAction>>;
   readonly otherSearchKeys?: LegacySearchKeys | undefined;

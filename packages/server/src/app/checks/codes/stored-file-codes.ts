@@ -1,0 +1,36 @@
+/** The codes of the checks of erasures, and of stored files' owners. */
+import { type CodeDefinition, fail, warn } from "./code-definition.ts";
+
+export type StoredFileCode = `erasure-${"held" | "in-case" | "copy-kept" | "failed"}` | "files-unassigned";
+
+const unfinished = (obstacle: string, advice: string): CodeDefinition =>
+  fail("an erasure has not finished", ({ about, names = [], problem }) => [
+    [
+      `The erasure of ${about} has not finished: ${obstacle}.`,
+      problem,
+      names.length > 0 && `Stored files: ${names.join(", ")}.`,
+    ]
+      .filter(Boolean)
+      .join(" "),
+    `${advice} The notary then finishes the erasure by itself.`,
+  ]);
+
+export const storedFileCodes: Readonly<Record<StoredFileCode, CodeDefinition>> = {
+  "erasure-held": unfinished(
+    "a legal hold or a disclosure keeps its paper",
+    "If the erasure prevails, a custodian who is also a registrar ends that in Stored files.",
+  ),
+  "erasure-in-case": unfinished(
+    "an open case keeps its paper",
+    "A custodian who is also a registrar takes the paper out of the case, or closes the case.",
+  ),
+  "erasure-copy-kept": unfinished(
+    "a redacted copy of its paper is kept",
+    "The copy's page in Stored files says what keeps it. End that.",
+  ),
+  "erasure-failed": unfinished("it met an error", "Mend the storage, or run attestry audit."),
+  "files-unassigned": warn("the upgrade of stored files has not finished", () => [
+    "The upgrade has not found the owner of every stored file yet. Papers without one are kept, and closed in Stored files.",
+    "It runs by itself. If this stays, see the notary's log, and run attestry audit.",
+  ]),
+};

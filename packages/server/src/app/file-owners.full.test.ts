@@ -1,0 +1,228 @@
+// Crosses each owner and state of a stored file with each role, and with each route and job that reads or deletes one.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type CheckItem, createRegisterDataClient, createVaultClient } from "@attestry/core/client";
+import { createStaffClient } from "@attestry/core/internal/staff-client";
+import { acceptLink } from "../../test-kit/access/staff.ts";
+import { findingsOf } from "../../test-kit/backup.ts";
+import { enterByCode, holderOf, linkMailedTo, startDiscloser, wishFor } from "../../test-kit/disclosure.ts";
+import { randomContent } from "../../test-kit/http/vault.ts";
+import { startMailServer } from "../../test-kit/mail.ts";
+import { temporaryFolder } from "../../test-kit/notary.ts";
+import { passOf } from "../../test-kit/register.ts";
+import { vitalOfficeAt } from "../../test-kit/registers/vital.ts";
+import { fileRequests, otherFileRoutes, readFileRoutePolicies } from "../../test-kit/vault/file-routes.ts";
+import { ownedPapersRegisters, type PaperState, storeOwnedPapers } from "../../test-kit/vault/owned-papers.ts";
+import { can, type Permission, type Role } from "../access/roles.ts";
+import type { ExportPart } from "../features/export/export-page.ts";
+
+type FileName = PaperState | "exhibit";
+
+const open: readonly FileName[] = ["exhibit", "open"];
+const atCounter: readonly FileName[] = [...open, "withheld", "shielded", "unrecorded"];
+/** The expunged order's paper is under a hold. */
+const forStaff: readonly FileName[] = [...atCounter, "order", "sealed", "expunged"];
+const all: readonly FileName[] = [...forStaff, "adopted"];
+
+/** What each account reaches, by the routes that its roles permit. `keeps`: by those that hold, erase or show custody. */
+const accounts: Readonly<Record<string, { reads: readonly FileName[]; keeps?: readonly FileName[] }>> = {
+  reader: { reads: open },
+  "reader:7": { reads: open },
+  custodian: { reads: open },
+  "custodian registrar:instruments": { reads: atCounter },
+  "custodian registrar": { reads: forStaff, keeps: all },
+  auditor: { reads: [], keeps: all },
+  "administrator creator device issuer registrar": { reads: [] },
+};
+
+const policies = readFileRoutePolicies();
+
+test("every route that reaches a stored file is listed", () => {
+  const listed = [...Object.keys(fileRequests), ...Object.values(otherFileRoutes).flat()];
+  assert.deepEqual(listed.sort(), [...policies.keys()].sort());
+});
+
+test("a stored file obeys its owner", async (t) => {
+  const time = { aheadMs: 0 };
+  const data = temporaryFolder(t);
+  const mail = await startMailServer(t);
+  mail.configure(data);
+  const server = await startDiscloser(t, {
+    data,
+    registers: ownedPapersRegisters,
+    clock: () => Date.now() + time.aheadMs,
+  });
+  const { url, ask } = server;
+  const vault = createVaultClient({ url, token: server.token });
+  assert.equal((await ask("POST", "/v1/record-classes", { body: { name: "general", retention: 86_400 } })).status, 200);
+  const keep = (id: string) => vault.hold(id, "suit 7", "a suit").then(() => vault.addCase(id, "7"));
+  const { ids: paperIds, people, court } = await storeOwnedPapers(server, keep);
+  // Its signer has given it a scan's subject.
+  const ids = {
+    ...paperIds,
+    exhibit: (await server.store(randomContent(50), { subject: `scan ${"a".repeat(64)}` })).id,
+  };
+  await keep(ids.exhibit);
+  const namesIn = (text: string): FileName[] => all.filter((name) => text.includes(ids[name]));
+  const find = async (query: string, askAs = ask) => namesIn(await (await askAs("GET", `/v1/objects?${query}`)).text());
+  const custodian = { url, token: await server.tokenFor("Evidence room", "custodian") };
+
+  /** Only a person can have a role that is limited to a case or a register. */
+  async function signIn(account: string): Promise<typeof ask> {
+    const roles = account.split(" ");
+    if (!account.includes(":")) {
+      const token = await server.tokenFor(`as ${account}`, ...(roles as Role[]));
+      return (method, path, options) => ask(method, path, { ...options, token });
+    }
+    const name = account.replace(":", " of ");
+    const { link } = await createStaffClient({ url, token: server.token }).invite(name, roles);
+    const member = await acceptLink(url, link, name);
+    const headers = { "content-type": "application/json" };
+    return (method, path, { body } = {}) =>
+      member.fetch(url + path, { method, ...(body && { headers, body: JSON.stringify(body) }) });
+  }
+
+  for (const [account, { reads, keeps = reads }] of Object.entries(accounts))
+    await t.test(`as ${account}`, async () => {
+      const askAs = await signIn(account);
+      const roles = new Set(account.split(" ").map((role) => role.split(":")[0] as Role));
+      for (const [route, requestFor] of Object.entries(fileRequests)) {
+        const [method = "", path = ""] = route.split(" ");
+        const answerFor = async (id: string): Promise<string> => {
+          const { query = "", body } = requestFor(id);
+          const address = `${path.replace(":ref", id).replace(":page", "9")}?${query}`;
+          const response = await askAs(method, address, body && { body });
+          const text = await response.text();
+          return response.ok ? "served" : `${response.status} ${JSON.parse(text).detail}`;
+        };
+        // A hidden file gets the very answer that an unknown file gets.
+        const unknownAnswer = await answerFor("a".repeat(26));
+        const answers = await Promise.all(all.map((name) => answerFor(ids[name])));
+        const [permission = "", byCase] = policies.get(route)?.split(", ") ?? [];
+        const isPermitted =
+          can({ roles }, permission as Permission) && (account !== "reader:7" || byCase !== undefined);
+        const expected = /\/(hold|release|erase|disposal|custody)$/.test(route) ? keeps : reads;
+        const reached = all.filter((_, index) => answers[index] !== unknownAnswer);
+        assert.deepEqual(reached, isPermitted ? expected : [], `${route}: ${reached}; unknown: ${unknownAnswer}`);
+      }
+      for (const query of ["", "case=7"]) assert.deepEqual(await find(query, askAs), reads);
+      assert.deepEqual(
+        await find("text=pdf", askAs),
+        reads.filter((name) => !atCounter.includes(name)),
+      );
+    });
+
+  await t.test(
+    "an export has an adoption's decree and imported original only for the court that opened them",
+    async () => {
+      async function readExport(headers = {}): Promise<string> {
+        let text = "";
+        let cursor: string | undefined;
+        do {
+          const page: { parts: ExportPart[]; next?: string } = await (
+            await ask("POST", "/v1/export", { headers, body: { cursor } })
+          ).json();
+          for (const { line, content = "" } of page.parts) text += line + Buffer.from(content, "base64");
+          cursor = page.next;
+        } while (cursor !== undefined);
+        return text;
+      }
+      await vitalOfficeAt(server, people).take(
+        { about: ["births", "B1", "open-original"] },
+        people.clerk,
+        people.judge,
+      );
+      const plain = await readExport();
+      assert.deepEqual(namesIn(plain), forStaff);
+      assert.doesNotMatch(plain, /Quist|decree\.pdf/);
+      assert.match(plain, /were left out/);
+      const headers = { "x-attestry-pass": await passOf(server, people.judge) };
+      const opened = await readExport(headers);
+      assert.deepEqual(namesIn(opened), all);
+      assert.match(opened, /Zelda Quist/);
+      const download = await ask("POST", `/v1/objects/${ids.adopted}/export`, { headers, body: { purpose: "export" } });
+      assert.match(await download.text(), /Decree/);
+    },
+  );
+
+  await t.test("a disclosure stops serving an order that is sealed afterwards, and can be withdrawn", async () => {
+    await server.sender.disclose(wishFor([ids.order], "roe@example.org"));
+    const counsel = holderOf(url, await linkMailedTo(mail, "roe@example.org"));
+    await enterByCode(mail, counsel);
+    assert.match(await (await counsel.download()).text(), /%PDF/);
+    time.aheadMs += 2000;
+    await court.take("PO-1", "seal-record", { change: [{ verb: "add", kind: "seal" }] });
+    assert.equal((await counsel.download()).status, 403);
+    await assert.rejects(counsel.readContents(), { code: "POLICY_FORBIDDEN" });
+    const list = async (token = server.token) =>
+      (await (await ask("GET", `/v1/disclosures?exhibit=${ids.order}`, { token })).json()).disclosures;
+    assert.deepEqual(await list(custodian.token), []);
+    assert.equal((await ask("POST", `/v1/disclosures/${(await list())[0].id}/withdrawal`)).status, 200);
+  });
+
+  await t.test("an unfinished expungement fails a check, until nothing keeps the paper", async () => {
+    const readCheck = async () =>
+      ((await (await ask("GET", "/v1/checks")).json()).items as CheckItem[])
+        .filter(({ check }) => check === "expungements")
+        .map(({ result, code, about, names }) => ({ result, code, about, names }));
+    const failure = { result: "fail", about: "court-orders/PO-3", names: [ids.expunged] };
+    assert.deepEqual(await readCheck(), [{ ...failure, code: "erasure-held" }]);
+    for (const name of all) await vault.release(ids[name], "suit 7", "settled");
+    assert.deepEqual(await readCheck(), [{ ...failure, code: "erasure-in-case" }]);
+    await vault.setCase("7", { isOpen: false });
+    assert.deepEqual(await readCheck(), []);
+    assert.equal((await vault.object(ids.expunged)).state, "erased");
+  });
+
+  const deed = await vault.object(ids.open);
+  const deedNumber = deed.paper?.records[0]?.number ?? assert.fail();
+  const twin = await server.store(await (await ask("GET", `/v1/objects/${ids.open}/content`)).bytes());
+
+  await t.test("no class, disposal or sweep reaches a paper", async () => {
+    time.aheadMs += 2 * 86_400_000;
+    for (const query of ["disposal=due", "recordClass=general"]) assert.deepEqual(await find(query), ["exhibit"]);
+    for (const name of all.filter((name) => name !== "exhibit" && name !== "expunged"))
+      await assert.rejects(vault.approveDisposal(ids[name], "schedule"), { code: "POLICY_FORBIDDEN" });
+    await assert.rejects(vault.reclassify(ids.open, "general", "schedule"), { code: "POLICY_FORBIDDEN" });
+    await vault.approveDisposal(ids.exhibit, "schedule");
+    time.aheadMs += 8 * 86_400_000;
+    await ask("POST", "/v1/vault/sweep");
+    assert.deepEqual(await find("state=erased"), ["exhibit", "expunged"]);
+  });
+
+  await t.test(
+    "a court's order erases a paper through its record, and leaves an exhibit with the same bytes",
+    async () => {
+      const { key, exhibits, purpose } = wishFor([ids.open]);
+      const made = await server.sender.export({ key, exhibits, purpose });
+      await assert.rejects(createVaultClient(custodian).erase(ids.open, "order 1", "ordered"), {
+        code: "POLICY_FORBIDDEN",
+      });
+      const erase = (register: string, number: string, paper: string) =>
+        createRegisterDataClient(custodian).erase(register, number, {
+          order: "5".repeat(64),
+          reason: "ordered",
+          paper,
+        });
+      for (const other of [ids.shielded, twin.id])
+        await assert.rejects(erase("instruments", deedNumber, other), { code: "NOT_FOUND" });
+      await erase("instruments", deedNumber, ids.open);
+      await erase("births", "B1", ids.adopted);
+      assert.equal((await vault.custody(ids.adopted)).events.at(-1)?.action, "erased");
+      assert.equal((await vault.object(twin.id)).state, "whole");
+      assert.equal((await ask("GET", `/v1/registers/instruments/records/${deedNumber}/pages/1`)).status, 410);
+      assert.equal((await ask("GET", `/v1/packages/${made.id}`)).status, 410);
+    },
+  );
+
+  await t.test("erasing an exhibit by its hash leaves a hidden paper with the same bytes", async () => {
+    await ask("POST", "/v1/record-classes", { body: { name: "scratch", retention: 0 } });
+    const bytes = await (await ask("GET", `/v1/objects/${ids.sealed}/content`)).bytes();
+    const copy = await server.store(bytes, { recordClass: "scratch" });
+    assert.equal((await createVaultClient(custodian).erase(copy.hash, "order 2", "ordered")).id, copy.id);
+    assert.equal((await vault.object(ids.sealed)).state, "whole");
+  });
+
+  assert.deepEqual(await findingsOf({ data }), []);
+});

@@ -1,0 +1,131 @@
+/**
+ * Gives the files of versions up to 0.5.0 their owners. It is safe to interrupt and to repeat. Until it has reached a
+ * paper or a joined photo, that file cannot be disposed of, and a paper counts as closed.
+ */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { runEvery } from "@attestry/core/internal/every";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { disposalApprovalOf } from "@attestry/core/internal/orders";
+import { isExpunged } from "@attestry/core/internal/register";
+import type { Notices } from "../../../access/notices/notices.ts";
+import type { ReadContext } from "../../../features/registers/store/state/register-context.ts";
+import type { ObjectFacts } from "../../../features/vault/catalogue/catalogue.ts";
+import type { VaultComponents } from "../../../features/vault/create-vault.ts";
+import { createObjectListing } from "../../../features/vault/list-all-objects.ts";
+import type { Paper } from "../../../features/vault/papers/paper-owner.ts";
+import { isPhoto } from "../../../features/vault/sidecar-rules.ts";
+import { predatesOwners } from "../../../features/vault/state/custody-facts.ts";
+import { isStated, lostPaperFactOf, ownersNotedFact, stateOnce } from "../../../features/vault/state/owner-facts.ts";
+import { withTimeout } from "../../../platform/system/with-timeout.ts";
+import { yieldToRequests } from "../../../platform/system/yield-to-requests.ts";
+import { claimPapers } from "./claim-papers.ts";
+import { separatePhoto } from "./separate-photo.ts";
+
+export interface OwnersUpgrade {
+  /** Never rejects. A large office's upgrade goes on after this has resolved, and one that fails is tried again. */
+  start(): Promise<void>;
+  isFinished(): Promise<boolean>;
+  close(): Promise<void>;
+}
+
+export interface OwnersUpgradeDeps {
+  readonly vault: VaultComponents;
+  /** Undefined if the registers could not be opened. */
+  readonly registers: ReadContext | undefined;
+  readonly notices: Pick<Notices, "send">;
+  /** False while this notary must register nothing of its own. */
+  mayWrite(): Promise<boolean>;
+}
+
+const maxStartDelayMs = 20_000;
+const retryIntervalMs = 6 * 3_600_000;
+const isDamage = hasCode("UNAVAILABLE_MISMATCH", "FATAL_CORRUPT");
+const actor = { who: "notary (upgrade)", purpose: "a register's paper is kept as long as its record" };
+
+/** Undefined if there is nothing to upgrade. */
+export async function findOwnersUpgrade(deps: OwnersUpgradeDeps): Promise<OwnersUpgrade | undefined> {
+  const { issuer, logger } = deps.vault;
+  const isFinished = (): Promise<boolean> => isStated(issuer.notaryState, ownersNotedFact);
+  if ((await isFinished()) || !(await hasEarlierFiles(deps.vault))) return undefined;
+  let isStarted = false;
+  async function run(signal: AbortSignal): Promise<void> {
+    if (isStarted && !(await isFinished()) && (await deps.mayWrite())) await upgradeAll(deps, signal);
+  }
+  const schedule = runEvery("finding the owners of stored files", retryIntervalMs, run, { logger });
+  return {
+    isFinished,
+    start() {
+      isStarted = true;
+      return withTimeout(maxStartDelayMs, schedule.run());
+    },
+    close: schedule.stop,
+  };
+}
+
+/** A row suggests the oldest file. An edited one can only delay the upgrade, which keeps files longer and closed. */
+async function hasEarlierFiles({ reader, issuer }: VaultComponents): Promise<boolean> {
+  const isEarlier = async (): Promise<boolean> => {
+    const oldest = await reader.suggestOldest();
+    return oldest !== undefined && predatesOwners(issuer.notaryState, oldest);
+  };
+  // A damaged row must not stop the start. The upgrade then runs, and reports it.
+  return isEarlier().catch(fallbackIf(isAttestryError, true));
+}
+
+async function upgradeAll(deps: OwnersUpgradeDeps, signal: AbortSignal): Promise<void> {
+  const { vault, registers } = deps;
+  const { listAll } = createObjectListing(vault);
+  let skippedCount = registers === undefined ? 0 : await claimPapers(registers, vault.papers, signal);
+  let beforeIndex: number | undefined = await vault.notary.state.read(() => vault.notary.state.coveredSize());
+  while (beforeIndex !== undefined) {
+    const { objects, unreadableCount, next } = await listAll(beforeIndex);
+    skippedCount += unreadableCount;
+    for (const object of objects) {
+      signal.throwIfAborted();
+      if (!(await upgradeFile(deps, object).catch(fallbackIf(isDamage, false)))) skippedCount++;
+      await yieldToRequests();
+    }
+    beforeIndex = next;
+  }
+  if (skippedCount > 0)
+    throw new AttestryError(
+      "UNAVAILABLE_MISMATCH",
+      `Files or records that cannot be read: ${skippedCount}. Run attestry audit.`,
+    );
+  await stateOnce(vault.issuer, ownersNotedFact);
+}
+
+/** Returns false if the file must wait for the registers. */
+async function upgradeFile(deps: OwnersUpgradeDeps, object: ObjectFacts): Promise<boolean> {
+  const { vault, registers } = deps;
+  if (isPhoto(object)) await separatePhoto(vault, object);
+  const paper = await vault.papers.read(object);
+  if (!paper?.awaitsUpgrade) return true;
+  if (object.state === "whole") await cancelDisposal(deps, paper);
+  else if (registers !== undefined && (await isLost(vault, registers, paper)))
+    await stateOnce(vault.issuer, lostPaperFactOf(paper.id));
+  return registers !== undefined;
+}
+
+async function cancelDisposal({ vault, notices }: OwnersUpgradeDeps, { id }: Paper): Promise<void> {
+  const approval = disposalApprovalOf(await vault.lookup.findLatest(id));
+  if (approval === undefined) return;
+  // The notice comes first, since a crash may repeat it but must not lose it.
+  await notices.send({
+    subject: "the disposal of a register's paper was canceled",
+    line: `The stored file ${id} belongs to a register, so its approved disposal was canceled.`,
+    advice: "A paper is kept as long as its record. On a court's order, erase it with attestry register erase --paper.",
+  });
+  await vault.custody.liftHold(id, approval.order, actor);
+  vault.logger.warn({ id }, "the approved disposal of a register's paper was canceled");
+}
+
+/** Whether a record still needs the erased paper. */
+async function isLost({ papers }: VaultComponents, { reader, ruleBook }: ReadContext, paper: Paper): Promise<boolean> {
+  if ((await papers.find(paper.subject))?.state === "whole") return false;
+  for (const { register, number } of paper.claims) {
+    const record = await reader.readRecord(register, number);
+    if (record !== undefined && !isExpunged(ruleBook.current(register).rules, record)) return true;
+  }
+  return false;
+}

@@ -1,0 +1,43 @@
+/** Makes a photo an exhibit of its own, which versions up to 0.5.0 had joined to the recording of the same name. */
+import { caseFilingOrder, filedIdsOf, isDisclosureOrder, legalHoldsOf } from "@attestry/core/internal/orders";
+import type { ObjectFacts } from "../../../features/vault/catalogue/catalogue.ts";
+import type { VaultComponents } from "../../../features/vault/create-vault.ts";
+import { type ExhibitGroup, isUnerased, retainsLonger } from "../../../features/vault/exhibits.ts";
+import { separatedFactOf, stateOnce } from "../../../features/vault/state/owner-facts.ts";
+import type { Actor } from "../../../features/vault/vault.ts";
+
+const actor: Actor = { who: "notary (upgrade)", purpose: "an earlier version joined a photo and a recording" };
+
+/** Safe to repeat. Each side first gets all that kept it while they were one. */
+export async function separatePhoto(vault: VaultComponents, photo: ObjectFacts): Promise<void> {
+  const { binding, custody, exhibits, issuer } = vault;
+  if ((await binding.recordingsOf(photo)).length === 0) return;
+  await custody.withExhibit(photo.id, actor, async (exhibit, target) => {
+    if (isUnerased(target)) {
+      await custody.stopDisposal(exhibit, actor);
+      for (const recording of (await binding.recordingsOf(target)).filter(isUnerased))
+        await copyProtection(vault, await exhibits.loadGroup(recording), recording.id);
+      await copyProtection(vault, exhibit, target.id);
+    }
+    await stateOnce(issuer, separatedFactOf(photo.id));
+  });
+}
+
+async function copyProtection(
+  { custody, caseMembers, eventLogger }: VaultComponents,
+  { objects, longestRetained }: ExhibitGroup,
+  id: string,
+): Promise<void> {
+  for (const object of objects.filter(isUnerased)) {
+    // A disclosure holds each file that it serves, and would never release another.
+    for (const order of legalHoldsOf(object)) if (!isDisclosureOrder(order)) await custody.placeHold(id, order, actor);
+    for (const caseId of filedIdsOf(object, "in case")) {
+      await caseMembers.add(caseId, id);
+      await custody.placeHold(id, caseFilingOrder(caseId), actor);
+    }
+  }
+  const { recordClass, retainUntil } = longestRetained;
+  await eventLogger.logEvent(id, actor, (object) =>
+    retainsLonger(longestRetained, object) ? { action: "reclassified", recordClass, retainUntil } : undefined,
+  );
+}

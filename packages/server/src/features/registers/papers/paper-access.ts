@@ -1,0 +1,79 @@
+/** Decides by a record's rules who gets one of its papers from the stored files. */
+import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
+import type { Paper, PaperClaim } from "../../vault/papers/paper-owner.ts";
+import { documentsOf } from "../applications/application-documents.ts";
+import { hasSealedOriginal, isOriginalOpenTo } from "../records/audience/sealed-original.ts";
+import type { Viewer } from "../records/audience/viewer.ts";
+import { isSealedFrom, viewerGrantsOf } from "../records/audience/viewer-grants.ts";
+import { isScanPublic, listScanSubjects } from "../records/record-scans.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
+import { findRelation } from "../views/application-view.ts";
+import { documentAccessOf } from "../views/approver-view.ts";
+
+/** A paper may show any of its record's names and values. */
+export const grantsAllValues = (grants: Grants): boolean => isGranted(grants, "field") && isGranted(grants, "names");
+
+/** The claims that count. A scan's claim does not if its step failed, since its number then went to another paper. */
+export async function listValidClaims(
+  context: ReadContext,
+  { kind, subject, claims }: Paper,
+): Promise<readonly PaperClaim[]> {
+  if (kind === "document") return claims;
+  const validClaims: PaperClaim[] = [];
+  for (const claim of claims) {
+    const record = await context.reader.readRecord(claim.register, claim.number);
+    const subjects = record === undefined ? [] : await listScanSubjects(context, record);
+    if (subjects.includes(subject) || subjects.includes(undefined)) validClaims.push(claim);
+  }
+  return validClaims;
+}
+
+export async function isPublicPaper(
+  context: ReadContext,
+  { kind, subject }: Paper,
+  record: RecordState,
+): Promise<boolean> {
+  return (
+    kind === "scan" && (await listScanSubjects(context, record)).at(-1) === subject && isScanPublic(context, record)
+  );
+}
+
+export async function mayReadPaper(
+  context: ReadContext,
+  paper: Paper,
+  claim: PaperClaim,
+  viewer: Viewer,
+): Promise<boolean> {
+  const { reader, ruleBook } = context;
+  const { register, number } = claim;
+  const { rules } = ruleBook.current(register);
+  // No document is public. Reading its record could only tell an outsider that the record is damaged.
+  if (paper.kind === "document" && viewer.roles.length + viewer.parties.length === 0) return false;
+  const record = await reader.readRecord(register, number);
+  if (record !== undefined && isSealedFrom(rules, viewer, record)) return false;
+  const attachment = paper.kind === "document" ? await findAttachment(context, paper, claim) : undefined;
+  if (attachment !== undefined) {
+    const relation = await findRelation(context, rules, viewer, attachment.application);
+    return (
+      relation !== undefined && documentAccessOf(rules, attachment.application, relation, attachment.note) === "read"
+    );
+  }
+  if (record === undefined) return grantsAllValues(viewerGrantsOf(rules, viewer));
+  if (await hasSealedOriginal(context, record))
+    return isOriginalOpenTo(context, viewer, record, await reader.readSteps(register, number));
+  return grantsAllValues(viewerGrantsOf(rules, viewer, [record])) || isPublicPaper(context, paper, record);
+}
+
+/** Undefined for a document that no application has taken, such as a feed's that waits for an officer's decision. */
+async function findAttachment({ reader }: ReadContext, { id }: Paper, claim: PaperClaim) {
+  const numbers =
+    claim.application === undefined
+      ? (await reader.readSteps(claim.register, claim.number)).map(({ number }) => number)
+      : [claim.application];
+  for (const number of numbers) {
+    const application = await reader.readApplication(claim.register, number);
+    const note = application && documentsOf(application).find(({ object }) => object === id);
+    if (application !== undefined && note !== undefined) return { application, note };
+  }
+  return undefined;
+}

@@ -1,0 +1,49 @@
+/** All that the vault asks of the registers, which own their scans and documents. */
+import type { Principal } from "../../../access/roles.ts";
+import type { PaperKind } from "./paper-kind.ts";
+
+export interface RecordName {
+  readonly register: string;
+  readonly number: string;
+}
+
+/** The record that a paper was stored for. A claim is logged before its step, so the record may never have taken it. */
+export interface PaperClaim extends RecordName {
+  readonly application?: number | undefined;
+}
+
+export interface Paper {
+  /** The object's. */
+  readonly id: string;
+  readonly subject: string;
+  readonly kind: PaperKind;
+  /** None for a scan that was never recorded. Several if a feed has sent one image for several records. */
+  readonly claims: readonly PaperClaim[];
+  /** An earlier version stored it, and the upgrade has not finished, so claims may be missing. */
+  readonly awaitsUpgrade: boolean;
+}
+
+export interface Requester extends Principal {
+  /** The header `x-attestry-pass`, by which an official proves their key. */
+  readonly pass?: string | undefined;
+}
+
+/**
+ * `keep`: the register's staff may hold the paper, erase it and check its custody by its id, but neither find nor read
+ * it. `none`: it does not exist for them.
+ */
+export type PaperAccess = "read" | "keep" | "none";
+
+/** All methods throw UNAVAILABLE_MISMATCH if a record is damaged. */
+export interface PaperOwner {
+  decideAccess(paper: Paper, requester: Requester): Promise<PaperAccess>;
+  /** The records that have the paper. Show them only to those who may read it. */
+  listRecords(paper: Paper): Promise<RecordName[]>;
+  /** Whether a disclosure may still serve the paper. @param madeAt seconds of Unix time */
+  mayStayDisclosed(paper: Paper, madeAt: number): Promise<boolean>;
+  /**
+   * Returns the function that logs the erasure for the paper's records.
+   * @throws POLICY_FORBIDDEN unless the principal may change those records
+   */
+  authorizeErasure(paper: Paper, principal: Principal): Promise<() => Promise<void>>;
+}

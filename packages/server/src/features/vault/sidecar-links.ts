@@ -1,0 +1,112 @@
+/**
+ * Links sidecars to their recordings. A shared name only suggests a link. It is decided once, when the later file is
+ * stored, and is a fact of that file's first event from then on (docs/format/vault.md, "Exhibits").
+ */
+import { equalBytes } from "@attestry/core";
+import { parseFileSubject } from "@attestry/core/file-subject";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { isSidecar, recordingNamesOf } from "@attestry/core/internal/sidecars";
+import type { StatedFact } from "@attestry/core/map";
+import type { ObjectFacts } from "./catalogue/catalogue.ts";
+import type { LabelStore } from "./object-labels.ts";
+import { belongTogether, keepNearest, type NewFile, type TimedFile } from "./sidecar-rules.ts";
+import { createSidecarSubjects } from "./sidecar-subjects.ts";
+import { predatesOwners } from "./state/custody-facts.ts";
+import { isStated, partFactOf, separatedFactOf, stateOnce } from "./state/owner-facts.ts";
+import type { VaultDeps } from "./vault-deps.ts";
+
+/** Erased objects are returned too. @throws UNAVAILABLE_MISMATCH when an event is lost that may be of a linked file */
+export interface SidecarLinks {
+  sidecarsOf(recording: ObjectFacts): Promise<ObjectFacts[]>;
+  recordingsOf(sidecar: ObjectFacts): Promise<ObjectFacts[]>;
+  /** Decides a new file's links. @param store logs its first event, with these facts */
+  storeLinked<T>(file: NewFile, store: (facts: readonly StatedFact[]) => Promise<T>): Promise<T>;
+}
+
+/** Damage to a namesake is reported where it is found. It must not stop an upload, which then stays by itself. */
+const isNamesakeUnreadable = hasCode("UNAVAILABLE_MISMATCH", "POLICY_ERASED");
+
+export function createSidecarLinks(deps: VaultDeps, labels: Pick<LabelStore, "readLabel">): SidecarLinks {
+  const { reader, issuer } = deps;
+  const sidecarSubjects = createSidecarSubjects(deps);
+  const statementOf = async ({ entryIndex }: NewFile) => (await issuer.notaryState.log.readEntry(entryIndex)).statement;
+  const withSigningTime = async <File extends NewFile>(file: File): Promise<File & TimedFile> => ({
+    ...file,
+    signedAt: (await statementOf(file)).issuedAt ?? file.storedAt,
+  });
+
+  async function withTimes(file: NewFile): Promise<TimedFile> {
+    const modifiedMs = Date.parse((await labels.readLabel(file.id)).file?.modifiedAt ?? "");
+    return { ...(await withSigningTime(file)), modifiedAt: Number.isNaN(modifiedMs) ? undefined : modifiedMs / 1000 };
+  }
+
+  /** The same signer's files with the same stem: for a sidecar the recordings, and for a recording the sidecars. */
+  async function findNamesakes(file: NewFile): Promise<ObjectFacts[]> {
+    if (parseFileSubject(file.subject) === undefined) return [];
+    const namesakes: ObjectFacts[] = [];
+    for (const subject of isSidecar(file.subject) ? recordingNamesOf(file.subject) : await sidecarSubjects.find(file))
+      for (const { facts } of (await reader.histories.readComplete(subject)).values())
+        if ((await statementOf(facts)).issuer === (await statementOf(file)).issuer) namesakes.push(facts);
+    return namesakes;
+  }
+
+  async function recordingsOf(sidecar: ObjectFacts): Promise<ObjectFacts[]> {
+    const { notaryState } = issuer;
+    const linked: ObjectFacts[] = [];
+    const undecided: (ObjectFacts & TimedFile)[] = [];
+    for (const recording of isSidecar(sidecar.subject) ? await findNamesakes(sidecar) : [])
+      if (await isStated(notaryState, partFactOf(sidecar.id, recording.id))) linked.push(recording);
+      else if ((await predatesOwners(notaryState, sidecar)) && (await predatesOwners(notaryState, recording)))
+        undecided.push(await withSigningTime(recording));
+    if (undecided.length === 0 || (await isStated(notaryState, separatedFactOf(sidecar.id)))) return linked;
+    // Files of versions up to 0.5.0 keep the links that they had. No later file can change the outcome.
+    const nearest = keepNearest(await withSigningTime(sidecar), undecided);
+    return [...linked, ...nearest.map(({ signedAt: _signedAt, ...recording }) => recording)];
+  }
+
+  /** A file with a hold or a case stays as it is, and so does the sidecar of another card's recording. */
+  async function isFreeFor(sidecar: ObjectFacts, { subject, contentHash }: NewFile): Promise<boolean> {
+    const isOtherCard = (other: ObjectFacts) =>
+      other.subject === subject && !equalBytes(other.contentHash, contentHash);
+    return sidecar.holds.length === 0 && !(await recordingsOf(sidecar)).some(isOtherCard);
+  }
+
+  async function decideLinks(newFile: NewFile, namesakes: readonly ObjectFacts[]): Promise<StatedFact[]> {
+    const candidates = namesakes.filter(({ state }) => state === "whole");
+    if (candidates.length === 0) return [];
+    const file = await withTimes(newFile);
+    const links: (readonly [sidecar: NewFile, recording: NewFile])[] = [];
+    if (isSidecar(file.subject)) {
+      const recordings = (await Array.fromAsync(candidates, withTimes)).filter((other) => belongTogether(file, other));
+      for (const recording of keepNearest(file, recordings)) links.push([file, recording]);
+    } else
+      for (const sidecar of candidates)
+        if (belongTogether(await withTimes(sidecar), file) && (await isFreeFor(sidecar, file)))
+          links.push([sidecar, file]);
+    for (const [sidecar, recording] of links) await sidecarSubjects.add(recording, sidecar);
+    return links.map(([sidecar, recording]) => partFactOf(sidecar.id, recording.id));
+  }
+
+  return {
+    recordingsOf,
+    async sidecarsOf(recording) {
+      const sidecars: ObjectFacts[] = [];
+      for (const sidecar of isSidecar(recording.subject) ? [] : await findNamesakes(recording))
+        if ((await recordingsOf(sidecar)).some(({ id }) => id === recording.id)) sidecars.push(sidecar);
+      return sidecars;
+    },
+    async storeLinked(file, store) {
+      const seenIds = new Set<string>();
+      async function decideUnseen(): Promise<StatedFact[]> {
+        const namesakes = (await findNamesakes(file)).filter(({ id }) => !seenIds.has(id));
+        for (const { id } of namesakes) seenIds.add(id);
+        return decideLinks(file, namesakes);
+      }
+      const stored = await store(await decideUnseen().catch(fallbackIf(isNamesakeUnreadable, [])));
+      // Of two files that are stored at the same moment, at least one sees the other now.
+      for (const fact of await decideUnseen().catch(fallbackIf(isNamesakeUnreadable, [])))
+        await stateOnce(issuer, fact);
+      return stored;
+    },
+  };
+}
