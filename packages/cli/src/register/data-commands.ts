@@ -33,7 +33,7 @@ const eraseNotes: readonly string[] = [
     "hides the whole order.",
   "In a recorder's index, --holder also erases a shielded name or value. The scan stays stored, and the public " +
     "gets no image until a clerk releases it again.",
-  "--paper takes the id that attestry vault find shows. --all erases no paper.",
+  "--paper takes the id from the paper's page in Stored files. --all erases no paper.",
   "If it fails with UNAVAILABLE_MISMATCH, nothing was erased.",
 ];
 
@@ -47,9 +47,7 @@ export function addDataCommands(command: Command): void {
     "--out <file>",
     "a .csv, or a .geojson with the outlines of parcels (default: CSV on standard output)",
   );
-  exportCommand
-    .option("--paper <id>", "a scan or document of the record, by its id in the stored files")
-    .option("--all", "include closed, revoked and ended records");
+  exportCommand.option("--all", "include closed, revoked and ended records");
   addExamplesHelp(exportCommand, { "attestry register export land --out land.csv": "or land.geojson, for maps" });
   setAction<RegisterExportOptions>(exportCommand, ({ output }, options, register) =>
     exportTable(register as string, options, output),
@@ -102,6 +100,7 @@ export function addDataCommands(command: Command): void {
   eraseCommand.option("--field <name...>", "these fields");
   eraseCommand.option("--holder <name...>", "the names of these people");
   eraseCommand.option("--all", "all names and values of the record");
+  eraseCommand.option("--paper <id>", "a scan or document of the record, by its id in the stored files");
   addExamplesHelp(eraseCommand, {
     'attestry register erase births B17 --order order.pdf --reason "order 26-7" --all': "cannot be undone",
   });

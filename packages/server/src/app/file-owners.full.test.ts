@@ -183,8 +183,8 @@ test("a stored file obeys its owner", async (t) => {
     time.aheadMs += 2 * 86_400_000;
     for (const query of ["disposal=due", "recordClass=general"]) assert.deepEqual(await find(query), ["exhibit"]);
     for (const name of all.filter((name) => name !== "exhibit" && name !== "expunged"))
-      await assert.rejects(vault.approveDisposal(ids[name], "schedule"), { code: "POLICY_FORBIDDEN" });
-    await assert.rejects(vault.reclassify(ids.open, "general", "schedule"), { code: "POLICY_FORBIDDEN" });
+      await assert.rejects(vault.approveDisposal(ids[name], "schedule"), /belongs to a register/);
+    await assert.rejects(vault.reclassify(ids.open, "general", "schedule"), /belongs to a register/);
     await vault.approveDisposal(ids.exhibit, "schedule");
     time.aheadMs += 8 * 86_400_000;
     await ask("POST", "/v1/vault/sweep");

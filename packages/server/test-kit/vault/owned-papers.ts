@@ -23,6 +23,7 @@ export const ownedPapersRegisters: readonly string[] = ["instruments", "births",
 export async function storeOwnedPapers(
   server: TestServer,
   prepare: (id: string) => Promise<unknown>,
+  people: People = createPeople(),
 ): Promise<OwnedPapers> {
   const { url, token } = server;
   async function idAfter(storing: Promise<unknown>): Promise<string> {
@@ -34,7 +35,6 @@ export async function storeOwnedPapers(
   const counter = officeAt(url, token);
   const record = (kind: string, more?: Partial<NewInstrument>): Promise<string> =>
     idAfter(counter.record(testPdf(kind), kind, "OAK, BEN", "DIAZ, ANA", more));
-  const people = createPeople();
   const vital = vitalOfficeAt(server, people);
   const court = await openCourt(server, undefined, token);
   await appointVitalOfficials(vital, people);

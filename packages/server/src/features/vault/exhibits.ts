@@ -163,12 +163,12 @@ export function createExhibits({ reader, lookup, papers, binding, caseFiles, cas
   };
 }
 
-/** @throws POLICY_FORBIDDEN */
+/** @throws POLICY_RETAINED */
 export function checkNotPaper({ isPaper }: ExhibitGroup): void {
   if (!isPaper) return;
   const message =
     "This file belongs to a register, and is kept as long as its record. It has no class and no disposal.";
-  throw new AttestryError("POLICY_FORBIDDEN", message);
+  throw new AttestryError("POLICY_RETAINED", message);
 }
 
 /** A part or redacted copy that is stored after its recording, in the same class, does not lengthen the retention. */

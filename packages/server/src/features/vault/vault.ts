@@ -276,7 +276,7 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
    * Destroys the content permanently: the wrapped data key is overwritten and the segments are removed. Safe to repeat.
    * A recording's parts go with it.
    * @throws POLICY_RETAINED when its exhibit or a redacted copy of it has a legal hold or an open case, or is retained;
-   *   POLICY_FORBIDDEN for a register's paper
+   *   also for a register's paper
    */
   erase(ref: string, order: string, actor: Actor): Promise<VaultObject>;
   /**

@@ -46,7 +46,7 @@ test("an instrument is called by its kind and number, and shows its scan", async
     await seesScan(page, "vault-scan");
     assert.doesNotMatch(await page.locator("main").innerText(), /rfc822|[0-9a-f]{32}/);
     assert.match(await page.locator("[data-retention]").innerText(), /kept as long as its record/);
-    assert.equal(await page.getByText("Record class", { exact: true }).count(), 0);
+    assert.doesNotMatch(await page.getByRole("region", { name: "What it is" }).innerText(), /Record class/);
     assert.equal(await page.getByText("also its registrar can erase it").count(), 1);
   });
 });

@@ -1,0 +1,40 @@
+import assert from "node:assert/strict";
+import { generateKeyPairSync } from "node:crypto";
+import { globSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { partyOf, signApproval } from "@attestry/core/register";
+import { signerOf, startTestServer } from "../../../server/test-kit/notary.ts";
+import { createPeople } from "../../../server/test-kit/registers/county.ts";
+import { vitalOfficeAt } from "../../../server/test-kit/registers/vital.ts";
+import { ownedPapersRegisters, storeOwnedPapers } from "../../../server/test-kit/vault/owned-papers.ts";
+import { run, temporaryHome } from "../../test-kit/program.ts";
+
+test("an adoption's decree is exported only with the court's key, and leaves the export once it is erased", async (t) => {
+  const home = temporaryHome(t);
+  const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  const signer = signerOf(privateKey);
+  const judge = { party: partyOf(signer.publicKey), sign: (hash: string) => signApproval(hash, signer) };
+  const server = await startTestServer(t, { registers: ownedPapersRegisters });
+  const { ids, people } = await storeOwnedPapers(server, async () => {}, { ...createPeople(), judge });
+  await vitalOfficeAt(server, people).take({ about: ["births", "B1", "open-original"] }, people.clerk, judge);
+  const files = {
+    "judge.pem": privateKey.export({ type: "pkcs8", format: "pem" }),
+    token: server.token,
+    order: "Erase it.",
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(home, name), text, { mode: 0o600 });
+  async function expectExit(code: number, command: string): Promise<void> {
+    const result = await run([...command.split(" "), "--server", server.url, "--token-file", "token"], { home });
+    assert.equal(result.code, code, result.stdout + result.stderr);
+  }
+  const countDecrees = (): number => globSync(`out/**/${ids.adopted}.pdf`, { cwd: home }).length;
+
+  await expectExit(1, "export out");
+  assert.equal(countDecrees(), 0);
+  await expectExit(0, "export out --key judge.pem");
+  assert.equal(countDecrees(), 1);
+  await expectExit(0, `register erase births B1 --paper ${ids.adopted} --order order --reason ordered`);
+  await expectExit(1, "export out");
+  assert.equal(countDecrees(), 0);
+});
