@@ -2,7 +2,7 @@
  * Numbers, areas, days and times as an American office writes them, in English or Spanish. Pages, papers and mails all
  * use these functions, so that a receipt reads like the screen. For money, see `register/format-amount.ts`.
  */
-import { zoneNameAt } from "./time-zone.ts";
+import { parseLocalTime, zoneNameAt } from "./time-zone.ts";
 
 /** Who reads a time, and where the office is. */
 export interface TimeStyle {
@@ -83,7 +83,8 @@ export function formatDateParts(
 }
 
 /**
- * An ISO 8601 month, day, or time with its offset, in words. Undefined for any other text. Use it for every text that
+ * An ISO 8601 month, day, or time, in words. A time without an offset is the agency's.
+ * Undefined for any other text. Use it for every text that
  * may be a day: `Date` reads a day as midnight UTC, which in America is the evening before.
  * @param formatInstant writes the text if it is a time
  */
@@ -92,11 +93,11 @@ export function formatIsoDate(
   style: TimeStyle,
   formatInstant: typeof formatTime = formatTime,
 ): string | undefined {
-  const [isDate, day, time] = /^\d{4}-\d\d(-\d\d(T[\d:.]+(?:Z|[+-]\d\d:?\d\d))?)?$/.exec(text) ?? [];
+  const [isDate, day, time, offset] = /^\d{4}-\d\d(-\d\d(T[\d:.]+(Z|[+-]\d\d:?\d\d)?)?)?$/.exec(text) ?? [];
   const date = new Date(text);
   if (!isDate || Number.isNaN(date.getTime())) return undefined;
   const seconds = date.getTime() / 1000;
-  if (time) return formatInstant(seconds, style);
+  if (time) return formatInstant(offset ? seconds : parseLocalTime(text, style.timeZone ?? "UTC"), style);
   if (!date.toISOString().startsWith(text)) return undefined; // February 30
   // A calendar day is the same in every zone.
   const calendarStyle = { language: style.language };

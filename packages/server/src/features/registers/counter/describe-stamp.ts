@@ -1,14 +1,14 @@
 /** The stamp on each page of an instrument, as the profile words it. It is never translated. */
 import type { InstrumentVersion } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatDay, formatIsoDate, formatTime, localeOf, type TimeStyle } from "@attestry/core/internal/format";
+import { formatDay, formatTime, localeOf, type TimeStyle } from "@attestry/core/internal/format";
 import { choiceLabel, formatStampLines, type StampLayout } from "@attestry/core/internal/register";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { zoneNameAt } from "@attestry/core/internal/time-zone";
 import { formatMoney, isGranted, type MoneyWithCurrency } from "@attestry/core/register";
 import { officeLanguage } from "../../../pdf/localization.ts";
 import type { Endorsement } from "../../../pdf/pades/endorsement.ts";
-import { billOf, type PaperInput, timeStyleOf } from "./paper-input.ts";
+import { billOf, formatRecorded, type PaperInput, timeStyleOf } from "./paper-input.ts";
 
 /**
  * Stored with an instrument's bill. A stamp that was handed out must look the same whenever it is printed again, so
@@ -23,7 +23,7 @@ function formatTimeAsFirstReleased(seconds: number, { language, timeZone = "UTC"
   return `${new Intl.DateTimeFormat(locale, options).format(seconds * 1000)} ${zoneNameAt(seconds, timeZone, locale)}`;
 }
 
-function stampTimeStyleOf(input: PaperInput): TimeStyle {
+function stampTimeStyleOf(input: PaperInput): ReturnType<typeof timeStyleOf> {
   return timeStyleOf({ ...input, language: officeLanguage });
 }
 
@@ -68,7 +68,7 @@ export function describeStamp(input: PaperInput, pages: number, extraLines: read
     ),
     agency: notary.agency?.name ?? notary.origin,
     number,
-    time: recorded && (formatIsoDate(recorded, stampTimeStyleOf(input), formats.time) ?? recorded),
+    time: recorded && formatRecorded(recorded, stampTimeStyleOf(input), formats.time),
     pages: String(pages),
     fee: fee && formats.money(fee, language),
   };

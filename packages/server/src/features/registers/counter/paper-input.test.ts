@@ -14,10 +14,11 @@ for (const [timeZone, recorded, expected] of [
   ["Pacific/Guam", "2026-01-05", "January 5, 2026"],
   ["America/Chicago", "2026-01-05T02:00:00.000Z", "January 4, 2026 at 8:00:00 PM CST"],
   ["Asia/Tokyo", "2026-01-05T20:00+0000", "January 6, 2026 at 5:00:00 AM GMT+9"],
+  ["America/Chicago", "2026-01-05T02:00:00", "January 5, 2026 at 2:00:00 AM CST"],
+  ["America/Chicago", "2026-01-05T00:00:00Z", "January 5, 2026 at 12:00:00 AM UTC"],
   // An old index may hold any text.
   ["America/Chicago", "1987", "1987"],
   ["America/Chicago", "illegible", "illegible"],
-  ["America/Chicago", "2026-01-05T02:00:00", "2026-01-05T02:00:00"],
 ] as const)
   test(`in ${timeZone}, the certificate and the stamp write ${recorded} as ${expected}`, () => {
     const input: PaperInput = {

@@ -1,5 +1,5 @@
 /** What the counter's papers are made from, and the facts that they share. */
-import { formatIsoDate } from "@attestry/core/internal/format";
+import { formatIsoDate, type formatTime } from "@attestry/core/internal/format";
 import { type Bill, choiceLabel, type Profile, parseBill, profileLabelOf } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { Notary } from "../../../notary/notary.ts";
@@ -40,9 +40,7 @@ export function fieldRows(input: PaperInput, fields: readonly string[]): Labeled
     const value = fieldValues[field];
     if (!value) return [];
     const text =
-      field === "recorded"
-        ? (formatIsoDate(value, timeStyleOf(input)) ?? value)
-        : choiceLabel(profile, field, value, language);
+      field === "recorded" ? formatRecorded(value, timeStyleOf(input)) : choiceLabel(profile, field, value, language);
     return { label: profileLabelOf(profile, "fields", field, language), value: text };
   });
 }
@@ -57,4 +55,10 @@ export function portalLinkOf(
   const query = String(new URLSearchParams({ ...parameters, ...(language !== "en" && { lang: language }) }));
   const path = `/registers/${encodeURIComponent(rules.register)}/${page}/${encodeURIComponent(number)}`;
   return { link: `${baseUrl}${path}${query && `?${query}`}` };
+}
+
+/** Databases write a day as midnight UTC. That stays in UTC, which is true whether a day or a time was meant. */
+export function formatRecorded(text: string, style: TimeStyle, formatInstant?: typeof formatTime): string {
+  const timeZone = /T[0:.]+(Z|\+00:?00)$/.test(text) ? "UTC" : style.timeZone;
+  return formatIsoDate(text, { ...style, timeZone }, formatInstant) ?? text;
 }
