@@ -63,6 +63,16 @@ test("the folder's key signs in to its own log only at its own notary, unless th
   assert.notEqual(atHome.code, 2, atHome.stderr);
 });
 
+test("a damaged lock counts as no note, and the next start replaces it", async (t) => {
+  const otherHome = temporaryHome(t);
+  const first = await startNotary(t, otherHome, ["--no-ledger"]);
+  await first.stop();
+  writeFileSync(join(first.data, "address.lock"), "not a lock");
+  assert.equal(findOwnNotary(first.data), undefined);
+  const second = await startNotary(t, otherHome, ["--no-ledger"]);
+  assert.equal(findOwnNotary(first.data), second.url);
+});
+
 test("the note is not backed up, and a copy of it is not believed", async (t) => {
   const copy = temporaryHome(t);
   for (const name of ["address.json", "address.lock"]) {

@@ -2,12 +2,12 @@
  * A running notary's note of its address, in its data folder. The note counts only while the notary holds the lock beside
  * it. The system ends that lock with the process, and no copy of the folder has it.
  */
-import { existsSync, readFileSync, readlinkSync } from "node:fs";
+import { existsSync, readFileSync, readlinkSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { isMissing } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { writeAtomicallySync } from "@attestry/files";
-import { isFileLocked, lockFile } from "@attestry/files/internal/sqlite";
+import { isFileLocked, lockFile, sqliteFaultOf } from "@attestry/files/internal/sqlite";
 
 export const addressNoteFileName = "address.json";
 export const addressLockFileName = "address.lock";
@@ -53,7 +53,9 @@ export function writeAddressNote(folder: string, address: NotaryAddress): Dispos
   const text = JSON.stringify({ ...address, network: readNetworkNamespace() });
   // Written first, so that the lock never vouches for the note of an earlier run.
   writeAtomicallySync(join(folder, addressNoteFileName), text, { mode: 0o600, soleWriter: true });
-  return lockFile(join(folder, addressLockFileName), lockTimeoutMs);
+  const lockPath = join(folder, addressLockFileName);
+  rmSync(lockPath, { force: true }); // it holds nothing, and may be damaged
+  return lockFile(lockPath, lockTimeoutMs);
 }
 
 /** Undefined unless a notary runs in the folder now, and this user can read its note. It writes nothing. */
@@ -67,7 +69,7 @@ export function readAddressNote(folder: string): AddressNote | undefined {
     const ownNetwork = readNetworkNamespace();
     return { ...note, isSameNetwork: !note.network || !ownNetwork || note.network === ownNetwork };
   } catch (error) {
-    if (isOutOfReach(error)) return undefined;
+    if (isOutOfReach(error) || sqliteFaultOf(error) === "damaged") return undefined;
     throw error;
   }
 }

@@ -80,6 +80,7 @@ function createWithheldError(
   }
   if (!existsSync(join(folder, "keys", "log-es256.pem")) && !existsSync(join(folder, "lock")))
     return new AttestryError("POLICY_UNAUTHORISED", `${fact}, and the folder has none. ${remedy}`);
-  const start = 'Start it with "attestry up", or wait until it has started. If it runs an earlier version, restart it.';
+  const start =
+    'Start it with "attestry up", or wait until it has started. If it runs already, it has not noted its address: restart it, and read its warnings.';
   return new AttestryError(codeWhileStopped, `${fact}, which cannot be reached. ${start} ${remedy}`);
 }
