@@ -29,7 +29,7 @@ const en = {
   language: "Language",
   title: "Try to cheat Larkspur County",
   intro:
-    "Attestry anchors each record’s signed thumbprint on a blockchain, so nobody can change it unnoticed. The file stays off the chain, encrypted. The county and the neighboring office that confirms its records are invented. Their systems are real, and run on your computer.",
+    "Attestry anchors each record’s signed thumbprint on a blockchain, and keeps the file off the chain, encrypted. A neighboring office confirms the history, so nobody can change it unnoticed. Both offices are invented. Their systems are real, and run on your computer.",
   chapters: "Take the five-minute tour",
   stopped: "The county’s server is stopped.",
   start: "Start it",
@@ -45,7 +45,7 @@ const es: typeof en = {
   language: "Idioma",
   title: "Intente engañar al condado de Larkspur",
   intro:
-    "Attestry ancla la huella firmada de cada documento en una cadena de bloques: nadie puede cambiarlo sin que se note. El archivo queda fuera de la cadena, cifrado. El condado y la oficina vecina que confirma sus documentos son inventados. Sus sistemas son reales y funcionan en su computadora.",
+    "Attestry ancla la huella firmada de cada documento en una cadena de bloques y guarda el archivo aparte, cifrado. Una oficina vecina confirma el historial: nadie puede cambiarlo sin que se note. Ambas oficinas son inventadas. Sus sistemas son reales y funcionan en su computadora.",
   chapters: "Haga el recorrido de cinco minutos",
   stopped: "El servidor del condado está detenido.",
   start: "Iniciarlo",
