@@ -14,6 +14,7 @@ import {
   showsPin,
   trustedLog,
 } from "@attestry/core/client/judge";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { withoutPinsFromProofs } from "@attestry/core/internal/judge";
 import {
   formatProblem,
@@ -43,6 +44,8 @@ export interface PinStore extends Pins {
   replace(keys: LogKeys, source: string): void;
 }
 
+const maxAddresses = 32;
+
 /** @throws USAGE_FILE when the file exists but cannot be used: ignoring it would let any keys be pinned anew */
 export function loadPinStore(dataFolder: string): PinStore {
   const path = join(dataFolder, "known-logs.json");
@@ -69,6 +72,14 @@ export function loadPinStore(dataFolder: string): PinStore {
       if (existingPin === undefined) return saveNewPin(keys, source);
       const updatedPin = followPin(existingPin, keys);
       if (updatedPin !== existingPin) save(updatedPin);
+    },
+    addAddress(origin, url) {
+      // A folder that is read-only or full must not stop a verdict. The address then counts only for this run.
+      ifValid(() => {
+        pins = readPins(path);
+        const pin = find(origin);
+        if (pin !== undefined) save({ ...pin, addresses: [...(pin.addresses ?? []), url].slice(-maxAddresses) });
+      });
     },
     replace(keys, source) {
       pins = readPins(path);
@@ -109,6 +120,7 @@ const storedPinSchema: Schema<Pin> = v.looseObject({
   ...keyMembers,
   earlierKeys: v.optional(v.array(v.looseObject(keyMembers))),
   firstSeen: textSchema,
+  addresses: v.optional(v.array(v.string())),
 });
 
 const validPinSchema = withParser(storedPinSchema, checkKeys);

@@ -44,8 +44,9 @@ function describeAnchor({ status, facts, detail }: AnchorCheck, { notaryLedgers 
   const position = block === undefined ? "a transaction" : `block ${block}`;
   if (chainId !== undefined && notaryLedgers.some((own) => own.isBuiltIn && own.chainId === chainId))
     return `${position} of the built-in chain, which is the notary's own`;
+  if (chainId === builtInChainId && ledger === undefined)
+    return `${position} of a private chain, such as the notary's own built-in one`;
   const otherName = channel === undefined ? `the Corda network of ${notary}` : `the Fabric channel ${channel}`;
   const place = `${position} of ${ledger ?? (chainId === undefined ? otherName : `chain ${chainId}`)}`;
-  const hint = chainId === builtInChainId ? " (a notary's own built-in chain has this chain's id)" : "";
-  return status === "pass" ? place + hint : `${place}${hint}, unconfirmed; --verbose says why`;
+  return status === "pass" ? place : `${place}, unconfirmed; --verbose says why`;
 }

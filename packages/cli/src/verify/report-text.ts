@@ -26,7 +26,7 @@ export const notCheckedLabel = "REVOCATION NOT CHECKED";
 /** Somebody who passes `--offline` knows that nobody was asked, and an old status proof is shown with its time. */
 const caveatLabels: { readonly [cause in UnknownCause]?: string } = {
   unanswered: notCheckedLabel,
-  unvouched: "but NOBODY VOUCHES FOR IT",
+  unvouched: "NOT KNOWN TO BE IN FORCE",
   other_notary: "NOT KNOWN TO BE IN FORCE",
   register: "NOT KNOWN TO BE IN FORCE",
   source: "NOT KNOWN TO BE IN FORCE",
@@ -40,6 +40,14 @@ export function isRevocationUnchecked({ standing, unanswered }: FileReport): boo
   return standing.cause === "unanswered" || (standing.cause === "unvouched" && unanswered === true);
 }
 
+function caveatLabelOf(report: FileReport): string | undefined {
+  const { standing, currentAsOf } = report;
+  if (standing.state !== "unknown") return undefined;
+  if (isRevocationUnchecked(report)) return notCheckedLabel;
+  // A proof without a status proof does not claim to hold today, so offline it is plainly "verified".
+  return standing.cause === "unvouched" && currentAsOf === undefined ? undefined : caveatLabels[standing.cause];
+}
+
 /** A paper that has ended is named by the reason alone, whatever its verdict. */
 function verdictLabelOf(report: FileReport): string {
   const { verdict, standing, ownEntry, ownProof, segments } = report;
@@ -49,8 +57,7 @@ function verdictLabelOf(report: FileReport): string {
     const word = (standing.state === "ended" ? standing.reason : standing.state).toUpperCase();
     return verdict === "verified" ? `genuine, but ${word}` : word;
   }
-  if (verdict === "verified" && isRevocationUnchecked(report)) return `${verdictLabels[verdict]}, ${notCheckedLabel}`;
-  const caveat = verdict === "verified" && standing.state === "unknown" ? caveatLabels[standing.cause] : undefined;
+  const caveat = verdict === "verified" ? caveatLabelOf(report) : undefined;
   return caveat === undefined ? verdictLabels[verdict] : `${verdictLabels[verdict]}, ${caveat}`;
 }
 
@@ -72,16 +79,21 @@ function unreadLabelOf({ container, isCutShort }: FileReport): string | undefine
   return container?.refusal === undefined ? undefined : "not opened";
 }
 
+const causeSentences: { readonly [cause in UnknownCause]?: string } = {
+  not_asked: "Nobody was asked whether it still holds.",
+  stale: "It may have ended since.",
+  source: "Nobody has said whether the sealed document behind it still holds: ask that document's notary.",
+};
+
 /** The standing, if the label does not say it. */
-function standingSentenceOf({ verdict, standing, unanswered, behindSteps, issuedBy, record }: FileReport): string[] {
-  if (verdict !== "verified") return [];
-  if (standing.state === "unknown" && standing.cause === "not_asked")
-    return ["Nobody was asked whether it still holds."];
-  if (standing.state === "unknown" && standing.cause === "stale") return ["It may have ended since."];
-  if (standing.state === "unknown" && standing.cause === "unvouched" && unanswered) return ["NOBODY VOUCHES FOR IT."];
-  if (standing.state !== "in_force") return [];
+function standingSentenceOf(report: FileReport): string | undefined {
+  const { verdict, standing, vouchedBy, currentAsOf, behindSteps, issuedBy, record } = report;
+  if (verdict !== "verified" || standing.state === "ended" || standing.state === "disputed") return undefined;
+  if (vouchedBy?.signer === "nobody") return "NOBODY VOUCHES FOR IT.";
+  if (standing.state === "unknown") return causeSentences[standing.cause];
+  if (currentAsOf !== undefined && report.unanswered) return "It was in force then.";
   const isFiled = behindSteps !== undefined || issuedBy?.capacity === "copy" || record?.isInstrument === true;
-  return [isFiled ? "It is in force, as far as its register shows." : "It is in force."];
+  return isFiled ? "It is in force, as far as its register shows." : "It is in force.";
 }
 
 /** Scripts read the words up to the first period, so the standing is a sentence of its own. */
@@ -92,7 +104,7 @@ function formatHeadline(file: string, report: FileReport, output: Output): strin
   const asOf = isCurrent ? `, current as of ${formatUtcTime(currentAsOf)}` : "";
   const label = unreadLabelOf(report) ?? verdictLabelOf(report);
   const start = `${output.style([color, "bold"], `${symbol} ${sanitize(file)}: ${label}`)}${asOf}.`;
-  return [start, ...standingSentenceOf(report)].join(" ");
+  return `${start} ${standingSentenceOf(report) ?? ""}`.trimEnd();
 }
 
 /** `hash` is for one of many files, `brief` for a single file, and `all` for `--verbose`. */
@@ -101,7 +113,7 @@ export type DetailLevel = "hash" | "brief" | "all";
 export function formatVerdictLines(file: string, report: FileReport, output: Output, level: DetailLevel): string[] {
   const { verdict, summary, vouchedBy } = report;
   const headline = formatHeadline(file, report, output);
-  if (level === "brief" && verdict === "verified") return formatBriefLines(headline, report, output);
+  if (level === "brief" && verdict === "verified") return formatBriefLines(headline, report);
   const basis = verdict === "verified" && vouchedBy !== undefined ? ` ${describeBasis(vouchedBy, report)}` : "";
   const details = level === "hash" ? formatHashLines(report) : formatDetailLines(report, output, level);
   return [`${headline} ${sanitize(summary + basis)}`, ...details];
@@ -113,7 +125,7 @@ const briefRowNames = ["signed by", "record", "existed by", "ledger", "original 
 /** The headline and the rows "ledger" and "who else" say what these checks have left open. */
 const summarizedCheckNames = ["later", "anchors", "time_stamps"];
 
-function formatBriefLines(headline: string, report: FileReport, output: Output): string[] {
+function formatBriefLines(headline: string, report: FileReport): string[] {
   const particulars = sanitize(describeParticulars(report));
   // Why a paper has ended stays in its first line, as for a negative verdict.
   const separator = ["ended", "disputed"].includes(report.standing.state) ? " " : "\n  ";
@@ -127,7 +139,7 @@ function formatBriefLines(headline: string, report: FileReport, output: Output):
   return [
     particulars === "" ? headline : headline + separator + particulars,
     ...rows.map(formatDetailRow),
-    ...formatCheckLines(openChecks, output),
+    ...openChecks.map(({ detail }) => formatDetailRow(["left open", detail])),
   ];
 }
 

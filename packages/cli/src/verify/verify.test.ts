@@ -43,6 +43,7 @@ describe("verify", { concurrency: 2 }, () => {
       assert.ok(detail.length > 0 && trust.length > 0, name);
     }
     const log = report.checks.find(({ name }: { name: string }) => name === "log");
+    assert.match((await run(["verify", file, "--offline"], { home })).stdout, /: verified\. NOBODY VOUCHES FOR IT\.\n/);
     assert.match(log.trust, /^nobody: .* the proof file itself$/);
     await run(["verify", file, "--server", notary.url], { home });
     const again = await runJson(["verify", file, "--offline"], { home });

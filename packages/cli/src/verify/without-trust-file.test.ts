@@ -72,7 +72,7 @@ test("only a notary vouches for a paper, and a named one only for its own", asyn
     assert.equal(await check(await issuePaper(t, county, true)), "revoked, ended, exit 1");
     const plain = await run(["verify", truePaper, "--offline", "--data", data], { home });
     assert.equal(plain.code, 0);
-    assert.match(plain.stdout, /: verified, but NOBODY VOUCHES FOR IT\.\n.*trust file/);
+    assert.match(plain.stdout, /: verified, NOT KNOWN TO BE IN FORCE\. NOBODY VOUCHES FOR IT\.\n.*trust file/);
     assert.equal(existsSync(pinsPath), false);
     assert.equal(await check(truePaper, county.url), inForce);
     assert.equal(await check(namesakesPaper, county.url), untrusted);
@@ -134,11 +134,15 @@ test("only a notary vouches for a paper, and a named one only for its own", asyn
     assert.match(warnings.join(), /served the log county\.example\/log.*now serves stranger\.example\/log/);
   });
 
-  await t.test("while the named notary is down, only the log that was pinned there is in force", async (t) => {
+  await t.test("while the named notary is down, only the log that has answered there is in force", async (t) => {
     const { check } = createReader(t);
     await check(truePaper, county.url);
     await check(strangersPaper, stranger.url);
+    const secondAddress = county.url.replace("127.0.0.1", "localhost");
+    await check(truePaper, secondAddress);
     await county.close();
+    assert.equal(await check(truePaper, secondAddress), inForce);
+    assert.equal(await check(strangersPaper, secondAddress), otherNotary);
     assert.equal(await check(truePaper, county.url), inForce);
     assert.equal(await check(strangersPaper, county.url), otherNotary);
     assert.equal(await createReader(t).check(truePaper, county.url), unvouched);

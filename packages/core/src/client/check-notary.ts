@@ -158,7 +158,7 @@ export async function connectIfMirror(
 export type NotaryWarning =
   /** The notary, or a proof, shows other keys for a log than the pinned ones: somebody may be impersonating it. */
   | { readonly kind: "keys_changed"; readonly pin: Pin; readonly shownBy: "notary" | "proof" }
-  /** An address at which `pin` was made now shows another log, which has none of its keys. */
+  /** An address that has shown `pin` now shows another log, which has none of its keys. */
   | { readonly kind: "log_changed"; readonly pin: Pin; readonly url: string; readonly origin: string }
   /** The entry is proven, and the notary has none or another at that index: its log was rewritten. */
   | { readonly kind: "entry_lost"; readonly index: number; readonly url: string }
@@ -216,6 +216,7 @@ function checkKeys(connection: ConnectResult | undefined, pins: Pins, trust: Tru
   const isTrusted = showsPin(pin, status);
   const warnings = savedPins.includes(pin) ? [] : pinKeys(pins, status, notarySource(url));
   if (!isTrusted) warnings.push({ kind: "keys_changed", pin, shownBy: "notary" });
+  else if (!listPinsFrom(pins, url).some(({ origin }) => origin === pin.origin)) pins.addAddress?.(pin.origin, url);
   return { reached: connection, isTrusted, trust: pinned, warnings };
 }
 

@@ -19,6 +19,8 @@ export interface Pin extends LogKeys {
   readonly firstSeen: string;
   /** Where the keys came from: "the notary at http://127.0.0.1:8080". */
   readonly source?: string | undefined;
+  /** The other addresses that have shown these keys, such as mirrors', the newest last. */
+  readonly addresses?: readonly string[] | undefined;
 }
 
 export interface Pins {
@@ -30,6 +32,8 @@ export interface Pins {
    * @throws an AttestryError when they cannot be stored
    */
   add(keys: LogKeys, source: string): void;
+  /** Adds to the `addresses` of that log's pin, if it can. */
+  addAddress?(origin: string, url: string): void;
 }
 
 /** The source of keys that are known only from a proof. Such keys are never pinned. */
@@ -43,9 +47,9 @@ export function withoutPinsFromProofs(pins: readonly Pin[]): Pin[] {
   return pins.filter(({ source }) => source !== proofItself);
 }
 
-/** The pins that were made at this address. */
+/** The pins whose keys this address has shown. */
 export function listPinsFrom(pins: Pins, url: string): Pin[] {
-  return pins.list().filter(({ source }) => source === notarySource(url));
+  return pins.list().filter(({ source, addresses }) => source === notarySource(url) || addresses?.includes(url));
 }
 
 export { followPin, keysToPin, sameKeys, showsPin } from "../log-keys/pins.ts";

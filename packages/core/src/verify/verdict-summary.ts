@@ -36,9 +36,11 @@ export function describeParticulars({
   const issuerText = issuedBy === undefined ? "" : `${describeIssuer(issuedBy)}. `;
   // That a trusted log does not vouch for a signer's name is worth its sentence: the name may imitate the agency's.
   const isPlainSigner = issuedBy?.role === "issuer" && (issuedBy.name !== undefined || vouchedBy?.signer === "nobody");
-  const opening = issuerText + unchangedText;
-  if (!summary.startsWith(opening)) return summary;
-  return `${isPlainSigner ? "" : issuerText}${summary.slice(opening.length).trimStart()}`.trimEnd();
+  if (!summary.startsWith(issuerText)) return summary;
+  const finding = summary.slice(issuerText.length);
+  const rest = finding.startsWith(unchangedText) ? finding.slice(unchangedText.length).trimStart() : finding;
+  if (isPlainSigner || issuedBy === undefined) return rest;
+  return `${vouchedBy?.signer === "nobody" ? "It claims: " : ""}${issuerText}${rest}`.trimEnd();
 }
 
 function describeVerdict(

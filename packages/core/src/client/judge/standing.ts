@@ -78,7 +78,6 @@ function standingOfEntry(result: JudgeResult, context: StandingContext): Standin
   const order = result.recordStanding?.order;
   const hasExpired = lastDay !== undefined && context.now > (endsAt ?? endOfDayEverywhere(lastDay));
   return worstStanding([
-    ...(report.vouchedBy?.signer === "nobody" ? [unknownStanding("unvouched")] : []),
     ...standingsOfRecord(result.recordStanding),
     ...(hasExpired ? [ended({ reason: "expired", lastDay })] : []),
     ...standingsOfForce(force),
@@ -173,7 +172,7 @@ function findDoubts(result: JudgeResult, report: Report, context: StandingContex
     checks.some(({ name, status }) => name === "later" && status === "pass");
   // If the ledger had a later version, the verdict would be `superseded`. So a ledger's answer here means "current".
   const currentAsOf = Math.max(report.currentAsOf ?? 0, ledgerAnswer?.asOf ?? 0);
-  const doubts: UnknownCause[] = [];
+  const doubts: UnknownCause[] = report.vouchedBy?.signer === "nobody" ? ["unvouched"] : [];
   if ([report, report.source ?? report].every(isAnswered)) {
     if (mirrorAsOf !== undefined && !isFresh(mirrorAsOf)) doubts.push("stale");
   } else if (currentAsOf === 0 || !isFresh(currentAsOf)) {
