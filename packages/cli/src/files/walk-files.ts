@@ -10,6 +10,7 @@ import { closeSync, type Dirent, existsSync, openSync, readSync, type Stats, sta
 import { glob, readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isProofFileName, whyLitter } from "@attestry/core";
+import type { ObjectLabel } from "@attestry/core/client";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { fileError } from "../file-errors.ts";
 import { fromBagProofFile, toBagProofFiles } from "./bag-paths.ts";
@@ -27,6 +28,8 @@ export interface FoundFile {
   readonly subject?: string;
   /** For the vault's private label: the file's folder below the one that a recorder watches, with slashes. */
   readonly labelFolder?: string;
+  /** For that label too: the files of its stem that lie beside it in a dock. */
+  readonly beside?: NonNullable<ObjectLabel["file"]>["beside"];
 }
 
 export interface WalkEvents {

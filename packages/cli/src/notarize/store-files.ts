@@ -224,16 +224,21 @@ async function uploadFile(job: StoreJob, knownEntry: JournalEntry | undefined): 
   }
 }
 
-async function labelUpload({ file: { path, labelFolder }, reader, connection }: StoreJob, id: string): Promise<void> {
+async function labelUpload(
+  { file: { path, labelFolder, beside }, reader, connection }: StoreJob,
+  id: string,
+): Promise<void> {
   const modifiedAt = reader.modifiedAt?.toISOString();
   const file = { name: basename(path), ...(modifiedAt && { modifiedAt }) };
-  await connection.vault
-    .labelUpload(id, { file: { ...file, ...(labelFolder && { folder: labelFolder }) } })
-    .catch((error: unknown) => {
-      // A notary before 0.5.0 refuses a label with a folder.
-      if (labelFolder === undefined || !isAttestryError(error) || error.code !== "MALFORMED_REQUEST") throw error;
-      return connection.vault.labelUpload(id, { file });
-    });
+  const withFolder = labelFolder ? { ...file, folder: labelFolder } : file;
+  // A notary before 0.6.0 refuses a label with `beside`, and one before 0.5.0 also a label with a folder.
+  for (const label of new Set([beside ? { ...withFolder, beside } : withFolder, withFolder, file]))
+    try {
+      await connection.vault.labelUpload(id, { file: label });
+      return;
+    } catch (error) {
+      if (label === file || !isAttestryError(error) || error.code !== "MALFORMED_REQUEST") throw error;
+    }
 }
 
 async function beginUpload({ file, reader, options, connection }: StoreJob): Promise<JournalEntry> {

@@ -6,6 +6,7 @@ import { asAttestryError } from "../file-errors.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import { storeFiles, type VaultConnection } from "../notarize/store-files.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
+import { listFilesBeside } from "./dock/files-beside.ts";
 
 interface UploadTargetOptions {
   readonly data: string;
@@ -21,9 +22,10 @@ export function createUploadTarget(
   const journal = createUploadJournal(data, server);
 
   async function store({ path, proof: proofPath }: Upload): Promise<AttestryError | undefined> {
+    const beside = await listFilesBeside(path);
     async function* singleFile(): AsyncGenerator<FoundFile> {
       const labelFolder = relative(folder, dirname(proofPath)).replaceAll(sep, "/");
-      yield { path, relativePath: basename(path), proofPath, ...(labelFolder !== "" && { labelFolder }) };
+      yield { path, relativePath: basename(path), proofPath, beside, ...(labelFolder !== "" && { labelFolder }) };
     }
     let problem: AttestryError | undefined;
     await storeFiles(

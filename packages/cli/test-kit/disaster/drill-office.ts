@@ -1,12 +1,11 @@
 /** An office that is set up, run, destroyed and restored only by the commands that the program itself prints. */
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, rmSync, watch, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, watch, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { createAccessClient, createNotaryClient } from "@attestry/core/client";
 import { waitFor } from "@attestry/core/internal/every";
 import { findPort } from "../../../network/src/free-ports.ts";
-import { tryFolderLock } from "../../../server/src/app/backup/folder-lock.ts";
 import { startWitness } from "../../../server/src/app/upgrade/start-witness.ts";
 import { type RunningNotary, run, startNotary, temporaryHome } from "../program.ts";
 
@@ -34,7 +33,7 @@ const timeoutMs = 300_000;
 
 export async function startDrillOffice(t: TestContext, hasWitness: boolean): Promise<DrillOffice> {
   let notary: RunningNotary | undefined;
-  t.after(() => notary?.kill().then(awaitBackupProcesses)); // before its folder is removed
+  t.after(() => notary?.kill()); // before its folder is removed
   const home = temporaryHome(t);
   const data = join(home, "notary");
   const location = join(home, "backup");
@@ -51,16 +50,6 @@ export async function startDrillOffice(t: TestContext, hasWitness: boolean): Pro
   const start = async (): Promise<void> => {
     notary = await startNotary(t, home, ["--port", port]);
   };
-
-  /** The notary's child processes end a moment after it. */
-  async function awaitBackupProcesses(): Promise<void> {
-    const isFree = (name: string): boolean => {
-      if (!existsSync(join(data, name))) return true;
-      using lock = tryFolderLock(join(data, name));
-      return lock !== undefined;
-    };
-    assert.ok(await waitFor(async () => ["increment.tmp", "backup.tmp"].every(isFree), timeoutMs, 20));
-  }
 
   async function readBackedUpTime(): Promise<number> {
     const { items } = await createAccessClient(admin()).checks();
@@ -112,7 +101,6 @@ export async function startDrillOffice(t: TestContext, hasWitness: boolean): Pro
     kill: async () => notary?.kill(),
     stop: async () => assert.equal(await notary?.stop(), 0),
     async loseAndRestore() {
-      await awaitBackupProcesses();
       for (const path of [data, readSheet(/^ +kept in +(.+)$/m)]) rmSync(path, { recursive: true, force: true });
       const passphraseFile = join(home, "typed from the sheet");
       writeFileSync(passphraseFile, `${readSheet(/^ +passphrase +(\S+)$/m)}\n`, { mode: 0o600 });

@@ -43,3 +43,6 @@ export function recordingNamesOf(sidecarName: string): string[] {
 export function withExtensions(stem: string, extensions: readonly string[]): string[] {
   return extensions.flatMap((extension) => [stem + extension, stem + extension.toUpperCase()]);
 }
+
+/** The most files that a label lists as having lain beside its own. */
+export const maxFilesBeside = 32;

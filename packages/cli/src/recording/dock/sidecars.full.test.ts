@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { parseProofFile } from "@attestry/core";
+import { encodeHex, encodeUtf8, parseProofFile, sha256 } from "@attestry/core";
+import { createVaultClient } from "@attestry/core/client";
+import { waitFor } from "@attestry/core/internal/every";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { framesOf, videoOf } from "../../../../core/test-kit/video.ts";
 import { runJson, start, startNotary, temporaryHome } from "../../../test-kit/program.ts";
 
@@ -48,4 +51,36 @@ test("a sidecar is signed with the version of its own recording, whatever earlie
     const { values } = await runJson(["verify", join(card, "B.SRT"), "--proof", out, ...where], { home });
     assert.equal(values[0].verdict, "verified", text);
   }
+});
+
+test("a dock tells the vault which files lay beside each other", async (t) => {
+  const home = temporaryHome(t);
+  const { url, data } = await startNotary(t, home, ["--no-ledger"]);
+  const vault = createVaultClient({ url, token: readFileSync(join(data, "admin.token"), "utf8").trim() });
+  const card = join(home, "card");
+  mkdirSync(card);
+  const dock = start(
+    ["record", card, "--store", "--name", "unit", "--out", "proofs", "--server", url, "--data", data],
+    { home },
+  );
+  const closed = once(dock, "close");
+  await using cleanup = new AsyncDisposableStack();
+  cleanup.defer(async () => {
+    dock.kill("SIGKILL");
+    await closed;
+  });
+  const find = (name: string) => vault.object(encodeHex(sha256(encodeUtf8(name))));
+  async function copy(date: string, ...names: readonly string[]): Promise<void> {
+    for (const name of names) {
+      writeFileSync(join(card, name), name);
+      utimesSync(join(card, name), new Date(date), new Date(date));
+    }
+    for (const name of names)
+      assert.ok(await waitFor(() => find(name).then(Boolean, fallbackIf(hasCode("NOT_FOUND"), false)), 60_000));
+  }
+  await copy("2025-12-20", "STAYS.CSV", "REMOVED.CSV");
+  rmSync(join(card, "REMOVED.CSV"));
+  await copy("2025-09-01", "STAYS.MP4", "REMOVED.MP4");
+  assert.equal((await find("STAYS.CSV")).partOf, (await find("STAYS.MP4")).id);
+  assert.equal((await find("REMOVED.CSV")).partOf, undefined);
 });

@@ -77,6 +77,8 @@ const codes: CodeWords = {
   "erasure-in-case": ({ about, names }) => `${about} is not fully erased: an open case keeps the stored file ${names}.`,
   "erasure-copy-kept": ({ about, names }) =>
     `${about} is not fully erased: a redacted copy of the stored file ${names} is kept.`,
+  "erasure-part-kept": ({ names }) =>
+    `A recording was erased, but its part ${names} is still stored. Once it is not needed, a custodian erases it.`,
   "erasure-failed": ({ about }) => `${about} is not fully erased, because of an error. Ask your technical staff.`,
   "files-unassigned": () => "The upgrade has not found the owner of every stored file yet.",
   "feed-alarm": ({ about, count }) => `Open alarms of the nightly export “${about}”: ${count}.`,

@@ -87,6 +87,8 @@ export const attention: typeof en = {
       `${about} no se ha borrado por completo: un caso abierto conserva el archivo ${names}.`,
     "erasure-copy-kept": ({ about, names }) =>
       `${about} no se ha borrado por completo: se conserva una copia con partes ocultas del archivo ${names}.`,
+    "erasure-part-kept": ({ names }) =>
+      `Se borró una grabación, pero se conserva su parte ${names}. Cuando ya no se necesite, un custodio debe borrarla.`,
     "erasure-failed": ({ about }) =>
       `${about} no se ha borrado por completo debido a un error. Consulte a su personal técnico.`,
     "files-unassigned": () => "La actualización aún no ha determinado a qué pertenece cada archivo guardado.",

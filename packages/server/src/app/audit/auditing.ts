@@ -177,7 +177,7 @@ export function createAuditing(deps: AuditingDeps): Auditing {
 
   function startProcess(): ChildProcess {
     const process = fork(new URL("./process.ts", import.meta.url), {
-      stdio: ["ignore", "ignore", "pipe", "ipc"],
+      stdio: ["ignore", "inherit", "pipe", "ipc"], // a killed notary's output stays open until this process has ended
       execArgv: ["--max-semi-space-size=8", "--heap-growing-percent=50"], // less memory, as for `attestry audit`
       serialization: "advanced",
     });

@@ -22,7 +22,7 @@ export async function runInChildProcess(
 ): Promise<BackupTaskResult> {
   if (signal.aborted) return { problem: "The notary has stopped." };
   const worker = fork(new URL("./process.ts", import.meta.url), {
-    stdio: ["ignore", "ignore", "pipe", "ipc"],
+    stdio: ["ignore", "inherit", "pipe", "ipc"], // a killed notary's output stays open until this process has ended
     execArgv: [],
     serialization: "advanced",
   });

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import {
@@ -27,3 +29,47 @@ test("an erasure fails a check for as long as the storage keeps the content", as
   isDown = false;
   assert.deepEqual(await check(), []);
 });
+
+for (const way of ["order", "disposal"])
+  test(`an erasure by ${way} that breaks off after the recording is finished, except for what was kept since`, async (t) => {
+    let vault = await openTestVault(t, { clock: { now: Date.now() - 9 * 86_400_000 } });
+    let seed = 0;
+    const store = async (extension: string) =>
+      (await vault.store(sampleContent(50, ++seed), { subject: `dock/K.${extension}` })).id;
+    const check = async () =>
+      (await runChecks(storedFileChecks, { vault, registers: undefined, ownersUpgrade: undefined }))
+        .map(({ result, code, about }) => `${result} ${code} ${about}`)
+        .sort();
+    const [video, left, held, filed] = [await store("MP4"), await store("SRT"), await store("CSV"), await store("GPX")];
+    if (way === "disposal") await vault.approveDisposal(video, access);
+    using db = new DatabaseSync(join(vault.folder, "vault.db"));
+    const refuseEventsOf = (id: string) =>
+      db.exec(`DROP TRIGGER IF EXISTS full; CREATE TRIGGER full BEFORE INSERT ON vault_custody
+        WHEN new.object_id = '${id}' BEGIN SELECT raise(abort, 'disk full'); END`);
+    vault.clock.now += 8 * 86_400_000;
+    const erase = () =>
+      way === "order" ? assert.rejects(vault.erase(video, "order 1", access)) : vault.disposeApproved();
+
+    refuseEventsOf(video);
+    await erase();
+    assert.deepEqual(await check(), [], "nothing follows from an erasure that is not in the log");
+    refuseEventsOf(left);
+    await erase();
+    await vault.hold(held, "suit 7", access);
+    await vault.addCase(filed, "7", access);
+    await vault.setCase("7", false, access);
+    const later = await store("XML");
+    const kept = way === "order" ? ["fail erasure-part-kept dock/K.CSV", "fail erasure-part-kept dock/K.GPX"] : [];
+    assert.deepEqual(await check(), ["fail erasure-failed dock/K.SRT", ...kept]);
+
+    db.exec("DROP TRIGGER full");
+    vault = await vault.reopen();
+    await vault.release(held, "suit 7", access);
+    assert.deepEqual(await check(), kept);
+    const states = await Array.fromAsync([left, held, filed, later], async (id) => (await vault.readObject(id)).state);
+    assert.deepEqual(states, ["erased", "whole", "whole", "whole"]);
+    const order = way === "order" ? "order 1" : "approved disposal";
+    assert.partialDeepStrictEqual((await vault.readCustodyEvents(left)).at(-1)?.event, { who: access.who, order });
+    for (const id of [held, filed]) await vault.erase(id, "order 1", access);
+    assert.deepEqual(await check(), []);
+  });

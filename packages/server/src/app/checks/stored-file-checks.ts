@@ -9,7 +9,7 @@ import type { CheckResult, Checks } from "./finding.ts";
 
 interface StoredFileSubject {
   readonly vault: Vault | undefined;
-  readonly registers: Pick<Registers, "expunger"> | undefined;
+  readonly registers: Pick<Registers, "expunger" | "finishErasures"> | undefined;
   readonly ownersUpgrade: { isFinished(): Promise<boolean> } | undefined;
 }
 
@@ -21,14 +21,17 @@ export const storedFileChecks: Checks<StoredFileSubject> = {
       describeFailures(nameOf(record), record.failures),
     ),
 
-  async erasures({ vault }) {
-    if (vault === undefined) return [];
+  async erasures({ vault, registers }) {
+    const ofValues = ((await registers?.finishErasures()) ?? []).flatMap((erasure) =>
+      describeFailures(nameOf(erasure), [erasure]),
+    );
+    if (vault === undefined) return ofValues;
     const results = await Array.fromAsync(await vault.finishErasures(), async (failure) => {
       const object = await vault.readObject(failure.id);
       const claim = (await vault.papers.read(object))?.claims.at(-1);
       return describeFailures(claim === undefined ? object.subject : nameOf(claim), [failure]);
     });
-    return results.flat();
+    return [...ofValues, ...results.flat()];
   },
 
   "file-owners": async ({ ownersUpgrade }) =>
@@ -46,6 +49,7 @@ function describeFailures(about: string, failures: readonly ErasureFailure[]): C
 
 function codeOf({ error }: ErasureFailure): StoredFileCode {
   const data = isAttestryError(error) && error.code === "POLICY_RETAINED" ? error.data : {};
+  if ("part" in data) return "erasure-part-kept";
   if ("release" in data) return "erasure-copy-kept";
   if ("holds" in data) return "erasure-held";
   return "cases" in data ? "erasure-in-case" : "erasure-failed";

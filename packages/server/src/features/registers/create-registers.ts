@@ -83,6 +83,7 @@ export function createRegisters(
   | "revokeExpired"
   | "numberGaps"
   | "expunger"
+  | "finishErasures"
   | "papers"
   | "keeper"
 > {

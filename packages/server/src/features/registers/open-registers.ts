@@ -19,6 +19,7 @@ import { createCounter } from "./counter/counter.ts";
 import type { RecordChanges } from "./counter/scan-memory.ts";
 import { createCourt } from "./court/court.ts";
 import { startExpunger } from "./court/expunge.ts";
+import { createStepFollower } from "./court/follow-steps.ts";
 import { createClosingProposer } from "./court/propose-closing.ts";
 import { createRegisters } from "./create-registers.ts";
 import { createDeathMatcher } from "./deaths/propose-marks.ts";
@@ -26,6 +27,7 @@ import { createRegisterLedgers } from "./ledger/register-ledgers.ts";
 import { createNumberGaps } from "./numbers/number-gaps.ts";
 import { createRegisterPapers, type RegisterPaperDeps } from "./papers/register-papers.ts";
 import { createExpiryTask } from "./records/extracts/revoke-expired.ts";
+import { createErasureFinisher } from "./records/finish-erasures.ts";
 import { findEntryStaleReason, findRecordStaleReason } from "./records/ledger-staleness.ts";
 import type { Registers } from "./registers.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
@@ -273,7 +275,12 @@ export async function openRegisters({
     checkRecord: async (name) =>
       listPublicNumberRegisters().includes(name.register) ? findRecordStaleReason(context, name) : undefined,
   });
-  const expunger = startExpunger(context, vault, logger);
+  // A step may be the first of a register that another notary has begun.
+  const waitForWrites = (): Promise<void> => state.logWriter.waitForWrites().then(() => ruleBook.refresh());
+  const followSteps = store.isShared
+    ? createStepFollower({ notaryState: issuer.notaryState, store, waitForWrites }, notary.status.head.size)
+    : undefined;
+  const expunger = startExpunger(context, vault, logger, followSteps);
   resources.defer(expunger.close);
   recordListeners.push((register, number) => void expunger.eraseIfExpunged(register, number));
   const ownedResources = resources.move();
@@ -287,6 +294,7 @@ export async function openRegisters({
   return {
     ...registers,
     expunger,
+    finishErasures: createErasureFinisher(context, store, state.logWriter),
     papers: vault && access && createRegisterPapers(context, { vault, actions: access.actions, checkPass }),
     mailAlerts,
     numberGaps,

@@ -57,6 +57,7 @@ import type { Viewer } from "./records/audience/viewer.ts";
 import type { EraseValuesRequest } from "./records/erase-values.ts";
 import type { IssueCredentialOptions, IssuedCredential } from "./records/extracts/issue-credential.ts";
 import type { IssuedExtract, IssueExtractOptions } from "./records/extracts/issue-extract.ts";
+import type { UnfinishedErasure } from "./records/finish-erasures.ts";
 import type { RegisterArchive } from "./register-archive.ts";
 import type { AcceptedStatement } from "./rules/recovery/accept-statement.ts";
 import type { RecoveryRecorder } from "./rules/recovery/office-recovery.ts";
@@ -157,6 +158,8 @@ export interface Registers extends OwnRecordService {
   /** @param vault undefined if the notary stores no documents */
   createCourt(vault: DocumentVault | undefined): Court;
   readonly expunger: Omit<Expunger, "close">;
+  /** Tries to complete the erasures of values that have begun, and returns those that still fail. */
+  finishErasures(): Promise<UnfinishedErasure[]>;
   /** Undefined if the notary stores no documents. */
   readonly papers: RegisterPapers | undefined;
   /** For a feature that takes steps as the registers' keeper. What it shows must pass through a `RegisterView`. */

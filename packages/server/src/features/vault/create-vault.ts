@@ -13,6 +13,7 @@ import { createDisposal } from "./disposal.ts";
 import { createExhibitBinding } from "./exhibit-parts.ts";
 import { createExhibits } from "./exhibits.ts";
 import { createFeedVehicles } from "./feed-vehicles.ts";
+import { finishPartErasures } from "./finish-part-erasures.ts";
 import { createHousekeeping } from "./housekeeping.ts";
 import { createKeyRotation } from "./key-rotation.ts";
 import { createObjectListing } from "./list-all-objects.ts";
@@ -90,7 +91,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
   const exhibits = createExhibits({ ...deps, binding, caseFiles, caseMembers });
   const awaitsUpgrade = async (id?: string) => ((await upgrade?.findPending(catalogue, id)) ?? []).length > 0;
   const erasureListeners: CustodyActionDeps["erasureListeners"][number][] = [];
-  const custody = createCustodyOperations({ ...deps, binding, exhibits, awaitsUpgrade, erasureListeners });
+  const custody = createCustodyOperations({ ...deps, binding, labels, exhibits, awaitsUpgrade, erasureListeners });
   const custodyActions = createCustodyActions(deps, custody);
   const caseDeps = { ...deps, ...custodyActions, custody, exhibits, caseFiles, caseMembers, labels };
   const { finishFiling, ...cases } = createCases(caseDeps);
@@ -132,7 +133,11 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
     authorize: exhibits.authorize,
     skipHiddenPapers: exhibits.skipHiddenPapers,
     papers: deps.papers,
-    finishErasures: eventLogger.finishErasures,
+    async finishErasures() {
+      const leftParts = await finishPartErasures({ ...caseDeps, binding });
+      const failures = [...leftParts, ...(await eventLogger.finishErasures())];
+      return [...new Map(failures.map((failure) => [failure.id, failure])).values()];
+    },
     addLabel: labels.addLabel,
     readLabel: labels.readLabel,
     setNotes: labels.setNotes,

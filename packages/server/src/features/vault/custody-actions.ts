@@ -5,6 +5,7 @@
  */
 
 import { AttestryError, type CustodyAct, type CustodyEvent, checkCustodyText } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { checkHoldOrder, disposalApprovalOf, filedIdsOf } from "@attestry/core/internal/orders";
 import { createKeyedLock } from "@attestry/core/lock";
 import { confirmClockHint } from "../../log/unconfirmed-time.ts";
@@ -13,6 +14,7 @@ import { checkActor } from "./custody-event-logger.ts";
 import { isEventOfRequest } from "./event-cases.ts";
 import type { ExhibitBinding } from "./exhibit-parts.ts";
 import { checkNotPaper, type ExhibitGroup, type Exhibits, isUnerased, retainsLonger } from "./exhibits.ts";
+import type { LabelSearch } from "./object-labels.ts";
 import { checkNotErased, toVaultObject } from "./object-lookup.ts";
 import { discardCiphertext } from "./objects/object-store.ts";
 import { describeRetention, retentionEndFor } from "./retention.ts";
@@ -23,6 +25,7 @@ import type { VaultDeps } from "./vault-deps.ts";
 
 export interface CustodyActionDeps extends VaultDeps {
   readonly binding: ExhibitBinding;
+  readonly labels: Pick<LabelSearch, "addErasingNote">;
   readonly exhibits: Pick<Exhibits, "loadGroup" | "redactedCopiesOf">;
   /** Whether an upgrade has yet to reach the object. Until then, not everything that keeps it is known. */
   awaitsUpgrade(id: string): Promise<boolean>;
@@ -53,7 +56,8 @@ export interface CustodyOperations {
    */
   findRetentionError(exhibit: ExhibitGroup): Promise<AttestryError | undefined>;
   /**
-   * Erases an object, and then those of its parts that no other recording has.
+   * Erases an object, and then those of its parts that no other recording has. If that breaks off,
+   * `finishPartErasures` finds the parts that are left.
    * @param check decides on the state that the erasure's event will follow
    * @returns false if the storage keeps ciphertext
    */
@@ -64,6 +68,9 @@ export interface CustodyOperations {
     check?: (current: ObjectFacts) => void,
   ): Promise<boolean>;
 }
+
+/** Such a part can have no note. That must not prevent the erasure. */
+const isKeyUnusable = hasCode("POLICY_ERASED", "UNAVAILABLE_MISMATCH", "FATAL_CORRUPT");
 
 export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperations {
   const { eventLogger, lookup, binding, exhibits } = deps;
@@ -111,12 +118,17 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
     }
   }
 
-  async function eraseObject(id: string, order: string, actor: Actor, check?: (current: ObjectFacts) => void) {
+  async function eraseObject(
+    id: string,
+    order: string,
+    actor: Actor,
+    prepare?: (current: ObjectFacts) => Promise<void>,
+  ) {
     const { storageId } = await eventLogger.logEvent(id, actor, async (object) => {
       if (!isUnerased(object)) return undefined;
       const refusal = await findRetentionError(await exhibits.loadGroup(object));
       if (refusal !== undefined) throw refusal;
-      check?.(object);
+      await prepare?.(object);
       return { action: "erased", order };
     });
     // Erasing again also removes what was put back. The storage may retain the ciphertext, but its key is destroyed.
@@ -154,7 +166,11 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
     },
     async eraseWithParts(target, order, actor, check) {
       const recordingParts = await binding.partsOf(target);
-      let isCiphertextGone = await eraseObject(target.id, order, actor, check);
+      let isCiphertextGone = await eraseObject(target.id, order, actor, async (current) => {
+        check?.(current);
+        for (const { id } of recordingParts)
+          await deps.labels.addErasingNote(id).catch(fallbackIf(isKeyUnusable, undefined));
+      });
       for (const part of recordingParts)
         if (!(await binding.recordingsOf(part)).some(isUnerased))
           isCiphertextGone = (await eraseObject(part.id, order, actor)) && isCiphertextGone;

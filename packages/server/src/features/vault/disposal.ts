@@ -15,6 +15,9 @@ export interface DisposalDeps extends VaultDeps {
   readonly custody: CustodyOperations;
 }
 
+/** What a disposal's events name as their order. */
+export const disposalOrder = "approved disposal";
+
 /** Seconds in which an approval can be taken back. */
 const gracePeriodSeconds = 7 * 86_400;
 const notaryActor: Actor = { who: "notary (disposal)", purpose: "the record is kept, so its disposal is stopped" };
@@ -47,7 +50,7 @@ export function createDisposal(deps: DisposalDeps): DisposalActions {
       if (now() - unconfirmedSeconds() < notBefore) return;
       if ((await custody.findRetentionError(exhibit)) !== undefined) return custody.stopDisposal(exhibit, notaryActor);
       const { who, purpose } = approvalRecord.event;
-      await custody.eraseWithParts(target, "approved disposal", { who, purpose }, ({ holds }) => {
+      await custody.eraseWithParts(target, disposalOrder, { who, purpose }, ({ holds }) => {
         if (!holds.includes(order)) throw new AttestryError("POLICY_RETAINED", "The approval was taken back.");
       });
     });

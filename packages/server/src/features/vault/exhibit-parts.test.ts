@@ -4,10 +4,12 @@ import { access, openTestVault, sampleContent } from "../../../test-kit/vault/sa
 
 const september = "2025-09-14T10:00:00.000Z";
 const december = "2025-12-02T10:00:00.000Z";
+const afternoon = "2025-12-02T16:00:00.000Z";
+const threeDaysLater = "2025-12-05T10:00:00.000Z";
 const minuteMs = 60_000;
 const dayMs = 1440 * minuteMs;
 
-type File = readonly [extension: string, modifiedAt?: string];
+type File = readonly [extension: string, modifiedAt?: string, beside?: readonly File[]];
 
 const pairs: readonly (readonly [name: string, first: File, pauseMs: number, second: File, isJoined: boolean])[] = [
   ["another card's photo", ["JPG", september], minuteMs, ["MP4", december], false],
@@ -17,6 +19,20 @@ const pairs: readonly (readonly [name: string, first: File, pauseMs: number, sec
   ["subtitles of its date, a week before", ["SRT", december], 7 * dayMs, ["MP4", december], true],
   ["a flight table of its date, a week later", ["MP4", december], 7 * dayMs, ["csv", december], true],
   ["a table that was made later, and came with it", ["MP4", september], minuteMs, ["csv", december], true],
+  ["an exported table, just before its video", ["CSV", threeDaysLater], minuteMs, ["MP4", december], true],
+  ["an exported table, a day before a video", ["CSV", threeDaysLater], dayMs, ["MP4", december], false],
+  [
+    "a table that the video found beside it",
+    ["CSV", december, []],
+    minuteMs,
+    ["MP4", september, [["CSV", december]]],
+    true,
+  ],
+  ["a table that was left in the dock", ["CSV", september, []], dayMs, ["MP4", december, [["CSV", september]]], false],
+  ["a removed card's table", ["CSV", september, []], minuteMs, ["MP4", december, []], false],
+  ["subtitles after a removed card's video", ["MP4", september, []], minuteMs, ["SRT", december, []], false],
+  ["subtitles beside another video", ["MP4", december, []], minuteMs, ["SRT", afternoon, [["MOV", afternoon]]], false],
+  ["a video beside other subtitles", ["SRT", december, []], minuteMs, ["MP4", afternoon, [["SRT", afternoon]]], false],
   ["a thumbnail", ["MP4", december], 0, ["THM", december], true],
   ["undated subtitles before a slow upload", ["SRT"], 30 * minuteMs, ["MP4"], true],
   ["undated subtitles of the day before", ["SRT"], dayMs, ["MP4"], false],
@@ -26,11 +42,12 @@ const pairs: readonly (readonly [name: string, first: File, pauseMs: number, sec
 test("an exhibit's parts are decided when they are stored", async (t) => {
   const vault = await openTestVault(t, { clock: { now: Date.now() - 100 * dayMs } });
   let seed = 0;
-  async function upload(stem: string, [extension, modifiedAt]: File): Promise<() => Promise<string>> {
+  async function upload(stem: string, [extension, modifiedAt, neighbors]: File): Promise<() => Promise<string>> {
     const content = sampleContent(50, ++seed);
     const { id } = await vault.beginUpload({ ...access, size: content.length });
     await vault.appendToUpload(id, 0, [content]);
-    await vault.addLabel(id, { file: { name: `DJI_0001.${extension}`, ...(modifiedAt && { modifiedAt }) } });
+    const beside = neighbors?.map(([other, date]) => ({ name: `DJI_0001.${other}`, size: 50, modifiedAt: date }));
+    await vault.addLabel(id, { file: { name: `DJI_0001.${extension}`, modifiedAt, ...(beside && { beside }) } });
     const statement = await vault.statementOf(content, `dock/${stem}.${extension}`);
     return async () => (await vault.commitUpload(id, statement, access)).id;
   }
@@ -68,6 +85,21 @@ test("an exhibit's parts are decided when they are stored", async (t) => {
     const subtitles = await store("taken", ["SRT", december]);
     await store("taken", ["MP4", december]);
     assert.equal(await exhibitOf(subtitles), video);
+  });
+
+  const partsOf = async (id: string) => (await vault.readExhibit(id)).parts.map((part) => part.id);
+
+  await t.test("the morning's and the afternoon's recording in two formats each have their own subtitles", async () => {
+    const first = [await store("day", ["MP4", december]), await store("day", ["SRT", december])] as const;
+    const second = [await store("day", ["MOV", afternoon]), await store("day", ["SRT", afternoon])] as const;
+    for (const [video, subtitles] of [first, second]) assert.deepEqual(await partsOf(video), [subtitles]);
+  });
+
+  await t.test("sound and video of one moment share their subtitles, until one of them is in a case", async () => {
+    const [sound, subtitles] = [await store("both", ["WAV", december]), await store("both", ["SRT", december])];
+    assert.deepEqual(await partsOf(await store("both", ["MP4", december])), [subtitles]);
+    await vault.addCase(sound, "A", access);
+    assert.deepEqual(await partsOf(await store("both", ["MOV", december])), []);
   });
 
   await t.test("files that are stored at the same moment find each other", async () => {

@@ -17,3 +17,6 @@ export const notesPartPrefix = "notes ";
 export function datesOf(label: object): string[] {
   return Object.entries(label).flatMap(([part, value]) => (part.startsWith("day ") ? [String(value)] : []));
 }
+
+/** An erasure of the object's recording was begun. Only the log says whether it took place. */
+export const erasingPartName = "erasing";

@@ -13,7 +13,7 @@ import { createKeyedLock } from "@attestry/core/lock";
 import type { WrappedDataKey } from "./catalogue/catalogue.ts";
 import { decryptLabel, encryptLabel } from "./format/label-encryption.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
-import { datesOf, dayPartNameOf, notesPartPrefix } from "./label-parts.ts";
+import { datesOf, dayPartNameOf, erasingPartName, notesPartPrefix } from "./label-parts.ts";
 import { isLabelStated } from "./state/custody-facts.ts";
 import { ignoreDamage } from "./state/custody-history.ts";
 import type { CatalogueWriter, ObjectReader, ProvedObject } from "./state/object-reader.ts";
@@ -65,6 +65,8 @@ export interface LabelSearch {
   /** @param id default: of all objects and uploads */
   listFilings(id?: string): Promise<(PendingFiling & { readonly id: string })[]>;
   removeFiling(id: string): Promise<void>;
+  /** Notes in a part's label that its recording is about to be erased. @throws NOT_FOUND, POLICY_ERASED */
+  addErasingNote(id: string): Promise<void>;
 }
 
 interface PendingFiling {
@@ -182,6 +184,7 @@ export function createLabelStore({ catalogue, reader, uploadReader, keys }: Labe
     addVehicles: async (id, vehicles) => addPart(await findDataKey(id), "vehicles", vehicles),
     readParts: (id) => findDataKey(id).then(readStoredLabel),
     addFiling: async (id, filing) => addPart(await findDataKey(id), "filing", filing),
+    addErasingNote: async (id) => addPart(await findDataKey(id), erasingPartName, true),
     removeFiling: (id) => catalogue.removeLabel(id, "filing"),
     async listFilings(onlyId) {
       const filings: (PendingFiling & { readonly id: string })[] = [];

@@ -9,7 +9,14 @@ import { isSidecar, recordingNamesOf } from "@attestry/core/internal/sidecars";
 import type { StatedFact } from "@attestry/core/map";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import type { LabelStore } from "./object-labels.ts";
-import { belongTogether, keepNearest, type NewFile, type TimedFile } from "./sidecar-rules.ts";
+import {
+  belongTogether,
+  chooseRecordings,
+  isSameTake,
+  keepNearest,
+  type NewFile,
+  type TimedFile,
+} from "./sidecar-rules.ts";
 import { createSidecarSubjects } from "./sidecar-subjects.ts";
 import { predatesOwners } from "./state/custody-facts.ts";
 import { isStated, partFactOf, separatedFactOf, stateOnce } from "./state/owner-facts.ts";
@@ -36,8 +43,13 @@ export function createSidecarLinks(deps: VaultDeps, labels: Pick<LabelStore, "re
   });
 
   async function withTimes(file: NewFile): Promise<TimedFile> {
-    const modifiedMs = Date.parse((await labels.readLabel(file.id)).file?.modifiedAt ?? "");
-    return { ...(await withSigningTime(file)), modifiedAt: Number.isNaN(modifiedMs) ? undefined : modifiedMs / 1000 };
+    const { file: label } = await labels.readLabel(file.id);
+    const modifiedMs = Date.parse(label?.modifiedAt ?? "");
+    return {
+      ...(await withSigningTime(file)),
+      label,
+      modifiedAt: Number.isNaN(modifiedMs) ? undefined : modifiedMs / 1000,
+    };
   }
 
   /** The same signer's files with the same stem: for a sidecar the recordings, and for a recording the sidecars. */
@@ -65,10 +77,13 @@ export function createSidecarLinks(deps: VaultDeps, labels: Pick<LabelStore, "re
   }
 
   /** A file with a hold or a case stays as it is, and so does the sidecar of another card's recording. */
-  async function isFreeFor(sidecar: ObjectFacts, { subject, contentHash }: NewFile): Promise<boolean> {
-    const isOtherCard = (other: ObjectFacts) =>
-      other.subject === subject && !equalBytes(other.contentHash, contentHash);
-    return sidecar.holds.length === 0 && !(await recordingsOf(sidecar)).some(isOtherCard);
+  async function isFreeFor(sidecar: ObjectFacts, recording: TimedFile): Promise<boolean> {
+    for (const other of await recordingsOf(sidecar)) {
+      if (equalBytes(other.contentHash, recording.contentHash)) continue;
+      if (other.state !== "whole" || other.holds.length > 0 || !isSameTake(await withTimes(other), recording))
+        return false;
+    }
+    return sidecar.holds.length === 0;
   }
 
   async function decideLinks(newFile: NewFile, namesakes: readonly ObjectFacts[]): Promise<StatedFact[]> {
@@ -77,8 +92,8 @@ export function createSidecarLinks(deps: VaultDeps, labels: Pick<LabelStore, "re
     const file = await withTimes(newFile);
     const links: (readonly [sidecar: NewFile, recording: NewFile])[] = [];
     if (isSidecar(file.subject)) {
-      const recordings = (await Array.fromAsync(candidates, withTimes)).filter((other) => belongTogether(file, other));
-      for (const recording of keepNearest(file, recordings)) links.push([file, recording]);
+      const recordings = await Array.fromAsync(candidates, withTimes);
+      for (const recording of chooseRecordings(file, recordings)) links.push([file, recording]);
     } else
       for (const sidecar of candidates)
         if (belongTogether(await withTimes(sidecar), file) && (await isFreeFor(sidecar, file)))

@@ -238,7 +238,7 @@ async function commitUpload(
         retentionEndFor(recordClasses(), recordClass, 0); // a record class that no longer exists is refused before anything is registered
         const { index: entryIndex, subject } = await registerStatement(deps, statement, content.hash);
         const { hash: contentHash, size, segments } = content;
-        const file = { id, subject, contentHash, contentType, entryIndex, storedAt: deps.now() };
+        const file = { id, subject, contentHash, contentType, size, entryIndex, storedAt: deps.now() };
         await deps.issuer.notaryState.log.refresh();
         const isPaper = (await readPaperKind(deps.issuer.notaryState, file)) !== undefined;
         const buildAct = (time: number): CustodyAct => {

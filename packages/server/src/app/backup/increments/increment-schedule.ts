@@ -54,7 +54,7 @@ export function scheduleIncrements(deps: IncrementDeps): IncrementSchedule {
 
   function startProcess(): ChildProcess {
     const worker = fork(new URL("./process.ts", import.meta.url), {
-      stdio: ["ignore", "ignore", "pipe", "ipc"],
+      stdio: ["ignore", "inherit", "pipe", "ipc"], // a killed notary's output stays open until this process has ended
       execArgv: [],
       serialization: "advanced",
     });

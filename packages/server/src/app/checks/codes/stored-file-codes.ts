@@ -1,7 +1,9 @@
 /** The codes of the checks of erasures, and of stored files' owners. */
 import { type CodeDefinition, fail, warn } from "./code-definition.ts";
 
-export type StoredFileCode = `erasure-${"held" | "in-case" | "copy-kept" | "failed"}` | "files-unassigned";
+export type StoredFileCode =
+  | `erasure-${"held" | "in-case" | "copy-kept" | "part-kept" | "failed"}`
+  | "files-unassigned";
 
 const unfinished = (obstacle: string, advice: string): CodeDefinition =>
   fail("an erasure has not finished", ({ about, names = [], problem }) => [
@@ -28,6 +30,10 @@ export const storedFileCodes: Readonly<Record<StoredFileCode, CodeDefinition>> =
     "a redacted copy of its paper is kept",
     "The copy's page in Stored files says what keeps it. End that.",
   ),
+  "erasure-part-kept": fail("an erasure has not finished", ({ about, names = [] }) => [
+    `The erasure of a recording has left its part ${about}, which may be needed now. Stored files: ${names.join(", ")}.`,
+    "Somebody has kept the part since, or a backup was restored. Once it is not needed, a custodian erases it in Stored files.",
+  ]),
   "erasure-failed": unfinished("it met an error", "Mend the storage, or run attestry audit."),
   "files-unassigned": warn("the upgrade of stored files has not finished", () => [
     "The upgrade has not found the owner of every stored file yet. Papers without one are kept, and closed in Stored files.",

@@ -2,6 +2,7 @@
  * Erases the values and documents of expunged records. The step that expunges a record hides it at once. The erasure
  * follows. A crash or a legal hold may stop it, so all records are checked at each start and once a day.
  */
+import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { expungementKind, isExpunged } from "@attestry/core/internal/register";
@@ -13,6 +14,7 @@ import type { Vault } from "../../vault/vault.ts";
 import { documentsOf } from "../applications/application-documents.ts";
 import { eraseValues } from "../records/erase-values.ts";
 import type { RegisterContext } from "../store/state/register-context.ts";
+import type { StepFollower } from "./follow-steps.ts";
 
 type ErasingVault = Pick<Vault, "erasePaper" | "readObject">;
 
@@ -41,8 +43,16 @@ export interface Expunger {
 const sweepIntervalMs = 24 * 3600_000;
 const pageSize = 500;
 
-/** @param vault undefined if the notary stores no documents */
-export function startExpunger(context: RegisterContext, vault: ErasingVault | undefined, logger: Logger): Expunger {
+/**
+ * @param vault undefined if the notary stores no documents
+ * @param followSteps undefined if no other notary takes steps
+ */
+export function startExpunger(
+  context: RegisterContext,
+  vault: ErasingVault | undefined,
+  logger: Logger,
+  followSteps?: StepFollower,
+): Expunger {
   const { reader, ruleBook } = context;
   const lock = createLock();
   const unfinished = new Map<string, UnfinishedExpungement & { readonly paperIds: readonly string[] }>();
@@ -83,6 +93,10 @@ export function startExpunger(context: RegisterContext, vault: ErasingVault | un
       lock.run(async () => {
         if (!isSwept) await sweep();
         for (const record of [...unfinished.values()]) await attempt(record);
+        const isComplete = await followSteps?.(async (record) => {
+          if (ruleBook.registers.includes(record.register) && canExpunge(record.register)) await attempt(record);
+        });
+        if (isComplete === false && unfinished.size === 0) throw new AttestryError("UNAVAILABLE_MISMATCH");
         return [...unfinished.values()];
       }),
     async close() {

@@ -2,6 +2,7 @@
 
 import { AttestryError, checkCustodyText } from "@attestry/core";
 import type { Notes, ObjectLabel } from "@attestry/core/client";
+import { maxFilesBeside } from "@attestry/core/internal/sidecars";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { normalizeCaseNumber } from "../../../access/case-number.ts";
@@ -21,14 +22,23 @@ import {
   uploadParams,
 } from "./vault-schemas.ts";
 
+const name = Type.String({ minLength: 1, maxLength: 255 });
+const modifiedAt = Type.Optional(
+  Type.String({ pattern: "^\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,18}Z$", description: "ISO 8601, in UTC" }),
+);
 const fileSchema = Type.Object(
   {
-    name: Type.String({ minLength: 1, maxLength: 255 }),
+    name,
     folder: Type.Optional(
       Type.String({ minLength: 1, maxLength: 4096, description: "Below the folder that a recorder watches" }),
     ),
-    modifiedAt: Type.Optional(
-      Type.String({ pattern: "^\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,18}Z$", description: "ISO 8601, in UTC" }),
+    modifiedAt,
+    beside: Type.Optional(
+      Type.Array(Type.Object({ name, size: Type.Integer({ minimum: 0 }), modifiedAt }, strict), {
+        maxItems: maxFilesBeside,
+        description:
+          "From a recorder: the sidecars that lay beside this recording, or the recordings beside this sidecar",
+      }),
     ),
   },
   strict,
